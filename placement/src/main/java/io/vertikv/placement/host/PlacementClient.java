@@ -27,14 +27,14 @@ public final class PlacementClient {
    *
    * @param leaderStore as this store's replica of the group knows, 0: it does not
    * @param others whom to ask then: another one each time, 0: nobody
+   * @param sighting receives what the answers show
    */
-  public record LeaderHints(long self, LongSupplier leaderStore, LongSupplier others) {}
+  public record LeaderHints(long self, LongSupplier leaderStore, LongSupplier others, LeaderSighting sighting) {}
 
   private final Loop loop;
   private final Transport transport;
   private final LeaderHints identity;
   private final PlacementHandler local;
-  private long lastLeader;
   /** Only one request at a time goes through all stores, and the others try one store each. */
   private boolean searching;
 
@@ -77,7 +77,7 @@ public final class PlacementClient {
   /** As this store's replica knows, or else the last answer; 0: neither does. */
   public long presumedLeader() {
     long known = leaderStore();
-    return known != 0 ? known : lastLeader;
+    return known != 0 ? known : identity.sighting.store();
   }
 
   private long store() {
@@ -95,17 +95,17 @@ public final class PlacementClient {
         case PlacementAnswer.Elsewhere(long next) when next != 0 && next != store && mayRedirect ->
           ask(request, deadlineNanos, next, false, done, done);
         case PlacementAnswer.Elsewhere _ -> {
-          lastLeader = 0;
+          identity.sighting.forget();
           missed.accept(new PlacementAnswer.NotNow("no placement leader is known"));
         }
         case PlacementAnswer.NotNow later -> {
-          lastLeader = 0;
+          identity.sighting.forget();
           done.accept(later);
         }
         case PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _, PlacementAnswer.Done _, PlacementAnswer.Text _,
             PlacementAnswer.Refused _, PlacementAnswer.NameWanted _, PlacementAnswer.OnTimeline _,
             PlacementAnswer.OffTimeline _, PlacementAnswer.Routes _ -> {
-          lastLeader = store;
+          identity.sighting.see(store);
           done.accept(answer);
         }
       }
@@ -113,7 +113,7 @@ public final class PlacementClient {
     if (store == identity.self) local.answer(request, heard);
     else
       send(store, request, deadlineNanos, heard, failure -> {
-        lastLeader = 0;
+        identity.sighting.forget();
         (failure == Transport.RequestFailure.NOT_SENT ? missed : done)
             .accept(new PlacementAnswer.NotNow(
                 "store " + store + " was asked for placement and did not answer: " + failure));

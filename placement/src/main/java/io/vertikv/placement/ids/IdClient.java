@@ -22,6 +22,8 @@ public final class IdClient {
   private final Transport transport;
   private final IdSource local;
   private final LongSupplier others;
+  /** The store that gave the last id, if no try has failed since; else 0. */
+  private long lastGiver;
 
   /**
    * @param local asked first, at each try, on the same loop
@@ -45,6 +47,8 @@ public final class IdClient {
   public void allocate(RequestKey key, long deadlineNanos, Consumer<IdOutcome> done) {
     new IdRequest(key, deadlineNanos, done).begin();
   }
+
+  private long guess() { return lastGiver != 0 ? lastGiver : others.getAsLong(); }
 
   private final class IdRequest implements Consumer<IdOutcome> {
     private final RequestKey key;
@@ -74,7 +78,7 @@ public final class IdClient {
       trying = true;
       local.allocate(key, outcome -> {
         long store = outcome instanceof IdOutcome.NotLeader(long leader)
-            ? leader != 0 ? leader : others.getAsLong()
+            ? leader != 0 ? leader : guess()
             : 0;
         if (store != 0) ask(store, false);
         else accept(outcome);
@@ -86,6 +90,7 @@ public final class IdClient {
       long deadline = Math.min(deadlineNanos, loop.nanoTime() + PATIENCE_MILLIS * NANOS_PER_MILLI);
       transport.request(store, IdWire.request(key), deadline, new ReplyCallbacks(payload -> {
         IdOutcome outcome = decoded(payload);
+        if (outcome instanceof IdOutcome.Allocated) lastGiver = store;
         if (outcome instanceof IdOutcome.NotLeader(long next) && next != 0 && next != store && !redirected) {
           ask(next, true);
         } else {
@@ -122,7 +127,10 @@ public final class IdClient {
       }
     }
 
-    private void later() { loop.schedule(PAUSE_MILLIS, this::again); }
+    private void later() {
+      lastGiver = 0;
+      loop.schedule(PAUSE_MILLIS, this::again);
+    }
 
     private void timeIsUp() {
       if (!finished)

@@ -213,7 +213,8 @@ final class HostedCluster {
       handler = new PlacementHandler(host, replica::leaderStore, orders -> regionReporter.obey(orders),
           (text, answer) -> answer.accept(text + " from store " + store), replica.oracle::confirm, this);
       client = new PlacementClient(loop, this,
-          new PlacementClient.LeaderHints(store, replica::leaderStore, TestTransport.inTurn(1, 2, 3)),
+          new PlacementClient.LeaderHints(store, replica::leaderStore, TestTransport.inTurn(1, 2, 3),
+              new LeaderSighting()),
           handler);
       reporter = new StoreReporter(loop, client, new StoreReporter.Facts(
           new ClusterCommand.PutStore(store, address, StoreLabels.NONE, gateway), name, this::storeReport,

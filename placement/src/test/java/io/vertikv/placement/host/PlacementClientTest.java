@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.vertikv.placement.TestLoop;
+import io.vertikv.placement.TestTransport;
+import io.vertikv.placement.ids.IdClient;
+import io.vertikv.placement.ids.IdOutcome;
+import io.vertikv.placement.ids.IdServer;
+import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import java.util.ArrayDeque;
@@ -12,7 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store without a replica of the placement group, among 99 others, of which only those in {@link #answers} know a leader. */
 class PlacementClientTest {
@@ -26,8 +35,9 @@ class PlacementClientTest {
   private final List<PlacementAnswer> heard = new ArrayList<>();
   private final Queue<Runnable> wire = new ArrayDeque<>();
   private long turns;
+  private final LeaderSighting sighting = new LeaderSighting();
   private final PlacementClient client = new PlacementClient(loop, new Stores(),
-      new PlacementClient.LeaderHints(OTHERS + 1, () -> 0, () -> 1 + turns++ % OTHERS), null);
+      new PlacementClient.LeaderHints(OTHERS + 1, () -> 0, () -> 1 + turns++ % OTHERS, sighting), null);
 
   @Test
   void oneRequestFindsTheLeaderAndTheNextGoesThereAtOnce() {
@@ -77,6 +87,41 @@ class PlacementClientTest {
     deliver();
     assertEquals(List.of(1L), asked);
     assertEquals(1, heard.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {4, OTHERS})
+  void idsComeFromTheLeaderThatThisClientHasFoundWithOneRequestEach(long leader) {
+    find(leader);
+    TestTransport ids = new TestTransport();
+    IdClient idClient = new IdClient(loop, ids, (_, done) -> done.accept(new IdOutcome.NotLeader(0)),
+        sighting.guesses(OTHERS + 1, TestTransport.inTurn(1, 2, 3)));
+    List<IdOutcome> got = new ArrayList<>();
+    for (int i = 1; i <= 3; i++) {
+      idClient.allocate(new RequestKey(1, 1_000 + i), loop.nanoTime() + PATIENCE_MILLIS * 1_000_000, got::add);
+      loop.turn();
+      TestTransport.Asked request = ids.take();
+      assertEquals(leader, request.store());
+      request.answer(new IdServer((key, done) -> done.accept(new IdOutcome.Allocated(key.low())), ids));
+    }
+    assertEquals(LongStream.of(1_001, 1_002, 1_003).mapToObj(IdOutcome.Allocated::new).toList(), got);
+  }
+
+  @Test
+  void aSightingIsGuessedOnceAndNeverByTheStoreItself() {
+    LongSupplier guesses = sighting.guesses(OTHERS + 1, TestTransport.inTurn(1, 2, 3));
+    assertEquals(1, guesses.getAsLong());
+    find(70);
+    assertEquals(List.of(70L, 2L, 3L), LongStream.generate(guesses).limit(3).boxed().toList());
+    find(70);
+    assertEquals(70, guesses.getAsLong());
+    assertEquals(1, sighting.guesses(70, () -> 1).getAsLong());
+  }
+
+  private void find(long leader) {
+    answers.put(leader, new PlacementAnswer.Text("found"));
+    ask();
+    deliver();
   }
 
   private void ask() { client.ask(new PlacementRequest.Question("where"), PATIENCE_MILLIS, heard::add); }

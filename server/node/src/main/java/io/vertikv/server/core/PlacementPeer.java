@@ -1,6 +1,7 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.host.LeaderHandOver;
+import io.vertikv.placement.host.LeaderSighting;
 import io.vertikv.placement.ids.IdClient;
 import io.vertikv.placement.ids.IdServer;
 import io.vertikv.placement.tso.OracleTransport;
@@ -56,6 +57,7 @@ public final class PlacementPeer {
   private final TimestampClient client;
   private final TimestampSource timestamps;
   private final IdClient ids;
+  private final LeaderSighting sighting = new LeaderSighting();
   private final NewPeerIds peerIds;
   /** Its own clock, so that its election does not wait behind thousands of regions that need its timestamps. */
   private final GroupClock clock;
@@ -86,9 +88,9 @@ public final class PlacementPeer {
     clientLoop = link.map(TimestampLink::loop).orElse(loop);
     client = new TimestampClient(clientLoop,
         link.isPresent() ? new OracleTransport(link.get(), loop, transport) : transport, oracle,
-        ports.member().others());
+        sighting.guesses(ports.store(), ports.member().others()));
     timestamps = probe.timestamps(client, oracle);
-    ids = new IdClient(loop, transport, oracle.ids(), ports.member().others());
+    ids = new IdClient(loop, transport, oracle.ids(), sighting.guesses(ports.store(), ports.member().others()));
     peerIds = new NewPeerIds(loop, ids, ports.secureRandom().get());
     clock = new GroupClock(loop, ports.config().tickMillis());
     store.handle(RequestKind.TIMESTAMPS, new TimestampServer(oracle));
@@ -162,6 +164,8 @@ public final class PlacementPeer {
   long timestampsReceived() { return client.received(); }
 
   public IdClient ids() { return ids; }
+
+  LeaderSighting sighting() { return sighting; }
 
   /** Creates the source of timestamps for a loop. */
   TimestampSource timestampsFor(Loop at) {

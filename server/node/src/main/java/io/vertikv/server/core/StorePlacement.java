@@ -88,7 +88,8 @@ public final class StorePlacement {
         (text, answer) -> questions.asked(text, answer), oracle::confirm, transport);
     store.handle(RequestKind.PLACEMENT, handler);
     client = new PlacementClient(loop, transport,
-        new PlacementClient.LeaderHints(ports.store(), oracle::leaderStore, ports.member().others()), handler);
+        new PlacementClient.LeaderHints(ports.store(), oracle::leaderStore, ports.member().others(), peer.sighting()),
+        handler);
 
     boolean holds = ports.probe().performs(CoreProbe.Duty.HOLD_HISTORY);
     LongConsumer keepFrom = holds ? ts -> regionHost.holds().put(HistoryHold.ofPlacement(ts)) : _ -> {};
