@@ -88,11 +88,18 @@ public final class PlacementQueries {
 
   /** In key order, from the region that contains the key. */
   public List<RegionEntry> regionsFrom(Bytes key, int limit) {
+    return regionsWithin(key, Bytes.EMPTY, limit);
+  }
+
+  /** As {@link #regionsFrom}, without the regions that start at the end or behind it. An empty end is that of all keys. */
+  public List<RegionEntry> regionsWithin(Bytes key, Bytes end, int limit) {
     List<RegionEntry> found = new ArrayList<>();
     RegionEntry next = view.regions().at(key);
     if (next == null) next = view.regions().startingAfter(key);
-    for (; next != null && found.size() < limit; next = view.regions().startingAfter(next.region().start()))
+    while (next != null && found.size() < limit && (end.length() == 0 || next.region().start().compareTo(end) < 0)) {
       found.add(next);
+      next = view.regions().startingAfter(next.region().start());
+    }
     return found;
   }
 

@@ -3,8 +3,9 @@ package io.vertikv.tools.ctl;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,40 +56,45 @@ final class CheckCommand extends CtlSubcommand {
     });
   }
 
+  /** Each page is checked before the next one is read, because a list of all regions would be hours old at its end. */
   private Map<Part, JsonObject> checkAll(AdminClient client) throws InterruptedException {
     Map<Part, JsonObject> results = new LinkedHashMap<>();
     for (int pass = 0;; pass++) {
-      Set<Part> parts = parts(client);
-      results.entrySet().removeIf(each -> !parts.contains(each.getKey()) && !isFinding(each.getValue()));
-      List<Part> open = parts.stream().filter(part -> !results.containsKey(part) || is(NOT_CHECKED, results.get(part)))
-          .toList();
-      if (open.isEmpty() || pass == PASSES_MAX) {
-        open.forEach(part -> results.putIfAbsent(part, notChecked(CHANGED)));
-        return results;
-      }
-      if (pass > 0) Thread.sleep(PASS_PAUSE_MILLIS);
-      for (Part part : open) results.put(part, check(client, part));
+      Set<Part> listed = new HashSet<>();
+      boolean hasChecked = false;
+      String from = "";
+      do {
+        List<Part> page = page(client, from);
+        for (Part part : page) {
+          if (!listed.add(part) || results.containsKey(part) && !is(NOT_CHECKED, results.get(part))) continue;
+          if (pass == PASSES_MAX) {
+            results.putIfAbsent(part, notChecked(CHANGED));
+            continue;
+          }
+          if (pass > 0 && !hasChecked) Thread.sleep(PASS_PAUSE_MILLIS);
+          hasChecked = true;
+          results.put(part, check(client, part));
+        }
+        from = page.getLast().end;
+      } while (region == null && !from.isEmpty());
+      results.entrySet().removeIf(each -> !listed.contains(each.getKey()) && !isFinding(each.getValue()));
+      if (!hasChecked) return results;
     }
   }
 
-  /** The region that was asked for, or else parts that cover all keys. */
-  private Set<Part> parts(AdminClient client) throws InterruptedException {
-    if (region != null) return Set.of(Part.of(client.placement("regions?id=" + region)));
-    Set<Part> parts = new LinkedHashSet<>();
-    String next = "";
-    do {
-      JsonArray page = client.placement("regions?from=" + next).getJsonArray("regions");
-      if (page.isEmpty()) {
-        parts.add(new Part(0, 0, next, ""));
-        break;
-      }
-      for (int i = 0; i < page.size(); i++) {
-        Part part = Part.of(page.getJsonObject(i));
-        if (part.start.compareTo(next) > 0) parts.add(new Part(0, 0, next, part.start));
-        parts.add(part);
-        next = part.end;
-      }
-    } while (!next.isEmpty());
+  /** The region that was asked for, or else parts without a gap that begin with the key's. Never empty. */
+  private List<Part> page(AdminClient client, String from) throws InterruptedException {
+    if (region != null) return List.of(Part.of(client.placement("regions?id=" + region)));
+    JsonArray rows = client.placement("regions?from=" + from).getJsonArray("regions");
+    if (rows.isEmpty()) return List.of(new Part(0, 0, from, ""));
+    List<Part> parts = new ArrayList<>();
+    String next = from;
+    for (int i = 0; i < rows.size(); i++) {
+      Part part = Part.of(rows.getJsonObject(i));
+      if (part.start.compareTo(next) > 0) parts.add(new Part(0, 0, next, part.start));
+      parts.add(part);
+      next = part.end;
+    }
     return parts;
   }
 

@@ -1,14 +1,19 @@
 package io.vertikv.server.admin;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.check.CheckResult;
 import io.vertikv.txn.region.check.ConsistencyChecks;
+import io.vertikv.txn.route.cache.RouteCache;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * {@code POST /check?region=ID&ticket=N} checks a region at the node that leads it. A check can take minutes, so the
@@ -27,14 +32,27 @@ public final class CheckPage {
   private CheckPage(ConsistencyChecks checks) { this.checks = checks; }
 
   /** Before the node starts. */
-  public static void serve(AdminBackend admin, ConsistencyChecks checks, Loop home) {
+  public static void serve(AdminBackend admin, ConsistencyChecks checks, RouteCache routes, Loop home) {
     CheckPage page = new CheckPage(checks);
     admin.questions().serve(TOPIC, (question, answer) -> answer.accept(page.local(question)));
     admin.post("/check", request -> {
       JsonObject question = JsonObject.of("region", number(request, "region"), "ticket", number(request, "ticket"));
       Promise<AdminPage> reply = Promise.promise();
-      home.execute(() -> admin.questions().askAll(TOPIC, question, all -> reply.complete(AdminPage.json(best(all)))));
+      RegionRoute route = routes.map().region(question.getLong("region"));
+      home.execute(() -> ask(admin.questions(), route == null ? List.of() : route.stores(), question,
+          result -> reply.complete(AdminPage.json(result))));
       return reply.future();
+    });
+  }
+
+  /** Asks the stores of the region's route, and all stores only if the route is so old that none of those leads. */
+  static void ask(NodeQuestions questions, List<Long> replicas, JsonObject question, Consumer<JsonObject> then) {
+    Set<Long> skipped = new HashSet<>(questions.connected());
+    replicas.forEach(skipped::remove);
+    questions.askAllBut(skipped, TOPIC, question, some -> {
+      if (skipped.isEmpty() || some.given().values().stream().anyMatch(answer -> answer.containsKey("result")))
+        then.accept(best(some));
+      else questions.askAll(TOPIC, question, all -> then.accept(best(all)));
     });
   }
 

@@ -83,6 +83,7 @@ public final class PlacementJson {
       byte[] key = question.parameter("key").get().getBytes(StandardCharsets.UTF_8);
       return overview.regionAt(Bytes.of(RedisKeys.header(0, key))).map(region -> one(region, overview));
     }
+    if (question.flag("sum")) return Optional.of(sum(question, overview));
     int limit = limit(question, ROWS_MAX);
     // One more shows whether the list goes on, and where.
     List<RegionEntry> found = some(question, overview, limit + 1);
@@ -96,6 +97,13 @@ public final class PlacementJson {
     if (more && storeOf(question) != null) page.put("next", Long.toString((long) skipped(question) + limit));
     else if (more && question.parameter("hot").isEmpty()) page.put("next", hex(found.getLast().region().start()));
     return Optional.of(page);
+  }
+
+  private static JsonObject sum(PlacementQuestion question, PlacementQueries overview) {
+    int most = RegionSum.REGIONS_MAX;
+    List<RegionEntry> found = overview.regionsWithin(key(question, "from"), key(question, "to"), most + 1);
+    JsonObject page = JsonObject.of("sum", RegionSum.of(found.subList(0, Math.min(most, found.size()))).json());
+    return found.size() > most ? page.put("next", hex(found.getLast().region().start())) : page;
   }
 
   /** Of all regions, whichever are listed. */
@@ -140,9 +148,7 @@ public final class PlacementJson {
     }
     if (question.parameter("health").isPresent())
       return overview.regions(healths(question.parameter("health").get()), from, limit);
-    Bytes to = key(question, "to");
-    return overview.regionsFrom(from, limit).stream()
-        .filter(region -> to.length() == 0 || region.region().start().compareTo(to) < 0).toList();
+    return overview.regionsWithin(from, key(question, "to"), limit);
   }
 
   private static Bytes key(PlacementQuestion question, String name) {

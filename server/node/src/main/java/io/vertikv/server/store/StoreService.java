@@ -170,7 +170,7 @@ public final class StoreService implements Service {
   /** Lets the admin port ask this store. Before the start. */
   public void serve(AdminBackend admin) {
     admin.open(ClusterAdmin.serve(core));
-    CheckPage.serve(admin, core.checks(), loop);
+    CheckPage.serve(admin, core.checks(), routes(), loop);
     admin.open(new PlacementPages(loop, core.placement().client()));
   }
 

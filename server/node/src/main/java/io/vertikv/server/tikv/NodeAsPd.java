@@ -3,11 +3,13 @@ package io.vertikv.server.tikv;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.server.admin.PlacementJson;
 import io.vertikv.server.admin.PlacementPages;
+import io.vertikv.server.admin.RegionSum;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.StoreLinks;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.Ports;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.pd.PdCluster;
@@ -161,6 +163,12 @@ final class NodeAsPd implements PdCluster {
       // A failure has no such field, and an older leader cuts its list without saying how to go on.
       return Future.succeededFuture(page.getBoolean("more", true) ? Map.of() : found);
     });
+  }
+
+  @Override
+  public Future<RangeFigures> rangeFigures(KeyRange rows, int count) {
+    return RegionSum.fetch(rows, count, parameters -> page("regions", parameters))
+        .map(sum -> new RangeFigures(sum.regions(), sum.withKeys(), sum.bytes(), sum.keys()));
   }
 
   @Override

@@ -27,8 +27,11 @@ import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PageQuery;
 import io.vertikv.server.admin.PlacementJson;
 import io.vertikv.server.admin.PlacementQuestion;
+import io.vertikv.server.admin.RegionSum;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,6 +108,34 @@ class LargeClusterPagesTest {
     for (int store = 3; store <= STORES; store++)
       driver.heard(new StoreReport(store, new StoreReport.Disk(0, 0, 0), 0, 0, StoreReport.Condition.GOOD), now);
     driver.tick(_ -> false, now);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2000, 1", "20000, 2"})
+  void placementAddsUpARangeWithoutListingIt(int regions, int answers) {
+    start(regions);
+    KeyRange inner = new KeyRange(edge(5, regions).array(), edge(regions - 5, regions).array());
+    RegionSum expected = new RegionSum(regions - 10, regions - 10, 100L * (regions - 10), 2L * (regions - 10));
+    List<JsonObject> pages = new ArrayList<>();
+    assertEquals(expected, RegionSum.fetch(inner, regions - 10, parameters -> {
+      pages.add(PlacementJson.regions(new PlacementQuestion(false, "regions", parameters), driver.overview(now))
+          .orElseThrow());
+      return Future.succeededFuture(pages.getLast());
+    }).result());
+    assertEquals(answers, pages.size());
+    assertTrue(pages.toString().length() < 300);
+  }
+
+  @Test
+  void theListOfAnOlderLeaderIsAddedUpAndAMissingAnswerGivesNoSum() {
+    start(2_000);
+    KeyRange range = new KeyRange(edge(5, 2_000).array(), edge(1_505, 2_000).array());
+    assertEquals(new RegionSum(1_500, 1_500, 150_000, 3_000), RegionSum.fetch(range, 1_500,
+        asked -> Future.succeededFuture(list(Map.of("from", asked.get("from"), "limit", asked.get("limit"))))).result());
+    rowsSent = 0;
+    assertEquals(RegionSum.NONE, RegionSum.fetch(range, 1_500,
+        asked -> Future.succeededFuture(rowsSent == 0 ? list(Map.of("from", asked.get("from"))) : new JsonObject()))
+        .result());
   }
 
   @ParameterizedTest

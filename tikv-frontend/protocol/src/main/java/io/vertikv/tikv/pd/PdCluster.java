@@ -1,5 +1,6 @@
 package io.vertikv.tikv.pd;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertx.core.Future;
 import java.util.List;
@@ -58,6 +59,14 @@ public interface PdCluster {
   /** Estimates. */
   record RegionFigures(long bytes, long keys) {}
 
+  /**
+   * Estimates for the regions of a range.
+   *
+   * @param regions how many are included; 0: placement does not answer, or knows none
+   * @param withKeys how many of them are not empty
+   */
+  record RangeFigures(long regions, long withKeys, long bytes, long keys) {}
+
   /** Of all key spaces. */
   record StoreFigures(long capacityBytes, long availableBytes, long leaders, long regions, long regionBytes,
       long heardMillis) {}
@@ -67,6 +76,9 @@ public interface PdCluster {
 
   /** The same for all regions with a replica on the store; none if placement does not list them. */
   Future<Map<Long, RegionFigures>> regionFiguresOf(long store);
+
+  /** The same as a sum, for a range of stored rows with about so many regions. */
+  Future<RangeFigures> rangeFigures(KeyRange rows, int count);
 
   /** The same for all stores. */
   Future<Map<Long, StoreFigures>> storeFigures();

@@ -5,6 +5,7 @@ import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionMessages;
 import io.vertikv.tikv.grpc.PageRequest;
+import io.vertikv.tikv.pd.PdCluster.RangeFigures;
 import io.vertikv.tikv.pd.PdCluster.RegionFigures;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertx.core.Future;
@@ -43,7 +44,8 @@ record PdRegionPages(PdRegions regions, ApiRegions now) {
       }
       case PdPages.API + "stats/region" -> {
         List<RegionRoute> found = scan(request, "start_key", 0);
-        yield figures(found).map(figures -> totals(found, figures));
+        KeyRange rows = new KeyRange(found.getFirst().range().start(), found.getLast().range().end());
+        yield regions.cluster().rangeFigures(rows, found.size()).map(figures -> totals(found, figures));
       }
       default -> null;
     };
@@ -92,13 +94,12 @@ record PdRegionPages(PdRegions regions, ApiRegions now) {
     return JsonObject.of("id", RegionMessages.peer(route.region(), store).toMessage().number(1), "store_id", store);
   }
 
-  private JsonObject totals(List<RegionRoute> routes, Map<Long, RegionFigures> figures) {
+  private JsonObject totals(List<RegionRoute> routes, RangeFigures figures) {
     // ANALYZE would sample every row of a table that seems empty.
-    if (figures.isEmpty()) throw new CallEnded(new CallResult.Undetermined("placement does not know the sizes yet"));
-    List<RegionFigures> all = routes.stream().map(route -> figures.getOrDefault(route.region(), UNREPORTED)).toList();
-    return JsonObject.of("count", all.size(), "empty_count", all.stream().filter(each -> each.keys() == 0).count(),
-        "storage_size", PdPages.mebibytes(all.stream().mapToLong(RegionFigures::bytes).sum()), "storage_keys",
-        all.stream().mapToLong(RegionFigures::keys).sum(), "store_leader_count",
+    if (figures.regions() == 0)
+      throw new CallEnded(new CallResult.Undetermined("placement does not know the sizes yet"));
+    return JsonObject.of("count", routes.size(), "empty_count", Math.max(0, routes.size() - figures.withKeys()),
+        "storage_size", PdPages.mebibytes(figures.bytes()), "storage_keys", figures.keys(), "store_leader_count",
         counts(routes.stream().map(regions::leaderOf)), "store_peer_count",
         counts(routes.stream().flatMap(route -> route.stores().stream())));
   }

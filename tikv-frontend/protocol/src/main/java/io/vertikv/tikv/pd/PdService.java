@@ -33,6 +33,7 @@ public final class PdService {
   private final RegionSender sender;
   private final PdHeaders headers;
   private final PdRegions regions;
+  private final RoutedStores routedStores;
   private final EtcdService etcd;
   private final PdKeys pdKeys;
   private final SplitQueue splits;
@@ -44,6 +45,7 @@ public final class PdService {
     this.sender = sender;
     headers = new PdHeaders(cluster.view().cluster());
     regions = new PdRegions(api, sender.environment().routes(), cluster, headers, new RegionBuckets(sender));
+    routedStores = new RoutedStores(regions.routes());
     pdKeys = new PdKeys(headers, sender, new EtcdSender(sender, cluster.view().cluster(), cluster.view().self()));
     etcd = new EtcdService(api, cluster, pdKeys, pdKeys.etcd());
     splits = new SplitQueue(regions, sender.environment().loop());
@@ -159,7 +161,7 @@ public final class PdService {
   private ProtoWriter store(long id) {
     PdCluster.View view = cluster.view();
     // The Go client looks for these words, and then never asks for the store again.
-    if (!view.stores().containsKey(id) && regions.now().all().stream().noneMatch(route -> route.stores().contains(id)))
+    if (!view.stores().containsKey(id) && !routedStores.has(id))
       return headers.error(PdHeaders.UNKNOWN, "invalid store ID " + id + ", not found");
     return headers.response().message(2, store(view, view.store(id)));
   }

@@ -89,6 +89,12 @@ class PdServiceTest implements PdCluster {
   }
 
   @Override
+  public Future<RangeFigures> rangeFigures(KeyRange rows, int count) {
+    boolean known = !cutOff && rows.equals(new KeyRange(row(""), row("p")));
+    return Future.succeededFuture(known ? new RangeFigures(2, 2, (3 << 20) + 1, 57) : new RangeFigures(0, 0, 0, 0));
+  }
+
+  @Override
   public Future<Map<Long, StoreFigures>> storeFigures() {
     return Future.succeededFuture(Map.of(2L, new StoreFigures(8L << 30, 1 << 29, 1, 3, 0, 0)));
   }
@@ -182,6 +188,25 @@ class PdServiceTest implements PdCluster {
     assertEquals("invalid store ID 9, not found",
         Pdpb.GetStoreResponse.parseFrom(call("GetStore", new ProtoWriter().number(2, 9))).getHeader().getError()
             .getMessage());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10", "10000"})
+  void aStoreIsLookedUpInTheRoutesThatHaveChanged(int regions) {
+    List<RegionRoute> all = new ArrayList<>();
+    for (int i = 0; i < regions; i++) {
+      all.add(new RegionRoute(100 + i, new KeyRange(row("k" + (100_000 + i)), row("k" + (100_001 + i))),
+          RegionEpoch.FIRST, 2, List.of(1L, 2L, i == 0 ? 8L : 3L), 1));
+    }
+    routes.put(all);
+    RoutedStores stores = new RoutedStores(routes);
+    assertTrue(stores.has(8));
+    assertFalse(stores.has(9));
+    RegionEpoch moved = new RegionEpoch(RegionEpoch.FIRST.version() + 1, RegionEpoch.FIRST.confVersion() + 1);
+    routes.put(List.of(new RegionRoute(100, all.getFirst().range(), moved, 2, List.of(1L, 2L, 9L), 1)));
+    assertFalse(stores.has(8));
+    assertTrue(stores.has(9));
+    assertEquals(regions + 2, stores.visits());
   }
 
   @Test
