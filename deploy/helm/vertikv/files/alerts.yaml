@@ -35,6 +35,26 @@ groups:
           action: >-
             Run `vertikv ctl members`, and bring back the nodes or the network that it shows as missing.
             If most nodes are lost for good, follow "A lost majority" in docs/operate/failures.md.
+      - alert: VertikvRegionUnavailable
+        # VertikvRegionWithoutLeader needs a replica that is alive, and this alert does not.
+        expr: max by (vertikv_cluster, namespace) (vertikv_placement_regions_unavailable) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} regions of {{ $labels.vertikv_cluster }} have lost their majority, so their keys are unavailable."
+          action: >-
+            Run `vertikv ctl stores`, and bring back the nodes that it shows as disconnected or down.
+            If they are lost for good, follow "A lost majority" in docs/operate/failures.md.
+      - alert: VertikvRangeUnreported
+        # A new placement leader hears only of regions that have a leader. A split leaves such a range for a moment.
+        expr: max by (vertikv_cluster, namespace) (vertikv_placement_unreported_ranges) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "No leader reports {{ $value }} ranges of keys of {{ $labels.vertikv_cluster }}, so these keys are probably unavailable."
+          action: >-
+            Run `vertikv ctl stores`, and bring back the nodes that it shows as disconnected or down.
+            If they are lost for good, follow "A lost majority" in docs/operate/failures.md.
       - alert: VertikvNoPlacementLeader
         expr: max by (vertikv_cluster, namespace) (vertikv_raft_leads{group="placement"}) == 0
         for: 2m

@@ -39,6 +39,26 @@ tests:
         eval_time: 3m
         exp_samples: [{labels: '{alertname="VertikvRegionWithoutLeader",vertikv_cluster="sick"}', value: 1}]
 
+  # All replicas are dead, so no node knows of a leaderless region.
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_regions_leaderless{vertikv_cluster="sick"}', values: 0+0x5}
+      - {series: 'vertikv_placement_regions_unavailable{vertikv_cluster="sick"}', values: 4+0x5}
+      - {series: 'vertikv_placement_regions_unavailable{vertikv_cluster="well"}', values: 0 4 4 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 4m
+        exp_samples: [{labels: '{alertname="VertikvRegionUnavailable",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_placement_unreported_ranges{vertikv_cluster="sick"}', values: 1+0x12}
+      - {series: 'vertikv_placement_unreported_ranges{vertikv_cluster="well"}', values: 3+0x8 0 1 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 12m
+        exp_samples: [{labels: '{alertname="VertikvRangeUnreported",vertikv_cluster="sick"}', value: 1}]
+
   - interval: 1m
     input_series:
       - {series: 'vertikv_raft_leads{vertikv_cluster="sick",group="placement"}', values: 0+0x5}

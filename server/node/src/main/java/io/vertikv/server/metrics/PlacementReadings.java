@@ -3,6 +3,7 @@ package io.vertikv.server.metrics;
 import io.vertikv.placement.cluster.PlacementConfig;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.RegionCondition;
+import io.vertikv.placement.driver.RegionHealth;
 import io.vertikv.placement.driver.ReplicaWarning;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.operator.Operator;
@@ -16,10 +17,12 @@ import java.util.Map;
 /**
  * A copy of what the placement leader knows, which any thread may read.
  *
+ * @param gaps    ranges that no region has reported to this leader
  * @param running operators by kind
  * @param ended   operators by outcome, in this leader's term
  */
-public record PlacementReadings(List<StoreStatus> stores, int regions, Map<RegionCondition, Integer> conditions,
+public record PlacementReadings(List<StoreStatus> stores, int regions, int leaderless, int gaps,
+    Map<RegionCondition, Integer> conditions,
     Map<OperatorKind, Integer> running, Map<OperatorStatus, Long> ended, PlacementConfig config,
     List<ReplicaWarning> warnings, long removalLeftMillis, List<Obstacle> obstacles) {
 
@@ -31,7 +34,8 @@ public record PlacementReadings(List<StoreStatus> stores, int regions, Map<Regio
     Map<OperatorStatus, Long> ended = new EnumMap<>(OperatorStatus.class);
     for (OperatorStatus how : OperatorStatus.values())
       if (how != OperatorStatus.RUNNING) ended.put(how, cluster.ended(how));
-    return new PlacementReadings(cluster.stores(), cluster.regionCount(), cluster.regionCounts(), running, ended,
+    return new PlacementReadings(cluster.stores(), cluster.regionCount(), cluster.count(RegionHealth.LEADERLESS),
+        cluster.gaps(), cluster.regionCounts(), running, ended,
         cluster.record().config(), cluster.warnings(), cluster.removalLeftMillis(), cluster.obstacles());
   }
 }

@@ -28,6 +28,7 @@ import io.vertikv.server.admin.PageQuery;
 import io.vertikv.server.admin.PlacementJson;
 import io.vertikv.server.admin.PlacementQuestion;
 import io.vertikv.server.admin.RegionSum;
+import io.vertikv.server.metrics.PlacementReadings;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
@@ -124,6 +125,20 @@ class LargeClusterPagesTest {
     }).result());
     assertEquals(answers, pages.size());
     assertTrue(pages.toString().length() < 300);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2_000, 20_000})
+  void theMetricsCountTheRegionsWithoutAMajorityAndVisitFewRegions(int regions) {
+    start(regions);
+    loseStoresOneAndTwo();
+    long visits = driver.overview(now).regionVisits();
+    PlacementReadings readings = PlacementReadings.of(driver.overview(now));
+    assertEquals(regions / 50, readings.leaderless());
+    assertEquals(0, readings.gaps());
+    assertTrue(driver.overview(now).regionVisits() - visits < 300);
+    driver = new PlacementDriver(driver.overview(now).record(), RegionSlots.NONE, new SplittableRandom(1), now);
+    assertEquals(1, PlacementReadings.of(driver.overview(now)).gaps());
   }
 
   @Test

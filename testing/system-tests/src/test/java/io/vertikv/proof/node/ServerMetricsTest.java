@@ -151,6 +151,8 @@ class ServerMetricsTest {
     assertEquals(1, scrape.figure("vertikv_ready"));
     assertEquals(1, scrape.figure("vertikv_store_info{store=\"1\"}"));
     assertEquals(0, scrape.figure("vertikv_placement_store_draining{store=\"1\"}"));
+    assertEquals(0, scrape.figure("vertikv_placement_regions_unavailable"));
+    assertEquals(0, scrape.figure("vertikv_placement_unreported_ranges"));
     assertEquals(0, scrape.figure("vertikv_placement_regions_in_state{state=\"missing-peer\"}"));
     assertEquals(0, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"replica-repair\"}"));
     assertEquals(1, scrape.figure(MERGE_PAUSED));
