@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -30,6 +31,8 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   private static final long NANOS_PER_MICRO = 1_000;
   /** A shorter round trip counts at once, and a longer one by an eighth, so that one busy turn of a loop changes little. */
   private static final int ROUND_TRIP_SMOOTHING = 8;
+  /** A smaller change of a round trip is not told to the other stores, whose decisions depend on tens of milliseconds. */
+  private static final int TOLD_CHANGE_MICROS_MIN = 2_000;
 
   /**
    * A store's latest answer. Times are those of the home loop's monotonic clock.
@@ -43,9 +46,10 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
    * What this store reports, each read on the home loop.
    *
    * @param others the other stores of the cluster, reachable or not
+   * @param shortAnswers whether the cluster's version lets an answer leave out unchanged round trips
    */
   public record Sources(Supplier<List<Long>> others, Supplier<ProbedStatus.Clocks> clocks,
-      Supplier<ProbedStatus.Pace> pace, IntSupplier leaders) {}
+      Supplier<ProbedStatus.Pace> pace, IntSupplier leaders, BooleanSupplier shortAnswers) {}
 
   private final Loop loop;
   private final Transport transport;
@@ -55,7 +59,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   private final Map<Long, Answer> recent = new TreeMap<>();
   private final List<Consumer<Answer>> listeners = new ArrayList<>();
   private long round;
-  /** Those of {@link #answers}, kept for the probes of all other stores; null: the answers have changed since. */
+  /** Those of {@link #answers}, kept for the probes of all other stores; null: they have changed noticeably since. */
   private RoundTrips roundTrips;
 
   public PeerProbes(Loop loop, Transport transport, Sources sources) {
@@ -89,10 +93,12 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
 
   /** What this store would answer. */
   public ProbedStatus own() {
-    if (roundTrips == null)
-      roundTrips = RoundTrips.of(answers,
-          answer -> Math.clamp(answer.roundTripNanos() / NANOS_PER_MICRO, 0, Integer.MAX_VALUE));
+    if (roundTrips == null) roundTrips = RoundTrips.of(answers, PeerProbes::roundTripMicros);
     return new ProbedStatus(sources.clocks().get(), sources.pace().get(), sources.leaders().getAsInt(), roundTrips);
+  }
+
+  private static int roundTripMicros(Answer answer) {
+    return Math.clamp(answer.roundTripNanos() / NANOS_PER_MICRO, 0, Integer.MAX_VALUE);
   }
 
   public void everySecond() {
@@ -110,15 +116,17 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   public void probe(long store) {
     long nowNanos = loop.nanoTime();
     long sentInRound = round;
-    transport.request(store, ProbeWire.request(), nowNanos + TIMEOUT_NANOS,
-        new ReplyCallbacks(payload -> answered(store, nowNanos, sentInRound, payload),
+    Answer last = answers.get(store);
+    RoundTrips known = last != null && sources.shortAnswers().getAsBoolean() ? last.status().roundTrips() : null;
+    transport.request(store, ProbeWire.request(known), nowNanos + TIMEOUT_NANOS,
+        new ReplyCallbacks(payload -> answered(store, nowNanos, sentInRound, known, payload),
             failure -> LOG.debug("store {} has not answered a probe: {}", store, failure)));
     transport.flush();
   }
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
-    answer.accept(ProbeWire.encode(own()));
+    answer.accept(ProbeWire.answer(payload, own()));
   }
 
   @Override
@@ -127,12 +135,12 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     roundTrips = null;
   }
 
-  private void answered(long store, long sentNanos, long sentInRound, byte[] payload) {
+  private void answered(long store, long sentNanos, long sentInRound, RoundTrips known, byte[] payload) {
     Answer last = answers.get(store);
     if (last != null && last.sentNanos() - sentNanos > 0) return;
     ProbedStatus status;
     try {
-      status = ProbeWire.decode(payload);
+      status = ProbeWire.decode(payload, known);
     } catch (MalformedBytes malformed) {
       LOG.warn("the status of store {} cannot be decoded: {}", store, malformed.getMessage());
       return;
@@ -141,8 +149,13 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     Answer answer = new Answer(status, sentNanos, nowNanos, smoothed(last, nowNanos - sentNanos), sentInRound);
     answers.put(store, answer);
     recent.put(store, answer);
-    roundTrips = null;
+    if (!isTold(store, answer)) roundTrips = null;
     listeners.forEach(listener -> listener.accept(answer));
+  }
+
+  private boolean isTold(long store, Answer answer) {
+    return roundTrips != null && roundTrips.has(store)
+        && Math.abs(roundTrips.microsTo(store) - roundTripMicros(answer)) < TOLD_CHANGE_MICROS_MIN;
   }
 
   private static long smoothed(Answer last, long nanos) {

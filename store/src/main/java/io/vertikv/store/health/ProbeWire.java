@@ -9,38 +9,50 @@ import io.vertikv.store.rpc.RequestKind;
  * The bytes of a probe and its answer.
  *
  * <pre>
- * request  kind u8 = PROBE
+ * request  kind u8 = PROBE | perhaps the digest of the round trips that the sender has from this store u64
  * answer   version u8 = 1 | system ms u64 | cluster ms u64 | confirmed u8 | stalled s u32 | timestamp wait s u32
  *          | sync ms u32 | lag ms u32 | slow u8 | leaders u32 | count u32 | (store u64 | round trip µs u32)*
+ *          version u8 = 2 | the same up to leaders: the round trips are those of the digest
  * </pre>
  */
 final class ProbeWire {
   private static final int VERSION = 1;
+  private static final int SHORT_VERSION = 2;
 
   private ProbeWire() {}
 
-  static byte[] request() { return new byte[]{(byte) RequestKind.PROBE.code()}; }
+  /** @param known the store's round trips, which the answer need not repeat; null: none */
+  static byte[] request(RoundTrips known) {
+    ByteWriter out = new ByteWriter().u8(RequestKind.PROBE.code());
+    return (known == null ? out : out.u64(known.digest())).toByteArray();
+  }
 
-  static byte[] encode(ProbedStatus status) {
+  static byte[] answer(byte[] request, ProbedStatus status) {
+    boolean isShort = request.length == 1 + Long.BYTES
+        && new ByteReader(request, 1, Long.BYTES).u64() == status.roundTrips().digest();
     ProbedStatus.Clocks clocks = status.clocks();
     ProbedStatus.Pace pace = status.pace();
-    ByteWriter out = new ByteWriter().u8(VERSION);
+    ByteWriter out = new ByteWriter().u8(isShort ? SHORT_VERSION : VERSION);
     out.u64(clocks.systemMillis()).u64(clocks.clusterMillis()).u8(clocks.confirmed() ? 1 : 0);
     out.u32(pace.stalledSeconds()).u32(pace.timestampWaitSeconds()).u32(pace.syncMillis()).u32(pace.lagMillis());
     out.u8(pace.slow() ? 1 : 0);
     out.u32(status.leaders());
-    status.roundTrips().write(out);
+    if (!isShort) status.roundTrips().write(out);
     return out.toByteArray();
   }
 
-  /** @throws MalformedBytes if it is no answer to a probe */
-  static ProbedStatus decode(byte[] answer) {
+  /**
+   * @param known as given to {@link #request}
+   * @throws MalformedBytes if it is no answer to that probe
+   */
+  static ProbedStatus decode(byte[] answer, RoundTrips known) {
     ByteReader in = new ByteReader(answer);
-    in.expectVersion(VERSION, "a store's status");
+    boolean isShort = known != null && answer.length > 0 && answer[0] == SHORT_VERSION;
+    in.expectVersion(isShort ? SHORT_VERSION : VERSION, "a store's status");
     ProbedStatus.Clocks clocks = new ProbedStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
     ProbedStatus.Pace pace = new ProbedStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0);
     int leaders = in.u32();
-    RoundTrips roundTrips = RoundTrips.read(in);
+    RoundTrips roundTrips = isShort ? known : RoundTrips.read(in);
     in.expectEnd();
     return new ProbedStatus(clocks, pace, leaders, roundTrips);
   }

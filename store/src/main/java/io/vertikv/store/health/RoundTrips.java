@@ -9,17 +9,33 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.ToIntFunction;
 
-/** One store's round trips to the others. Every store gets such a table from every other store each second, so the table is two arrays. */
+/** One store's round trips to the others. Every store keeps such a table of every other store, so the table is two arrays. */
 public final class RoundTrips {
   private static final int ENTRY_BYTES = Long.BYTES + Integer.BYTES;
+  /** 2^64 divided by the golden ratio, which is odd. */
+  private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   /** In ascending order. */
   private final long[] stores;
   private final int[] micros;
+  private final long digest;
 
   private RoundTrips(long[] stores, int[] micros) {
     this.stores = stores;
     this.micros = micros;
+    long sum = stores.length;
+    for (int i = 0; i < stores.length; i++) sum = mixed(mixed(sum, stores[i]), micros[i]);
+    digest = sum;
+  }
+
+  private static long mixed(long sum, long value) {
+    long product = (sum + value) * MULTIPLIER;
+    return product ^ (product >>> Integer.SIZE);
+  }
+
+  /** A hash of the whole table, which is the same on all stores. */
+  long digest() {
+    return digest;
   }
 
   public static <T> RoundTrips of(SortedMap<Long, T> byStore, ToIntFunction<T> micros) {

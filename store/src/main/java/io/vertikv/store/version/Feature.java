@@ -58,7 +58,10 @@ public enum Feature {
   HISTORY_OF_RANGES(23),
 
   /** Stores promise each other support, on which the leases of their regions rest. */
-  STORE_LEASES(23);
+  STORE_LEASES(23),
+
+  /** A probe names the round trips that its sender has, and the answer leaves them out if they still hold. */
+  SHORT_PROBE_ANSWERS(23);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -238,7 +238,7 @@ class ClockComparisonTest {
       clock = new ClusterClock(this::wallMillis, this::nanoTime);
       List<Long> others = LongStream.range(0, stores.size()).filter(other -> other != id).boxed().toList();
       probes = new PeerProbes(this, this,
-          new PeerProbes.Sources(() -> others, clock::readings, () -> ProbedStatus.Pace.HEALTHY, () -> 0));
+          new PeerProbes.Sources(() -> others, clock::readings, () -> ProbedStatus.Pace.HEALTHY, () -> 0, () -> true));
       comparison = ClockComparison.open(clock, probes, conditions, others.isEmpty());
       return this;
     }

@@ -116,7 +116,8 @@ public final class NodeCore {
             ports.probe().performs(CoreProbe.Duty.PROBE_STORES) ? ports.member()::otherStores : List::of,
             ports.links().clock()::readings,
             ports.probe().reportedPace(() -> health().pace()),
-            () -> routing == null ? 0 : routing.replicas().led()));
+            () -> routing == null ? 0 : routing.replicas().led(),
+            () -> ports.version().supports(Feature.SHORT_PROBE_ANSWERS)));
     store.handle(RequestKind.PROBE, opened);
     return opened;
   }

@@ -217,7 +217,8 @@ class RelayTest {
     Store(long id) {
       this.id = id;
       probes = new PeerProbes(loop, this,
-          new PeerProbes.Sources(this::others, () -> new ProbedStatus.Clocks(0, 0, false), () -> pace, () -> 0));
+          new PeerProbes.Sources(this::others, () -> new ProbedStatus.Clocks(0, 0, false), () -> pace, () -> 0,
+              () -> true));
       routes = new RelayRoutes(
           new RelayRoutes.Environment(loop, this, this::linked, this::others, probes::answers, found::add));
       transport = new RelayedTransport(loop, this, this::linked, routes);
