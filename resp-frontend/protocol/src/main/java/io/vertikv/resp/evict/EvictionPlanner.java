@@ -36,6 +36,10 @@ final class EvictionPlanner {
   private static final long BUSY_PAUSE_MILLIS = 5;
   private static final long IDLE_PAUSE_MILLIS = 100;
   private static final int REGIONS_PER_PAUSE_MILLI = 4;
+  /** A store stops enforcing the limit if it hears of no round for long. */
+  private static final long PAUSE_MILLIS_MAX = PATIENCE_MILLIS / 2;
+  /** A region drops an order that rests on a sample of more than a few seconds ago. */
+  private static final long EVICTING_PAUSE_MILLIS_MAX = 1_000;
 
   private record Leader(long store, long region) {}
 
@@ -100,7 +104,8 @@ final class EvictionPlanner {
     request = new RoundRequest(request.number() + 1, limit, grant, wantedBytes, Math.min(1, share), orders);
     long demand = sum(answers.values(), RoundAnswer::demandBytes) + (keys == 0 ? 0 : Math.max(0, excess));
     boolean busy = (grant == null || !grant.full()) && demand > Math.min(limit.percent(1) / 2, BUSY_BYTES);
-    pauseMillis = (busy ? BUSY_PAUSE_MILLIS : IDLE_PAUSE_MILLIS) + regions.size() / REGIONS_PER_PAUSE_MILLI;
+    pauseMillis = Math.min((busy ? BUSY_PAUSE_MILLIS : IDLE_PAUSE_MILLIS) + regions.size() / REGIONS_PER_PAUSE_MILLI,
+        wantedBytes > 0 || !orders.isEmpty() ? EVICTING_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX);
   }
 
   private double sampleKeys(long wantedBytes, long meanBytes, int samples) {

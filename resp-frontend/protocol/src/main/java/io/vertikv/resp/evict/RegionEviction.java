@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class RegionEviction {
   private static final Logger LOG = LoggerFactory.getLogger(RegionEviction.class);
   /** An older view is no reason to evict, and is replaced so that the engine can drop overwritten rows. */
-  private static final long VIEW_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+  static final long VIEW_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
   private static final int LOCKED_KEYS_MAX = 1024;
 
   private final long id;

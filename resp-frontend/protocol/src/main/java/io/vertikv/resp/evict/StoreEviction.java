@@ -29,7 +29,7 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
   static final long ANSWER_MILLIS = 500;
   private static final Logger LOG = LoggerFactory.getLogger(StoreEviction.class);
   private static final long GRANT_LATE_MILLIS = 500;
-  private static final long SILENCE_MILLIS_MAX = EvictionPlanner.PATIENCE_MILLIS * 3 / 2;
+  static final long SILENCE_MILLIS_MAX = EvictionPlanner.PATIENCE_MILLIS * 3 / 2;
 
   /**
    * @param transport of the home loop

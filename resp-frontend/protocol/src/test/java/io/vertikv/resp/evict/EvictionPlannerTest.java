@@ -11,8 +11,13 @@ import io.vertikv.store.bytes.KeyRange;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EvictionPlannerTest {
   private static final SizeLimit LIMIT = new SizeLimit(100_000, EvictionPolicy.ALLKEYS_LRU);
@@ -102,6 +107,25 @@ class EvictionPlannerTest {
       return planner.request().grant().creditBytes();
     }).toList();
     assertEquals(List.of(500L, 0L, 0L, 500L), credits);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 64_000})
+  void roundsComeSoonEnoughForOrdersAndGrantsAmongAnyNumberOfRegions(int count) {
+    round(regionsOf(count, 1));
+    assertTrue(planner.pauseMillis() < StoreEviction.SILENCE_MILLIS_MAX / 2);
+    Measured[] tooLarge = regionsOf(count, 200);
+    round(tooLarge);
+    assertFalse(round(tooLarge).orders().isEmpty());
+    assertTrue(TimeUnit.MILLISECONDS.toNanos(planner.pauseMillis()) < RegionEviction.VIEW_NANOS_MAX / 2);
+  }
+
+  private static Measured[] regionsOf(int count, long bytes) {
+    IntFunction<byte[]> edge = i -> i % count == 0 ? new byte[0] : new byte[]{(byte) (i >> 8), (byte) i};
+    return IntStream.range(0, count)
+        .mapToObj(i -> new Measured(i + 1, new KeyRange(edge.apply(i), edge.apply(i + 1)), bytes, bytes, 1, 1,
+            List.of(new Candidate(i, 1_000))))
+        .toArray(Measured[]::new);
   }
 
   @Test
