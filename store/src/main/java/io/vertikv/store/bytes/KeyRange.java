@@ -35,6 +35,17 @@ public final class KeyRange {
     return NONE;
   }
 
+  /** Writes {@code count varint | (start sized | end sized)*}. Stored records and messages have this form, so it cannot change. */
+  public static void writeList(List<KeyRange> ranges, ByteWriter out) {
+    out.varint(ranges.size());
+    for (KeyRange range : ranges) out.sized(range.start).sized(range.end);
+  }
+
+  /** @throws MalformedBytes if the next bytes are not what {@link #writeList} writes */
+  public static List<KeyRange> readList(ByteReader in) {
+    return in.list(in.count(), each -> new KeyRange(each.sized(), each.sized()));
+  }
+
   public byte[] start() { return start; }
 
   public byte[] end() { return end; }

@@ -1,10 +1,12 @@
 package io.vertikv.store.bytes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,20 @@ class KeyRangeTest {
         assertEquals(wanted ? 1 : 0, left.stream().filter(piece -> piece.contains(at)).count(),
             () -> whole + " without " + others + " is " + left);
       }
+    }
+  }
+
+  @Test
+  void aListOfRangesKeepsItsStoredForm() {
+    List<KeyRange> ranges = List.of(new KeyRange(new byte[]{1}, new byte[]{2, 3}), KeyRange.ALL);
+    ByteWriter out = new ByteWriter();
+    KeyRange.writeList(ranges, out);
+    byte[] bytes = out.toByteArray();
+    assertEquals("02" + "0101" + "020203" + "00" + "00", HexFormat.of().formatHex(bytes));
+    assertEquals(ranges, KeyRange.readList(new ByteReader(bytes)));
+    for (int length = 0; length < bytes.length; length++) {
+      ByteReader truncated = new ByteReader(bytes, 0, length);
+      assertThrows(MalformedBytes.class, () -> KeyRange.readList(truncated));
     }
   }
 

@@ -46,7 +46,7 @@ record CounterQuery(long settingsNumber, List<KeyRange> sections, Set<Long> live
 
   byte[] encode() {
     ByteWriter out = new ByteWriter().u8(RequestKind.COUNTERS.code()).u8(VERSION).varint(settingsNumber);
-    writeRanges(sections, out);
+    KeyRange.writeList(sections, out);
     out.varint(liveStores.size());
     liveStores.forEach(out::varint);
     return out.toByteArray();
@@ -57,20 +57,11 @@ record CounterQuery(long settingsNumber, List<KeyRange> sections, Set<Long> live
     ByteReader in = new ByteReader(payload);
     in.u8();
     in.expectVersion(VERSION, "a query for counters");
-    CounterQuery query = new CounterQuery(in.varint(), readRanges(in),
+    CounterQuery query = new CounterQuery(in.varint(), KeyRange.readList(in),
         new TreeSet<>(in.list(in.count(), ByteReader::varint)));
     in.expectEnd();
     if (query.sections.isEmpty() || query.sections.size() > SECTIONS_MAX)
       throw new MalformedBytes("a query for " + query.sections.size() + " sections");
     return query;
-  }
-
-  static void writeRanges(List<KeyRange> ranges, ByteWriter out) {
-    out.varint(ranges.size());
-    for (KeyRange range : ranges) out.sized(range.start()).sized(range.end());
-  }
-
-  static List<KeyRange> readRanges(ByteReader in) {
-    return in.list(in.count(), each -> new KeyRange(each.sized(), each.sized()));
   }
 }

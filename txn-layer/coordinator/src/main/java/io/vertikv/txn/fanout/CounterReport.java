@@ -66,7 +66,7 @@ public final class CounterReport {
     for (Section section : sections) {
       out.u64(section.digest).varint(section.counters.length);
       for (long counter : section.counters) out.u64(counter);
-      CounterQuery.writeRanges(section.skipped, out);
+      KeyRange.writeList(section.skipped, out);
     }
     return out.toByteArray();
   }
@@ -84,7 +84,7 @@ public final class CounterReport {
       section.digest = in.u64();
       section.counters = new long[in.count()];
       for (int i = 0; i < section.counters.length; i++) section.counters[i] = in.u64();
-      section.skipped.addAll(CounterQuery.readRanges(in));
+      section.skipped.addAll(KeyRange.readList(in));
     }
     in.expectEnd();
     return report;

@@ -8,7 +8,6 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryRanges;
 import io.vertikv.txn.mvcc.HistoryScope;
-import java.util.List;
 
 /**
  * What one node tells another, as a request and as its answer.
@@ -38,20 +37,11 @@ public record DemandMessage(long incarnation, long sequence, HistoryHold demand,
         .u64(incarnation)
         .u64(sequence).u8(demand.scope().ordinal()).u64(demand.fromTs()).u64(abandonedTs).u8(awaited ? 1 : 0);
     if (!hasRanges) return out.toByteArray();
-    write(demand.ranges().all(), out);
-    write(location.ranges(), out);
+    KeyRange.writeList(demand.ranges().all(), out);
+    KeyRange.writeList(location.ranges(), out);
     out.varint(location.stores().size());
     for (long store : location.stores()) out.u64(store);
     return out.toByteArray();
-  }
-
-  private static void write(List<KeyRange> ranges, ByteWriter out) {
-    out.varint(ranges.size());
-    for (KeyRange range : ranges) out.sized(range.start()).sized(range.end());
-  }
-
-  private static List<KeyRange> readRanges(ByteReader in) {
-    return in.list(in.count(), item -> new KeyRange(item.sized(), item.sized()));
   }
 
   /** @throws MalformedBytes if the bytes are no such message */
@@ -68,10 +58,10 @@ public record DemandMessage(long incarnation, long sequence, HistoryHold demand,
     long fromTs = in.u64();
     long abandonedTs = in.u64();
     boolean awaited = in.u8() != 0;
-    HistoryRanges ranges = version == VERSION ? HistoryRanges.NONE : HistoryRanges.of(readRanges(in));
+    HistoryRanges ranges = version == VERSION ? HistoryRanges.NONE : HistoryRanges.of(KeyRange.readList(in));
     StoresOfRanges location = version == VERSION
         ? StoresOfRanges.NONE
-        : new StoresOfRanges(readRanges(in), in.list(in.count(), ByteReader::u64));
+        : new StoresOfRanges(KeyRange.readList(in), in.list(in.count(), ByteReader::u64));
     in.expectEnd();
     return new DemandMessage(incarnation, sequence,
         HistoryHold.ofSnapshots(HistoryScope.values()[scope], ranges, fromTs), abandonedTs,

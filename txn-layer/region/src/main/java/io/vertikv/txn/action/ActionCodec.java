@@ -2,7 +2,6 @@ package io.vertikv.txn.action;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.WatchedRange;
 import java.util.ArrayList;
@@ -39,12 +38,6 @@ final class ActionCodec {
   static void keys(List<byte[]> keys, ByteWriter out) { list(keys, out, (key, to) -> to.sized(key)); }
 
   static List<byte[]> keys(ByteReader in) { return list(in, ByteReader::sized); }
-
-  static void ranges(List<KeyRange> ranges, ByteWriter out) {
-    list(ranges, out, (range, to) -> to.sized(range.start()).sized(range.end()));
-  }
-
-  static List<KeyRange> ranges(ByteReader in) { return list(in, from -> new KeyRange(from.sized(), from.sized())); }
 
   static void watched(List<WatchedRange> ranges, ByteWriter out) { list(ranges, out, WatchedRange::writeTo); }
 

@@ -32,13 +32,13 @@ public record RegionWideChange(List<KeyRange> ranges, List<Integer> counters, Sh
   }
 
   void writeTo(ByteWriter out) {
-    ActionCodec.ranges(ranges, out);
+    KeyRange.writeList(ranges, out);
     ActionCodec.list(counters, out, (counter, to) -> to.varint(counter));
     settings.writeTo(out);
   }
 
   static RegionWideChange readFrom(ByteReader in) {
-    List<KeyRange> ranges = ActionCodec.ranges(in);
+    List<KeyRange> ranges = KeyRange.readList(in);
     List<Integer> counters = ActionCodec.list(in, from -> (int) from.varint());
     return new RegionWideChange(ranges, counters, SharedSettings.readFrom(in));
   }

@@ -161,7 +161,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     boolean answers = effects != null && !effects.requests().isEmpty();
     writeTo(out.u8(clears() ? CLEARING : answers ? WITH_REQUESTS : ranges.isEmpty() ? VERSION : WITH_RANGES));
     if (answers) ActionCodec.requests(effects.requests(), out);
-    if (!ranges.isEmpty()) ActionCodec.ranges(ranges, out);
+    if (!ranges.isEmpty()) KeyRange.writeList(ranges, out);
   }
 
   public static TransactionRecord decode(byte[] bytes) {
@@ -171,7 +171,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
       throw new MalformedBytes("a transaction's record of version " + version);
     }
     TransactionRecord record = readFrom(in, version);
-    if (version == WITH_RANGES) record = record.restingOn(ActionCodec.ranges(in));
+    if (version == WITH_RANGES) record = record.restingOn(KeyRange.readList(in));
     if (version == WITH_REQUESTS) record = record.answering(ActionCodec.requests(in));
     in.expectEnd();
     return record;

@@ -93,8 +93,8 @@ final class RangeSabotage extends ForwardingOperation {
     if (!isRecord(key)) return stored;
     List<KeyRange> ranges = TransactionRecord.decode(CommitRecord.value(stored)).ranges();
     if (ranges.isEmpty()) return stored;
-    ByteWriter tail = new ByteWriter().varint(ranges.size());
-    for (KeyRange range : ranges) tail.sized(range.start()).sized(range.end());
+    ByteWriter tail = new ByteWriter();
+    KeyRange.writeList(ranges, tail);
     byte[] head = Arrays.copyOf(stored, stored.length - tail.toByteArray().length);
     return new ByteWriter().raw(head).varint(0).toByteArray();
   }
