@@ -252,7 +252,7 @@ class CounterSurveyTest implements Transport {
     server(2).asked(1, query, answers::add);
     time.settle();
     byte[] report = answers.getFirst();
-    assertEquals("01000001e016f4403de4e48e0100000000000000020104000000010400000002", HexFormat.of().formatHex(report));
+    assertEquals("01000001647409d76eb93ac60100000000000000020104000000010400000002", HexFormat.of().formatHex(report));
     assertThrows(MalformedBytes.class, () -> CounterQuery.decode(Arrays.copyOf(query, query.length + 1)));
     assertThrows(MalformedBytes.class, () -> CounterQuery.decode(CounterQuery.exact(0, List.of()).encode()));
     assertThrows(MalformedBytes.class, () -> CounterReport.decode(Arrays.copyOf(report, report.length - 1)));

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region;
 
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.vertikv.store.bytes.KeyRange;
 
 /**
@@ -8,24 +9,11 @@ import io.vertikv.store.bytes.KeyRange;
  * that their regions cover a range exactly once without naming them. All stores must compute the same digests.
  */
 public final class RangeDigest {
-  private static final long SEED = 0x9E3779B97F4A7C15L;
-
   private RangeDigest() {}
 
   public static long of(KeyRange range) {
     return hash(range.start()) - (range.unbounded() ? 0 : hash(range.end()));
   }
 
-  private static long hash(byte[] key) {
-    long hash = mix(SEED);
-    for (byte each : key) hash = mix(hash + SEED + (each & 0xFF));
-    return hash;
-  }
-
-  /** The finalizer of SplitMix64. */
-  private static long mix(long value) {
-    long mixed = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
-    mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
-    return mixed ^ mixed >>> 31;
-  }
+  private static long hash(byte[] key) { return Hashing.xxh3_64().hashBytesToLong(key); }
 }
