@@ -8,6 +8,21 @@ import java.util.function.Consumer;
  * what is sent later, answers included, with the loop's next {@link Transport#flush}.
  */
 public interface Mailbox {
+  /** The mailbox of a loop that only sends requests: no group runs there, and no request is delivered there. */
+  Mailbox NONE = new Mailbox() {
+    @Override
+    public void received(long fromStore, List<GroupMessage> messages) {}
+
+    @Override
+    public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {}
+
+    @Override
+    public void connected(long store) {}
+
+    @Override
+    public void disconnected(long store) {}
+  };
+
   /** All Raft messages for this loop that one read of a connection brought, in the order of their sending. */
   void received(long fromStore, List<GroupMessage> messages);
 

@@ -9,15 +9,12 @@ import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.Certificates;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Ports;
-import io.vertikv.store.group.LoopGroups;
-import io.vertikv.store.group.OtherStores;
 import io.vertikv.store.health.ClusterClock;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.VertxLoop;
 import io.vertikv.store.rpc.LoopPlacement;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.NoTransport;
-import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.rpc.StoreAddress;
@@ -127,9 +124,8 @@ final class StoreWire implements StoreLinks {
   Future<Void> start(NodeCore core) {
     if (network.isEmpty()) return Future.succeededFuture();
     delivery.to = core.loops();
-    Mailbox unused = new LoopGroups(new RequestDispatcher(), (fromStore, message) -> null, OtherStores.alwaysReached());
     List<Mailbox> mailboxes = IntStream.range(0, loops.size())
-        .mapToObj(i -> i < regionLoops.size() ? core.mailbox(i) : unused).toList();
+        .mapToObj(i -> i < regionLoops.size() ? core.mailbox(i) : Mailbox.NONE).toList();
     return Ports.explain(network.get().start(mailboxes), "node-port", listen.bind(), listen.nodePort())
         .map(listening -> { // not onSuccess: an exception here must fail the start
           network.get().connectTo(member.addresses().get());

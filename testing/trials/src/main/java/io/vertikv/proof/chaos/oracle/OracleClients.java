@@ -1,7 +1,6 @@
 package io.vertikv.proof.chaos.oracle;
 
 import io.vertikv.store.loop.VertxLoop;
-import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.LoopPlacement;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RpcConfig;
@@ -19,27 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /** Stores of this process that hold nothing and only ask for timestamps, each with a wire and an event loop of its own. */
 final class OracleClients implements AutoCloseable {
   /** Far above those that placement gives out. */
   private static final long FIRST_STORE = 1_000_000;
-  /** Nobody sends anything to a store that no group knows. */
-  private static final Mailbox DEAF = new Mailbox() {
-    @Override
-    public void received(long fromStore, List<GroupMessage> messages) {}
-
-    @Override
-    public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {}
-
-    @Override
-    public void connected(long store) {}
-
-    @Override
-    public void disconnected(long store) {}
-  };
 
   private record Seat(Context context, StoreNetwork network, OracleClient asker) {}
 
@@ -63,7 +47,7 @@ final class OracleClients implements AutoCloseable {
         false);
     StoreNetwork network = StoreNetwork
         .create(vertx, List.of(context), exchange, listen, new SplittableRandom(self.store())).await();
-    network.start(List.of(DEAF)).await();
+    network.start(List.of(Mailbox.NONE)).await();
     network.connectTo(oracles.addresses());
     seats.add(new Seat(context, network,
         new OracleClient(VertxLoop.of(context), network.transport(0), oracles.stores(), handed)));
