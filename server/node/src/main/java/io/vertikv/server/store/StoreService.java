@@ -109,7 +109,6 @@ public final class StoreService implements Service {
   private volatile boolean stopped;
   private long garbageTimer = -1;
   private boolean slotsMoved;
-  private long seconds;
 
   private StoreService(NodeContext context, StoreDisk disk, StoreMembership member, boolean isNew,
       RolledBackStore rolledBack) {
@@ -314,7 +313,6 @@ public final class StoreService implements Service {
     if (!member.isAlone()) memberCheck.everySecond();
     disk.check();
     lookAtSlots();
-    if (seconds++ % core.secondsPerPass() != 0) return;
     gauges.readHome();
     leases.look(loop.wallMillis());
   }
