@@ -54,8 +54,13 @@
     <test.tags>!slow</test.tags>
     <!-- A module's tests end before an optimizing compiler pays. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- Less inlining than by default, for tests and the linter. One flag to a property, because a forked javac takes them one by one. -->
+    <jit.inline.hot>-XX:FreqInlineSize=75</jit.inline.hot>
+    <jit.inline.depth>-XX:MaxInlineLevel=6</jit.inline.depth>
+    <jit.inline.compiled>-XX:InlineSmallCode=800</jit.inline.compiled>
+    <jit.inline>${jit.inline.hot} ${jit.inline.depth} ${jit.inline.compiled}</jit.inline>
     <!-- For runs of minutes. With Java's defaults, the optimizing compiler takes as much CPU as the simulator itself. -->
-    <test.jit.long>-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=75 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jit.long>
+    <test.jit.long>-XX:TieredStopAtLevel=4 ${jit.inline} -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</test.jit.long>
     <!-- Test classes at a time. -->
     <test.classes>3</test.classes>
     <test.jvm>-Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=160m -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.allocator.type=pooled --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.management/sun.management=ALL-UNNAMED --add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED</test.jvm>

@@ -91,9 +91,9 @@
           <compilerArgs combine.children="append">
             <!-- This javac runs for minutes. Deep inlining would cost more than it gives. -->
             <arg>-J-XX:TieredStopAtLevel=4</arg>
-            <arg>-J-XX:FreqInlineSize=75</arg>
-            <arg>-J-XX:MaxInlineLevel=6</arg>
-            <arg>-J-XX:InlineSmallCode=800</arg>
+            <arg>-J${jit.inline.hot}</arg>
+            <arg>-J${jit.inline.depth}</arg>
+            <arg>-J${jit.inline.compiled}</arg>
             <arg>-J-XX:Tier4InvocationThreshold=50000</arg>
             <arg>-J-XX:Tier4MinInvocationThreshold=6000</arg>
             <arg>-J-XX:Tier4CompileThreshold=150000</arg>

@@ -130,6 +130,7 @@
         <configuration>
           <systemPropertyVariables>
             <vertikv.node.flags>${node.flags}</vertikv.node.flags>
+            <vertikv.jit.inline>${jit.inline}</vertikv.jit.inline>
             <vertikv.node.pool>true</vertikv.node.pool>
           </systemPropertyVariables>
         </configuration>

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -194,12 +195,12 @@ class SqlGuardsTest {
   void aStatementCannotFillTheHeap() throws Exception {
     int port = SqlNode.freePort();
     // As the launcher starts a node. The estimates of sizes are for these headers, and the statements compute for minutes.
-    List<String> flags = Stream
-        .concat(
-            Stream.of("-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+UseCompactObjectHeaders", "-XX:TieredStopAtLevel=4",
-                "-XX:FreqInlineSize=75", "-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=800"),
-            NodeProcess.memoryFlags(384, folder).stream())
-        .toList();
+    List<String> flags = new ArrayList<>(
+        List.of("-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+UseCompactObjectHeaders", "-XX:TieredStopAtLevel=4"));
+    // Maven sets these flags, which only save CPU time.
+    String inlining = System.getProperty("vertikv.jit.inline");
+    if (inlining != null) flags.addAll(List.of(inlining.split(" ")));
+    flags.addAll(NodeProcess.memoryFlags(384, folder));
     try (NodeProcess node = NodeProcess.launch(Main.class, flags, folder.resolve("data"), folder.resolve("log"),
         List.of("--sql-port", Integer.toString(port)))) {
       node.awaitPort();
