@@ -168,7 +168,7 @@ public final class PlacementQueries {
     return first(census.in(condition), from, limit).stream().map(each -> view.regions().get(each.getValue())).toList();
   }
 
-  /** The same for the regions of some kinds of health other than good. */
+  /** The regions of these kinds of health, other than good, that start at the key or behind it, in key order. */
   public List<RegionEntry> regions(Set<RegionHealth> healths, Bytes from, int limit) {
     return healths.stream().flatMap(health -> first(census.of(health), from, limit).stream())
         .sorted(Map.Entry.comparingByKey()).limit(limit).map(each -> view.regions().get(each.getValue())).toList();

@@ -22,6 +22,6 @@ public enum RegionCondition {
   OVERSIZED,
   /** Nothing in it. */
   EMPTY,
-  /** Its leader's store is down or has stopped leading it, and no other leader has reported it. */
+  /** The store of the region's leader is down or has stopped leading the region, and no other leader has reported the region. */
   SILENT
 }

@@ -52,7 +52,7 @@ final class BalanceObstacles {
     boolean leadersWait = !leaderSwitches.isEmpty() && areLeadersUneven(view);
     for (StoreEntry store : view.stores()) {
       RegionBag led = store.leaders();
-      // The same regions in each survey, because an obstacle is reported only while every survey finds it.
+      // Each survey visits the same regions, because an obstacle is reported only while every survey finds it.
       int stride = Math.ceilDiv(led.size(), REGIONS_PER_STORE);
       for (int i = 0; i < led.size() && (leadersWait || !lacking.isEmpty()); i += stride)
         if (!view.busy(led.at(i))) visit(led.at(i), view);

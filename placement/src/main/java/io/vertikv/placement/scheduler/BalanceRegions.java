@@ -152,7 +152,7 @@ public final class BalanceRegions implements Scheduler {
       return null;
     }
 
-    /** The other replicas of the slot on the same store follow, unless together they are too large for the gap. */
+    /** The slot's other replicas on the same store move too, unless together they are too large for the gap. */
     private Proposal moveWithSlot(RegionEntry region, Scored from, Scored to) {
       List<RegionEntry> others = view.regions().ofSameSlot(region).stream()
           .filter(other -> other.id() != region.id() && mayFollow(other, from.store(), to.store(), view)).toList();

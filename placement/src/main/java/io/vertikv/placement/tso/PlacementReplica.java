@@ -5,7 +5,7 @@ import io.vertikv.raft.ready.ProposeOutcome;
 
 /** What the oracle needs of its Raft group's replica on this store: {@link PlacementRaft}. Tests script it. */
 public interface PlacementReplica {
-  /** At this instant nobody else can lead. Any thread. */
+  /** Whether this replica has a lease, so that no other replica can lead at this instant. Any thread. */
   boolean leaseValid();
 
   /** 0 when it is not known. Any thread. */

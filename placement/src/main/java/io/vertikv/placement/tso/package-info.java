@@ -5,7 +5,7 @@
  *
  * <p>Between stores: {@link io.vertikv.placement.tso.TimestampClient} (the rule of real time is explained there),
  * {@link io.vertikv.placement.tso.TimestampServer}, {@code TimestampWire}, {@link io.vertikv.placement.tso.OracleTransport}.
- * For whoever hosts the group:
+ * For the store that hosts the group:
  * {@link io.vertikv.placement.tso.PlacementRaft}, {@link io.vertikv.placement.tso.PlacementSnapshotSource}.
  *
  * <p>Nothing here knows regions' data, commands or sockets.

@@ -258,7 +258,7 @@ final class HostedCluster {
       small.keySet().forEach(regionReporter::changed);
     }
 
-    /** A small region loses its majority, so that nobody leads it. */
+    /** A small region loses its majority, and so has no leader. */
     void resign(long id) {
       small.remove(id);
       regionReporter.changed(id);

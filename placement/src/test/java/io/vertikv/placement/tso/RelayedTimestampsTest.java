@@ -143,7 +143,7 @@ class RelayedTimestampsTest {
 
     @Override
     public void answerWith(RequestDispatcher.RequestHandler handler) {
-      throw new AssertionError("nobody asks this store");
+      throw new AssertionError("no store asks this store for timestamps");
     }
   }
 }

@@ -59,7 +59,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   private final Map<Long, Answer> recent = new TreeMap<>();
   private final List<Consumer<Answer>> listeners = new ArrayList<>();
   private long round;
-  /** Those of {@link #answers}, kept for the probes of all other stores; null: they have changed noticeably since. */
+  /** The round trips of {@link #answers}, kept for the probes of all other stores; null after a noticeable change. */
   private RoundTrips roundTrips;
 
   public PeerProbes(Loop loop, Transport transport, Sources sources) {

@@ -153,7 +153,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slot
     return new SlotTable.Holders(master, others, holders.leadsAll() && holders.leader() == master);
   }
 
-  /** The same map with an offset of 0 for every node. */
+  /** A copy of this map with an offset of 0 for every node. */
   public ClusterMap withoutOffsets() {
     return new ClusterMap(epoch, self, nodes.stream().map(Node::withoutOffset).toList(), slots);
   }

@@ -93,7 +93,7 @@ public final class SlotTable {
       return former;
     }
 
-    /** The same object as before if no slot has changed. */
+    /** The edited table, or the original object if no slot has changed. */
     public SlotTable done() {
       return Arrays.deepEquals(edited, pages) ? SlotTable.this : new SlotTable(edited);
     }

@@ -159,7 +159,7 @@ final class RemoteInterests {
     return new Wanted(interest.kind() == ChannelKind.PATTERN ? Glob.of(interest.name().array()) : null, List.of());
   }
 
-  /** Its subscribers are not counted until it is heard from again; a store that runs reports soon after this one has reached it again. */
+  /** The store's subscribers are not counted until its next report. A running store reports soon after it is reached again. */
   void unreachable(long store) {
     Known known = stores.get(store);
     if (known != null) known.reachable = false;

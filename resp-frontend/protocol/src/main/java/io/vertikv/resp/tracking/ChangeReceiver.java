@@ -58,7 +58,7 @@ final class ChangeReceiver {
     return teller != null && teller.lost;
   }
 
-  /** Now and then. @param caches somebody here caches */
+  /** Call this method periodically. @param caches whether a client of this node caches keys */
   void look(Collection<Long> stores, boolean caches) {
     for (long store : List.copyOf(tellers.keySet())) if (!stores.contains(store)) tellers.remove(store).heard();
     for (long store : stores) tellers.computeIfAbsent(store, SourceStore::new);

@@ -165,7 +165,7 @@ public final class TrackingLoop {
     invalidate(read);
   }
 
-  /** Nobody knows which keys a BCAST client has cached, so such a client must drop them all. */
+  /** The node does not know which keys a BCAST client has cached, so such a client must drop them all. */
   private void doubt(UncertainRange uncertain) {
     recent.allChanged();
     if (Tracking.announcesKeysOf(uncertain.range()) && invalidatePrefixes()) node.figures().doubted();

@@ -21,7 +21,7 @@ import java.util.Set;
  *   3 LISTEN    life u64 | sequence varint | digest of the directories u64 | count varint | prefix sized*: as ASK, but only for the keys
  *               with these prefixes and those that the sender subscribes to
  *   change      form u8: 1 these keys, 2 all there are, 3 perhaps some, 4 these keys, by a script, 5 dropped keys, 6 a range |
- *               store u64, 0 nobody's doing | client u64 |
+ *               store u64, 0 without a known origin | client u64 |
  *               of forms 1, 4 and 5: count varint | name sized*
  *               of form 6: start sized | end sized | swapped u8
  * answer    version u8 = 1 |

@@ -113,7 +113,7 @@ public final class SplitKeyspace implements RegionGateway {
     old.range = new KeyRange(old.range.start(), at);
   }
 
-  /** Joins the region that starts at the key to its left neighbour, and nobody is told. */
+  /** Joins the region that starts at the key to its left neighbour, without a notification. */
   public void mergeSecretly(byte[] at) {
     Region right = of(at);
     Region left = regions.stream().filter(each -> java.util.Arrays.equals(each.range.end(), at)).findFirst()

@@ -549,19 +549,19 @@ class ClusterTrackingTest {
   @Test
   void theRequestsOfDirectoriesLookLikeThis() {
     List<Bytes> names = List.of(Bytes.utf8("a"));
-    String nobody = "00".repeat(16);
+    String noOrigin = "00".repeat(16);
     Listen listen = new Listen(5, 2, 7, names);
     assertBytes("0f0103" + "0000000000000005" + "02" + "0000000000000007" + "010161", TrackingWire.ask(listen), listen,
         bytes -> TrackingWire.read(bytes, 3));
     List<Invalidation> changes = List.of(new DroppedKeys(names),
         new UncertainRange(KeyRange.prefix(new byte[]{1}), true));
-    assertBytes("0f0102" + "0000000000000005" + "02" + "05" + nobody + "010161" + "06" + nobody + "0101010201",
+    assertBytes("0f0102" + "0000000000000005" + "02" + "05" + noOrigin + "010161" + "06" + noOrigin + "0101010201",
         TrackingWire.changes(5, changes, 2), new TrackingWire.Changes(5, changes),
         bytes -> TrackingWire.read(bytes, 3));
     assertBytes("2f0101" + "010161", DirectoryWire.subscribe(names), new DirectoryWire.Subscribe(names),
         bytes -> DirectoryWire.read(bytes, 3));
     List<ReportedChange> reports = List.of(new ReportedChange(new ChangedKeys(null, names), List.of(2L)));
-    assertBytes("2f0102" + "01" + "010000000000000002" + "01" + nobody + "010161", DirectoryWire.report(reports, 2),
+    assertBytes("2f0102" + "01" + "010000000000000002" + "01" + noOrigin + "010161", DirectoryWire.report(reports, 2),
         new DirectoryWire.Report(reports), bytes -> DirectoryWire.read(bytes, 3));
     List<KeyDirectory.EarlierChange> earlier = List.of(new KeyDirectory.EarlierChange(1, 9));
     assertBytes("01" + "01" + "0109", DirectoryWire.answer(earlier), earlier,

@@ -52,7 +52,7 @@ public final class StoreLoop {
   static final int GROUPS_PER_SECOND = 1000;
   /** The replicas that are visited in a second without a change. They find what time alone brings about, such as a lapsed lease. */
   static final int UNCHANGED_PER_SECOND = 16;
-  /** The same while the cache is nearly full, and idle replicas give back their rows. */
+  /** The unchanged replicas that are visited in a second while the cache is nearly full, so that idle replicas give back their rows. */
   private static final int TRIMMED_PER_SECOND = 500;
   private static final int COLLECTED_PER_SECOND = 500;
 

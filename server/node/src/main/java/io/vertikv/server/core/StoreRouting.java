@@ -139,7 +139,7 @@ public final class StoreRouting {
         this::others, counterServer));
   }
 
-  /** Those of the region's loop. */
+  /** The counters of the region's loop. */
   LoopCounters loopCounters(RegionHost.Hosted region) {
     return loopCounters.get(loops.of(region).index());
   }

@@ -177,7 +177,7 @@ final class PlacementCopy {
     });
   }
 
-  /** The same, but in a large cluster with the regions that these parameters of /placement/regions select. */
+  /** All readings. In a large cluster they have only the regions that these parameters of /placement/regions select. */
   void all(Map<String, String> selection, Consumer<Readings> then) {
     all(told -> {
       Regions known = told.regions.value();

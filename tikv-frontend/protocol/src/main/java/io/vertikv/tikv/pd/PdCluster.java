@@ -74,10 +74,10 @@ public interface PdCluster {
   /** By id, from the last reports to placement, for at most so many regions from the stored row on. Empty if placement does not answer. */
   Future<Map<Long, RegionFigures>> regionFigures(byte[] row, int count);
 
-  /** The same for all regions with a replica on the store; none if placement does not list them. */
+  /** The figures of all regions with a replica on the store, by id; none if placement does not list them. */
   Future<Map<Long, RegionFigures>> regionFiguresOf(long store);
 
-  /** The same as a sum, for a range of stored rows with about so many regions. */
+  /** The summed figures of a range of stored rows with about so many regions. */
   Future<RangeFigures> rangeFigures(KeyRange rows, int count);
 
   /** The same for all stores. */

@@ -39,7 +39,7 @@ public final class CounterReport {
   }
 
   private final List<Section> sections = new ArrayList<>();
-  /** Those of the counted regions. */
+  /** The settings of the counted regions. */
   SharedSettings settings = SharedSettings.NONE;
 
   CounterReport(int sectionCount) {

@@ -24,7 +24,7 @@ interface ChannelEvents {
   /** Nothing of the line is under way any more: these operations have no outcome, and have to be placed again in this order. */
   void left(LeaderChannel channel, List<PendingOperation> operations);
 
-  /** These unordered operations have to be placed again by their keys, since the region may have been split. */
+  /** The router must place these unordered operations again by their keys, since the region may have been split. */
   void returned(List<PendingOperation> operations);
 
   /** The channel may have become dispensable: an operation has left it, or there is news of its leader. The channel is not closed within this call. */

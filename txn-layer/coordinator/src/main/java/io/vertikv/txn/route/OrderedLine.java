@@ -16,8 +16,8 @@ import java.util.List;
  * <p>All operations stand in one {@link PendingQueue} until they have an outcome. While a leader is known they set out for it in
  * that order, all in one <em>attempt</em>. When one comes back because the leader is no longer one, or its connection broke, the
  * attempt is over: nothing more sets out until everything that could have been run has come back, and then all that has no
- * outcome sets out again in the same order, in the next attempt. Whoever has refused one operation of an attempt refuses the later
- * ones too (see {@code StreamOrder}, {@link LocalSender}), so nobody is overtaken. Reads are sent again unless they are
+ * outcome sets out again in the same order, in the next attempt. A leader that has refused one operation of an attempt refuses
+ * the later ones too (see {@code StreamOrder}, {@link LocalSender}), so no operation is overtaken. Reads are sent again unless they are
  * {@link OvertakenReads}.
  *
  * <pre>
@@ -199,7 +199,7 @@ final class OrderedLine implements RemoteSender.Listener {
         pending.is(OperationTrait.MAY_RUN_LONG) ? Transport.NO_DEADLINE : answerBy, this);
   }
 
-  /** It had set out for the leader here, who is one no more, and cannot travel. */
+  /** The operation cannot be sent to another store, and the replica here has stopped leading since the operation was queued. */
   private void stayHere(PendingOperation pending) {
     if (!pending.reads() || replica == null) {
       finish(pending, new RegionFailure.NotLeader(target));
@@ -292,16 +292,16 @@ final class OrderedLine implements RemoteSender.Listener {
     for (RegionRoute told : current) {
       boolean asPlaced = told.region() == route.region() && told.epoch().version() == route.epoch().version();
       if (!asPlaced) continue;
-      // It was placed by its keys, and met one that they do not tell of (SORT BY), or a large value.
+      // The operation was placed by its declared keys, and met an undeclared key (SORT BY) or a large value.
       if (pending.reads() || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS) || pending.lane() == null
           || pending.lane().underWay() == 1)
         return new RegionFailure.SeveralRegions();
-      // Those behind it in its lane were sent back, and must be placed anew to wait for it.
+      // The later operations of the lane were sent back, and must be placed again to wait for this operation.
       pending.spreads = true;
       context.events.settled(channel, settings);
       break;
     }
-    // That store has not heard yet of what is known here.
+    // The refusing store has not yet learned the epoch that is known here.
     return new RegionFailure.NotLeader(0);
   }
 
@@ -327,7 +327,8 @@ final class OrderedLine implements RemoteSender.Listener {
   // ---- from leader to leader
 
   /**
-   * This attempt is over. Reads that are away need not be waited for: nobody minds if they are run twice, unless a write is away behind them.
+   * Ends this attempt. The line need not wait for reads that were sent to another store: running them twice does no harm, unless a write
+   * was sent behind them.
    */
   private void turnAway() {
     if (state != State.FLOWING) return;

@@ -44,7 +44,7 @@ public final class PendingOperation extends ForwardingOperation implements Reque
   RemoteSender.RemoteCall flight;
   /** The attempt that it set out with. */
   long attempt;
-  /** It needs no order with other operations, and stands in no line. */
+  /** The operation needs no order with other operations, and stands in no line. */
   boolean unordered;
   /** The number of the settings by which it was placed. */
   long settings;
@@ -145,7 +145,7 @@ public final class PendingOperation extends ForwardingOperation implements Reque
     }
   }
 
-  /** It has come back from a leader, or its answer is no longer awaited. */
+  /** The operation has come back from a leader, or its answer is no longer awaited. */
   void lands() {
     flying = false;
     flight = null;

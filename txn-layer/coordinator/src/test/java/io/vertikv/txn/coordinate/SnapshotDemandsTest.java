@@ -99,7 +99,7 @@ class SnapshotDemandsTest {
 
   private static KeyRange prefix(String text) { return KeyRange.prefix(Bytes.utf8(text).array()); }
 
-  /** Its first store leads it. */
+  /** A route whose leader is on the first of the stores. */
   private static RegionRoute route(long region, KeyRange range, long confVersion, List<Long> stores) {
     return new RegionRoute(region, range, new RegionEpoch(confVersion, confVersion), stores.getFirst(), stores);
   }

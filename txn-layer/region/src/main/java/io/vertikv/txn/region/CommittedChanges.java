@@ -24,7 +24,7 @@ public final class CommittedChanges {
     /** Names stand for other keys from here on. */
     void renamed();
 
-    /** A region's leadership has come here or has gone: something may have been committed in its range of which nobody tells. */
+    /** A region's leadership has come here or has gone: the listener may have missed commits in its range. */
     void unsure(KeyRange range, SharedSettings settings);
   }
 

@@ -31,7 +31,7 @@ public final class MasterOffset {
     else then.accept(Optional.empty());
   }
 
-  /** The same when the session's earlier commands are answered. */
+  /** As {@link #find}, for a caller that knows that the session's earlier commands are answered. */
   public static void findNow(Session session, Consumer<Optional<ReplicationMarker.Progress>> then) {
     if (session.frontEnd().replication().feedsReplicas()) new MasterOffset(session, then).check();
     else then.accept(Optional.empty());

@@ -232,7 +232,7 @@ public final class SimStore {
     return core.routing() == null ? SharedSettings.NONE : core.routing().routes().settings();
   }
 
-  /** Those of the front end; the run must have one. */
+  /** The routes of the front end. The run must have a front end. */
   public RouteMap routes() {
     return core.routing().routes().map();
   }

@@ -25,7 +25,7 @@ public record PhaseCosts(SizedPhase phase, long nanos, long reads, long writes, 
     return (double) cost.applyAsLong(counts) / requests();
   }
 
-  /** The same without what the idle cluster would have cost in the time of this phase. */
+  /** The cost of a request, less what the idle cluster would have cost in the time of this phase. */
   public double eachRequestAbove(PhaseCosts idle, ToLongFunction<CostCounts> cost) {
     return (eachSecond(cost) - idle.eachSecond(cost)) * seconds() / requests();
   }

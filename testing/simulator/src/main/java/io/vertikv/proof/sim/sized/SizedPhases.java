@@ -131,7 +131,7 @@ public final class SizedPhases {
 
   private long sum(ToLongFunction<PhaseCosts> figure) { return costs.stream().mapToLong(figure).sum(); }
 
-  /** Those of the phases that have ended. */
+  /** The costs of the phases that have ended. */
   public List<PhaseCosts> costs() {
     return List.copyOf(costs);
   }

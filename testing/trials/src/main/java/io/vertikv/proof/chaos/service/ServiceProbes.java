@@ -34,7 +34,7 @@ public final class ServiceProbes implements AutoCloseable {
     this(cluster, pause, cluster.shape().regions());
   }
 
-  /** The same with the keys that so many regions would have, for a cluster that has too many regions to probe each. */
+  /** Starts clients with the keys that so many regions would have, for a cluster that has too many regions to probe each. */
   public ServiceProbes(ChaosCluster cluster, Duration pause, int regions) {
     this.pause = pause;
     gaps = new ServiceGaps(cluster.nodes().size(), regions, System.nanoTime());

@@ -21,7 +21,7 @@ record CostRound(long nanos, long cpuNanos, long served) {
   /** The CPU time for a request; infinite if none was served. */
   double cpuMicros() { return cpuMicrosAbove(0); }
 
-  /** The same without the CPU time that the nodes use when they are idle. */
+  /** The CPU time of a request, less what the nodes use when they are idle. */
   double cpuMicrosAbove(double idleProcessors) {
     return served == 0 ? Double.POSITIVE_INFINITY : (cpuNanos - idleProcessors * nanos) / 1e3 / served;
   }

@@ -155,7 +155,7 @@ public final class RouteMap {
     return new RouteMap(byStart.with(replaced, fresh), byRegion.with(replaced, fresh));
   }
 
-  /** Those of the routes that would replace a route of this map while the others do not cover the rest of its range. */
+  /** The given routes that would replace a route of this map while the other given routes do not cover the rest of its range. */
   public Set<RegionRoute> openingGaps(List<RegionRoute> told) {
     Set<RegionRoute> opening = new HashSet<>();
     List<RegionRoute> rest = new ArrayList<>(told);

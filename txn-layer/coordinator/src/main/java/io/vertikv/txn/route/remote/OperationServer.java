@@ -188,7 +188,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
 
   /**
    * @param load null: the region has no operation under way
-   * @param step of a transaction: whoever asks for it was let in somewhere, and only its bytes count
+   * @param step whether the operation is a step of a transaction. The transaction was admitted already, so only the step's bytes count.
    */
   private RegionFailure refused(Load load, int bytes, boolean step) {
     if (bytes > limits.operationBytesMax()) return new RegionFailure.TooLarge(bytes, limits.operationBytesMax());

@@ -80,7 +80,7 @@ class ReadBatchTest implements Transport, RegionGateway {
     }
   }
 
-  /** Its outcome begins with its key. */
+  /** A read whose outcome begins with its key. */
   private final class Read implements PortableOperation {
     private final int key;
     private int recalled = -1;
