@@ -26,6 +26,7 @@ import io.vertikv.placement.report.Traffic;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.ReportOutcome;
 import io.vertikv.placement.topology.StoreTable;
@@ -42,7 +43,7 @@ public final class SmallCluster {
   public static final long MIB = 1 << 20;
   public static final long GIB = 1 << 30;
   public final StoreTable stores = new StoreTable();
-  public final RegionTable regions = new RegionTable(stores);
+  public final RegionTable regions = new RegionTable(stores, RegionSlots.NONE);
   public final OperatorTable operators = new OperatorTable(stores, regions, new IdPool(), store -> store);
   public ClusterState state = ClusterState.EMPTY;
   public long now = 1_000_000;

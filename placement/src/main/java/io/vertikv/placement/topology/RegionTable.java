@@ -44,8 +44,6 @@ public final class RegionTable {
   private long keys;
   private long visits;
 
-  public RegionTable(StoreTable stores) { this(stores, RegionSlots.NONE); }
-
   public RegionTable(StoreTable stores, RegionSlots slots) {
     this.stores = stores;
     this.slots = slots;
@@ -251,11 +249,6 @@ public final class RegionTable {
   public RegionEntry startingAfter(Bytes key) {
     Map.Entry<Bytes, RegionEntry> higher = byStart.higherEntry(key);
     return higher == null ? null : visit(higher.getValue());
-  }
-
-  /** The first in key order, or null. */
-  public RegionEntry first() {
-    return byStart.isEmpty() ? null : visit(byStart.firstEntry().getValue());
   }
 
   /** The region that ends where this one starts, or null. */

@@ -14,6 +14,7 @@ import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.StoreTable;
 import io.vertikv.store.bytes.ByteWriter;
@@ -30,7 +31,7 @@ class RouteStreamTest {
   private static final RegionPeers PEERS = RegionPeers.of(new RegionPeer(1, 1, PeerRole.VOTER),
       new RegionPeer(2, 2, PeerRole.VOTER));
 
-  private final RegionTable regions = new RegionTable(new StoreTable());
+  private final RegionTable regions = new RegionTable(new StoreTable(), RegionSlots.NONE);
   private final RouteStream stream = new RouteStream(TERM, regions.routeLog());
   private final List<PlacementAnswer> answers = new ArrayList<>();
   private PlacementRequest.Routes next = new PlacementRequest.Routes(0, 0);

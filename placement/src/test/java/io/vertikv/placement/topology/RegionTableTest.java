@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class RegionTableTest {
   private final StoreTable stores = new StoreTable();
-  private final RegionTable table = new RegionTable(stores);
+  private final RegionTable table = new RegionTable(stores, RegionSlots.NONE);
 
   /** Peers 10*id+1.. on stores 1, 2, 3; the first leads. */
   private static RegionReport report(long id, String range, long version, long term) {
@@ -114,7 +114,7 @@ class RegionTableTest {
   @Test
   void aStoreBearsTheSameAfterASplitUntilThePartsAreMeasured() {
     for (boolean childFirst : new boolean[]{true, false}) {
-      RegionTable regions = new RegionTable(new StoreTable());
+      RegionTable regions = new RegionTable(new StoreTable(), RegionSlots.NONE);
       regions.admit(loaded(report(1, "-", 1, 1), 1_000, 60), 1, 0);
       List<RegionReport> parts = List.of(report(2, "-m", 2, 1), report(1, "m-", 2, 1));
       (childFirst ? parts : parts.reversed()).forEach(part -> regions.admit(part, 1, 0));
@@ -130,7 +130,7 @@ class RegionTableTest {
   void theSumsOfStoresAreThoseOfTheRegionsWhateverIsReported() {
     for (long seed = 1; seed <= 20; seed++) {
       StoreTable sums = new StoreTable();
-      RegionTable regions = new RegionTable(sums);
+      RegionTable regions = new RegionTable(sums, RegionSlots.NONE);
       SplittableRandom random = new SplittableRandom(seed);
       for (int i = 0; i < 2_000; i++) regions.admit(anyReport(random), 0, i);
       Map<Long, long[]> counted = new HashMap<>();

@@ -2,8 +2,6 @@ package io.vertikv.txn.region.execute;
 
 /** Figures for metrics; a copy. */
 public record RegionStats(long rows, long rowBytes, long evictions, long unappliedBytes, long inbox, long stalls) {
-  public static final RegionStats NONE = new RegionStats(0, 0, 0, 0, 0, 0);
-
   /** Of both together. */
   public RegionStats plus(RegionStats more) {
     return new RegionStats(rows + more.rows, rowBytes + more.rowBytes, evictions + more.evictions,
