@@ -77,8 +77,8 @@ final class Follower implements Role {
   }
 
   /**
-   * It can elect nobody, but whoever waits for that leader should learn so, and look elsewhere. The leader may just be idle, and
-   * not know that this replica was restarted meanwhile.
+   * This replica cannot start an election, but the requests that wait for its leader should fail and be sent elsewhere. The leader may
+   * just be idle, and not know that this replica was restarted meanwhile.
    */
   private void loseLeader() {
     replica.leader(0);

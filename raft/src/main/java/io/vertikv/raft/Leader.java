@@ -302,7 +302,7 @@ final class Leader implements Role {
   @Override
   public void on(WakeUp wakeUp) { wake(); }
 
-  /** As {@link RaftStatus.PeerStatus#active} says. Everybody who was not away had answered when the group became idle. */
+  /** As {@link RaftStatus.PeerStatus#active} says. Every peer that was not absent had answered when the group became idle. */
   boolean trusts(Progress peer) {
     long now = replica.clock.now();
     long patience = 2 * replica.config.electionTimeoutNanos();

@@ -12,7 +12,7 @@ public record RaftStatus(SoftState soft, Membership membership, long lastIndex, 
 
   /**
    * What the leader knows of one other peer; {@code active}: it answered within the last two election timeouts, or the
-   * group is idle, or the leader woke too short a time ago to hold a silence against anybody.
+   * group is idle, or the leader woke too short a time ago to expect an answer.
    */
   public record PeerStatus(long peer, ProgressState state, long matched, long next, int inflight, boolean active) {}
 }

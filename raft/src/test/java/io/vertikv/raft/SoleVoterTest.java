@@ -17,7 +17,6 @@ import io.vertikv.raft.ready.ReadContext;
 import io.vertikv.raft.ready.ReadOutcome;
 import io.vertikv.raft.ready.Ready;
 import io.vertikv.raft.ready.RoleName;
-import io.vertikv.raft.support.PeerSupports;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -33,7 +32,7 @@ class SoleVoterTest {
   private RaftNode start(long applied) {
     RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(1);
     RestoredState restored = new RestoredState(log.hardState(), Membership.of(PeerSet.of(1)), applied, log);
-    return new RaftNode(RaftConfig.defaults(), 1, restored, random, 0, PeerSupports.NONE);
+    return new RaftNode(RaftConfig.defaults(), 1, restored, random, 0, _ -> null);
   }
 
   private Ready take() {

@@ -21,11 +21,6 @@ public final class OtherStores {
     this.supports = supports;
   }
 
-  /** For a loop whose links never break, and whose store exchanges no heartbeats. */
-  public static OtherStores alwaysReached() {
-    return new OtherStores(_ -> true, new StoreSupports(0));
-  }
-
   StoreSupports supports() { return supports; }
 
   boolean reaches(long store) {

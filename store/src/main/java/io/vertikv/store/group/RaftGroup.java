@@ -262,7 +262,7 @@ public final class RaftGroup implements AckTarget {
     activeUntilNanos = host.loop().nanoTime() + electionTimeoutNanos();
   }
 
-  /** Somebody has something for the group; before it gets it. The time that a node was idle is no time without a leader. */
+  /** Call this method before the group is given work, so that its idle time does not count as time without a leader. */
   public void stir() {
     if (node.isQuiesced()) node.tick(host.loop().nanoTime());
     stirred.run();

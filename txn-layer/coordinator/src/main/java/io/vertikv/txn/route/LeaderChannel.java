@@ -341,7 +341,7 @@ public final class LeaderChannel {
     return serial;
   }
 
-  /** The same range in another epoch, or a new range: then the line may hold nothing that was placed by the old one. */
+  /** Takes the region's new route. If the range has changed, the line must hold no operation that was placed by the old range. */
   void route(RegionRoute now) {
     if (now.epoch().version() != route.epoch().version()) outdatedAttempt = context.lastAttempt();
     if (now.leaderStore() != route.leaderStore()) loop.execute(this::routeLeaderChanged);

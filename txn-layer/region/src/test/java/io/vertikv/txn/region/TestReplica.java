@@ -10,7 +10,6 @@ import io.vertikv.store.group.GroupLimits;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.LogAdoption;
-import io.vertikv.store.group.OtherStores;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.raftlog.RaftLogConfig;
@@ -115,7 +114,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
         ClusterVersion.newest()), ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),
         all.addresses);
-    wire = new GroupWire(all.loop, this, OtherStores.alwaysReached());
+    wire = new GroupWire(all.loop, this, ConnectedStores.create());
     RegionHost.Hosted hosted = open(all.region, identity);
     for (Map.Entry<Long, RegionRecord> found : RegionHost.found(engine).entrySet()) {
       if (found.getKey() == TestReplicas.REGION) continue;

@@ -13,7 +13,6 @@ import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.GroupHost;
 import io.vertikv.store.group.GroupLimits;
 import io.vertikv.store.group.GroupWire;
-import io.vertikv.store.group.OtherStores;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.group.WriteBehind;
@@ -82,7 +81,7 @@ public final class TestStore implements AutoCloseable {
     PlacementState found = PlacementState.read(engine, ReadTier.DISK);
     oracle = new PlacementGroup(loop, found, (target, entries) -> apply.submit(target, loop, entries));
     GroupHost oracleHost = new GroupHost(loop, writer, apply, engine,
-        new GroupWire(loop, new NoTransport(loop), OtherStores.alwaysReached()),
+        new GroupWire(loop, new NoTransport(loop), ConnectedStores.create()),
         workers,
         RaftConfig.defaults(), GroupLimits.defaults());
     placementGroup = new RaftGroup(oracleHost, RaftGroup.Identity.alone(ORACLE, PEER),
@@ -92,7 +91,7 @@ public final class TestStore implements AutoCloseable {
         RaftConfig.defaults(), GroupLimits.defaults(), config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
         ClusterVersion.newest()), ChangeFormat.NOTHING);
     RegionHost.Environment place = new RegionHost.Environment(RaftGroup.Identity.alone(REGION, PEER), loop,
-        new GroupWire(loop, new NoTransport(loop), OtherStores.alwaysReached()), SnapshotPort.NONE, oracle);
+        new GroupWire(loop, new NoTransport(loop), ConnectedStores.create()), SnapshotPort.NONE, oracle);
     RegionHost.Hosted hosted = TestHosts.open(host, new Region(REGION, range, RegionEpoch.FIRST, alone),
         new ReplicaFactory.Assignment(place, RegionTimings.NONE, new Random(2)));
     region = hosted.executor();

@@ -17,7 +17,6 @@ import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.LoopGroups;
 import io.vertikv.store.group.NewPeers;
-import io.vertikv.store.group.OtherStores;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.RemovalNotices;
 import io.vertikv.store.group.WriteBehind;
@@ -44,6 +43,7 @@ import io.vertikv.store.snapshot.SnapshotStore;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.ConnectedStores;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionTimings;
@@ -198,7 +198,7 @@ final class PeerStore {
     private final MergedReplicas merged;
     private final RemovalNotices notices;
     private final NewPeers newPeers;
-    private final GroupWire wire = new GroupWire(this, this, OtherStores.alwaysReached());
+    private final GroupWire wire = new GroupWire(this, this, ConnectedStores.create());
     boolean dead;
 
     Life() throws IOException {
@@ -228,7 +228,7 @@ final class PeerStore {
         if (quarantine.holds(message.group(), message.toPeer()))
           notices().broken(from, message.group(), message.toPeer());
         return null;
-      }, OtherStores.alwaysReached());
+      }, ConnectedStores.create());
       snapshots = new GroupSnapshots(new GroupSnapshots.Environment(this, workers(), this, engine, files),
           new SnapshotBudget(SNAPSHOTS),
           groups,
