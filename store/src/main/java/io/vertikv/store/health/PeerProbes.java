@@ -31,8 +31,8 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
   private static final long NANOS_PER_MICRO = 1_000;
   /** A shorter round trip counts at once, and a longer one by an eighth, so that one busy turn of a loop changes little. */
   private static final int ROUND_TRIP_SMOOTHING = 8;
-  /** A smaller change of a round trip is not told to the other stores, whose decisions depend on tens of milliseconds. */
-  private static final int TOLD_CHANGE_MICROS_MIN = 2_000;
+  /** A smaller change of a round trip is not reported to the other stores, whose decisions depend on tens of milliseconds. */
+  private static final int REPORTED_CHANGE_MICROS_MIN = 2_000;
 
   /**
    * A store's latest answer. Times are those of the home loop's monotonic clock.
@@ -149,13 +149,13 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     Answer answer = new Answer(status, sentNanos, nowNanos, smoothed(last, nowNanos - sentNanos), sentInRound);
     answers.put(store, answer);
     recent.put(store, answer);
-    if (!isTold(store, answer)) roundTrips = null;
+    if (!isInRoundTrips(store, answer)) roundTrips = null;
     listeners.forEach(listener -> listener.accept(answer));
   }
 
-  private boolean isTold(long store, Answer answer) {
+  private boolean isInRoundTrips(long store, Answer answer) {
     return roundTrips != null && roundTrips.has(store)
-        && Math.abs(roundTrips.microsTo(store) - roundTripMicros(answer)) < TOLD_CHANGE_MICROS_MIN;
+        && Math.abs(roundTrips.microsTo(store) - roundTripMicros(answer)) < REPORTED_CHANGE_MICROS_MIN;
   }
 
   private static long smoothed(Answer last, long nanos) {
