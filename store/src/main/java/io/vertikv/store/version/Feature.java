@@ -60,6 +60,9 @@ public enum Feature {
   /** A demand for history may name ranges, and goes only to the stores that have replicas of its keys. */
   HISTORY_OF_RANGES(23),
 
+  /** A round of eviction does not visit the idle regions, and a store answers with their sum. */
+  IDLE_REGION_SUMS(23),
+
   /** Stores promise each other support, on which the leases of their regions rest. */
   STORE_LEASES(23),
 

@@ -4,8 +4,6 @@ import io.vertikv.resp.evict.RoundAnswer.Candidate;
 import io.vertikv.resp.evict.RoundAnswer.Measured;
 import io.vertikv.resp.evict.RoundRequest.Grant;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.bytes.KeyRange;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Turns the answers of one round into the request of the next, for one limit. No I/O; one thread.
@@ -22,7 +21,7 @@ import java.util.stream.IntStream;
  * <p>Regions are measured at different moments, so the sum of their sizes may exceed the limit although the data never did. But the moment between
  * two rounds lies between the two measurements of every region, and each region reports a lower bound for that whole interval. Only the excess of
  * these bounds is evicted, or makes writers get an error at once. A region that has missed either round counts as empty, so
- * failures delay evictions and cause none.
+ * failures delay evictions and cause none. The same holds for idle regions, which a store adds up until a round asks for a sample.
  */
 final class EvictionPlanner {
   /** For so long writers are slowed down while a size is missing, or while nothing is evicted. */
@@ -90,15 +89,18 @@ final class EvictionPlanner {
     long provenExcess = provenBytes(answers) - limit.bytes();
     long orderedBytes = choose(regions, Math.min(provenExcess, request.wantedBytes()), samples, orders);
     if (!orders.isEmpty()) victimBytes = orderedBytes / sum(orders.values(), Integer::longValue);
-    long bytes = sum(regions, Measured::bytes);
+    SizeSum total = Stream.concat(regions.stream().map(SizeSum::of), answers.values().stream().map(RoundAnswer::idle))
+        .reduce(SizeSum.NONE, SizeSum::plus);
+    boolean complete = total.coversAllKeys();
+    long bytes = total.bytes();
     long excess = bytes - limit.bytes();
-    long keys = limit.evicts() ? sum(regions, Measured::evictableKeys) : 0;
-    exceeded = provenExcess > orderedBytes || exceeded && (excess > 0 || !coverAll(regions));
+    long keys = limit.evicts() ? total.evictableKeys() : 0;
+    exceeded = provenExcess > orderedBytes || exceeded && (excess > 0 || !complete);
     // Without evictable keys the sample is empty, and is wanted only for the lower bounds that come with it.
     long wantedBytes = keys == 0 && exceeded ? 0 : Math.max(0, excess - orderedBytes);
     double share = wantedBytes == 0 || keys == 0 ? 0 : sampleKeys(wantedBytes, bytes / keys, samples) / keys;
-    if (coverAll(regions)) completeMillis = nowMillis;
-    boolean grants = coverAll(regions) || nowMillis - completeMillis > PATIENCE_MILLIS;
+    if (complete) completeMillis = nowMillis;
+    boolean grants = complete || nowMillis - completeMillis > PATIENCE_MILLIS;
     if (!grants) progressMillis = nowMillis;
     Grant grant = grants ? grant(answers.values(), bytes, keys > 0, nowMillis) : null;
     request = new RoundRequest(request.number() + 1, limit, grant, wantedBytes, Math.min(1, share), orders);
@@ -156,15 +158,6 @@ final class EvictionPlanner {
   /** Then one of them is out of date. */
   private static boolean overlap(List<Measured> sorted) {
     return IntStream.range(1, sorted.size()).anyMatch(i -> sorted.get(i - 1).range().overlaps(sorted.get(i).range()));
-  }
-
-  private static boolean coverAll(List<Measured> sorted) {
-    byte[] next = KeyRange.ALL.start();
-    for (Measured region : sorted) {
-      if (!Arrays.equals(region.range().start(), next)) return false;
-      next = region.range().end();
-    }
-    return !sorted.isEmpty() && sorted.getLast().range().unbounded();
   }
 
   private static <T> long sum(Collection<T> items, ToLongFunction<T> value) {

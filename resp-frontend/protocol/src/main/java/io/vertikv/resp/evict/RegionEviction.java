@@ -29,10 +29,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A region's part in the rounds while it is led here: it evicts what was ordered, takes a view, and has a worker measure that. On the region's loop. */
+/**
+ * A region's part in the rounds while it is led here: it evicts what was ordered, takes a view, and has a worker measure that.
+ * A region that is neither written nor sampled for {@link #VIEW_NANOS_MAX} becomes idle: it leaves its figures with {@link LedRegions},
+ * and holds no view until its next write or visit. On the region's loop.
+ */
 final class RegionEviction {
   private static final Logger LOG = LoggerFactory.getLogger(RegionEviction.class);
-  /** An older view is no reason to evict, and is replaced so that the engine can drop overwritten rows. */
+  /** An older view is no reason to evict, and is replaced or released so that the engine can drop overwritten rows. */
   static final long VIEW_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
   private static final int LOCKED_KEYS_MAX = 1024;
 
@@ -41,6 +45,7 @@ final class RegionEviction {
   private final RegionGateway gateway;
   private final RegionJournal journal;
   private final StoreEviction.Ports store;
+  private final LedRegions led;
   private final LongAdder evictedBytes;
   private final VictimSearch search;
   /** Victims that transactions held; they would be chosen again and again. */
@@ -54,15 +59,18 @@ final class RegionEviction {
   private long round;
   private List<Victim> victims = List.of();
   private boolean suspended;
+  private boolean idle;
   private boolean busy;
   private boolean ended;
 
-  RegionEviction(RegionHost.Hosted region, RegionGateway gateway, StoreEviction.Ports store, LongAdder evictedBytes) {
+  RegionEviction(RegionHost.Hosted region, RegionGateway gateway, StoreEviction.Ports store, LedRegions led,
+      LongAdder evictedBytes) {
     id = region.id();
     loop = region.loop();
     journal = region.executor().runner().journal();
     this.gateway = gateway;
     this.store = store;
+    this.led = led;
     this.evictedBytes = evictedBytes;
     RegionUsage usage = new RegionUsage(store.eviction(), loop::nanoTime);
     journal.recordUsageIn(usage);
@@ -88,6 +96,7 @@ final class RegionEviction {
 
   /** @param then gets null if the size is not known */
   void visit(RoundRequest request, Consumer<Measured> then) {
+    becomeActive();
     if (!busy && !journal.isContinuous()) forget();
     if (busy || size == null) {
       then.accept(null);
@@ -96,13 +105,34 @@ final class RegionEviction {
     int ordered = round == request.number() - 1 ? request.orders().getOrDefault(id, 0) : 0;
     List<Victim> chosen = victims.subList(0, Math.clamp(ordered, 0, victims.size()));
     victims = List.of();
-    if (chosen.isEmpty() && !request.samples() && written.isEmpty() && isViewRecent()) {
+    if (chosen.isEmpty() && !request.samples() && written.isEmpty() && (isViewRecent() || mayBecomeIdle())) {
       round = request.number();
-      then.accept(measured(request, 0, Sample.NONE));
+      Measured unchanged = measured(request, 0, Sample.NONE);
+      if (!isViewRecent() && mayBecomeIdle()) becomeIdle(unchanged);
+      then.accept(unchanged);
       return;
     }
     busy = true;
     evict(chosen, request.limit(), () -> submit(new Measurement(request, then)));
+  }
+
+  /** The end of a suspension writes no row, so only a measurement notices it. */
+  private boolean mayBecomeIdle() { return store.sumsIdle().getAsBoolean() && !suspended && journal.isApplied(); }
+
+  private void becomeIdle(Measured figures) {
+    idle = true;
+    view.close();
+    view = null;
+    journal.onNextChange(this::becomeActive);
+    led.becameIdle(id, SizeSum.of(figures));
+  }
+
+  /** The engine does not have the write that ends the idle time yet, so its rows are still those that were measured. */
+  private void becomeActive() {
+    if (!idle) return;
+    idle = false;
+    if (journal.isContinuous()) view = journal.appliedView();
+    led.becameActive(id);
   }
 
   private void evict(List<Victim> chosen, SizeLimit limit, Runnable then) {

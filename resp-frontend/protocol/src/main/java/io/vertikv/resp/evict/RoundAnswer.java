@@ -14,14 +14,18 @@ import java.util.function.Supplier;
  * version u8 = 1 | maxmemory varint | policy u8 | demand varint | evicted varint | count varint | region*
  * region: id varint | start sized | end sized | bytes varint | least bytes varint | evictable keys varint | sampled keys varint
  *     | count varint | (rank u64 | bytes varint)*
+ * version u8 = 2 | the same | of the idle regions: bytes varint | evictable keys varint | digest of their ranges u64
  * </pre>
  *
  * @param limit        the store's own
  * @param demandBytes  see {@link WriteCredit#demandBytes}
  * @param evictedBytes since its last answer
  * @param regions      those that it leads and has measured in time
+ * @param idle         the regions that it leads and has not visited; none before {@link io.vertikv.store.version.Feature#IDLE_REGION_SUMS}
  */
-record RoundAnswer(SizeLimit limit, long demandBytes, long evictedBytes, List<Measured> regions) {
+record RoundAnswer(SizeLimit limit, long demandBytes, long evictedBytes, List<Measured> regions, SizeSum idle) {
+  private static final int VERSION_WITH_SUM = 2;
+
   /**
    * @param leastBytes the region was never smaller since it was measured in the last round; 0 if that is not proven
    * @param candidates the best of the sample, by falling rank
@@ -33,22 +37,27 @@ record RoundAnswer(SizeLimit limit, long demandBytes, long evictedBytes, List<Me
   record Candidate(long rank, long bytes) {}
 
   byte[] encode() {
-    ByteWriter out = RoundRequest.write(limit, new ByteWriter().u8(RoundRequest.VERSION));
+    boolean hasSum = !idle.equals(SizeSum.NONE);
+    ByteWriter out = RoundRequest.write(limit, new ByteWriter().u8(hasSum ? VERSION_WITH_SUM : RoundRequest.VERSION));
     out.varint(demandBytes).varint(evictedBytes).varint(regions.size());
     for (Measured each : regions) {
       out.varint(each.region).sized(each.range.start()).sized(each.range.end()).varint(each.bytes);
       out.varint(each.leastBytes).varint(each.evictableKeys).varint(each.sampledKeys).varint(each.candidates.size());
       for (Candidate candidate : each.candidates) out.u64(candidate.rank).varint(candidate.bytes);
     }
+    if (hasSum) out.varint(idle.bytes()).varint(idle.evictableKeys()).u64(idle.rangeDigest());
     return out.toByteArray();
   }
 
   static RoundAnswer decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    RoundRequest.expectVersion(in);
+    boolean hasSum = bytes.length > 0 && bytes[0] == VERSION_WITH_SUM;
+    if (hasSum) in.skip(1);
+    else RoundRequest.expectVersion(in);
     RoundAnswer answer = new RoundAnswer(RoundRequest.readLimit(in), in.varint(), in.varint(),
         list(in, () -> new Measured(in.varint(), new KeyRange(in.sized(), in.sized()), in.varint(), in.varint(),
-            in.varint(), in.varint(), list(in, () -> new Candidate(in.u64(), in.varint())))));
+            in.varint(), in.varint(), list(in, () -> new Candidate(in.u64(), in.varint())))),
+        hasSum ? new SizeSum(in.varint(), in.varint(), in.u64()) : SizeSum.NONE);
     in.expectEnd();
     return answer;
   }

@@ -11,9 +11,7 @@ import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedSet;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -35,14 +33,15 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
    * @param transport of the home loop
    * @param others    the ids of all other stores
    * @param ready     false while the cluster's version lacks eviction, or the node has not read the stored settings
+   * @param sumsIdle  whether the cluster's version lets an answer add up the idle regions; any thread
    */
   public record Ports(long store, Loop home, Transport transport, Supplier<List<Long>> others, Executor workers,
-      BooleanSupplier ready, Eviction eviction, ExpiredKeys expired) {}
+      BooleanSupplier ready, BooleanSupplier sumsIdle, Eviction eviction, ExpiredKeys expired) {}
 
   private final Ports ports;
   private final Eviction eviction;
   private final EvictionRounds rounds;
-  private final Map<Long, RegionEviction> regions = new ConcurrentSkipListMap<>();
+  private final LedRegions regions = new LedRegions();
   /** They are scanned one at a time, to leave workers and disk to the clients. */
   private final SequencedSet<RegionEviction> uncounted = new LinkedHashSet<>();
   private final LongAdder evictedBytes = new LongAdder();
@@ -52,6 +51,8 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
   private volatile long firstRegion;
   private volatile boolean stopped;
   private volatile long grantedMillis;
+  /** The limit of the last round. Its policy says which keys the idle regions have counted as evictable. */
+  private SizeLimit askedLimit = SizeLimit.NONE;
   private long askedMillis;
   private long unreportedBytes;
   private boolean measuring;
@@ -71,7 +72,7 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
   /** The region is served here; on its loop. */
   public void begins(RegionHost.Hosted region, RegionGateway whereLed) {
     ends(region);
-    regions.put(region.id(), new RegionEviction(region, whereLed, ports, evictedBytes));
+    regions.add(region.id(), new RegionEviction(region, whereLed, ports, regions, evictedBytes));
     if (region.region().range().start().length > 0) return;
     firstRegion = region.id();
     if (eviction.limit().bytes() > 0) ports.home().execute(rounds::start);
@@ -120,14 +121,14 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
     if (!measuring) return;
     measuring = false;
     uncounted.clear();
-    regions.values().forEach(region -> region.loop().execute(region::forget));
+    regions.all().forEach(region -> region.loop().execute(region::forget));
   }
 
   long nowMillis() { return TimeUnit.NANOSECONDS.toMillis(ports.home().nanoTime()); }
 
   SizeLimit limit() { return ports.ready().getAsBoolean() ? eviction.limit() : SizeLimit.NONE; }
 
-  boolean leadsFirstRegion() { return !stopped && regions.containsKey(firstRegion); }
+  boolean leadsFirstRegion() { return !stopped && regions.has(firstRegion); }
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> reply) {
@@ -140,17 +141,20 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
   void answer(RoundRequest request, Consumer<RoundAnswer> then) {
     SizeLimit limit = limit();
     if (stopped || !request.limit().equals(limit)) {
-      then.accept(new RoundAnswer(limit, 0, 0, List.of()));
+      then.accept(new RoundAnswer(limit, 0, 0, List.of(), SizeSum.NONE));
       return;
     }
     measuring = true;
     askedMillis = nowMillis();
-    Visits visits = new Visits(request, then);
+    // A sample comes from all regions, and only a visit proves a region's lower bound.
+    LedRegions.Round round = regions.round(request.samples() || !limit.equals(askedLimit));
+    askedLimit = limit;
+    Visits visits = new Visits(request, round.idle(), then);
     if (request.grant() != null) {
       grantedMillis = askedMillis;
       eviction.follow(request);
     }
-    regions.values().forEach(visits::add);
+    round.visited().forEach(visits::add);
     visits.returned();
   }
 
@@ -167,6 +171,7 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
   /** Collects the regions' figures for one round. */
   private final class Visits {
     private final RoundRequest request;
+    private final SizeSum idle;
     private final Consumer<RoundAnswer> then;
     private final long demandBytes = eviction.credit().demandBytes();
     private final List<Measured> measured = new ArrayList<>();
@@ -175,8 +180,9 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
     private int awaited = 1;
     private boolean sent;
 
-    Visits(RoundRequest request, Consumer<RoundAnswer> then) {
+    Visits(RoundRequest request, SizeSum idle, Consumer<RoundAnswer> then) {
       this.request = request;
+      this.idle = idle;
       this.then = then;
     }
 
@@ -201,7 +207,7 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
       sent = true;
       long bytes = evictedBytes.sumThenReset();
       unreportedBytes += bytes;
-      then.accept(new RoundAnswer(request.limit(), demandBytes, bytes, List.copyOf(measured)));
+      then.accept(new RoundAnswer(request.limit(), demandBytes, bytes, List.copyOf(measured), idle));
     }
   }
 }

@@ -36,8 +36,10 @@ class EvictionPlannerTest {
     return new Measured(id, range, bytes, leastBytes, 0, 0, List.of());
   }
 
-  private RoundRequest round(Measured... regions) {
-    planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 0, List.of(regions))), 5, nowMillis);
+  private RoundRequest round(Measured... regions) { return round(SizeSum.NONE, regions); }
+
+  private RoundRequest round(SizeSum idle, Measured... regions) {
+    planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 0, List.of(regions), idle)), 5, nowMillis);
     return planner.request();
   }
 
@@ -92,6 +94,27 @@ class EvictionPlannerTest {
   }
 
   @Test
+  void idleRegionsCountForTheSizeButProveNoExcess() {
+    SizeSum idle = SizeSum.of(region(2, RIGHT, 60_000, 60_000));
+    for (int i = 0; i < 3; i++) {
+      RoundRequest next = round(idle, region(1, LEFT, 50_000, 50_000, 1));
+      assertEquals(110_000, next.grant().storedBytes());
+      assertTrue(next.samples());
+      assertEquals(Map.of(), next.orders());
+    }
+  }
+
+  @Test
+  void aSumWithAGapOrAnOverlapGivesNoGrant() {
+    SizeSum left = SizeSum.of(region(1, LEFT, 10, 0));
+    SizeSum right = SizeSum.of(region(2, RIGHT, 10, 0));
+    assertEquals(20, round(left.plus(right)).grant().storedBytes());
+    for (SizeSum wrong : List.of(SizeSum.NONE, left, right, left.plus(left), left.plus(right).plus(right)))
+      assertNull(round(wrong).grant());
+    assertNull(round(left.plus(right), region(3, KeyRange.ALL, 20, 0)).grant());
+  }
+
+  @Test
   void writersWaitAboveTheMarginAndAreRefusedIfNothingIsEvicted() {
     assertEquals(4_000, round(region(1, KeyRange.ALL, 102_000, 0)).grant().creditBytes());
     assertEquals(new RoundRequest.Grant(110_000, 0, false), round(region(1, KeyRange.ALL, 110_000, 0)).grant());
@@ -103,7 +126,7 @@ class EvictionPlannerTest {
   @Test
   void farAboveTheLimitWritersGetCreditOnlyWhileTheSizeFalls() {
     List<Long> credits = LongStream.of(200_000, 220_000, 210_000, 190_000).mapToObj(bytes -> {
-      planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)))), 5, 0);
+      planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)), SizeSum.NONE)), 5, 0);
       return planner.request().grant().creditBytes();
     }).toList();
     assertEquals(List.of(500L, 0L, 0L, 500L), credits);
@@ -134,8 +157,11 @@ class EvictionPlannerTest {
     assertEquals("18010000000000000007a08d060501020301043fe0000000000000010506",
         HexFormat.of().formatHex(request.encode()));
     assertEquals(request, RoundRequest.decode(request.encode()));
-    RoundAnswer answer = new RoundAnswer(LIMIT, 1, 2, List.of(region(3, LEFT, 5, 4, 6)));
+    RoundAnswer answer = new RoundAnswer(LIMIT, 1, 2, List.of(region(3, LEFT, 5, 4, 6)), SizeSum.NONE);
     assertEquals("01a08d06050102010300010905043232010000000000000006e807", HexFormat.of().formatHex(answer.encode()));
     assertEquals(answer, RoundAnswer.decode(answer.encode()));
+    RoundAnswer summed = new RoundAnswer(LIMIT, 1, 2, List.of(), SizeSum.of(region(3, LEFT, 5, 0)));
+    assertEquals("02a08d06050102000532a62e9012e6d7417d", HexFormat.of().formatHex(summed.encode()));
+    assertEquals(summed, RoundAnswer.decode(summed.encode()));
   }
 }

@@ -14,6 +14,7 @@ import io.vertikv.resp.session.operation.SessionOperationReader;
 import io.vertikv.server.feature.FeatureHost;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +62,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     eviction = new StoreEviction(new StoreEviction.Ports(ports.store(), links.home(), links.transport(links.home()),
         routing::others, ports.storage().workers(),
         () -> frontEnd.hasStoredConfig() && !engineWanted.getAsBoolean(),
-        frontEnd.eviction(), frontEnd.expired()));
+        () -> ports.version().supports(Feature.IDLE_REGION_SUMS), frontEnd.eviction(), frontEnd.expired()));
     store.handle(RequestKind.EVICTION, eviction);
     FeatureHost host = new FeatureHost(ports.member().identity(), ports.member().isAlone(), ports.version(),
         links.home(),

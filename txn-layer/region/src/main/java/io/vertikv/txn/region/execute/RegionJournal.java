@@ -27,6 +27,8 @@ public final class RegionJournal {
   private final BatchQueue batches;
   /** Null: nothing is noted. */
   private WrittenRows written;
+  /** Null: nobody waits for the next change. */
+  private Runnable changeListener;
 
   RegionJournal(Engine engine, RegionBounds bounds, RegionTx tx, PendingIndex index, UnappliedBatches unapplied,
       BatchQueue batches) {
@@ -54,8 +56,7 @@ public final class RegionJournal {
   /** Within an operation, which completes when the view's state is committed. Later writes are noted in {@code next}. */
   public RegionView view(WrittenRows next) {
     tx.run().gateOnEverything();
-    List<OverlayCursor.Entry> rows = new ArrayList<>();
-    index.forEach(row -> rows.add(new OverlayCursor.Entry(row.key, row.value)));
+    List<OverlayCursor.Entry> rows = pendingRows();
     List<Batch.Reminder> tasks = Stream.concat(unapplied.stream(), Stream.of(batches.open()))
         .flatMap(batch -> batch.reminders.stream())
         .filter(each -> each.newDueMillis() != 0 && each.newDueMillis() < Tx.DUE_MILLIS_MIN).toList();
@@ -63,15 +64,41 @@ public final class RegionJournal {
     return new RegionView(bounds.region(), engine.snapshot(), rows, tasks);
   }
 
+  private List<OverlayCursor.Entry> pendingRows() {
+    List<OverlayCursor.Entry> rows = new ArrayList<>();
+    index.forEach(row -> rows.add(new OverlayCursor.Entry(row.key, row.value)));
+    return rows;
+  }
+
+  /** True if the engine has all rows that were written. */
+  public boolean isApplied() { return unapplied.isEmpty() && pendingRows().isEmpty(); }
+
+  /** The region as the engine has it, without the unapplied writes. The noted rows stay as they are. */
+  public RegionView appliedView() { return new RegionView(bounds.region(), engine.snapshot(), List.of(), List.of()); }
+
+  /** The latest listener runs once: when a row is noted, which is before the engine gets that row, or when the journal stops. */
+  public void onNextChange(Runnable listener) { changeListener = listener; }
+
   /** False if more than single rows have changed since the last view: by a split, a merge, a deleted range or a change of leader. */
   public boolean isContinuous() {
     return written != null;
   }
 
-  public void stop() { written = null; }
+  public void stop() {
+    written = null;
+    changed();
+  }
 
   /** An operation has run, and its writes stay. */
   void ran() {
-    if (written != null) tx.undo().eachWritten(row -> written.add(row.key, row.value));
+    if (written == null) return;
+    tx.undo().eachWritten(row -> written.add(row.key, row.value));
+    if (!written.isEmpty()) changed();
+  }
+
+  private void changed() {
+    Runnable listener = changeListener;
+    changeListener = null;
+    if (listener != null) listener.run();
   }
 }

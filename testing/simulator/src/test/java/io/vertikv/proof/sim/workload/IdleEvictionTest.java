@@ -1,0 +1,163 @@
+package io.vertikv.proof.sim.workload;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.vertikv.proof.sim.kernel.SimRandom;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimTrace;
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.node.CostCounts;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.VisitKind;
+import io.vertikv.proof.sim.profile.ClusterSize;
+import io.vertikv.proof.sim.profile.SizedProfile;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.resp.evict.EvictionPolicy;
+import io.vertikv.resp.evict.SizeLimit;
+import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code maxmemory} on a cluster whose regions are not written for a while. */
+class IdleEvictionTest {
+  private static final long LIMIT_BYTES = 200_000;
+  private static final String VALUE = "v".repeat(4_000);
+  private static final int KEYS = 30;
+  /** After so long without a write, all regions are idle. */
+  private static final long IDLE_MILLIS = 5_000;
+
+  @Test
+  void roundsCostTheSameAmongMoreIdleRegions() {
+    RoundCosts few = costsOfRounds(6);
+    RoundCosts many = costsOfRounds(120);
+    assertTrue(few.tasks > 0 && many.tasks <= 1.5 * few.tasks && many.bytes <= 1.5 * few.bytes, many + " and " + few);
+  }
+
+  /** What a limit adds to two idle seconds. */
+  private record RoundCosts(long tasks, long bytes) {}
+
+  private static RoundCosts costsOfRounds(int regions) {
+    try (Cache cache = new Cache(regions)) {
+      CostCounts without = cache.pass(2_000);
+      cache.limit(LIMIT_BYTES, EvictionPolicy.ALLKEYS_LRU);
+      cache.ask("SET", "key", VALUE);
+      cache.pass(2 * IDLE_MILLIS);
+      CostCounts with = cache.pass(2_000);
+      assertTrue(cache.reportedBytes() > VALUE.length());
+      return new RoundCosts(with.visits().get(VisitKind.LOOP_TASKS) - without.visits().get(VisitKind.LOOP_TASKS),
+          with.allBytes() - without.allBytes());
+    }
+  }
+
+  @Test
+  void theFirstChangeOfAnIdleRegionIsMeasuredExactly() {
+    try (Cache cache = filled(EvictionPolicy.ALLKEYS_LRU)) {
+      for (String command : List.of("SET key0 short", "DEL key1", "MSET key2 a key3 b key4 c", "RENAME key5 key6", "FLUSHALL")) {
+        cache.pass(IDLE_MILLIS);
+        long before = cache.reportedBytes();
+        cache.ask(command.split(" ", -1));
+        cache.pass(1_000);
+        assertTrue(cache.reportedBytes() < before, command);
+        assertEquals(cache.usedBytes(), cache.reportedBytes(), command);
+      }
+    }
+  }
+
+  @Test
+  void idleRegionsEvictWhenTheirKeysBecomeEvictable() {
+    try (Cache cache = filled(EvictionPolicy.VOLATILE_LRU)) {
+      cache.limit(LIMIT_BYTES / 2, EvictionPolicy.VOLATILE_LRU);
+      cache.pass(IDLE_MILLIS);
+      assertTrue(cache.usedBytes() > LIMIT_BYTES / 2);
+      cache.limit(LIMIT_BYTES / 2, EvictionPolicy.ALLKEYS_LRU);
+      cache.pass(IDLE_MILLIS);
+      assertJustBelow(LIMIT_BYTES / 2, cache);
+    }
+  }
+
+  @Test
+  void idleRegionsMakeRoomForAWriteElsewhere() {
+    try (Cache cache = filled(EvictionPolicy.ALLKEYS_LRU)) {
+      cache.pass(IDLE_MILLIS);
+      cache.ask("SET", "key0", VALUE.repeat(KEYS));
+      cache.pass(IDLE_MILLIS);
+      assertJustBelow(LIMIT_BYTES, cache);
+    }
+  }
+
+  private static void assertJustBelow(long limitBytes, Cache cache) {
+    long used = cache.usedBytes();
+    assertTrue(used <= limitBytes && used > limitBytes - 2L * VALUE.length(), used + " bytes");
+    assertEquals(used, cache.reportedBytes());
+  }
+
+  private static Cache filled(EvictionPolicy policy) {
+    Cache cache = new Cache(6);
+    cache.limit(LIMIT_BYTES, policy);
+    for (int i = 0; i < KEYS; i++) cache.ask("SET", "key" + i, VALUE);
+    return cache;
+  }
+
+  /** Three stores without faults, and one client. */
+  private static final class Cache extends ConnectedClient implements AutoCloseable {
+    private final SimScheduler time;
+    private final SimCluster cluster;
+    private final List<WireReply> replies = new ArrayList<>();
+
+    Cache(int regions) {
+      SimRandom random = new SimRandom(1);
+      time = new SimScheduler(random.of("ties"));
+      cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE,
+          new SizedProfile(random, new ClusterSize(3, regions)));
+      pass(2 * IDLE_MILLIS);
+      connectTo(cluster, cluster.nodes().getFirst().store());
+    }
+
+    void limit(long bytes, EvictionPolicy policy) { cluster.limitSize(new SizeLimit(bytes, policy)); }
+
+    CostCounts pass(long millis) {
+      long endNanos = time.nowNanos() + millis * SimScheduler.MILLI;
+      while (time.nowNanos() < endNanos) step();
+      return cluster.costs().take();
+    }
+
+    private void step() { if (time.step()) cluster.look(); }
+
+    void ask(String... command) {
+      send(List.of(List.of(command)));
+      long endNanos = time.nowNanos() + 30_000 * SimScheduler.MILLI;
+      while (replies.isEmpty() && time.nowNanos() < endNanos) step();
+      assertEquals(1, replies.size(), command[0]);
+      WireReply reply = replies.removeFirst();
+      assertFalse(reply instanceof WireReply.Failure, reply::toString);
+    }
+
+    /** The committed rows, all of which are strings. */
+    long usedBytes() {
+      long bytes = 0;
+      try (EngineCursor rows = cluster.ledger().reference().engine().cursor(Family.WRITE, RedisKeys.chosenDatabases(), ReadTier.DISK)) {
+        while (rows.next()) bytes += rows.key().length + rows.value().length;
+      }
+      return bytes;
+    }
+
+    long reportedBytes() { return cluster.nodes().getLast().store().front().eviction().storedBytes(); }
+
+    @Override
+    void heard(WireReply reply) { replies.add(reply); }
+
+    @Override
+    void lost() { fail("the connection has ended"); }
+
+    @Override
+    public void close() { for (SimNode node : cluster.nodes()) node.store().close(); }
+  }
+}
