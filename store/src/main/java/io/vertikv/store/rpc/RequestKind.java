@@ -45,8 +45,8 @@ public enum RequestKind {
   CLIENT_PAUSE(33),
   /** The sums of the counters of the regions that a store leads. */
   COUNTERS(40),
-  /** Reads of many regions that a store leads. */
-  READ_BATCH(41),
+  /** Operations for many regions that a store leads. */
+  OPERATION_BATCH(41),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

@@ -42,8 +42,8 @@ public enum Feature {
   /** A store sums up the counters of its regions for DBSIZE and INFO. */
   STORE_COUNTERS(23),
 
-  /** A store runs reads at many of its regions for one request. */
-  READ_BATCHES(23),
+  /** A store runs operations at many of its regions for one request. */
+  OPERATION_BATCHES(23),
 
   /** A share of a flush names the range that it may delete, so several regions may be asked at a time. */
   PARALLEL_FLUSH(23),

@@ -89,8 +89,8 @@ final class KeyspaceFigures implements FanOut.Task<TaskRun, RegionFailure> {
   public int batchWindow(int taken) { return taken == 0 ? 0 : FanOut.BATCH_MAX; }
 
   @Override
-  public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<TaskRun>>> then) {
-    VisitOperation.readBatch(session, parts.stream().map(this::countOf).toList(), then);
+  public LoopPromise<Map<Integer, FanOut.Answer<TaskRun>>, RegionFailure> visitInBatch(List<KeyRange> parts) {
+    return VisitOperation.sendInBatch(session, parts.stream().map(this::countOf).toList());
   }
 
   @Override

@@ -23,6 +23,7 @@ import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.ReplicationWaitHandle;
@@ -235,9 +236,9 @@ public final class FrontLoop {
   /** See {@link RegionGateway#readNow}. */
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
 
-  /** See {@link RegionGateway#readInBatch}. */
-  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
-    gateway.readInBatch(reads, then);
+  /** See {@link RegionGateway#runInBatch}. */
+  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+    gateway.runInBatch(operations, then, failed);
     turn.submitted();
   }
 

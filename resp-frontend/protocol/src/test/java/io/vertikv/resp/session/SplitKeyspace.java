@@ -65,11 +65,11 @@ public final class SplitKeyspace implements RegionGateway {
   private int asked;
   private boolean walking;
   private boolean reversed;
-  /** Null: no read is run in a batch. */
+  /** Null: no operation is run in a batch. */
   private Predicate<byte[]> batched;
   private final List<Runnable> batches = new ArrayList<>();
   private int roundTrips;
-  private int batchedReads;
+  private int batchedOperations;
 
   public SplitKeyspace(OperationReader reader) {
     this.reader = reader;
@@ -134,10 +134,13 @@ public final class SplitKeyspace implements RegionGateway {
     of(key).leases = RetentionLeases.NONE.with(lease);
   }
 
+  /** Gives settings to the key's region alone. */
+  public void settle(byte[] key, SharedSettings settings) { of(key).settle(settings); }
+
   /** Operations so far; one that walks is many. */
   public int asked() { return asked; }
 
-  /** Batches run the reads of the keys that pass the test, at the next flush. */
+  /** Batches run the operations of the keys that pass the test, at the next flush. */
   public void runInBatches(Predicate<byte[]> keys) {
     batched = keys;
   }
@@ -145,24 +148,26 @@ public final class SplitKeyspace implements RegionGateway {
   /** The flushes so far that have had something to send. */
   public int roundTrips() { return roundTrips; }
 
-  public int batchedReads() { return batchedReads; }
+  public int batchedOperations() { return batchedOperations; }
 
   @Override
-  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
     BitSet done = new BitSet();
     if (batched == null) {
       then.accept(done);
       return;
     }
     batches.add(() -> {
-      for (int i = 0; i < reads.size(); i++) {
+      for (int i = 0; i < operations.size(); i++) {
         List<byte[]> keys = new ArrayList<>();
-        reads.get(i).routingKeys(keys::add);
+        operations.get(i).routingKeys(keys::add);
         if (!batched.test(keys.getFirst())) continue;
-        travel((PortableOperation) reads.get(i), of(keys.getFirst()));
+        interruptIfDue();
+        travel((PortableOperation) operations.get(i), of(keys.getFirst()));
+        data.commit();
         done.set(i);
       }
-      batchedReads += done.cardinality();
+      batchedOperations += done.cardinality();
       then.accept(done);
     });
   }
@@ -231,13 +236,8 @@ public final class SplitKeyspace implements RegionGateway {
       return;
     }
     asked++;
-    if (interrupting != null && interruptedAfter-- == 0) {
-      Runnable now = interrupting;
-      interrupting = null;
-      now.run();
-      // The interruption may have split or merged the region.
-      if (its.size() == 1) operation.routingKeys(key -> its.set(0, of(key)));
-    }
+    // The interruption may have split or merged the region.
+    if (interruptIfDue() && its.size() == 1) operation.routingKeys(key -> its.set(0, of(key)));
     if (its.size() > 1 && mayBeWide(operation)) {
       runWide(operation);
       return;
@@ -267,6 +267,14 @@ public final class SplitKeyspace implements RegionGateway {
     }
     data.commit();
     operation.completed();
+  }
+
+  private boolean interruptIfDue() {
+    if (interrupting == null || interruptedAfter-- != 0) return false;
+    Runnable now = interrupting;
+    interrupting = null;
+    now.run();
+    return true;
   }
 
   private boolean mayBeWide(RegionOperation operation) {

@@ -26,7 +26,7 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.LocalReplica;
-import io.vertikv.txn.route.ReadBatchSender;
+import io.vertikv.txn.route.OperationBatchSender;
 import io.vertikv.txn.route.RegionRouter;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.StoreSyncs;
@@ -34,7 +34,7 @@ import io.vertikv.txn.route.cache.RelayedLeaders;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
 import io.vertikv.txn.route.remote.OperationServer;
-import io.vertikv.txn.route.remote.ReadBatchServer;
+import io.vertikv.txn.route.remote.OperationBatchServer;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class StoreRouting {
   /** By loop. */
   private final List<LoopCounters> loopCounters = new ArrayList<>();
   private final CounterServer counterServer;
-  private final ReadBatchServer batchServer;
+  private final OperationBatchServer batchServer;
   private final RemoteRoutes remote;
   private final RelayedLeaders relayedLeaders;
   private Runnable learned = () -> {};
@@ -84,7 +84,7 @@ public final class StoreRouting {
             new LocalReplica(hosted.id(), ports.store(), hosted.loop(), hosted.executor(),
                 hosted.executor().reads()::read, hosted.executor().runner().sharedRows(), leader),
             leader));
-    batchServer = new ReadBatchServer(ports.store(), loop, transport, replicas);
+    batchServer = new OperationBatchServer(ports.store(), loop, transport, replicas);
     for (StoreLoop each : loops.all()) ofLoops.add(ofLoop(each));
     remote = new RemoteRoutes(ports.store(), routes, replicas, new RouteLookup(loop, transport, this::others),
         ports.links()::canAsk,
@@ -94,7 +94,7 @@ public final class StoreRouting {
     counterServer = new CounterServer(ports.store(), loop, transport, loopCounters);
     store.handle(RequestKind.COUNTERS, counterServer);
     store.handle(RequestKind.LEADERS, relayedLeaders);
-    store.handle(RequestKind.READ_BATCH, batchServer);
+    store.handle(RequestKind.OPERATION_BATCH, batchServer);
     store.handle(RequestKind.ROOM, ofLoops.getFirst().fullDisk);
     store.handle(RequestKind.ROUTES, RouteLookup.dispatcher(routes, transport));
     store.handle(RequestKind.SYNCED, StoreSyncs.handler(loop, transport, ports.storage()::whenSynced));
@@ -117,8 +117,8 @@ public final class StoreRouting {
         new RouteLookup(at, transport, this::others), config, ports.secureRandom().get());
     router.runWide(ports.probe().coordinator(coordinator(at, router)));
     router.askDisks(new StoreSyncs(at, transport, ports.store(), ports.storage()::whenSynced));
-    router.sendBatches(new ReadBatchSender(
-        new ReadBatchSender.Environment(at, transport, routes, replicas, ports.version(), batchServer)));
+    router.sendBatches(new OperationBatchSender(
+        new OperationBatchSender.Environment(at, transport, routes, replicas, ports.version(), batchServer)));
     return router;
   }
 

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
  * ended.</b> That is the only rule for splits and merges: the rest of a part whose answer ends early is visited next, and a part that
  * begins inside an earlier answer is dropped. So a task sees what a walk from region to region would see, whatever its window is.
  *
- * <p>A task that only reads has two ways to ask stores instead of regions. After the first answer it may cover the rest
- * {@linkplain Task#askStores by their sums}. And it may read thousands of parts {@linkplain Task#readBatch in a batch}, with one request
- * for each store. Either way the stores may leave gaps, which are visited in the window.
+ * <p>A task has two ways to ask stores instead of regions. After the first answer it may cover the rest
+ * {@linkplain Task#askStores by their sums}. And it may visit thousands of parts {@linkplain Task#visitInBatch in a batch}, with one
+ * request for each store. Either way the stores may leave gaps, which are visited in the window.
  *
  * @param <A> a region's answer
  * @param <F> a failure
@@ -63,17 +63,16 @@ public final class FanOut<A, F> {
       return 1;
     }
 
-    /** As {@link #window}, for parts that are read in batches; 0: none is. A task that writes has no batches. */
+    /** As {@link #window}, for parts that are visited in batches; 0: none is. */
     default int batchWindow(int taken) {
       return 0;
     }
 
     /**
-     * Asks as {@link #visitAhead} does, with one request for each store. It never fails, and its answers are short.
-     *
-     * @param then gets the answers by the indexes of their parts; a part without one is a gap
+     * Asks as {@link #visitAhead} does, with one request for each store, and gives short answers by the indexes of their parts. A part
+     * without an answer is a gap, in which nothing was written.
      */
-    default void readBatch(List<KeyRange> parts, Consumer<Map<Integer, Answer<A>>> then) { then.accept(Map.of()); }
+    default LoopPromise<Map<Integer, Answer<A>>, F> visitInBatch(List<KeyRange> parts) { return LoopPromise.of(Map.of()); }
 
     /** True: the end waits for all visits, so that none takes effect after it. */
     default boolean writes() {
@@ -140,12 +139,12 @@ public final class FanOut<A, F> {
   private final ArrayDeque<Part<A>> parts = new ArrayDeque<>();
   /** The parts that the last batch has left without an answer, and that are not visited yet; in order. */
   private final ArrayDeque<Part<A>> batchGaps = new ArrayDeque<>();
-  /** Follows what the stores have covered, so that batches end where answers are long, reads are slow or stores know no batches. */
+  /** Follows what the stores have covered, so that batches end where answers are long, regions are slow or stores know no batches. */
   private int batchLimit = BATCH_MAX;
-  private boolean readingBatch;
+  private boolean batchUnderWay;
   /** The number of parts that take a place in the window. */
   private int visited;
-  /** Includes the visits of dropped parts. */
+  /** Includes a batch, and the visits of dropped parts. */
   private int underWay;
   private int taken;
   private boolean askingStores;
@@ -204,7 +203,7 @@ public final class FanOut<A, F> {
     if (first != null && isDeclined(first)) return visitAgain();
     if (first != null && first.answer != null) take(removeFirst());
     else if (first == null && targets.isEmpty()) endWith(End.COVERED);
-    else if (writingAlone || readingBatch || visited >= task.window(taken)) return false;
+    else if (writingAlone || batchUnderWay || visited >= task.window(taken)) return false;
     else if (!batchGaps.isEmpty()) visit(batchGaps.removeFirst());
     else if (!targets.isEmpty() && parts.size() < task.window(taken)) askForNextParts();
     else return false;
@@ -234,8 +233,9 @@ public final class FanOut<A, F> {
     return true;
   }
 
+  /** No visit is under way, so a part without an answer is a gap. */
   private byte[] endOfUncovered(Target target) {
-    for (Part<A> part : parts) if (part.target == target && !isDeclined(part)) return part.range.start();
+    for (Part<A> part : parts) if (part.target == target && part.answer != null && !isDeclined(part)) return part.range.start();
     return target.end;
   }
 
@@ -250,13 +250,15 @@ public final class FanOut<A, F> {
     List<Part<A>> batch = new ArrayList<>();
     while (batch.size() < room && !targets.isEmpty()) batch.add(cutNextPart());
     if (batch.size() < BATCH_MIN) batchGaps.addAll(batch);
-    else read(batch);
+    else visitInBatch(batch);
   }
 
-  private void read(List<Part<A>> batch) {
-    readingBatch = true;
-    task.readBatch(batch.stream().map(part -> part.range).toList(), answers -> {
-      readingBatch = false;
+  private void visitInBatch(List<Part<A>> batch) {
+    underWay++;
+    batchUnderWay = true;
+    task.visitInBatch(batch.stream().map(part -> part.range).toList()).start(answers -> {
+      underWay--;
+      batchUnderWay = false;
       batchLimit = Math.min(BATCH_MAX, 2 * (answers.size() == batch.size() ? batchLimit : answers.size()));
       for (int i = 0; i < batch.size(); i++) {
         Part<A> part = batch.get(i);
@@ -264,7 +266,7 @@ public final class FanOut<A, F> {
         if (part.answer == null && !part.isRemoved) batchGaps.add(part);
       }
       advance();
-    });
+    }, this::visitFailed);
   }
 
   private Part<A> cutNextPart() {
@@ -290,12 +292,14 @@ public final class FanOut<A, F> {
       underWay--;
       part.answer = answer;
       advance();
-    }, failure -> {
-      underWay--;
-      // A write that failed may still take effect, so its failure also replaces a success that waits for it.
-      if (ending == null || task.writes()) ending = () -> failed.accept(failure);
-      advance();
-    });
+    }, this::visitFailed);
+  }
+
+  private void visitFailed(F failure) {
+    underWay--;
+    // A write that failed may still take effect, so its failure also replaces a success that waits for it.
+    if (ending == null || task.writes()) ending = () -> failed.accept(failure);
+    advance();
   }
 
   private void take(Part<A> part) {

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 /**
  * What all channels of one front-end loop share. Streams and their counters are here, so that a channel holds nothing that must
  * outlive it: the next channel to the same region continues the same streams with higher numbers. A region therefore remembers at
- * most four streams for each loop, however often the loop's channel is closed.
+ * most five streams for each loop, however often the loop's channel is closed.
  */
 final class ChannelContext {
   /** Waiting operations of one loop; half of what a connection to another store may have without an answer. */
@@ -26,6 +26,8 @@ final class ChannelContext {
   final long orderedStream;
   /** Each unordered operation is an attempt of its own, which would end the attempt of a line in the same stream. */
   final long unorderedStream;
+  /** A write of a batch may start seconds after it got its id. A busy stream could have been forgotten beyond that id by then. */
+  final long batchStream;
   /**
    * Waits are named in two streams. A region forgets a stream from its beginning, and then sends back the waits with earlier names.
    * That is rare among operations that have waited for long, since few of them are served.
@@ -47,6 +49,7 @@ final class ChannelContext {
     this.events = events;
     orderedStream = random.nextLong();
     unorderedStream = random.nextLong();
+    batchStream = ~unorderedStream;
     quickWaitStream = random.nextLong();
     patientWaitStream = random.nextLong();
   }

@@ -81,8 +81,8 @@ public final class RegionRouter implements RegionGateway {
   private CrossRegionExecutor wide;
   /** Null: no store is asked for its disk. */
   private StoreSyncs syncs;
-  /** Null: no read is sent in a batch. */
-  private ReadBatchSender batches;
+  /** Null: no operation is sent in a batch. */
+  private OperationBatchSender batches;
   private RouteMap map = RouteMap.EMPTY;
   private long channelsUpdated;
   /** The channel of the region that is all there is; null: look at the keys. */
@@ -117,15 +117,20 @@ public final class RegionRouter implements RegionGateway {
     syncs = of;
   }
 
-  /** Sets the sender for {@link #readInBatch}. Before anything is submitted. */
-  public void sendBatches(ReadBatchSender sender) {
+  /** Sets the sender for {@link #runInBatch}. Before anything is submitted. */
+  public void sendBatches(OperationBatchSender sender) {
     batches = sender;
   }
 
   @Override
-  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
     if (batches == null) then.accept(new BitSet());
-    else batches.send(reads, then);
+    else batches.send(operations, this, then, failed);
+  }
+
+  /** Null: writes have no request ids. */
+  RequestId nextBatchRequestId() {
+    return context.config.requestIds() ? new RequestId(context.batchStream, context.nextSequence(), false) : null;
   }
 
   @Override

@@ -78,10 +78,10 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
 
   /** A region with too few copies stays a gap, whose visit waits for them. */
   @Override
-  public void readBatch(List<KeyRange> ranges, Consumer<Map<Integer, FanOut.Answer<Set<Long>>>> then) {
+  public LoopPromise<Map<Integer, FanOut.Answer<Set<Long>>>, Void> visitInBatch(List<KeyRange> ranges) {
     List<ReplicationOperation> looks = ranges.stream().map(range -> new ReplicationOperation(range.start(), 0, _ -> {}))
         .toList();
-    regions.readInBatch(looks, done -> {
+    return (then, failed) -> regions.runInBatch(looks, done -> {
       if (over) return;
       Map<Integer, FanOut.Answer<Set<Long>>> answers = new HashMap<>();
       done.stream().forEach(index -> {
@@ -90,7 +90,7 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
           answers.put(index, new FanOut.Answer<>(look.stores(), look.rangeEnd()));
       });
       then.accept(answers);
-    });
+    }, _ -> failed.accept(null));
   }
 
   @Override

@@ -11,6 +11,6 @@
  *
  * <p>Several regions: {@link io.vertikv.txn.route.cache.RouteCache} (where they are), {@link io.vertikv.txn.route.RegionRouter} (the
  * door to all of them), {@code OpenChannels} (which regions have a channel), {@code LaneOrder} (who waits for whom of one connection),
- * {@code ReadBatchSender} and {@code ReadBatchServer} (reads of many regions in one request).
+ * {@code OperationBatchSender} and {@code OperationBatchServer} (operations for many regions in one request).
  */
 package io.vertikv.txn.route;

@@ -36,6 +36,7 @@ class FanOutTest {
   private int stopAt = KEYS;
   private boolean writes;
   private int batchMax;
+  private boolean batchFails;
   /** Null: no batch is under way. */
   private Consumer<IntPredicate> batch;
   private final List<Integer> batchSizes = new ArrayList<>();
@@ -79,16 +80,17 @@ class FanOutTest {
       public int batchWindow(int taken) { return batchMax; }
 
       @Override
-      public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<Integer>>> then) {
+      public LoopPromise<Map<Integer, FanOut.Answer<Integer>>, String> visitInBatch(List<KeyRange> parts) {
         batchSizes.add(parts.size());
-        batch = isAnswered -> {
+        return (then, failed) -> batch = isAnswered -> {
           Map<Integer, FanOut.Answer<Integer>> answers = new HashMap<>();
           for (int i = 0; i < parts.size(); i++) {
             int from = number(parts.get(i).start());
             if (isAnswered.test(from)) answers.put(i, new FanOut.Answer<>(from, key(starts.higher(from))));
           }
           batch = null;
-          then.accept(answers);
+          if (batchFails) failed.accept("unknown");
+          else then.accept(answers);
         };
       }
 
@@ -205,6 +207,22 @@ class FanOutTest {
     underWay.removeFirst().failed.accept("unknown");
     assertEquals(List.of(), ends);
     answerAll();
+    assertEquals(List.of("unknown"), ends);
+  }
+
+  @Test
+  void aWriteThatHasFailedEndsOnlyAfterItsBatch() {
+    regionsOf(10);
+    writes = true;
+    start(range(0, KEYS));
+    for (int i = 0; i < 4; i++) answer(0);
+    batchMax = KEYS;
+    answer(0);
+    underWay.removeFirst().failed.accept("refused");
+    answerAll();
+    assertEquals(List.of(), ends);
+    batchFails = true;
+    batch.accept(_ -> true);
     assertEquals(List.of("unknown"), ends);
   }
 

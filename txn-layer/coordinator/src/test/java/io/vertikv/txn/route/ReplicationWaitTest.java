@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.fanout.FanOut;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
@@ -55,7 +56,7 @@ class ReplicationWaitTest implements RegionGateway {
   }
 
   @Override
-  public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
+  public void runInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
     for (RegionOperation read : reads) answer(read, keyOf(read) == LAGGING ? 2 : 3);
     BitSet all = new BitSet();
     all.set(0, reads.size());

@@ -28,12 +28,16 @@ public interface RegionGateway {
   default boolean readNow(DirectRead read) { return false; }
 
   /**
-   * Runs reads with one request for each store, and gives them their outcomes through their {@link RegionOperation#codec}. None of them is
-   * completed or failed. Each names one routing key and stands in no lane. Any may be left out, and is then to be submitted.
+   * Runs operations of one kind with one request for each store, and gives them their outcomes through their {@link RegionOperation#codec}.
+   * None of them is completed or failed. Each names one routing key and stands in no lane. Any may be left out: then it has had no effect,
+   * will have none, and is to be submitted. One of the two handlers runs, perhaps within this call.
    *
-   * @param then gets the indexes of the reads that have an outcome, within a second and perhaps within this call
+   * @param then   gets the indexes of the operations that have an outcome
+   * @param failed gets {@link RegionFailure.Unknown} if a write may have taken effect, and asking again did not help
    */
-  default void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) { then.accept(new BitSet()); }
+  default void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+    then.accept(new BitSet());
+  }
 
   /** The range of the key's region if this store leads it, as far as is known; else null. */
   default KeyRange ledHere(byte[] key) {

@@ -155,8 +155,11 @@ final class RegionTour {
     return (succeeded, failed) -> VisitOperation.send(session, new TaskRun(key, asOf, task)).start(visited -> {
       if (visited.value().reply() instanceof RespReply.Failure refusal) failed.accept(refusal);
       else succeeded.accept(visited);
-    }, failure -> failed
-        .accept(failure instanceof RegionFailure.TooOld ? TOO_OLD : RespReply.error(Errors.text(failure))));
+    }, failure -> failed.accept(errorOf(failure)));
+  }
+
+  private static RespReply errorOf(RegionFailure failure) {
+    return failure instanceof RegionFailure.TooOld ? TOO_OLD : RespReply.error(Errors.text(failure));
   }
 
   /** Runs the task on the newest data of all regions, and ignores their replies unless one is an error. */
@@ -207,13 +210,16 @@ final class RegionTour {
 
       @Override
       public int batchWindow(int taken) {
-        return lastReplyIsShort && !task.writes() && windowMax.getAsInt() > 1 ? FanOut.BATCH_MAX : 0;
+        return lastReplyIsShort && windowMax.getAsInt() > 1 ? FanOut.BATCH_MAX : 0;
       }
 
       @Override
-      public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<TaskRun>>> then) {
-        VisitOperation.readBatch(session,
-            parts.stream().map(part -> new TaskRun(part.start(), asOf.getAsLong(), task)).toList(), then);
+      public LoopPromise<Map<Integer, FanOut.Answer<TaskRun>>, RespReply> visitInBatch(List<KeyRange> parts) {
+        List<TaskRun> visits = parts.stream().map(part -> new TaskRun(part.start(), asOf.getAsLong(), task)).toList();
+        return (succeeded, failed) -> VisitOperation.sendInBatch(session, visits).start(answers -> {
+          answers.values().forEach(visited -> arrived.accept(visited.value().reply()));
+          succeeded.accept(answers);
+        }, failure -> failed.accept(errorOf(failure)));
       }
 
       @Override

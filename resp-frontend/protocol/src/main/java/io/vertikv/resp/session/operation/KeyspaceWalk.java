@@ -71,28 +71,28 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   @Override
   public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visit(KeyRange part) {
-    if (someDone && shares.flushesParts()) return flush(part, true);
+    if (someDone && shares.flushesParts()) return send(flush(part, true)).map(answer -> within(part, answer));
     long database = someDone ? ShareRun.AS_STORED : settings.number() + 1;
     return send(new ShareRun(part.start(), database, share(shares.args)));
   }
 
   @Override
-  public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) {
-    return shares.flushesParts() ? flush(part, false) : send(shareAhead(part));
-  }
+  public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) { return send(shareAhead(part)); }
 
   private ShareRun shareAhead(KeyRange part) {
-    return new ShareRun(part.start(), ShareRun.AS_STORED, share(shares.argsAhead(part.start())));
+    return shares.flushesParts()
+        ? flush(part, false)
+        : new ShareRun(part.start(), ShareRun.AS_STORED, share(shares.argsAhead(part.start())));
   }
 
   @Override
-  public int batchWindow(int taken) { return !someDone || writes() || sharesAreLong ? 0 : shares.batchWindow(taken); }
+  public int batchWindow(int taken) { return !someDone || sharesAreLong ? 0 : shares.batchWindow(taken); }
 
   @Override
-  public void readBatch(List<KeyRange> parts, Consumer<Map<Integer, FanOut.Answer<ShareRun>>> then) {
-    VisitOperation.readBatch(session, parts.stream().map(this::shareAhead).toList(), answers -> {
+  public LoopPromise<Map<Integer, FanOut.Answer<ShareRun>>, RegionFailure> visitInBatch(List<KeyRange> parts) {
+    return VisitOperation.sendInBatch(session, parts.stream().map(this::shareAhead).toList()).map(answers -> {
       answers.values().forEach(answer -> arrived(answer.value()));
-      then.accept(answers);
+      return answers;
     });
   }
 
@@ -100,9 +100,12 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
    * A flush deletes no key outside its part, since a second deletion would take what was written after the first. A region that reaches
    * beyond the part declines at first. The second visit covers as much of it as is not flushed, so the keys that it must count are few.
    */
-  private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> flush(KeyRange part, boolean cutsRegion) {
-    return send(ShareRun.flush(new ShareRun.FlushedPart(part, cutsRegion), share(shares.args)))
-        .map(answer -> FanOut.reaches(answer.end(), part.end()) ? new FanOut.Answer<>(answer.value(), part.end()) : answer);
+  private ShareRun flush(KeyRange part, boolean cutsRegion) {
+    return ShareRun.flush(new ShareRun.FlushedPart(part, cutsRegion), share(shares.args));
+  }
+
+  private static FanOut.Answer<ShareRun> within(KeyRange part, FanOut.Answer<ShareRun> answer) {
+    return FanOut.reaches(answer.end(), part.end()) ? new FanOut.Answer<>(answer.value(), part.end()) : answer;
   }
 
   @Override
@@ -156,17 +159,18 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   @Override
   public boolean take(ShareRun run, KeyRange covered) {
-    someDone = true;
     releaseBefore(covered.end());
     nanos += run.command().nanos();
     refusal = refusalOf(run);
+    someDone = true;
     return refusal == null && shares.take(run.reply(), covered.end());
   }
 
   private RespReply refusalOf(ShareRun run) {
     RespReply reply = run.reply();
     if (reply.equals(ShareRun.ONLY_AT_ONCE) || reply.equals(ShareRun.MERGED)) return reply;
-    if (reply instanceof RespReply.Failure) {
+    if (reply instanceof RespReply.Failure failure) {
+      if (isHalfDone()) return halfDone(failure.text());
       // Where only its own names are in the way, it is of no use to ask again.
       boolean alone = bytes > 0 && session.frontEnd().replyMemory().bytes() == bytes + waitingBytes;
       return alone && run.command().foundNoRoom() ? RespReply.error(Errors.REPLY_EXCEEDS_MEMORY.text()) : reply;
@@ -195,10 +199,14 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
       startAgain();
       return;
     }
-    boolean half = someDone && command.route().mayWrite();
-    end(RespReply.error(Errors.text(half
-        ? new RegionFailure.Unknown("It was done in some regions before it failed: " + failure)
-        : failure)));
+    end(isHalfDone() ? halfDone(failure.toString()) : RespReply.error(Errors.text(failure)));
+  }
+
+  private boolean isHalfDone() { return someDone && command.route().mayWrite(); }
+
+  /** Any other error would tell the client that nothing was done. */
+  private static RespReply halfDone(String reason) {
+    return RespReply.error(Errors.text(new RegionFailure.Unknown("It was done in some regions before it failed: " + reason)));
   }
 
   private void startAgain() {

@@ -12,20 +12,24 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.ordered.OrderedKeys;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
  * RAW.AGGREGATE outside of a transaction, or in one that only reads. Several parts of the range are under way at a time, each with one slice,
- * and the slices' replies are merged as they come.
+ * and the slices' replies are merged as they come. Many parts go in rounds: each round is a batch with the next slice of every part.
  *
  * <p>A slice names its end and never reaches beyond its part, so no answer is dropped. Each key is counted once, whether or not the
  * routes were right, and also if a slice is sent again. Runs on the session's loop.
  */
 final class ParallelAggregate implements FanOut.Task<Void, RespReply> {
-  /** Slices of one command that are under way at a time. */
+  /** Slices of one command that are under way at a time outside of batches. */
   static final int SLICES_MAX = 8;
+  private static final RespReply CLOSED = RespReply.error("ERR the connection was closed");
 
   private final Session session;
   private final CommandRun command;
@@ -33,6 +37,8 @@ final class ParallelAggregate implements FanOut.Task<Void, RespReply> {
   private final long asOf;
   private final Runnable over;
   private final KeyRange range;
+  /** The parts that a batch has left as gaps, with their progress. */
+  private final Map<KeyRange, Slices> gaps = new HashMap<>();
   private long nanos;
   private boolean ended;
 
@@ -71,7 +77,68 @@ final class ParallelAggregate implements FanOut.Task<Void, RespReply> {
 
   @Override
   public LoopPromise<FanOut.Answer<Void>, RespReply> visit(KeyRange part) {
-    return (answered, failed) -> new Slices(part, answered, failed).start();
+    Slices begun = gaps.remove(part);
+    Slices slices = begun == null ? new Slices(part) : begun;
+    return (answered, failed) -> finish(slices, answered, failed);
+  }
+
+  private void finish(Slices slices, Consumer<FanOut.Answer<Void>> answered, Consumer<RespReply> failed) {
+    if (slices.answer != null) {
+      answered.accept(slices.answer);
+      return;
+    }
+    VisitOperation.send(session, slices.next()).start(sent -> {
+      if (sent.value().reply() instanceof RespReply.Failure error) {
+        failed.accept(error);
+      } else if (session.isClosed()) {
+        failed.accept(CLOSED);
+      } else if (!ended) {
+        slices.merge(sent.value());
+        finish(slices, answered, failed);
+      }
+    }, failure -> failed.accept(RespReply.error(Errors.text(failure))));
+  }
+
+  @Override
+  public int batchWindow(int taken) { return FanOut.BATCH_MAX; }
+
+  @Override
+  public LoopPromise<Map<Integer, FanOut.Answer<Void>>, RespReply> visitInBatch(List<KeyRange> parts) {
+    List<Slices> all = parts.stream().map(Slices::new).toList();
+    return (answered, failed) -> runRounds(all, () -> answered.accept(answersOf(all)), failed);
+  }
+
+  /** A part that a round leaves out takes no part in later rounds, so a store that does not answer delays only one. */
+  private void runRounds(List<Slices> parts, Runnable then, Consumer<RespReply> failed) {
+    List<Slices> open = parts.stream().filter(slices -> slices.answer == null).toList();
+    if (open.isEmpty()) {
+      then.run();
+      return;
+    }
+    List<ShareRun> round = open.stream().map(Slices::next).toList();
+    VisitOperation.sendInBatch(session, round).start(answers -> {
+      List<Slices> merged = new ArrayList<>();
+      for (int i = 0; i < open.size(); i++) {
+        if (!answers.containsKey(i)) continue;
+        open.get(i).merge(round.get(i));
+        merged.add(open.get(i));
+      }
+      // An error will probably end the command, so its part must not wait for further rounds.
+      boolean hasError = round.stream().anyMatch(slice -> slice.reply() instanceof RespReply.Failure);
+      if (session.isClosed()) failed.accept(CLOSED);
+      else if (hasError || ended) then.run();
+      else runRounds(merged, then, failed);
+    }, failure -> failed.accept(RespReply.error(Errors.text(failure))));
+  }
+
+  private Map<Integer, FanOut.Answer<Void>> answersOf(List<Slices> parts) {
+    Map<Integer, FanOut.Answer<Void>> answers = new HashMap<>();
+    for (int i = 0; i < parts.size(); i++) {
+      Slices slices = parts.get(i);
+      if (slices.answer == null) gaps.put(slices.part, slices);
+      else answers.put(i, slices.answer);
+    }
+    return answers;
   }
 
   private void end(RespReply reply) {
@@ -87,47 +154,36 @@ final class ParallelAggregate implements FanOut.Task<Void, RespReply> {
     private final KeyRange part;
     /** The raw key before which the part ends; empty: it has all that follow. */
     private final byte[] to;
-    private final Consumer<FanOut.Answer<Void>> answered;
-    private final Consumer<RespReply> failed;
+    /** The raw key at which the next slice begins. */
+    private byte[] from;
+    /** Null: a further slice is needed. */
+    private FanOut.Answer<Void> answer;
 
-    Slices(KeyRange part, Consumer<FanOut.Answer<Void>> answered, Consumer<RespReply> failed) {
+    Slices(KeyRange part) {
       this.part = part;
-      this.answered = answered;
-      this.failed = failed;
+      from = OrderedKeys.RAW.keyOf(part.start());
       to = OrderedKeys.RAW.keyAt(part.end());
-    }
-
-    void start() {
-      byte[] from = OrderedKeys.RAW.keyOf(part.start());
       boolean isEmptyCut = !Arrays.equals(part.end(), range.end()) && Arrays.compareUnsigned(to, from) <= 0;
       if (isEmptyCut) reach(part.end());
-      else ask(from);
     }
 
-    private void ask(byte[] from) {
+    ShareRun next() {
       Args args = command.args();
       byte[][] words = new byte[args.count()][];
       Arrays.setAll(words, i -> i == 1 ? from : i == 2 ? to : args.bytes(i));
       CommandRun slice = new CommandRun(command.route(), Args.of(args.db(), words).by(args.caller()),
           session.frontEnd().replyMemory());
-      VisitOperation.send(session, ShareRun.asOf(OrderedKeys.RAW.place(from), asOf, slice))
-          .start(answer -> merge(answer.value()), failure -> failed.accept(RespReply.error(Errors.text(failure))));
+      return ShareRun.asOf(OrderedKeys.RAW.place(from), asOf, slice);
     }
 
-    private void merge(ShareRun slice) {
+    void merge(ShareRun slice) {
       nanos += slice.command().nanos();
-      if (slice.reply() instanceof RespReply.Failure) failed.accept(slice.reply());
-      else if (session.isClosed()) failed.accept(RespReply.error("ERR the connection was closed"));
-      else if (!ended) continueAt(aggregation.merge(slice.reply()), slice.end());
-    }
-
-    private void continueAt(byte[] next, byte[] regionEnd) {
-      byte[] place = next == null ? part.end() : OrderedKeys.RAW.place(next);
+      from = aggregation.merge(slice.reply());
+      byte[] place = from == null ? part.end() : OrderedKeys.RAW.place(from);
       if (FanOut.reaches(place, part.end())) reach(part.end());
-      else if (FanOut.reaches(place, regionEnd)) reach(place);
-      else ask(next);
+      else if (FanOut.reaches(place, slice.end())) reach(place);
     }
 
-    private void reach(byte[] end) { answered.accept(new FanOut.Answer<>(null, end)); }
+    private void reach(byte[] end) { answer = new FanOut.Answer<>(null, end); }
   }
 }

@@ -79,7 +79,7 @@ abstract class Shares {
   /** See {@link FanOut.Task#window}. */
   int window(int taken) { return FanOut.growingWindow(taken, WINDOW_MAX); }
 
-  /** See {@link FanOut.Task#batchWindow}. Asked only of reads, and after the first share. */
+  /** See {@link FanOut.Task#batchWindow}. Asked only after the first share. */
   int batchWindow(int taken) {
     return FanOut.BATCH_MAX;
   }
@@ -176,6 +176,9 @@ abstract class Shares {
 
     @Override
     int window(int taken) { return parallel ? super.window(taken) : 1; }
+
+    @Override
+    int batchWindow(int taken) { return parallel ? super.batchWindow(taken) : 0; }
 
     @Override
     boolean flushesParts() { return parallel; }

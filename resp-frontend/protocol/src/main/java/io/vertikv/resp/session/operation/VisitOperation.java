@@ -29,19 +29,21 @@ public final class VisitOperation<V extends RegionVisit> extends RunOperation<V>
     return (answered, failed) -> session.frontLoop().submit(new VisitOperation<>(session, visit, answered, failed));
   }
 
-  /** See {@link FanOut.Task#readBatch}. An error reply stays a gap, since it may be due to the limits for replies between nodes. */
-  public static <V extends RegionVisit> void readBatch(Session session, List<V> visits,
-      Consumer<Map<Integer, FanOut.Answer<V>>> then) {
-    List<VisitOperation<V>> reads = visits.stream().map(visit -> new VisitOperation<>(session, visit, _ -> {}, _ -> {}))
-        .toList();
-    session.frontLoop().readInBatch(reads, done -> {
+  /**
+   * See {@link FanOut.Task#visitInBatch}. An error reply stays a gap, since it may be due to the limits for replies between nodes. A visit
+   * that has one has written nothing.
+   */
+  public static <V extends RegionVisit> LoopPromise<Map<Integer, FanOut.Answer<V>>, RegionFailure> sendInBatch(Session session,
+      List<V> visits) {
+    List<VisitOperation<V>> operations = visits.stream().map(visit -> new VisitOperation<>(session, visit, _ -> {}, _ -> {})).toList();
+    return (answered, failed) -> session.frontLoop().runInBatch(operations, done -> {
       Map<Integer, FanOut.Answer<V>> answers = new HashMap<>();
       done.stream().forEach(index -> {
         V visit = visits.get(index);
         if (!(visit.reply() instanceof RespReply.Failure)) answers.put(index, new FanOut.Answer<>(visit, visit.end()));
       });
-      then.accept(answers);
-    });
+      answered.accept(answers);
+    }, failed);
   }
 
   @Override

@@ -32,14 +32,17 @@ import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.table.ConnectionCommands;
 import io.vertikv.resp.table.TransactionCommands;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.fanout.FanOut;
+import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertikv.txn.region.RegionFailure;
@@ -56,6 +59,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands on the whole key space while that is several regions, and becomes more. */
@@ -275,9 +279,11 @@ class KeyspaceWalkTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aFlushDeletesEachRangeOnceWhileRegionsSplitAndMerge(boolean reversed) {
+  @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+  void aFlushDeletesEachRangeOnceWhileRegionsSplitAndMerge(boolean reversed, boolean batched) {
     if (reversed) regions.reverseOrder();
+    Random gaps = new Random(1);
+    if (batched) regions.runInBatches(_ -> gaps.nextInt(4) > 0);
     splitInto(32);
     for (int seed = 0; seed < 200; seed++) {
       regions.deletedRanges().clear();
@@ -345,6 +351,17 @@ class KeyspaceWalkTest {
     assertTrue(ask("FLUSHALL").startsWith("-UNKNOWN "));
     regions.failAfter(1, new RegionFailure.Unavailable("gone"));
     assertTrue(ask("DBSIZE").startsWith("-TRYAGAIN "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFlushThatALaterRegionRefusesDoesNotSayThatNothingWasDone(boolean batched) {
+    splitInto(16);
+    if (batched) regions.runInBatches(_ -> true);
+    Bytes fence = Bytes.of(new WriteFence(7, Bytes.EMPTY).writeTo(new ByteWriter()).toByteArray());
+    regions.settle(header("a"), SharedSettings.NONE.changedTo(fence));
+    String reply = ask("FLUSHALL");
+    assertTrue(reply.startsWith("-UNKNOWN ") && reply.contains("READONLY"), reply);
   }
 
   @Test
@@ -742,16 +759,22 @@ class KeyspaceWalkTest {
     assertEquals(List.copyOf(all), pages.stream().flatMap(List::stream).sorted().toList());
     for (List<String> page : pages.subList(0, pages.size() - 1)) assertEquals(count, page.size());
     assertEquals(List.copyOf(all), bulks(ask("KEYS *")).stream().sorted().toList());
-    assertTrue(regions.batchedReads() > 0);
+    assertTrue(regions.batchedOperations() > 0);
     assertEquals(0, frontEnd.replyMemory().bytes());
   }
 
-  @Test
-  void writesAreNotSentInBatches() {
-    splitInto(100);
+  @ParameterizedTest
+  @ValueSource(ints = {100, 10_000})
+  void aFlushAndTheChangeOfALeaseGoInBatches(int count) {
+    set("a", "b", "c");
+    splitInto(count);
     regions.runInBatches(_ -> true);
-    assertEquals("+OK\r\n:0\r\n", ask("FLUSHALL", "RETENTION DROP feed"));
-    assertEquals(0, regions.batchedReads());
+    int batches = Math.ceilDiv(count, FanOut.BATCH_MAX);
+    assertCost(1, 2 + batches, () -> assertEquals("+OK\r\n", ask("FLUSHALL")));
+    assertEquals("*0\r\n", ask("KEYS *"));
+    regions.retain(header("a"), new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 1, 60_000, 0));
+    assertCost(1, 2 + batches, () -> assertEquals(":1\r\n", ask("RETENTION DROP feed")));
+    assertEquals(":0\r\n", ask("RETENTION DROP feed"));
   }
 
   /** What a filter leaves out is work too. */
@@ -841,6 +864,24 @@ class KeyspaceWalkTest {
     regions.interruptAfter(1, () -> regions.splitSecretly(place("k177")));
     assertEquals(List.of(":80", "11960", "INT", "110", "BYTES", "k189"),
         bulks(ask("RAW.AGGREGATE k110 k190 COUNT SUM NUMBER MIN NUMBER MAX KEY")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 1_000})
+  void anAggregateTakesOneBatchForEachRoundOfSlices(int count) {
+    for (int i = 0; i < 300; i++) ask("RAW.SET b" + i + " " + "v".repeat(50_000));
+    for (int i = 0; i < count; i++) ask("RAW.SET k" + i + " v");
+    for (int i = 1; i < count; i++) regions.splitSecretly(place("k" + i));
+    regions.split(place("k0"));
+    String all = "*2\r\n$-1\r\n:" + (300 + count) + "\r\n";
+    regions.runInBatches(_ -> true);
+    assertCost(0, 4, () -> assertEquals(all, ask("RAW.AGGREGATE a z COUNT")));
+    // The second round leaves out the large region, whose visit must read only the other two slices.
+    regions.runInBatches(key -> Arrays.equals(key, place("a")) || Arrays.compareUnsigned(key, place("k")) > 0);
+    assertCost(2, 5, () -> assertEquals(all, ask("RAW.AGGREGATE a z COUNT")));
+    regions.interruptAfter(1, () -> regions.mergeSecretly(place("k5")));
+    regions.splitSecretly(place("b2"));
+    assertEquals(all, ask("RAW.AGGREGATE a z COUNT"));
   }
 
   @Test

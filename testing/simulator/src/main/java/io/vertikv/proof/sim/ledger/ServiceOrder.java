@@ -118,8 +118,11 @@ public final class ServiceOrder {
         public void submit(RegionOperation operation) { door.submit(operation); }
 
         @Override
-        public void readInBatch(List<? extends RegionOperation> reads, Consumer<BitSet> then) {
-          door.readInBatch(reads, then);
+        public void submitWalk(RegionOperation operation) { door.submitWalk(operation); }
+
+        @Override
+        public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+          door.runInBatch(operations, then, failed);
         }
 
         @Override

@@ -1,0 +1,172 @@
+package io.vertikv.proof.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.sim.fault.SimNemesis;
+import io.vertikv.proof.sim.kernel.SimRandom;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimTrace;
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.node.TrafficKind;
+import io.vertikv.proof.sim.profile.ClusterSize;
+import io.vertikv.proof.sim.workload.ReplyParser;
+import io.vertikv.proof.sim.workload.RespClients;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.ordered.OrderedKeys;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands on all regions, in a simulated cluster that has no other clients. */
+class FanOutRunTest {
+  private static final int STORES = 3;
+  private static final long ELECTION_MILLIS = 5_000;
+  private static final long ANSWER_MILLIS_MAX = 30_000;
+  private static final WireReply OK = new WireReply.Text("OK");
+
+  private SimScheduler time;
+  private SimCluster cluster;
+
+  private void start(int regions) {
+    SimPlan plan = LongStream.iterate(1, seed -> seed + 1)
+        .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(), Set.of(),
+            Optional.of(new ClusterSize(STORES, regions))))
+        .filter(each -> each.profile().requestIds).findFirst().orElseThrow();
+    SimRandom random = new SimRandom(plan.seed());
+    time = new SimScheduler(random.of("ties"));
+    cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE, plan.profile());
+    cluster.network().keepOrder();
+    pass(ELECTION_MILLIS);
+  }
+
+  @AfterEach
+  void closeStores() { cluster.nodes().forEach(node -> node.store().close()); }
+
+  private void runUntil(BooleanSupplier done) {
+    long endNanos = time.nowNanos() + ANSWER_MILLIS_MAX * SimScheduler.MILLI;
+    while (!done.getAsBoolean()) {
+      assertTrue(time.nowNanos() < endNanos, "no answer");
+      if (time.step()) cluster.look();
+    }
+  }
+
+  private void pass(long millis) {
+    long endNanos = time.nowNanos() + millis * SimScheduler.MILLI;
+    runUntil(() -> time.nowNanos() >= endNanos);
+  }
+
+  /** A connection that sends one pipeline. */
+  private final class Pipeline implements SimConnection.Peer {
+    private final ReplyParser parser = new ReplyParser();
+    private final List<WireReply> replies = new ArrayList<>();
+    private final int length;
+
+    Pipeline(long store, List<String> commands) {
+      length = commands.size();
+      cluster.store(store).front().connect(this)
+          .ask(RespClients.encode(commands.stream().map(command -> List.of(command.split(" ", -1))).toList()));
+    }
+
+    boolean isAnswered() { return replies.size() == length; }
+
+    List<WireReply> await() {
+      runUntil(this::isAnswered);
+      return replies;
+    }
+
+    @Override
+    public void received(byte[] bytes) {
+      parser.append(bytes);
+      for (WireReply reply = parser.next(); reply != null; reply = parser.next()) replies.add(reply);
+    }
+
+    @Override
+    public void ended() { broken(); }
+
+    @Override
+    public void broken() { throw new AssertionError("the connection was closed"); }
+  }
+
+  private static List<String> commands(String format, int count) { return IntStream.range(0, count).mapToObj(format::formatted).toList(); }
+
+  private static byte[] rawPlace(String key) { return OrderedKeys.RAW.place(key.getBytes(StandardCharsets.UTF_8)); }
+
+  private void splitRawKeys(List<String> cuts) {
+    SimReplica leader = cluster.replicas().stream()
+        .filter(each -> each.executor().serving() && each.executor().region().range().contains(rawPlace("k"))).findFirst().orElseThrow();
+    SimNemesis.split(cluster, leader, new TreeSet<>(cuts.stream().map(cut -> Bytes.of(rawPlace(cut))).toList()));
+    pass(ELECTION_MILLIS);
+  }
+
+  /** Asks at each store. Only the first region may take a request of its own in a tour. Returns the last reply. */
+  private WireReply assertOneRequestForEachStore(int tours, String command) {
+    WireReply reply = null;
+    for (long store = 1; store <= STORES; store++) {
+      cluster.costs().take();
+      reply = new Pipeline(store, List.of(command.formatted(store))).await().getFirst();
+      long requests = cluster.costs().take().messages().get(TrafficKind.OPERATIONS) / 2;
+      assertFalse(reply instanceof WireReply.Failure, command + ": " + reply);
+      assertTrue(requests <= (long) tours * STORES, command + " has taken " + requests + " requests at store " + store);
+    }
+    return reply;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 64})
+  void flushesLeasesAndAggregatesTakeOneRequestForEachStore(int regions) {
+    start(regions);
+    splitRawKeys(commands("k%d", regions));
+    for (String set : List.of("SET k%d v", "RAW.SET k%d v"))
+      assertEquals(Collections.nCopies(regions, OK), new Pipeline(1, commands(set, regions)).await());
+
+    assertEquals(regions, WireReply.items(assertOneRequestForEachStore(1, "KEYS *")).size());
+    assertEquals(regions, WireReply.number(WireReply.items(assertOneRequestForEachStore(1, "RAW.AGGREGATE a z COUNT")).getLast()));
+    assertEquals(OK, assertOneRequestForEachStore(1, "FLUSHALL"));
+    assertEquals(List.of(), WireReply.items(assertOneRequestForEachStore(1, "KEYS *")));
+    // CREATE writes in one tour, waits for older commits in two, and records its timestamp.
+    assertOneRequestForEachStore(4, "RETENTION CREATE lease%d 600 CHANGES");
+    assertEquals(OK, assertOneRequestForEachStore(1, "RETENTION RENEW lease%d"));
+    assertEquals(1, WireReply.number(assertOneRequestForEachStore(1, "RETENTION DROP lease%d")));
+    assertEquals(List.of(), WireReply.items(assertOneRequestForEachStore(1, "RETENTION LIST")));
+  }
+
+  /** A client sets each key again as soon as it is gone, so the client's successes count the deletions. */
+  @Test
+  void aFlushWhoseAnswersAreLostDeletesEachKeyOnce() {
+    int keys = 40;
+    start(24);
+    List<String> sets = commands("SET k%d v NX", keys);
+    new Pipeline(3, sets).await();
+
+    Pipeline flush = new Pipeline(1, List.of("FLUSHDB"));
+    runUntil(() -> cluster.trace().counts().containsKey("gets a request of kind OPERATION_BATCH"));
+    cluster.network().cut(2, 1);
+    cluster.network().delay(1, 100 * SimScheduler.MILLI);
+    time.after(500 * SimScheduler.MILLI, cluster.network()::heal);
+    int deletions = 0;
+    for (boolean isLast = false; !isLast;) {
+      isLast = flush.isAnswered();
+      deletions += Collections.frequency(new Pipeline(3, sets).await(), OK);
+    }
+
+    assertEquals(List.of(OK), flush.await());
+    assertEquals(keys, deletions);
+  }
+}
