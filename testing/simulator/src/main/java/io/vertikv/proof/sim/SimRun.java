@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim;
 
 import io.vertikv.proof.check.Verdict;
+import io.vertikv.proof.sim.fault.AimedFaults;
 import io.vertikv.proof.sim.fault.ChangedRowFault;
 import io.vertikv.proof.sim.fault.MachineFaults;
 import io.vertikv.proof.sim.fault.OlderCopies;
@@ -68,6 +69,7 @@ public final class SimRun {
   private final List<Check> checks;
   private final Workloads clients;
   private final SimNemesis nemesis;
+  private final AimedFaults aimed;
   private final MachineFaults accidents;
   private final SickNodes sick;
   private final SimGrowth growth;
@@ -89,11 +91,13 @@ public final class SimRun {
     checks = new ArrayList<>(Checks.all());
     checks.add(new KnownToAll());
     checks.add(new StoreLives());
-    checks.add(new HeldRangesStay());
+    HeldRangesStay heldRanges = new HeldRangesStay();
+    checks.add(heldRanges);
     checks.addAll(PlacementChecks.all(cluster.profile().placement()));
     clients = new Workloads(cluster);
     checks.add(_ -> clients.check());
     nemesis = new SimNemesis(cluster, random.of("nemesis"));
+    aimed = new AimedFaults(cluster, heldRanges);
     accidents = new MachineFaults(cluster, random.of("accidents"));
     sick = new SickNodes(cluster);
     growth = new SimGrowth(cluster);
@@ -165,6 +169,7 @@ public final class SimRun {
   private void endDrawnFaults() {
     growth.found();
     nemesis.leave();
+    aimed.leave();
     accidents.leave();
     olderCopies.leave();
     sick.leave();
@@ -182,6 +187,7 @@ public final class SimRun {
     if (!logged.isEmpty()) throw new SimViolation("a store has logged " + logged.element(), logged.element());
     cluster.look();
     for (int i = 0; i < checks.size(); i++) checks.get(i).look(cluster);
+    aimed.look();
   }
 
   /** Something new must be acknowledged, all that is agreed must be everywhere, and what clients saw must be explained. */

@@ -12,9 +12,11 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.mvcc.MvccCursor;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * While a transaction is prepared, the committed rows of the ranges that it has read do not change. The histories show
@@ -24,6 +26,12 @@ public final class HeldRangesStay implements Check {
   private long entries;
   /** By the key of the record. */
   private Map<Bytes, Map<Bytes, Bytes>> held = Map.of();
+  private final Map<Bytes, List<KeyRange>> rangesByRecord = new TreeMap<>();
+
+  /** The ranges that prepared transactions hold, by the keys of their records. */
+  public Map<Bytes, List<KeyRange>> rangesByRecord() {
+    return Collections.unmodifiableMap(rangesByRecord);
+  }
 
   @Override
   public void look(SimCluster cluster) {
@@ -41,6 +49,7 @@ public final class HeldRangesStay implements Check {
     }
     Map<Bytes, Map<Bytes, Bytes>> before = held;
     held = new HashMap<>();
+    rangesByRecord.clear();
     records.forEach((record, ranges) -> {
       if (ranges.isEmpty()) return;
       Map<Bytes, Bytes> now = new HashMap<>(rows);
@@ -48,6 +57,7 @@ public final class HeldRangesStay implements Check {
       SimViolation.check(now.equals(before.getOrDefault(record, now)),
           "ranges: a key was written in %s, which a prepared transaction holds", ranges);
       held.put(record, now);
+      rangesByRecord.put(record, ranges);
     });
   }
 }

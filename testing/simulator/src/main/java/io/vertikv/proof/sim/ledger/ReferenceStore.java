@@ -29,6 +29,7 @@ import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
+import io.vertikv.txn.region.merge.MergeState;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -65,6 +66,8 @@ public final class ReferenceStore {
     /** By what was applied since. */
     final List<RegionDigest> digests = new ArrayList<>();
     RegionRecord record;
+    /** Null: the region is not frozen. */
+    MergeState.Frozen frozen;
 
     Copy(long region, RegionRecord record) {
       this.region = region;
@@ -113,10 +116,21 @@ public final class ReferenceStore {
     RegionRecord before = copy.record;
     copy.record = RegionRecord.read(engine, region).orElseThrow();
     copy.look();
+    checkThaw(copy);
     AppliedState state = AppliedState.read(engine, region, ReadTier.DISK);
     settings.add(state.settings);
     format.applied(state.commitTs);
     return before.range().equals(copy.record.range()) ? List.of() : born();
+  }
+
+  /** A region may thaw only when its merge cannot be committed any more, because the left region has left the epoch of the freeze. */
+  private void checkThaw(Copy right) {
+    MergeState.Frozen before = right.frozen;
+    right.frozen = MergeState.read(engine, right.region).orElse(MergeState.NONE).frozen();
+    if (before == null || right.frozen != null) return;
+    Copy left = copies.get(before.left());
+    SimViolation.check(left == null || !left.record.epoch().equals(before.leftEpoch()),
+        "region %s thaws while region %s can still take it over", right.region, before.left());
   }
 
   private List<Long> born() {

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.mutation;
 
+import static io.vertikv.proof.sim.profile.SimFeature.AIMED_FAULTS;
 import static io.vertikv.proof.sim.profile.SimFeature.BANK;
 import static io.vertikv.proof.sim.profile.SimFeature.BIT_FLIPS;
 import static io.vertikv.proof.sim.profile.SimFeature.BLACKOUTS;
@@ -14,13 +15,11 @@ import static io.vertikv.proof.sim.profile.SimFeature.DRAINS;
 import static io.vertikv.proof.sim.profile.SimFeature.DUPLICATES;
 import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
 import static io.vertikv.proof.sim.profile.SimFeature.EXPIRY;
-import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.KEYSPACE_EVENTS;
 import static io.vertikv.proof.sim.profile.SimFeature.LARGE_VALUES;
 import static io.vertikv.proof.sim.profile.SimFeature.LEADER_TRANSFERS;
 import static io.vertikv.proof.sim.profile.SimFeature.LIBRARIES;
-import static io.vertikv.proof.sim.profile.SimFeature.LOOP_MOVES;
 import static io.vertikv.proof.sim.profile.SimFeature.MESSAGE_LOSS;
 import static io.vertikv.proof.sim.profile.SimFeature.ORACLE_OUTAGES;
 import static io.vertikv.proof.sim.profile.SimFeature.OVERWRITES;
@@ -145,7 +144,7 @@ public enum Mutation {
   /** A new leader serves before the opening entry of its term is applied (R4). */
   SERVES_BEFORE_OPENING_ENTRY(Focus.ELECTIONS),
   /** Leases without a margin, on clocks that differ. */
-  LEASE_WITHOUT_DRIFT_MARGIN(Focus.ISOLATED_LEADERS) {
+  LEASE_WITHOUT_DRIFT_MARGIN(Focus.ISOLATED_LEADERS, AIMED_FAULTS) {
     @Override
     public RaftConfig raft(RaftConfig c) {
       return new RaftConfig(c.electionTimeoutMillis(), c.heartbeatMillis(), 0, c.appendBytesMax(), c.inflightMax(),
@@ -157,7 +156,7 @@ public enum Mutation {
     public double clockError(double within) { return 0.4; }
   },
   /** Clocks that differ by more than the margin of the leases allows for: no defect of the code, and it must show. */
-  CLOCKS_BEYOND_THE_BOUND(Focus.ISOLATED_LEADERS) {
+  CLOCKS_BEYOND_THE_BOUND(Focus.ISOLATED_LEADERS, AIMED_FAULTS) {
     @Override
     public double clockError(double within) { return 0.4; }
   },
@@ -228,7 +227,7 @@ public enum Mutation {
     }
   },
   /** A key directory does not tell a subscriber of the writes that have overtaken its subscription. */
-  OVERTAKEN_SUBSCRIPTIONS_TRUSTED(Focus.LATE_MESSAGES, CLIENT_CACHES) {
+  OVERTAKEN_SUBSCRIPTIONS_TRUSTED(Focus.LATE_MESSAGES, CLIENT_CACHES, AIMED_FAULTS) {
     @Override
     public RequestDispatcher.RequestHandler directoryHandler(RequestDispatcher.RequestHandler handler) {
       return FrontSabotage.withoutEarlierChanges(handler);
@@ -270,13 +269,13 @@ public enum Mutation {
   /** A region that splits off knows nothing of the requests that were done in the one it was part of. */
   SPLIT_WITHOUT_REQUESTS(REGIONS),
   /** A split that a crash took out of the engine is left to whatever the parent is sent next. */
-  SPLIT_FORGOTTEN(Focus.CRASHED_SPLITS),
+  SPLIT_FORGOTTEN(Focus.CRASHED_SPLITS, AIMED_FAULTS, PARTITIONS, LEADER_TRANSFERS),
   /** A region is merged though one of its replicas has not logged the freeze. */
   MERGE_WITHOUT_ALL_REPLICAS(Focus.CONSTANT_MERGES, PARTITIONS),
   /** Regions merge although their replicas are on different stores. */
   MERGE_ACROSS_STORES(Focus.CONSTANT_MERGES, REPLICA_MOVES),
   /** A frozen region thaws when the left one does not answer. */
-  THAW_WITHOUT_ANSWER(Focus.CONSTANT_MERGES, MESSAGE_LOSS, LEADER_TRANSFERS, PARTITIONS),
+  THAW_WITHOUT_ANSWER(Focus.CONSTANT_MERGES, AIMED_FAULTS, LEADER_TRANSFERS),
   /** A store applies a merge without waiting for its right replica, or closing it. */
   MERGED_REPLICA_LEFT_OPEN(Focus.CONSTANT_MERGES),
   /** The merged region does not know the requests that the right one has carried out. */
@@ -298,7 +297,7 @@ public enum Mutation {
     public boolean skipsFlushAfter(EngineBatch batch) { return Sabotage.hasOnlyStonesOfMerges(batch); }
   },
   /** A replica that has missed the merge of its region never asks. */
-  MERGED_REPLICAS_KEPT(Focus.CONSTANT_MERGES, REPLICA_MOVES, CRASHES),
+  MERGED_REPLICAS_KEPT(Focus.CONSTANT_MERGES, AIMED_FAULTS, PARTITIONS),
   /** A snapshot from after a merge is installed beside the replicas that it covers. */
   SNAPSHOT_OVER_OPEN_REPLICAS(Focus.CONSTANT_MERGES, PARTITIONS),
   /** Nobody tells a replica that it was removed. */
@@ -338,7 +337,7 @@ public enum Mutation {
   /** A leader wakes a client that waits on several regions, and lets other clients take the element first. */
   TURNS_NOT_RESERVED(REGIONS, QUEUES),
   /** The entries of a single node's transaction are appended one by one. */
-  JOINT_APPENDS_DIVIDED(SimFeature.SINGLE_NODE, BANK, POWER_CUTS),
+  JOINT_APPENDS_DIVIDED(SimFeature.SINGLE_NODE, BANK, POWER_CUTS, AIMED_FAULTS),
   /** A unit that a batch has taken from its predecessor counts as unchanged. */
   PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS),
   /** A new leader does not know what transactions over several regions hold (R4). */
@@ -362,7 +361,7 @@ public enum Mutation {
   /** Other clients may write in the ranges of a prepared transaction. */
   RANGES_NOT_HELD(Focus.RANGE_TRANSACTIONS),
   /** A new leader does not know the ranges of prepared transactions. */
-  HELD_RANGES_FORGOTTEN(Focus.RANGE_TRANSACTIONS, LEADER_TRANSFERS, LOOP_MOVES, FALSE_SUSPICIONS, CRASHES, PARTITIONS) {
+  HELD_RANGES_FORGOTTEN(Focus.RANGE_TRANSACTIONS, AIMED_FAULTS, LEADER_TRANSFERS, REORDERING) {
     @Override
     public byte[] row(byte[] key, byte[] stored) { return RangeSabotage.withoutRanges(key, stored); }
   },

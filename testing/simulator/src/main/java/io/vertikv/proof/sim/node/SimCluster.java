@@ -67,6 +67,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final ServiceOrder serviceOrder;
   private final List<SimNode> nodes = new ArrayList<>();
   private final CheckScope scope;
+  private final FaultPoints faultPoints;
   private final CostCounter costs = new CostCounter();
   private final Set<String> commands = new TreeSet<>();
   private final RandomGenerator notices;
@@ -100,6 +101,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     this.mutation = mutation;
     toldKeys = new NotifiedKeys(trace, profile.swarm());
     serviceOrder = new ServiceOrder(time);
+    faultPoints = new FaultPoints(time);
     this.profile = profile;
     scope = profile.isSized() ? new TouchedScope(this) : new WholeScope(this);
     lastId = profile.placement().present() ? IDS_OF_PLACEMENT : IDS_BEFORE;
@@ -114,7 +116,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     RandomGenerator clocks = random.of("clocks");
     for (long id = 1; id <= (has(SimFeature.GROWTH) ? 1 : profile.stores); id++) {
       if (id <= profile.founders()) homes.put(id, id);
-      double rate = 1 + mutation.clockError(profile.clockError) * (2 * clocks.nextDouble() - 1);
+      double rate = 1 + mutation.clockError(profile.clockError) * profile.drawClockError(id, clocks);
       add(newNode(new SimClock(time, rate, clocks.nextLong(CLOCK_ORIGIN_MAX))));
     }
     founders = Membership.of(PeerSet.of(homes.keySet().stream().mapToLong(Long::longValue).toArray()));
@@ -239,6 +241,8 @@ public final class SimCluster implements MutatedReplica.Finder {
   void quarantined(long region) { quarantines.merge(region, 1, Integer::sum); }
 
   boolean isCalm() { return calm; }
+
+  public FaultPoints faultPoints() { return faultPoints; }
 
   public Votes votes() { return votes; }
 

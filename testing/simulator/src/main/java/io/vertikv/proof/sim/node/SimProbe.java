@@ -127,7 +127,7 @@ final class SimProbe implements CoreProbe {
     if (kind == RequestKind.CHECK && mutation == Mutation.ODD_REPLICA_KEPT) return withoutReplacing(handler);
     if (kind == RequestKind.COUNTERS && mutation == Mutation.SKIPPED_REGIONS_NOT_LISTED)
       return withoutSkippedRegions(handler);
-    if (kind == RequestKind.KEY_DIRECTORY) return mutation.directoryHandler(handler);
+    if (kind == RequestKind.KEY_DIRECTORY) return cluster.faultPoints().keyDirectory(store, mutation.directoryHandler(handler));
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
   }
@@ -316,6 +316,18 @@ final class SimProbe implements CoreProbe {
     @Override
     public void submit(RegionOperation operation) {
       cluster.programs().expectKnown(store.id(), operation);
+      long delayNanos = cluster.faultPoints().delayNanos(hosted.id(), operation);
+      if (delayNanos == 0) {
+        pass(operation);
+        return;
+      }
+      cluster.time().handOverAfter(delayNanos, () -> hosted.loop().execute(() -> {
+        pass(operation);
+        flush();
+      }));
+    }
+
+    private void pass(RegionOperation operation) {
       SimReplica replica = store.replicas().find(hosted.id());
       hosted.executor().submit(replica == null ? operation : mutation.operation(operation, replica));
     }

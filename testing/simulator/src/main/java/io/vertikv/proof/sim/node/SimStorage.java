@@ -21,9 +21,12 @@ import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.SerialWorker;
 import io.vertikv.store.raftlog.CorruptLog;
+import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.device.LogDevice;
+import io.vertikv.store.raftlog.writer.AckTarget;
+import io.vertikv.store.raftlog.writer.LogAdmission;
 import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.txn.coordinate.BlockingWorkers;
@@ -94,7 +97,20 @@ final class SimStorage implements StoreStorage {
   @Override
   public void startWriting() {
     writer = LogWriter.start(lanes(true), log, cluster.profile().writer(), loop::nanoTime, nanos -> {}, failed);
-    sink = cluster.mutation().sink(writer, log);
+    sink = reportingJointAppends(cluster.mutation().sink(writer, log));
+  }
+
+  private LogSink reportingJointAppends(LogSink next) {
+    return new LogSink() {
+      @Override
+      public LogAdmission append(LogOperation operation, Loop at, AckTarget target) {
+        if (operation.joint() != null) cluster.faultPoints().appendsJointly(node);
+        return next.append(operation, at, target);
+      }
+
+      @Override
+      public void whenRoom(Loop at, Runnable task) { next.whenRoom(at, task); }
+    };
   }
 
   private SerialWorker.Factory lanes(boolean ofLog) {

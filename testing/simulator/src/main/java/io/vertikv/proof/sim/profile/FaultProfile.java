@@ -208,6 +208,15 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
 
   public boolean resetsConnectionsAtCuts() { return focus == Focus.ISOLATED_LEADERS; }
 
+  /**
+   * The error of a store's clock rate, as a share of the greatest error, from -1 to 1. A lease is most at risk when its leader has the
+   * slowest clock and all other voters have the fastest.
+   */
+  public double drawClockError(long store, RandomGenerator clocks) {
+    if (focus == Focus.ISOLATED_LEADERS) return store == 1 ? -1 : 1;
+    return 2 * clocks.nextDouble() - 1;
+  }
+
   public boolean hasShortTerms() { return focus == Focus.SHORT_TERMS; }
 
   private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }

@@ -155,7 +155,9 @@ public enum SimFeature {
   STOPPED_NODES(Kind.FAULT, 10),
   /** A node's answers with timestamps come when their requests are overdue. That limit does not run faster here, so long delays miss it. */
   LATE_TIMESTAMPS(Kind.FAULT, 30, PLACEMENT),
-  LOST_STORE(Kind.FAULT, 33, PLACEMENT);
+  LOST_STORE(Kind.FAULT, 33, PLACEMENT),
+  /** The run's other faults also strike between the steps of splits, merges, commits and subscriptions. Only when it is asked for. */
+  AIMED_FAULTS(Kind.FAULT, 0);
 
   /** The faults that leave a node half alive. A run that looks for one thing has only those that it names. */
   public static final List<SimFeature> SICKNESSES = List.of(HANGING_DISKS, DEGRADED_DISKS, CUT_LINKS, LONG_DELAYS,
@@ -202,7 +204,7 @@ public enum SimFeature {
   /** False: it cannot act beside some other features, or acts after them, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
     return this != WRITE_FENCE && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
-        && this != REPLICA_LOWERING
+        && this != REPLICA_LOWERING && this != AIMED_FAULTS
         && this != CHANGED_ROWS && this != SERVICE_CHECK
         && !prerequisites.contains(SERVICE_CHECK) && !isOfCopies();
   }

@@ -30,20 +30,41 @@ final class Caches extends ClientGroup {
   private final HiddenWrites writes = new HiddenWrites(HIDDEN_NANOS_MAX);
   /** Keys that somebody has cached and that are to be counted up. */
   private final List<String> cached = new ArrayList<>();
+  private final List<Reader> readers = new ArrayList<>();
   private int keys;
+  private boolean hasLookedLast;
 
   Caches(SimCluster cluster, RandomGenerator random) {
     super(cluster, random);
-    for (int i = 0; i < READERS; i++) new Reader(i).later();
+    for (int i = 0; i < READERS; i++) readers.add(new Reader(i));
+    readers.forEach(Reader::later);
     for (int i = 0; i < WRITERS; i++) new Writer().later();
   }
 
+  /** A lost invalidation shows only after the longest allowed delay, which is much of a run. So a run that aims at one looks once more. */
   @Override
-  public boolean idle() { return true; }
+  public void stop() {
+    super.stop();
+    if (!cluster.has(SimFeature.AIMED_FAULTS)) return;
+    cluster.time().after(HIDDEN_NANOS_MAX, () -> {
+      hasLookedLast = true;
+      for (Reader reader : readers) if (reader.connection != null) reader.ask(List.of(List.of("PING")));
+    });
+  }
+
+  @Override
+  public boolean idle() {
+    return !cluster.has(SimFeature.AIMED_FAULTS) || hasLookedLast && readers.stream().allMatch(reader -> reader.asked.isEmpty());
+  }
 
   /** One that somebody has cached; else a new one. */
   private String key(boolean known) {
     return known && !cached.isEmpty() ? cached.get(random.nextInt(cached.size())) : "cached:" + ++keys;
+  }
+
+  /** Where subscriptions are delayed, that of the newest key may still be under way. */
+  private String keyToWrite() {
+    return cluster.has(SimFeature.AIMED_FAULTS) && !cached.isEmpty() ? cached.getLast() : key(true);
   }
 
   /**
@@ -107,7 +128,7 @@ final class Caches extends ClientGroup {
     /** Two keys at once may lie in two regions. */
     @Override
     void goesOn() {
-      List<String> both = List.of(key(true), key(true));
+      List<String> both = List.of(keyToWrite(), key(true));
       if (random.nextInt(3) != 0) cached.removeAll(both);
       if (random.nextInt(3) == 0)
         ask(List.of(List.of("MULTI"), List.of("INCR", both.get(0)), List.of("INCR", both.get(1)), List.of("EXEC")));

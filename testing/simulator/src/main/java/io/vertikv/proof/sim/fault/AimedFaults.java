@@ -1,0 +1,113 @@
+package io.vertikv.proof.sim.fault;
+
+import io.vertikv.proof.sim.invariant.HeldRangesStay;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.profile.FaultProfile;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.txn.region.merge.MergeState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * The faults of {@link SimFeature#AIMED_FAULTS}, which strike at moments that are too short for the nemesis to meet often. Each acts
+ * only in a run that has its kinds of fault, because the checks decide by those features what they may expect.
+ */
+public final class AimedFaults {
+  /** Of so many parts of joint appends, one meets a power cut. */
+  private static final int PARTS_PER_POWER_CUT = 4;
+  /** The write and the sync of two batches. */
+  private static final int CALLS_TO_CUT_MAX = 4;
+  private static final int MERGES_PER_RESIGNATION = 3;
+  private static final long LEASE_CUT_INTERVAL_NANOS_MAX = 400 * SimScheduler.MILLI;
+  /** The sender gives up after a round. */
+  private static final long DIRECTORY_DELAY_NANOS_MAX = FaultProfile.ROUND_NANOS * 4 / 5;
+
+  private final SimCluster cluster;
+  private final RandomGenerator random;
+  private final StoreIsolation isolation;
+  private final List<Runnable> aims = new ArrayList<>();
+  private final Set<MergeState.Frozen> seenFreezes = new HashSet<>();
+  private long nextLeaseCutNanos;
+  private boolean gone;
+
+  public AimedFaults(SimCluster cluster, HeldRangesStay heldRanges) {
+    this.cluster = cluster;
+    random = cluster.profile().swarm().generator(SimFeature.AIMED_FAULTS);
+    isolation = new StoreIsolation(cluster);
+    if (!cluster.has(SimFeature.AIMED_FAULTS)) return;
+    // Placement would undo the moves.
+    if (has(SimFeature.MERGES, SimFeature.PARTITIONS) && !has(SimFeature.PLACEMENT))
+      aims.add(new MissedMerge(cluster, isolation)::look);
+    if (has(SimFeature.REGIONS, SimFeature.CRASHES, SimFeature.PARTITIONS, SimFeature.LEADER_TRANSFERS))
+      aims.add(new ForgottenSplit(cluster, isolation)::look);
+    if (has(SimFeature.MERGES, SimFeature.LEADER_TRANSFERS)) aims.add(this::deposeDecidingLeaders);
+    if (has(SimFeature.RANGES, SimFeature.LEADER_TRANSFERS, SimFeature.REORDERING))
+      aims.add(new HeldRangesTransfer(cluster, heldRanges)::look);
+    if (has(SimFeature.PARTITIONS, SimFeature.FALSE_SUSPICIONS)) aims.add(this::isolateLeaseHolder);
+    if (has(SimFeature.POWER_CUTS)) cluster.faultPoints().onJointAppend(this::cutPower);
+    if (has(SimFeature.REORDERING)) cluster.faultPoints().delayKeyDirectories(this::drawDirectoryDelayNanos);
+  }
+
+  private boolean has(SimFeature... features) { return Stream.of(features).allMatch(cluster::has); }
+
+  /** After each step, and after its checks. */
+  public void look() {
+    if (gone) return;
+    if (isolation.isActive()) isolation.look();
+    for (Runnable aim : aims) if (!isolation.isActive()) aim.run();
+  }
+
+  /** Ends these faults for good; the cuts last until the cluster heals. */
+  public void leave() {
+    gone = true;
+  }
+
+  /** The right region then gets no answer, while the left region's next leader may still commit the merge. */
+  private void deposeDecidingLeaders() {
+    for (SimReplica right : cluster.replicas()) {
+      MergeState.Frozen frozen = right.executor().merges().mergeState().frozen();
+      if (frozen == null || seenFreezes.contains(frozen)) continue;
+      Leaders.of(cluster, frozen.left()).filter(left -> left.executor().merges().isMerging()).ifPresent(left -> {
+        seenFreezes.add(frozen);
+        if (random.nextInt(MERGES_PER_RESIGNATION) != 0) return;
+        left.store().trace("resigns while it decides the merge of", right.region(), 0);
+        left.group().resign();
+      });
+    }
+  }
+
+  /** The other stores notice the cut at once, so only their promises keep them from electing a leader during the lease. */
+  private void isolateLeaseHolder() {
+    if (cluster.time().nowNanos() < nextLeaseCutNanos) return;
+    nextLeaseCutNanos = cluster.time().nowNanos() + random.nextLong(LEASE_CUT_INTERVAL_NANOS_MAX);
+    List<SimReplica> holders = cluster.replicas().stream().filter(each -> each.group().leads() && each.group().leaseValid()).toList();
+    if (holders.isEmpty()) return;
+    SimReplica holder = holders.get(random.nextInt(holders.size()));
+    long store = holder.store().id();
+    long committed = holder.group().commitIndex();
+    holder.store().trace("is cut off with a lease of", holder.region(), 0);
+    cluster.network().heal();
+    isolation.begin(store, () -> cluster.ledger().of(holder.region()).highest() > committed && !holder.group().leaseValid());
+    for (SimNode other : cluster.nodes()) if (other.up() && other.id() != store) other.store().disconnected(store);
+  }
+
+  /** Half of the requests are late, so that a read, a write and its report can overtake a subscription. */
+  private long drawDirectoryDelayNanos() {
+    if (gone || random.nextBoolean()) return 0;
+    cluster.trace().note(0, "delays a request to a key directory", 0, 0);
+    return random.nextLong(DIRECTORY_DELAY_NANOS_MAX);
+  }
+
+  private void cutPower(SimNode node) {
+    if (gone || random.nextInt(PARTS_PER_POWER_CUT) != 0) return;
+    cluster.trace().note(node.id(), "is going to lose power in a joint append", 0, 0);
+    node.device().cutAfter(1 + random.nextInt(CALLS_TO_CUT_MAX));
+  }
+}

@@ -1,0 +1,29 @@
+package io.vertikv.proof.sim.fault;
+
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.store.group.RaftGroup;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Finds and replaces the leaders of regions, for {@link AimedFaults}. */
+final class Leaders {
+  private Leaders() {}
+
+  /** The leader of the highest term, since a deposed leader may not know of its successor. */
+  static Optional<SimReplica> of(SimCluster cluster, long region) {
+    return cluster.replicas().stream().filter(each -> each.region() == region && each.group().leads())
+        .max(Comparator.comparingLong(each -> each.group().term()));
+  }
+
+  /** Transfers leadership to any voter that is not on the avoided store. Returns false if no transfer has begun. */
+  static boolean transfer(SimReplica leader, long avoidedStore) {
+    RaftGroup group = leader.group();
+    if (group.isTransferring()) return false;
+    for (long store : group.addresses().stores(group.membership())) {
+      if (store == avoidedStore || store == leader.store().id()) continue;
+      if (group.transferLeader(group.addresses().peerOn(store, group.membership()))) return true;
+    }
+    return false;
+  }
+}

@@ -1,0 +1,42 @@
+package io.vertikv.proof.sim;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.SimFeature;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The unbroken product survives each aimed fault. Otherwise a mutation that needs the fault would be noticed for the wrong reason. */
+class AimedRunTest {
+  private static final int STRUCK_SEEDS = 2;
+  private static final int SEEDS_MAX = 100;
+
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvSource(textBlock = """
+      has missed a merge and was replaced, MERGES PARTITIONS
+      resigns while it decides the merge of, MERGES LEADER_TRANSFERS
+      needs a snapshot from after a split, REGIONS CRASHES PARTITIONS LEADER_TRANSFERS
+      is cut off with a lease of, PARTITIONS FALSE_SUSPICIONS
+      is asked about held ranges, RANGES REGIONS LEADER_TRANSFERS REORDERING
+      is going to lose power in a joint append, SINGLE_NODE BANK POWER_CUTS
+      delays a request to a key directory, CLIENT_CACHES REORDERING
+      """)
+  void seedsHoldInWhichTheFaultStrikes(String event, String features) {
+    Set<SimFeature> with = EnumSet.of(SimFeature.AIMED_FAULTS);
+    for (String name : features.split(" ", -1)) with.add(SimFeature.valueOf(name));
+    int struck = 0;
+    for (long seed = 1; seed <= SEEDS_MAX; seed++) {
+      SimPlan plan = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, with, EnumSet.allOf(SimFeature.class));
+      SimResult result = SimRun.once(plan);
+      assertTrue(result.held(), () -> result.violation() + "\n" + plan.command());
+      if (result.happened().containsKey(event) && ++struck == STRUCK_SEEDS) return;
+    }
+    fail("only " + struck + " of " + SEEDS_MAX + " seeds had the event: " + event);
+  }
+}
