@@ -271,7 +271,8 @@ public final class ClusterNode implements AutoCloseable {
     Set<StoreAddress> known = new LinkedHashSet<>();
     config.cluster().join().forEach(text -> known.add(ClusterRecordText.address(text)));
     known.addAll(directory.addresses().values());
-    known.add(address);
+    // Another program may listen beside the advertised port, and discovery would wait five minutes for its vote.
+    known.remove(address);
     ControlPlane.open(config, address, known, new Inbox()).onSuccess(this::opened).onFailure(failure -> run(() -> {
       LOG.warn(
           "discovery cannot start on {} ports {} and {} (discovery.port, discovery.bus-port): {}; trying again",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.server.config.ConfigReader;
 import io.vertikv.server.config.ConfigSources;
+import io.vertikv.server.config.DiscoveryConfig;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.node.StartRefused;
@@ -14,7 +15,9 @@ import io.vertikv.server.store.GenerationsFile;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,6 +95,23 @@ class ClusterNodeTest {
     assertEquals(identities.getFirst().store().store(), identity.storeId());
     assertTrue(identity.incarnation() > 2, "also above the incarnations that a copy of the folder does not know");
     assertEquals(address, identity.addresses().get(44L));
+  }
+
+  /** Hazelcast waits five minutes for the vote of a listed port that is open and silent, and the other founders wait with it. */
+  @Test
+  void aFounderDoesNotSeekItselfBesideItsAdvertisedPort() throws Exception {
+    List<Integer> ports = freePorts(4);
+    String join = "127.0.0.1:" + ports.get(0) + ",127.0.0.1:" + ports.get(1);
+    int advertised = ports.get(3);
+    try (ServerSocket otherProgram = new ServerSocket(advertised + DiscoveryConfig.PORT_OFFSET, 50,
+        InetAddress.getLoopbackAddress())) {
+      List<ClusterNode> founders = List.of(
+          start(0, ports.get(0), join, Map.of("founders", "3", "advertise", "127.0.0.1:" + advertised)),
+          start(1, ports.get(1), join, Map.of("founders", "3")), start(2, ports.get(2), join, Map.of("founders", "3")));
+      for (ClusterNode founder : founders) assertEquals(3, await(founder.identity()).founders().size());
+      otherProgram.setSoTimeout(1);
+      assertThrows(SocketTimeoutException.class, otherProgram::accept);
+    }
   }
 
   @Test

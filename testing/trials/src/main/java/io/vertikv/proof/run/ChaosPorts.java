@@ -38,6 +38,16 @@ public record ChaosPorts(int redis, int node, int admin) {
     }
   }
 
+  /** A port that a node can advertise. The other nodes seek its discovery at the usual distance, so no test gets that port. */
+  public static int freeToAdvertise() throws IOException {
+    List<ServerSocket> held = new ArrayList<>();
+    try {
+      return hold(new Random(), held, 0, DiscoveryConfig.PORT_OFFSET);
+    } finally {
+      for (ServerSocket socket : held) socket.close();
+    }
+  }
+
   private static int hold(Random random, List<ServerSocket> held, int... offsets) throws IOException {
     for (int i = 0; i < TRIES_MAX; i++) {
       int port = LOWEST + random.nextInt(COUNT);

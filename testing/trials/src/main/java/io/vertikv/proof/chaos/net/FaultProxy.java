@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.net;
 
+import io.vertikv.proof.run.ChaosPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,7 +30,7 @@ public final class FaultProxy implements AutoCloseable {
 
   public static FaultProxy open(int node, int targetPort, Links links) throws IOException {
     FaultProxy proxy = new FaultProxy(node, targetPort, links,
-        new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()));
+        new ServerSocket(ChaosPorts.freeToAdvertise(), BACKLOG, InetAddress.getLoopbackAddress()));
     Thread.ofVirtual().name("proxy of node " + node).start(proxy::accept);
     return proxy;
   }
