@@ -51,8 +51,14 @@ public final class EvenSplit implements AutoCloseable {
 
   /** @throws TrialFailed if the regions do not exist within minutes */
   public void await() throws InterruptedException {
-    if (!asking.join(TIMEOUT)) throw new TrialFailed("the regions were not split; the last answer: " + lastAnswer);
+    try {
+      if (!asking.join(TIMEOUT)) throw new TrialFailed(failure());
+    } catch (InterruptedException stopped) {
+      throw new InterruptedException(failure());
+    }
   }
+
+  private String failure() { return "the regions were not split; the last answer: " + lastAnswer; }
 
   private void ask() {
     try {

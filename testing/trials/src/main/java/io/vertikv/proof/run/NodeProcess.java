@@ -11,13 +11,16 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A node in a JVM of its own, started as this JVM was: same Java, flags and class path, so that neither a packaged
@@ -32,12 +35,18 @@ public final class NodeProcess implements AutoCloseable {
       .compile("\\{.* ready after .*:(\\d+) \\(admin HTTP\\).*:(\\d+) \\(Redis protocol\\).*");
   private static final int START_SECONDS = 240;
   private static final int STOP_SECONDS = 60;
+  private static final int QUOTED_LINES = 5;
   /** Waiting longer for a pooled process would cost more than a new one. */
   private static final Duration RELEASE_MAX = Duration.ofSeconds(6);
 
   private final Process process;
   private final Thread copier;
   private final CompletableFuture<Integer> port = new CompletableFuture<>();
+  /** Fails when {@link #port} does, and never succeeds. */
+  private final CompletableFuture<Void> failedStart = port.thenCompose(_ -> new CompletableFuture<>());
+  private final Path output;
+  /** The end of the output, without the frames of stack traces. */
+  private final Queue<String> lastLines = new ConcurrentLinkedQueue<>();
 
   /** Returns the process to its {@link NodePool}. Null: it belongs to none. */
   private final Runnable backToPool;
@@ -47,8 +56,9 @@ public final class NodeProcess implements AutoCloseable {
 
   private NodeProcess(Process process, Path output, Runnable backToPool) {
     this.process = process;
+    this.output = output;
     this.backToPool = backToPool;
-    copier = Thread.ofPlatform().daemon().name("output of " + process.pid()).unstarted(() -> follow(output));
+    copier = Thread.ofPlatform().daemon().name("output of " + process.pid()).unstarted(this::follow);
   }
 
   /** Starts a node on free ports, and blocks until it serves in this shape. The flags are for Java, the settings for the node. */
@@ -150,13 +160,37 @@ public final class NodeProcess implements AutoCloseable {
 
   /** Blocks until the node serves; returns the Redis port. */
   public int awaitPort() throws InterruptedException {
+    awaitServing(List.of(this));
+    return port.resultNow();
+  }
+
+  /**
+   * Blocks until all these nodes serve. Founders wait for each other, so the end of any node ends the wait. A failure or an interruption
+   * quotes the nodes that do not serve, because CI keeps no files.
+   */
+  public static void awaitServing(List<NodeProcess> nodes) throws InterruptedException {
+    CompletableFuture<Void> all = CompletableFuture
+        .allOf(nodes.stream().map(node -> node.port).toArray(CompletableFuture<?>[]::new));
     try {
-      return port.get(START_SECONDS, TimeUnit.SECONDS);
+      CompletableFuture.anyOf(Stream.concat(Stream.of(all), nodes.stream().map(node -> node.failedStart))
+          .toArray(CompletableFuture<?>[]::new)).get(START_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
-      throw new TrialFailed("the node did not start", failed.getCause());
+      throw new TrialFailed("a node did not start: " + failed.getCause() + lastLinesOfUnready(nodes));
     } catch (TimeoutException late) {
-      throw new TrialFailed("the node did not start in " + START_SECONDS + " s", late);
+      throw new TrialFailed("a node did not start in " + START_SECONDS + " s" + lastLinesOfUnready(nodes));
+    } catch (InterruptedException stopped) {
+      throw new InterruptedException("a node has not started yet" + lastLinesOfUnready(nodes));
     }
+  }
+
+  private static String lastLinesOfUnready(List<NodeProcess> nodes) {
+    StringBuilder text = new StringBuilder();
+    for (NodeProcess node : nodes) {
+      if (node.port.state() == Future.State.SUCCESS) continue;
+      text.append("\n").append(node.output).append(" ends with:");
+      for (String line : node.lastLines) text.append("\n  ").append(line);
+    }
+    return text.toString();
   }
 
   /** Once it serves; 0: it has none. */
@@ -203,7 +237,7 @@ public final class NodeProcess implements AutoCloseable {
   @Override
   public void close() { process.destroyForcibly(); }
 
-  private void follow(Path output) {
+  private void follow() {
     // The reader stays open for the next node of a pooled process. Java closes the pipe when the process ends.
     BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
     try {
@@ -215,6 +249,8 @@ public final class NodeProcess implements AutoCloseable {
           return;
         }
         Files.writeString(output, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        if (!line.startsWith("\tat ")) lastLines.add(line);
+        if (lastLines.size() > QUOTED_LINES) lastLines.remove();
         Matcher redis = REDIS_PORT.matcher(line);
         if (redis.matches()) announced = Integer.parseInt(redis.group(1));
         Matcher admin = ADMIN_PORT.matcher(line);

@@ -146,10 +146,8 @@ public final class ChaosCluster implements AutoCloseable {
 
   private void start(List<ChaosNode> some) throws IOException, InterruptedException {
     for (ChaosNode node : some) node.start();
-    for (ChaosNode node : some) {
-      node.awaitReady();
-      endpoints.open(node.index(), node.redisPort());
-    }
+    ChaosNode.awaitReady(some);
+    for (ChaosNode node : some) endpoints.open(node.index(), node.redisPort());
   }
 
   public Shape shape() { return shape; }

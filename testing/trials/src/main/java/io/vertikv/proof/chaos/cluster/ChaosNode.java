@@ -8,6 +8,7 @@ import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,6 +139,15 @@ public final class ChaosNode {
       process.awaitPort();
     } catch (RuntimeException failed) {
       throw new ChaosFailed(name() + " (" + output + ")", failed);
+    }
+  }
+
+  /** See {@link NodeProcess#awaitServing}. */
+  static void awaitReady(List<ChaosNode> nodes) throws InterruptedException {
+    try {
+      NodeProcess.awaitServing(nodes.stream().map(node -> node.process).toList());
+    } catch (TrialFailed failed) {
+      throw new ChaosFailed("the cluster is incomplete", failed);
     }
   }
 
