@@ -57,14 +57,15 @@ public record ReplicaCount(SimCluster cluster) {
     return right ? unreported(region, stores) : " region " + region + " has " + members + " on stores " + stores;
   }
 
-  /** Empty if placement knows the region's stores and its leader. */
+  /** Empty if placement knows the region's stores, its leader and its epoch, and so its range. */
   private String unreported(long region, Set<Long> stores) {
     RegionEntry known = placement().flatMap(overview -> overview.region(region)).orElse(null);
     if (known == null) return " placement does not know region " + region;
     SimReplica leader = cluster.replica(known.leader().store(), region);
     boolean right = leader != null && leader.group().leads() && known.peers().size() == stores.size()
-        && stores.stream().allMatch(store -> known.peers().onStore(store) != null);
-    return right ? "" : " placement takes region " + region + " for " + known.peers() + ", led by " + known.leader();
+        && stores.stream().allMatch(store -> known.peers().onStore(store) != null)
+        && known.epoch().equals(leader.executor().region().epoch());
+    return right ? "" : " placement takes region " + region + " for " + known.region() + ", led by " + known.leader();
   }
 
   /** If its zone has a store, a replica is there, and leads unless it is drained. */
