@@ -57,7 +57,7 @@ final class Leader implements Role {
   private long sinceHeartbeat;
   private long sinceQuorumCheck;
   private boolean quiesced;
-  /** When it last woke, by the replica's clock; meaningless while {@link #hasSlept} is false. */
+  /** When it was elected or last woke, by the replica's clock. */
   private long wokeNanos;
   private boolean hasSlept;
   private boolean unsent;
@@ -77,6 +77,7 @@ final class Leader implements Role {
   }
 
   void start() {
+    wokeNanos = replica.clock.now();
     reconfigure();
     openingIndex = append(EntryKind.NO_OP, Payload.NONE);
   }
@@ -236,7 +237,7 @@ final class Leader implements Role {
   /** Idle followers would not notice that the heartbeats have stopped. */
   void resign() {
     wake();
-    stepDown();
+    leaveOffice();
     replica.timer.letOthersGoFirst();
   }
 
@@ -275,9 +276,15 @@ final class Leader implements Role {
     for (int row = 0; row < table.size() && idle; row++) {
       Progress progress = table.at(row);
       idle = progress.isAbsent() || progress.state() == ProgressState.REPLICATING && progress.matched() == last
-          && progress.answeredWithin(replica.config.electionTimeoutNanos(), replica.clock.now());
+          && hasAnswered(progress);
     }
     return idle;
+  }
+
+  /** A late answer counts too: overloaded stores answer late, and groups that stayed active for that would keep them overloaded. */
+  private boolean hasAnswered(Progress peer) {
+    long now = replica.clock.now();
+    return peer.answeredWithin(Math.max(replica.config.electionTimeoutNanos(), now - wokeNanos), now);
   }
 
   private boolean isQuorumPresent() { return quorum.committedIndex(present) > 0; }
@@ -448,7 +455,8 @@ final class Leader implements Role {
   private void leaveOffice() {
     PeerSet voters = replica.membership().voters();
     for (int i = 0; i < voters.size(); i++) {
-      if (table.of(voters.at(i)).matched() == log.lastIndex()) {
+      Progress progress = table.of(voters.at(i));
+      if (progress != null && !progress.isAbsent() && progress.matched() == log.lastIndex()) {
         replica.outbox.send(voters.at(i), new TimeoutNow(replica.self, replica.ballot.term(), log.lastIndex()));
         break;
       }

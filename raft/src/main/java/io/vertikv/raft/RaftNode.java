@@ -170,7 +170,7 @@ public final class RaftNode {
     if (replica.ballot.term() == term && replica.isElectable()) transitions.becomeCandidate(true);
   }
 
-  /** A leader becomes a follower, and waits longer than the others before it campaigns. Nothing happens in another role. */
+  /** A leader becomes a follower, asks a voter with its whole log to campaign at once, and itself waits longer than the others. Nothing happens in another role. */
   public void resign() {
     if (transitions.role() instanceof Leader leader) leader.resign();
   }

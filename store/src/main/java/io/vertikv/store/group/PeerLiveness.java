@@ -33,7 +33,7 @@ final class PeerLiveness {
   }
 
   void leadersLost(long store) {
-    if (node.leader() == 0 || group.leaderStore() != store) return;
+    if (node.isLeader() || node.leader() == 0 || group.leaderStore() != store) return;
     group.stir();
     group.campaign();
   }

@@ -700,13 +700,16 @@ public final class RaftGroup implements AckTarget {
     pump();
   }
 
-  /** A lease that rests on the stores lasts through idleness. Any other lease ends with it, and the next read would need a round trip. */
   private void quiesceWhenIdle(long nowNanos) {
-    boolean due = node.isQuiesced() || host.limits().quiesceAfterMillis() > 0 && nowNanos - activeUntilNanos >= 0
-        && (nowNanos - usedNanos > idleNanosMax() || node.storeLease().holds(nowNanos));
-    if (!due) return;
+    if (!node.isQuiesced() && !mayBecomeIdle(nowNanos)) return;
     if (liveness.checkPeers()) node.quiesce();
     else node.wake();
+  }
+
+  /** A lease that rests on the stores lasts through idleness. Any other lease ends with it, and the next read would need a round trip. */
+  private boolean mayBecomeIdle(long nowNanos) {
+    if (host.limits().quiesceAfterMillis() == 0 || nowNanos - activeUntilNanos < 0) return false;
+    return nowNanos - usedNanos > idleNanosMax() || node.storeLease().holds(nowNanos);
   }
 
   private long idleNanosMax() { return host.limits().quiesceAfterMillis() * NANOS_PER_MILLI; }
