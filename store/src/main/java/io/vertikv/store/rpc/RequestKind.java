@@ -47,6 +47,8 @@ public enum RequestKind {
   COUNTERS(40),
   /** Operations for many regions that a store leads. */
   OPERATION_BATCH(41),
+  /** Keys of many regions that a store leads, read without the regions' queues. */
+  QUIET_READ(54),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

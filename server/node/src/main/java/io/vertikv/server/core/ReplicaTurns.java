@@ -14,7 +14,7 @@ import java.util.SequencedMap;
  * @param <R> a replica
  */
 final class ReplicaTurns<R> {
-  /** A flag keeps the mark cheap, because each Raft message and each batch of commands sets it. */
+  /** A flag keeps the mark cheap, because each Raft message and each batch of writes sets it. */
   private final class Mark implements Runnable {
     private final R replica;
     private boolean queued;

@@ -33,6 +33,8 @@ import io.vertikv.txn.route.StoreSyncs;
 import io.vertikv.txn.route.cache.RelayedLeaders;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
+import io.vertikv.txn.route.quiet.QuietReadSender;
+import io.vertikv.txn.route.quiet.QuietReadServer;
 import io.vertikv.txn.route.remote.OperationServer;
 import io.vertikv.txn.route.remote.OperationBatchServer;
 import io.vertikv.txn.route.wire.OperationReader;
@@ -153,9 +155,15 @@ public final class StoreRouting {
     coordinator.shareClaims(claims);
     coordinator.reportChangesTo(store.host().changes());
     if (ports.member().isAlone()) coordinator.commitThrough(jointCommits);
+    else coordinator.readQuietRegionsThrough(
+        new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at)));
     coordinator.handOverUnless(this::leads);
     coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;
+  }
+
+  private QuietReadServer quietReadServer(Loop at) {
+    return new QuietReadServer(at, ports.links().transport(at), replicas, ports.fastRandom().get());
   }
 
   private boolean leads(byte[] key) {
@@ -184,6 +192,7 @@ public final class StoreRouting {
           ofLoops.get(each.index()).coordinator, () -> ports.version().supports(Feature.IDLE_ATTEMPTS_END));
       OperationReader reader = tikv.reader(readers.apply(at), this::lackingForTikv);
       each.handle(RequestKind.OPERATIONS, new OperationServer(environment, reader, KeySpaces.UNITS, config.limits()));
+      each.handle(RequestKind.QUIET_READ, quietReadServer(at));
       batchServer.readWith(at, reader);
     }
   }

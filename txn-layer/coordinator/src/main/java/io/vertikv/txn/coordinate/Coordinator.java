@@ -32,6 +32,7 @@ import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.quiet.QuietReadSender;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertikv.txn.stage.StageHost;
 import java.util.ArrayList;
@@ -106,6 +107,8 @@ public final class Coordinator implements CrossRegionExecutor {
   private WorkBudget work;
   /** Null: all commits take two phases. */
   private JointCommits jointCommits;
+  /** Null: all reads go through the regions' queues. */
+  private QuietReadSender quietReads;
   private Supplier<String> roomLacking = () -> null;
 
   /**
@@ -158,6 +161,11 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Before the first operation, on a single node. */
   public void commitThrough(JointCommits ofNode) {
     jointCommits = ofNode;
+  }
+
+  /** Before the first operation, in a cluster. */
+  public void readQuietRegionsThrough(QuietReadSender ofLoop) {
+    quietReads = ofLoop;
   }
 
   /** Before the first operation. @param ledHere whether this store leads the region of a key; without it no operation goes to another node */
@@ -285,6 +293,12 @@ public final class Coordinator implements CrossRegionExecutor {
   }
 
   ReadMarks marks() { return marks; }
+
+  /** Null: no store is asked for its quiet regions. */
+  QuietReadSender quietReads() { return quietReads != null && supports(Feature.QUIET_READS) ? quietReads : null; }
+
+  /** Null: the region of the key is not known. */
+  RegionRoute routeOf(byte[] key) { return environment.routes.find(key); }
 
   boolean supports(Feature feature) { return environment.version.supports(feature); }
 

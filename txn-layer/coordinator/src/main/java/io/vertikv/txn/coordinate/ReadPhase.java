@@ -1,20 +1,31 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.Participant.ReadMark;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.step.ReadMarks;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.direct.QuietRows;
+import io.vertikv.txn.route.quiet.QuietReadRequest;
+import io.vertikv.txn.route.quiet.QuietReadResponse;
+import io.vertikv.txn.route.quiet.QuietReadServer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * One reading of units from their leaders into a transaction. Regions are asked together, but for a limited number of bytes at a
@@ -25,6 +36,8 @@ final class ReadPhase {
   private static final long ASKED_BYTES_MAX = 2 * ReadUnits.BYTES_MAX;
   /** What the first key of a unit may hold. */
   private static final int FIRST_KEY_BYTES = 64 << 10;
+  /** A region that has had no write for so long loses its mark. */
+  private static final long MARK_KEPT_NANOS = 500_000_000;
 
   /** A question that waits for room. */
   private record Question(long bytes, Runnable ask) {}
@@ -45,6 +58,8 @@ final class ReadPhase {
   private Collection<List<ReadUnits.Wanted>> parts = List.of();
   private int open;
   private long askedBytes;
+  /** Of a marked reading: the moment at which its operations take effect, if all units prove to have had their values by then. */
+  private long beganNanos;
   private boolean same = true;
   private RegionFailure refusal;
 
@@ -120,7 +135,8 @@ final class ReadPhase {
     parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
     open = parts.size();
     if (open == 0) told.gathered(true);
-    long beganNanos = marked ? home.loop().nanoTime() : 0;
+    if (marked) beganNanos = home.loop().nanoTime();
+    Map<Long, StoreReading> byStore = new TreeMap<>();
     // Steps are answered in later turns, so all marks were learned before the first step is sent.
     for (List<ReadUnits.Wanted> part : parts) {
       // A read of the past brings no unique id, which a new collection needs.
@@ -128,24 +144,113 @@ final class ReadPhase {
         open++;
         askClock(part, reader);
       }
-      long region = marked ? home.regionOf(part.getFirst().unit()) : 0;
-      ReadUnits reading = marked ? markedReading(reader, part, region) : new ReadUnits(reader, tx.clock().asOf(), part);
-      askInTurn(part, () -> {
-        unanswered.add(part);
-        home.steps().ask(reading, tx.settingsNumber(), failure -> {
-          boolean quiet = marked && failure == null && reading.wasQuietSince(home.loop().nanoTime() - beganNanos);
-          // Only regions that are being written need a mark, and a large cluster has few of them.
-          if (marked && failure == null && !quiet) home.marks().learn(region, reading.newMark());
-          read(reading, part, quiet, failure);
+      if (marked) askFirst(reader, part, byStore);
+      else askRegion(part, new ReadUnits(reader, tx.clock().asOf(), part), _ -> false);
+    }
+    byStore.values().forEach(StoreReading::ask);
+  }
+
+  /** A region without a mark is probably quiet, and is read together with the others of its leader's store. */
+  private void askFirst(TransactionId reader, List<ReadUnits.Wanted> part, Map<Long, StoreReading> byStore) {
+    RegionRoute route = home.routeOf(part.getFirst().unit());
+    long region = route == null ? 0 : route.region();
+    boolean probablyQuiet = route != null && home.quietReads() != null && part.size() <= QuietReadRequest.KEYS_MAX
+        && !home.marks().has(region) && !home.answers().isSilent(region);
+    long store = probablyQuiet ? home.quietReads().leaderOf(route) : 0;
+    if (store == 0) {
+      askWithMark(reader, part, region, home.marks().of(region));
+      return;
+    }
+    StoreReading reading = byStore.get(store);
+    if (reading != null && reading.hasRoomFor(part)) {
+      // The parts of one store end together.
+      open--;
+    } else {
+      if (reading != null) reading.ask();
+      reading = new StoreReading(reader, store);
+      byStore.put(store, reading);
+    }
+    reading.add(region, part);
+  }
+
+  private void askWithMark(TransactionId reader, List<ReadUnits.Wanted> part, long region, ReadMark mark) {
+    ReadUnits reading = home.supports(Feature.QUIET_READS)
+        ? ReadUnits.timed(reader, part, mark)
+        : ReadUnits.marked(reader, part, mark);
+    askRegion(part, reading, answered -> {
+      boolean quiet = answered.wasQuietSince(home.loop().nanoTime() - beganNanos);
+      // Only regions that are being written need a mark, and a large cluster has few of them.
+      if (!quiet) home.marks().learn(region, answered.newMark());
+      else if (answered.wasQuietSince(MARK_KEPT_NANOS)) home.marks().forget(region);
+      return quiet;
+    });
+  }
+
+  /** @param isQuiet is asked once the reading has its outcome */
+  private void askRegion(List<ReadUnits.Wanted> part, ReadUnits reading, Predicate<ReadUnits> isQuiet) {
+    long bytes = answerBytesMax(part);
+    askInTurn(bytes, () -> {
+      unanswered.add(part);
+      home.steps().ask(reading, tx.settingsNumber(), failure -> {
+        unanswered.remove(part);
+        if (failure == null) read(reading, part, isQuiet.test(reading));
+        else refusal = failure;
+        answered(bytes);
+      });
+    });
+  }
+
+  /** One request for the parts whose regions one store leads. A part that the store leaves out, or that is not quiet, takes a step. */
+  private final class StoreReading {
+    private final TransactionId reader;
+    private final long store;
+    private final List<List<ReadUnits.Wanted>> wanted = new ArrayList<>();
+    private final List<QuietReadRequest.Part> asked = new ArrayList<>();
+    private int keys;
+
+    StoreReading(TransactionId reader, long store) {
+      this.reader = reader;
+      this.store = store;
+    }
+
+    boolean hasRoomFor(List<ReadUnits.Wanted> part) { return keys + part.size() <= QuietReadRequest.KEYS_MAX; }
+
+    void add(long region, List<ReadUnits.Wanted> part) {
+      List<byte[]> units = new ArrayList<>(part.size());
+      for (ReadUnits.Wanted unit : part) units.add(unit.unit());
+      wanted.add(part);
+      asked.add(new QuietReadRequest.Part(region, units));
+      keys += part.size();
+    }
+
+    void ask() {
+      long bytes = Math.min((long) keys * FIRST_KEY_BYTES, QuietReadServer.BYTES_MAX);
+      askInTurn(bytes, () -> {
+        unanswered.addAll(wanted);
+        long waitNanos = TimeUnit.MILLISECONDS.toNanos(home.answers().stuckMillis());
+        home.quietReads().send(store, new QuietReadRequest(tx.settingsNumber(), asked), waitNanos, response -> {
+          take(response);
+          answered(bytes);
         });
       });
     }
-  }
 
-  private ReadUnits markedReading(TransactionId reader, List<ReadUnits.Wanted> part, long region) {
-    return home.supports(Feature.QUIET_READS)
-        ? ReadUnits.timed(reader, part, home.marks().of(region))
-        : ReadUnits.marked(reader, part, home.marks().of(region));
+    private void take(QuietReadResponse response) {
+      long agoNanos = home.loop().nanoTime() - beganNanos;
+      QuietRows[] found = new QuietRows[wanted.size()];
+      for (QuietReadResponse.Part part : response.parts()) found[part.index()] = part.found();
+      for (int i = 0; i < found.length; i++) {
+        List<ReadUnits.Wanted> part = wanted.get(i);
+        unanswered.remove(part);
+        if (found[i] != null && ReadUnits.isQuietSince(found[i].quietNanos(), agoNanos)) {
+          read(ReadUnits.ofQuietRows(reader, part, found[i]), part, true);
+        } else if (refusal == null) {
+          open++;
+          // A mark that was learned since this phase began proves nothing about its beginning.
+          askWithMark(reader, part, asked.get(i).region(), ReadMark.NONE);
+        }
+      }
+    }
   }
 
   private static long answerBytesMax(List<ReadUnits.Wanted> part) {
@@ -154,8 +259,8 @@ final class ReadPhase {
     return Math.min(bytes, ReadUnits.BYTES_MAX);
   }
 
-  private void askInTurn(List<ReadUnits.Wanted> part, Runnable ask) {
-    waiting.add(new Question(answerBytesMax(part), ask));
+  private void askInTurn(long bytes, Runnable ask) {
+    waiting.add(new Question(bytes, ask));
     askWaiting();
   }
 
@@ -167,16 +272,18 @@ final class ReadPhase {
     }
   }
 
-  private void read(ReadUnits reading, List<ReadUnits.Wanted> part, boolean quiet, RegionFailure failure) {
-    if (failure != null) refusal = failure;
-    else if (reading.tooLarge()) refusal = new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX);
+  private void read(ReadUnits reading, List<ReadUnits.Wanted> part, boolean quiet) {
+    if (reading.tooLarge()) refusal = new RegionFailure.TooLarge(ReadUnits.BYTES_MAX + 1, ReadUnits.BYTES_MAX);
     else same &= tx.known().learn(reading, quiet);
     if (tx.known().largestBytes() > ReadUnits.BYTES_MAX)
       refusal = new RegionFailure.TooLarge(tx.known().largestBytes(), ReadUnits.BYTES_MAX);
     if (tx.known().heldBytes() > bytesMax) refusal = new RegionFailure.TooLarge(tx.known().heldBytes(), bytesMax);
-    unanswered.remove(part);
-    if (failure == null) home.answers().answered(part.getFirst().unit());
-    askedBytes -= answerBytesMax(part);
+    home.answers().answered(part.getFirst().unit());
+  }
+
+  /** A question for so many bytes has its answer, or has failed. */
+  private void answered(long bytes) {
+    askedBytes -= bytes;
     if (refusal != null) {
       open -= waiting.size();
       waiting.clear();

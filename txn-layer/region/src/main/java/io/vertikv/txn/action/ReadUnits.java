@@ -15,6 +15,7 @@ import io.vertikv.txn.Participant.ReadMark;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.region.direct.QuietRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -117,6 +118,20 @@ public final class ReadUnits extends Action {
     return reading;
   }
 
+  /** A reading with its outcome, for first keys that were read without the region's queue and found {@linkplain #isQuietSince quiet}. */
+  public static ReadUnits ofQuietRows(TransactionId reader, List<Wanted> wanted, QuietRows found) {
+    ReadUnits reading = new ReadUnits(reader, wanted);
+    reading.seen = new ArrayList<>(wanted.size());
+    for (int i = 0; i < wanted.size(); i++) {
+      Wanted unit = wanted.get(i);
+      QuietRows.Row row = found.rows().get(i);
+      reading.seen.add(new Seen(unit.unit(), row.value(), row::commitTs, null, new KeyRange(unit.from(), NO_END)));
+    }
+    reading.clockMillis = found.clockMillis();
+    reading.stable = true;
+    return reading;
+  }
+
   @Override
   public boolean restsOnSettings() { return true; }
 
@@ -181,7 +196,10 @@ public final class ReadUnits extends Action {
    *
    * @param agoNanos the time from that moment until now, by the coordinator's clock
    */
-  public boolean wasQuietSince(long agoNanos) {
+  public boolean wasQuietSince(long agoNanos) { return isQuietSince(quietNanos, agoNanos); }
+
+  /** Whether a time without writes, by the clock of a region's leader, reaches back to a moment of the coordinator. */
+  public static boolean isQuietSince(long quietNanos, long agoNanos) {
     return quietNanos > CLOCK_RATE_MARGIN * agoNanos + CLOCK_RESOLUTION_NANOS;
   }
 

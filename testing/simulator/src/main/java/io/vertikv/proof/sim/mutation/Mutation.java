@@ -316,6 +316,8 @@ public enum Mutation {
   CLOSURES_IGNORED(REGIONS, PREDICATES),
   /** A read over several regions takes one round, however new its versions are. */
   READ_MARKS_IGNORED(REGIONS, OVERWRITES),
+  /** A store reports its regions as quiet, however recent their writes are. */
+  BUSY_REGIONS_READ_AS_QUIET(REGIONS, OVERWRITES),
   /** The members of a pipeline keep no order when they change their batch. */
   BATCH_ORDER_IGNORED(REGIONS, SimFeature.JOBS) {
     @Override

@@ -34,6 +34,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.RegionMachine;
+import io.vertikv.txn.region.direct.QuietRows;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.merge.MergeAnswer;
 import io.vertikv.txn.region.merge.MergeEntry;
@@ -46,6 +47,8 @@ import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.RegionLeader;
+import io.vertikv.txn.route.quiet.QuietReadRequest;
+import io.vertikv.txn.route.quiet.QuietReadResponse;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Optional;
@@ -128,6 +131,7 @@ final class SimProbe implements CoreProbe {
     if (kind == RequestKind.COUNTERS && mutation == Mutation.SKIPPED_REGIONS_NOT_LISTED)
       return withoutSkippedRegions(handler);
     if (kind == RequestKind.KEY_DIRECTORY) return cluster.faultPoints().keyDirectory(store, mutation.directoryHandler(handler));
+    if (kind == RequestKind.QUIET_READ && mutation == Mutation.BUSY_REGIONS_READ_AS_QUIET) return alwaysQuiet(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
   }
@@ -166,6 +170,14 @@ final class SimProbe implements CoreProbe {
       CounterReport report = CounterReport.decode(encoded);
       report.sections().forEach(section -> section.skipped().clear());
       answer.accept(report.encode());
+    });
+  }
+
+  private static RequestDispatcher.RequestHandler alwaysQuiet(RequestDispatcher.RequestHandler handler) {
+    return (from, payload, answer) -> handler.asked(from, payload, encoded -> {
+      List<QuietReadResponse.Part> parts = QuietReadResponse.decode(encoded, QuietReadRequest.decode(payload)).parts();
+      answer.accept(new QuietReadResponse(parts.stream().map(part -> new QuietReadResponse.Part(part.index(),
+          new QuietRows(part.found().clockMillis(), Long.MAX_VALUE, part.found().rows()))).toList()).encode());
     });
   }
 

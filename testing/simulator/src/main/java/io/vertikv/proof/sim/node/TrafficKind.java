@@ -22,6 +22,7 @@ public enum TrafficKind {
 
   static TrafficKind ofRequest(byte[] payload) {
     if (payload[0] == RequestKind.OPERATIONS.code() || payload[0] == RequestKind.OPERATION_BATCH.code()) return OPERATIONS;
+    if (payload[0] == RequestKind.QUIET_READ.code()) return OPERATIONS;
     if (payload[0] == RequestKind.TIMESTAMPS.code()) return TIMESTAMPS;
     if (payload[0] == RequestKind.ROUTES.code()) return ROUTES;
     if (payload[0] == RequestKind.PLACEMENT.code()) return PLACEMENT;

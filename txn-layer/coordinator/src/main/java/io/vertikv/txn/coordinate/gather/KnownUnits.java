@@ -241,7 +241,7 @@ public final class KnownUnits {
   /** True if these units had their values when their reading was sent, and have not expired since. */
   public boolean areSnapshot(List<GatheredUnit> seen) {
     for (GatheredUnit unit : seen)
-      if (!unit.stable || unit.value == null || !clock.isUnexpired(units, unit)) return false;
+      if (!unit.stable || unit.isEvicted() || unit.there() && !clock.isUnexpired(units, unit)) return false;
     return true;
   }
 

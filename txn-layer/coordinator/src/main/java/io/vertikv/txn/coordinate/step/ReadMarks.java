@@ -17,6 +17,10 @@ public final class ReadMarks {
 
   public ReadMark of(long region) { return byRegion.getOrDefault(region, ReadMark.NONE); }
 
+  public boolean has(long region) { return byRegion.containsKey(region); }
+
+  public void forget(long region) { byRegion.remove(region); }
+
   /** A mark that came from another region than the one that was asked does no harm: only the region of its era accepts it. */
   public void learn(long region, ReadMark mark) {
     ReadMark known = of(region);

@@ -67,6 +67,8 @@ public final class RegionAnswers {
 
   public void silent(long region) { silent.add(region); }
 
+  public boolean isSilent(long region) { return !silent.isEmpty() && silent.contains(region); }
+
   /** The region of this key. */
   public void answered(byte[] key) {
     if (!silent.isEmpty()) silent.remove(steps.regionOf(key));

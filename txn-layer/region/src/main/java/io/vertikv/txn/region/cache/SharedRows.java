@@ -30,6 +30,8 @@ public final class SharedRows {
     public byte[] value;
     /** As it was when the row was read. */
     public Region region;
+    /** Of the value or of its deletion; 0: none is known. */
+    public long commitTs;
     private int hash;
     private int address;
     private long sequence;
@@ -62,6 +64,8 @@ public final class SharedRows {
   private volatile long sequence = 1;
   /** The sequence of the last batch that is committed. */
   private volatile long committed;
+  /** No row has changed since this reading of the monotonic clock, except those that are not committed. */
+  private volatile long changedNanos;
   /** Null before the first opening. */
   private volatile Region region;
 
@@ -93,7 +97,17 @@ public final class SharedRows {
     return isOdd(sequence) ? CLOSED : sequence;
   }
 
-  public void committed(long batch) { committed = batch; }
+  /** The time comes first, so a reader that finds a row of this batch finds this time too. */
+  public void committed(long batch, long nowNanos) {
+    changedNanos = nowNanos;
+    committed = batch;
+  }
+
+  /** The region has rows that another leader or another region has committed, at any time until now. */
+  public void inherited(long nowNanos) {
+    close();
+    changedNanos = nowNanos;
+  }
 
   private static boolean isOdd(long sequence) { return (sequence & 1) != 0; }
 
@@ -111,6 +125,9 @@ public final class SharedRows {
   public void raiseClock(long leastMillis) {
     if (clockMillis.get() < leastMillis) clockMillis.accumulateAndGet(leastMillis, Math::max);
   }
+
+  /** The rows that were read before this call have had their values since this reading of the monotonic clock. */
+  public long changedNanos() { return changedNanos; }
 
   /** False if the store has so few rows that they lie in the processor's cache anyway. */
   public boolean gainsByPrefetch() {
@@ -156,6 +173,7 @@ public final class SharedRows {
   /** A key without a version can be written, deleted and look the same again, but only after an eviction. */
   private boolean found(Row row, byte[] value, long commitTs) {
     row.value = value;
+    row.commitTs = commitTs;
     row.version = commitTs != 0 ? commitTs : Long.MIN_VALUE + table.evictions();
     return true;
   }

@@ -59,6 +59,34 @@ public final class DirectReader {
     }
   }
 
+  /**
+   * Copies rows of one region for a transaction over several stores. Null: they have to be read through the region's queue.
+   *
+   * @param settings the number of the settings by which the keys were made
+   * @param beganNanos a reading of the loop's clock in the present task
+   * @param bytesMax of all values
+   */
+  public QuietRows readRows(SharedRows table, List<byte[]> keys, long settings, long beganNanos, long bytesMax) {
+    try {
+      for (byte[] key : keys) add(table, key);
+      named = count;
+      advanceClocks(beganNanos);
+      List<QuietRows.Row> found = new ArrayList<>(count);
+      long bytes = 0;
+      for (int i = 0; i < count; i++) {
+        if (!copy(rows[i])) return null;
+        if (rows[i].value != null) bytes += rows[i].value.length;
+        if (bytes > bytesMax) return null;
+        found.add(new QuietRows.Row(rows[i].value, rows[i].commitTs));
+      }
+      if (rows[0].region.settings().number() != settings || !confirm(loop.nanoTime())) return null;
+      for (int i = 0; i < count; i++) if (rows[i].value != null) rows[i].region.usage().used(rows[i].key);
+      return new QuietRows(nowMillis, Math.max(0, beganNanos - table.changedNanos()), found);
+    } finally {
+      forgetFrom(0);
+    }
+  }
+
   private boolean locate(DirectRead read) {
     for (int i = 0; i < read.keyCount(); i++) if (!add(read.key(i))) return false;
     named = count;
@@ -72,13 +100,16 @@ public final class DirectReader {
 
   private boolean add(byte[] key) {
     SharedRows table = tables.apply(key);
-    if (table == null) return false;
+    if (table != null) add(table, key);
+    return table != null;
+  }
+
+  private void add(SharedRows table, byte[] key) {
     if (count == rows.length) {
       rows = Arrays.copyOf(rows, 2 * count + 1);
       for (int i = count; i < rows.length; i++) rows[i] = new Row();
     }
     rows[count++].locate(table, key);
-    return true;
   }
 
   private void forgetFrom(int first) {
@@ -86,14 +117,18 @@ public final class DirectReader {
   }
 
   private boolean copyRows(long beganNanos) {
+    advanceClocks(beganNanos);
+    for (int i = 0; i < count; i++) if (!copy(rows[i])) return false;
+    return rows[0].region.lease().test(beganNanos);
+  }
+
+  private void advanceClocks(long beganNanos) {
     if (time == null || beganNanos - timeNanos >= CLOCK_AGE_NANOS_MAX) {
       time = ExpiryTime.of(loop);
       timeNanos = beganNanos;
     }
     nowMillis = 0;
     for (int i = 0; i < count; i++) nowMillis = Math.max(nowMillis, rows[i].table.advanceClock(time));
-    for (int i = 0; i < count; i++) if (!copy(rows[i])) return false;
-    return rows[0].region.lease().test(beganNanos);
   }
 
   /** The clock comes first: a turn that changes the row after this copy then has no earlier time. */
@@ -113,6 +148,11 @@ public final class DirectReader {
       // Whatever it lacks, or has met, it meets again when it is submitted, and there it is handled.
       return false;
     }
+    return confirm(endedNanos);
+  }
+
+  /** The second pass. A read that passes it is counted. */
+  private boolean confirm(long endedNanos) {
     // The lease comes first: after the row's check it might be that of a later term.
     for (int i = 0; i < count; i++)
       if (!rows[i].region.lease().test(endedNanos) || !rows[i].table.isUnchanged(rows[i])) return false;

@@ -258,7 +258,8 @@ public final class BatchQueue {
   void committed(long commitIndex, SharedRows rows) {
     if (youngestUncommitted() == null) return;
     for (Batch each = pending.nextCommitted(commitIndex); each != null; each = pending.nextCommitted(commitIndex)) {
-      rows.committed(each.sequence);
+      each.committedNanos = loop.nanoTime();
+      rows.committed(each.sequence, each.committedNanos);
       reads.committed(each.sequence);
       release(each);
     }
@@ -268,7 +269,6 @@ public final class BatchQueue {
   private void release(Batch done) {
     done.committed = true;
     done.loggedNanos = group.loggedNanos();
-    done.committedNanos = loop.nanoTime();
     progressNanos = done.committedNanos;
     UnconfirmedReads later = done.readLater;
     int readers = later == null ? 0 : later.count();

@@ -190,6 +190,8 @@ public final class OperationRunner implements MergeIntake {
 
   void trim() { table.trim(); }
 
+  long cachedBytes() { return table.sizeBytes(); }
+
   // ---- a reign
 
   /**
@@ -200,6 +202,7 @@ public final class OperationRunner implements MergeIntake {
    */
   void begin(AppliedState state, long freshTs, EndedTransactions ended) {
     steps++;
+    table.shared().inherited(loop.nanoTime());
     batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
     tx.duties().deletes().forget(batches.maxTs());
     clockMillis = Math.max(table.shared().advanceClock(ExpiryTime.of(loop)), state.clockMillis);
@@ -261,6 +264,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** The region has taken over another one, whose rows are not in memory and were not committed in this era. */
   void grown() {
+    table.shared().inherited(loop.nanoTime());
     table.grown();
     journal.stop();
     tx.locks().endEra();

@@ -96,6 +96,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private RaftGroup group;
   private boolean drainScheduled;
   private long directReadsSeen;
+  private long cachedBytes;
 
   /**
    * What an executor is made of.
@@ -151,7 +152,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     role.watch(told);
   }
 
-  /** Before the group starts. The task runs on the loop whenever operations run, entries are applied, or the role changes. */
+  /** Before the group starts. The task runs on the loop whenever entries are applied, the cached rows change, or the role changes. */
   public void onChange(Runnable task) {
     onChange = task;
   }
@@ -212,7 +213,6 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
 
   private void drain() {
     drainScheduled = false;
-    onChange.run();
     if (role.serving()) {
       runner.turn();
       reconfiguration.advance();
@@ -225,6 +225,14 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       runner.refuseAll(new RegionFailure.NotLeader(group.leaderStore()));
     }
     if (runner.hasWork() || role.serving() && runner.isHeld()) group.stir();
+    noteCache();
+  }
+
+  /** A read of rows that are in memory changes nothing, and must not cause background work: random reads reach all regions. */
+  private void noteCache() {
+    if (runner.cachedBytes() == cachedBytes) return;
+    cachedBytes = runner.cachedBytes();
+    onChange.run();
   }
 
   // ---- joint commits

@@ -62,7 +62,7 @@ class SharedRowsTest {
       write(bytes("other " + random.nextInt(1000)), new byte[20], batch);
       batch.applied = true;
       table.endBatch();
-      shared.committed(round);
+      shared.committed(round, round);
       shared.open(REGION);
       // The next change is to meet the reader at any point of a copy.
       for (int spins = random.nextInt(1024); spins > 0; spins--) Thread.onSpinWait();
