@@ -13,6 +13,7 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.TrafficKind;
+import io.vertikv.proof.sim.node.VisitKind;
 import io.vertikv.proof.sim.profile.ClusterSize;
 import io.vertikv.proof.sim.workload.ReplyParser;
 import io.vertikv.proof.sim.workload.RespClients;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands on all regions, in a simulated cluster that has no other clients. */
+/** Commands on many regions, in a simulated cluster that has no other clients. */
 class FanOutRunTest {
   private static final int STORES = 3;
   private static final long ELECTION_MILLIS = 5_000;
@@ -145,6 +146,67 @@ class FanOutRunTest {
     assertEquals(OK, assertOneRequestForEachStore(1, "RETENTION RENEW lease%d"));
     assertEquals(1, WireReply.number(assertOneRequestForEachStore(1, "RETENTION DROP lease%d")));
     assertEquals(List.of(), WireReply.items(assertOneRequestForEachStore(1, "RETENTION LIST")));
+  }
+
+  private static List<WireReply> values(int count, String value) {
+    return new ArrayList<>(Collections.nCopies(count, new WireReply.Text(value)));
+  }
+
+  /** Writes the keys k0, k1 and so on, and returns an MGET of these and of one absent key, whose rows are all in memory. */
+  private String mgetOfQuietKeys(int keys, String value) {
+    new Pipeline(1, commands("SET k%d " + value, keys)).await();
+    pass(ELECTION_MILLIS);
+    String mget = "MGET " + String.join(" ", commands("k%d", keys + 1));
+    new Pipeline(1, List.of(mget)).await();
+    return mget;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 64})
+  void anMgetOfQuietRegionsTakesOneRequestForEachStore(int regions) {
+    start(regions);
+    String mget = mgetOfQuietKeys(regions, "v");
+    List<WireReply> expected = values(regions, "v");
+    expected.add(new WireReply.Nil());
+    assertEquals(expected, WireReply.items(assertOneRequestForEachStore(1, mget)));
+
+    // Regions that have just been written are read by steps, until they have been quiet for a second.
+    List<String> writesAndRead = new ArrayList<>(commands("SET k%d w", regions));
+    writesAndRead.add(mget);
+    expected = values(regions, "w");
+    expected.add(new WireReply.Nil());
+    assertEquals(expected, WireReply.items(new Pipeline(2, writesAndRead).await().getLast()));
+    pass(ELECTION_MILLIS);
+    // Each loop has marks of its own.
+    for (int i = 0; i < 4; i++) new Pipeline(2, List.of(mget)).await();
+    assertEquals(expected, WireReply.items(assertOneRequestForEachStore(1, mget)));
+  }
+
+  @Test
+  void anMgetReadsByStepsWhatExceedsAStoresAnswer() {
+    int keys = 90;
+    String value = "v".repeat(50_000);
+    start(12);
+    List<WireReply> expected = values(keys, value);
+    expected.add(new WireReply.Nil());
+    assertEquals(expected, WireReply.items(new Pipeline(2, List.of(mgetOfQuietKeys(keys, value))).await().getFirst()));
+  }
+
+  @Test
+  void readsCauseNoBackgroundWork() {
+    int regions = 300;
+    start(regions);
+    mgetOfQuietKeys(regions, "v");
+    pass(ELECTION_MILLIS);
+    cluster.costs().take();
+    pass(ELECTION_MILLIS);
+    long idle = cluster.costs().take().visits().get(VisitKind.VISITED_REPLICAS);
+
+    assertEquals(values(regions, "v"), new Pipeline(1, commands("GET k%d", regions)).await());
+    pass(ELECTION_MILLIS);
+    long afterReads = cluster.costs().take().visits().get(VisitKind.VISITED_REPLICAS);
+    // The reads take a moment, so each loop may have had one more of its five turns.
+    assertTrue(afterReads <= idle * 6 / 5, afterReads + " visits, and " + idle + " without reads");
   }
 
   /** A client sets each key again as soon as it is gone, so the client's successes count the deletions. */

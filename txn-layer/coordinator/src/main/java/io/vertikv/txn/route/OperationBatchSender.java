@@ -71,12 +71,6 @@ public final class OperationBatchSender {
     return route[0];
   }
 
-  /** 0: no leader is known. */
-  private long leaderOf(RegionRoute route) {
-    LocalReplica own = environment.replicas().find(route.region());
-    return own == null ? route.leaderStore() : own.leader().leaderStore();
-  }
-
   private static Pace paceOf(RegionOperation operation) {
     if (operation.mode() != RegionOperation.Mode.READ) return Pace.WRITES;
     return operation.is(OperationTrait.MAY_RUN_LONG) ? Pace.LONG_READS : Pace.SHORT_READS;
@@ -105,7 +99,7 @@ public final class OperationBatchSender {
       long bytes = 0;
       for (int i = 0; i < Math.min(operations.size(), OperationBatchRequest.ITEMS_MAX); i++) {
         RegionRoute route = routeOf(operations.get(i));
-        long leader = route == null ? 0 : leaderOf(route);
+        long leader = route == null ? 0 : environment.replicas().leaderStore(route);
         if (leader == 0 || !(operations.get(i) instanceof PortableOperation portable)) continue;
         boolean writes = portable.mode() != RegionOperation.Mode.READ;
         RequestId request = writes ? router.nextBatchRequestId() : null;
