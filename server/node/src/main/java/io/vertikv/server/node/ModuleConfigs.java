@@ -83,6 +83,6 @@ public final class ModuleConfigs {
   public static RouteConfig route(NodeConfig node) {
     RouteConfig defaults = RouteConfig.defaults();
     return new RouteConfig(defaults.requestIds(), TimeUnit.MILLISECONDS.toNanos(node.region().leaderWaitMillis()),
-        defaults.answerWaitNanos(), defaults.retryMillis(), defaults.limits());
+        defaults.answerWaitNanos(), defaults.retryMillis(), defaults.busyRegionNanos(), defaults.limits());
   }
 }

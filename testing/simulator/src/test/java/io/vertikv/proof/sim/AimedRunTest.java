@@ -25,7 +25,7 @@ class AimedRunTest {
       is cut off with a lease of, PARTITIONS FALSE_SUSPICIONS
       is asked about held ranges, RANGES REGIONS LEADER_TRANSFERS REORDERING
       is going to lose power in a joint append, SINGLE_NODE BANK POWER_CUTS
-      delays a request to a key directory, CLIENT_CACHES REORDERING
+      delays a request to a key directory or for quiet regions, CLIENT_CACHES REORDERING
       """)
   void seedsHoldInWhichTheFaultStrikes(String event, String features) {
     Set<SimFeature> with = EnumSet.of(SimFeature.AIMED_FAULTS);

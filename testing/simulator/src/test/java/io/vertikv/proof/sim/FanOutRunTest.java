@@ -177,8 +177,6 @@ class FanOutRunTest {
     expected.add(new WireReply.Nil());
     assertEquals(expected, WireReply.items(new Pipeline(2, writesAndRead).await().getLast()));
     pass(ELECTION_MILLIS);
-    // Each loop has marks of its own.
-    for (int i = 0; i < 4; i++) new Pipeline(2, List.of(mget)).await();
     assertEquals(expected, WireReply.items(assertOneRequestForEachStore(1, mget)));
   }
 

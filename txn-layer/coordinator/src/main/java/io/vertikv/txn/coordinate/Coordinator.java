@@ -109,6 +109,7 @@ public final class Coordinator implements CrossRegionExecutor {
   private JointCommits jointCommits;
   /** Null: all reads go through the regions' queues. */
   private QuietReadSender quietReads;
+  private long busyRegionNanos;
   private Supplier<String> roomLacking = () -> null;
 
   /**
@@ -163,9 +164,10 @@ public final class Coordinator implements CrossRegionExecutor {
     jointCommits = ofNode;
   }
 
-  /** Before the first operation, in a cluster. */
-  public void readQuietRegionsThrough(QuietReadSender ofLoop) {
+  /** Before the first operation, in a cluster. @param busyNanos for so long a region with recent writes is read by steps instead */
+  public void readQuietRegionsThrough(QuietReadSender ofLoop, long busyNanos) {
     quietReads = ofLoop;
+    busyRegionNanos = busyNanos;
   }
 
   /** Before the first operation. @param ledHere whether this store leads the region of a key; without it no operation goes to another node */
@@ -296,6 +298,8 @@ public final class Coordinator implements CrossRegionExecutor {
 
   /** Null: no store is asked for its quiet regions. */
   QuietReadSender quietReads() { return quietReads != null && supports(Feature.QUIET_READS) ? quietReads : null; }
+
+  long busyRegionNanos() { return busyRegionNanos; }
 
   /** Null: the region of the key is not known. */
   RegionRoute routeOf(byte[] key) { return environment.routes.find(key); }

@@ -36,8 +36,6 @@ final class ReadPhase {
   private static final long ASKED_BYTES_MAX = 2 * ReadUnits.BYTES_MAX;
   /** What the first key of a unit may hold. */
   private static final int FIRST_KEY_BYTES = 64 << 10;
-  /** A region that has had no write for so long loses its mark. */
-  private static final long MARK_KEPT_NANOS = 500_000_000;
 
   /** A question that waits for room. */
   private record Question(long bytes, Runnable ask) {}
@@ -150,12 +148,12 @@ final class ReadPhase {
     byStore.values().forEach(StoreReading::ask);
   }
 
-  /** A region without a mark is probably quiet, and is read together with the others of its leader's store. */
+  /** A region that is probably quiet is read together with the others of its leader's store. */
   private void askFirst(TransactionId reader, List<ReadUnits.Wanted> part, Map<Long, StoreReading> byStore) {
     RegionRoute route = home.routeOf(part.getFirst().unit());
     long region = route == null ? 0 : route.region();
     boolean probablyQuiet = route != null && home.quietReads() != null && part.size() <= QuietReadRequest.KEYS_MAX
-        && !home.marks().has(region) && !home.answers().isSilent(region);
+        && !home.marks().wasBusyAfter(region, beganNanos - home.busyRegionNanos()) && !home.answers().isSilent(region);
     long store = probablyQuiet ? home.quietReads().leaderOf(route) : 0;
     if (store == 0) {
       askWithMark(reader, part, region, home.marks().of(region));
@@ -178,10 +176,10 @@ final class ReadPhase {
         ? ReadUnits.timed(reader, part, mark)
         : ReadUnits.marked(reader, part, mark);
     askRegion(part, reading, answered -> {
-      boolean quiet = answered.wasQuietSince(home.loop().nanoTime() - beganNanos);
+      long nowNanos = home.loop().nanoTime();
+      boolean quiet = answered.wasQuietSince(nowNanos - beganNanos);
       // Only regions that are being written need a mark, and a large cluster has few of them.
-      if (!quiet) home.marks().learn(region, answered.newMark());
-      else if (answered.wasQuietSince(MARK_KEPT_NANOS)) home.marks().forget(region);
+      if (!quiet) home.marks().learn(region, answered.newMark(), nowNanos);
       return quiet;
     });
   }
@@ -206,6 +204,8 @@ final class ReadPhase {
     private final long store;
     private final List<List<ReadUnits.Wanted>> wanted = new ArrayList<>();
     private final List<QuietReadRequest.Part> asked = new ArrayList<>();
+    /** As the phase began: a mark that is learned later proves nothing about that moment. */
+    private final List<ReadMark> marks = new ArrayList<>();
     private int keys;
 
     StoreReading(TransactionId reader, long store) {
@@ -220,6 +220,7 @@ final class ReadPhase {
       for (ReadUnits.Wanted unit : part) units.add(unit.unit());
       wanted.add(part);
       asked.add(new QuietReadRequest.Part(region, units));
+      marks.add(home.marks().of(region));
       keys += part.size();
     }
 
@@ -246,8 +247,7 @@ final class ReadPhase {
           read(ReadUnits.ofQuietRows(reader, part, found[i]), part, true);
         } else if (refusal == null) {
           open++;
-          // A mark that was learned since this phase began proves nothing about its beginning.
-          askWithMark(reader, part, asked.get(i).region(), ReadMark.NONE);
+          askWithMark(reader, part, asked.get(i).region(), marks.get(i));
         }
       }
     }

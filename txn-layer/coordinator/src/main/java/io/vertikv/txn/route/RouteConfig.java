@@ -8,10 +8,11 @@ package io.vertikv.txn.route;
  * @param leaderWaitNanos so long after its submission an operation may still set out for a leader
  * @param answerWaitNanos so long it may stay at one that is in reach; a broken connection is noticed much earlier. Scripts have no such limit
  * @param retryMillis after so long a leader is looked for again while none is known to serve; then more and more seldom
+ * @param busyRegionNanos for so long after a read has found recent writes in a region, reads over several regions do not expect it to be quiet
  * @param limits what may be held
  */
 public record RouteConfig(boolean requestIds, long leaderWaitNanos, long answerWaitNanos, long retryMillis,
-    Limits limits) {
+    long busyRegionNanos, Limits limits) {
   /**
    * @param operationsMax operations of one loop without an outcome
    * @param waitingBytesMax their encoded bytes; those bound for this process are not encoded
@@ -47,11 +48,11 @@ public record RouteConfig(boolean requestIds, long leaderWaitNanos, long answerW
   }
 
   public static RouteConfig defaults() {
-    return new RouteConfig(true, 5_000_000_000L, 60_000_000_000L, 20,
+    return new RouteConfig(true, 5_000_000_000L, 60_000_000_000L, 20, 1_000_000_000L,
         new Limits(1 << 15, 256L << 20, 8L << 20, 66 << 20, 66 << 20, 1 << 17, 512L << 20, 4096, 256));
   }
 
   public RouteConfig withRequestIds(boolean wanted) {
-    return new RouteConfig(wanted, leaderWaitNanos, answerWaitNanos, retryMillis, limits);
+    return new RouteConfig(wanted, leaderWaitNanos, answerWaitNanos, retryMillis, busyRegionNanos, limits);
   }
 }

@@ -27,7 +27,7 @@ public final class AimedFaults {
   private static final int MERGES_PER_RESIGNATION = 3;
   private static final long LEASE_CUT_INTERVAL_NANOS_MAX = 400 * SimScheduler.MILLI;
   /** The sender gives up after a round. */
-  private static final long DIRECTORY_DELAY_NANOS_MAX = FaultProfile.ROUND_NANOS * 4 / 5;
+  private static final long REQUEST_DELAY_NANOS_MAX = FaultProfile.ROUND_NANOS * 4 / 5;
 
   private final SimCluster cluster;
   private final RandomGenerator random;
@@ -52,7 +52,7 @@ public final class AimedFaults {
       aims.add(new HeldRangesTransfer(cluster, heldRanges)::look);
     if (has(SimFeature.PARTITIONS, SimFeature.FALSE_SUSPICIONS)) aims.add(this::isolateLeaseHolder);
     if (has(SimFeature.POWER_CUTS)) cluster.faultPoints().onJointAppend(this::cutPower);
-    if (has(SimFeature.REORDERING)) cluster.faultPoints().delayKeyDirectories(this::drawDirectoryDelayNanos);
+    if (has(SimFeature.REORDERING)) cluster.faultPoints().delayRequests(this::drawRequestDelayNanos);
   }
 
   private boolean has(SimFeature... features) { return Stream.of(features).allMatch(cluster::has); }
@@ -98,11 +98,11 @@ public final class AimedFaults {
     for (SimNode other : cluster.nodes()) if (other.up() && other.id() != store) other.store().disconnected(store);
   }
 
-  /** Half of the requests are late, so that a read, a write and its report can overtake a subscription. */
-  private long drawDirectoryDelayNanos() {
+  /** Half of the requests are late, so that a whole write can overtake a subscription, or one store's part of a read. */
+  private long drawRequestDelayNanos() {
     if (gone || random.nextBoolean()) return 0;
-    cluster.trace().note(0, "delays a request to a key directory", 0, 0);
-    return random.nextLong(DIRECTORY_DELAY_NANOS_MAX);
+    cluster.trace().note(0, "delays a request to a key directory or for quiet regions", 0, 0);
+    return random.nextLong(REQUEST_DELAY_NANOS_MAX);
   }
 
   private void cutPower(SimNode node) {

@@ -317,7 +317,7 @@ public enum Mutation {
   /** A read over several regions takes one round, however new its versions are. */
   READ_MARKS_IGNORED(REGIONS, OVERWRITES),
   /** A store reports its regions as quiet, however recent their writes are. */
-  BUSY_REGIONS_READ_AS_QUIET(REGIONS, OVERWRITES),
+  BUSY_REGIONS_READ_AS_QUIET(Focus.LATE_MESSAGES, REGIONS, OVERWRITES, SimFeature.AIMED_FAULTS),
   /** The members of a pipeline keep no order when they change their batch. */
   BATCH_ORDER_IGNORED(REGIONS, SimFeature.JOBS) {
     @Override

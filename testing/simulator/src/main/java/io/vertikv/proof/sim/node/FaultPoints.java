@@ -15,7 +15,7 @@ public final class FaultPoints {
   /** By region. */
   private final Map<Long, Long> decisionsLateUntilNanos = new HashMap<>();
   private Consumer<SimNode> jointAppendListener = _ -> {};
-  private LongSupplier directoryDelayNanos = () -> 0;
+  private LongSupplier requestDelayNanos = () -> 0;
 
   FaultPoints(SimScheduler time) { this.time = time; }
 
@@ -37,16 +37,17 @@ public final class FaultPoints {
     return nanos > 0 && operation.toString().equals(Decision.class.getSimpleName()) ? nanos : 0;
   }
 
-  /** @param nanos draws the delay of each request to a key directory; 0: that request is not delayed */
-  public void delayKeyDirectories(LongSupplier nanos) {
-    directoryDelayNanos = nanos;
+  /** @param nanos draws the delay of each request for a {@link #delayable} handler; 0: that request is not delayed */
+  public void delayRequests(LongSupplier nanos) {
+    requestDelayNanos = nanos;
   }
 
-  RequestDispatcher.RequestHandler keyDirectory(SimStore store, RequestDispatcher.RequestHandler directory) {
+  /** The requests then arrive on the home loop. */
+  RequestDispatcher.RequestHandler delayable(SimStore store, RequestDispatcher.RequestHandler handler) {
     return (from, payload, answer) -> {
-      long nanos = directoryDelayNanos.getAsLong();
-      if (nanos == 0) directory.asked(from, payload, answer);
-      else time.handOverAfter(nanos, () -> store.loop().execute(() -> directory.asked(from, payload, answer)));
+      long nanos = requestDelayNanos.getAsLong();
+      if (nanos == 0) handler.asked(from, payload, answer);
+      else time.handOverAfter(nanos, () -> store.loop().execute(() -> handler.asked(from, payload, answer)));
     };
   }
 }

@@ -350,7 +350,7 @@ class OperationBatchTest implements Transport, RegionGateway {
     mode = RegionOperation.Mode.WRITE;
     losesAnswers = true;
     RouteConfig.Limits oneOperation = new RouteConfig.Limits(1, 99, 99, 99, 99, 1, 99, 1, 1);
-    if (byOwnRouter) config = new RouteConfig(true, 1_000_000_000, 1_000_000_000, 20, oneOperation);
+    if (byOwnRouter) config = new RouteConfig(true, 1_000_000_000, 1_000_000_000, 20, 0, oneOperation);
     else failureOfRepetition = new RegionFailure.Busy("full");
     runAll();
     assertNull(done);
