@@ -14,7 +14,10 @@ import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.StoredState;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,11 +39,16 @@ import org.slf4j.LoggerFactory;
 public final class EmptyReplicas implements NewPeers.PeerFactory {
   private static final Logger LOG = LoggerFactory.getLogger(EmptyReplicas.class);
 
+  private record Claimed(CreatePeer request, Consumer<CreatePeerAnswer> answer) {}
+
   private final RegionHost.Shared shared;
   private final RegionHost host;
   private final ReplicaFactory replicaFactory;
   private final Tombstones tombstones;
   private final Loop loop;
+  /** The requests that wait for the next pass over the engine. Each holds a claim, so there is at most one for a region. */
+  private List<Claimed> unchecked = new ArrayList<>();
+  private boolean checking;
 
   public EmptyReplicas(RegionHost host, ReplicaFactory replicaFactory, Tombstones tombstones, Loop loop) {
     this.shared = host.shared;
@@ -67,14 +75,33 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
       answer.accept(known);
       return;
     }
+    unchecked.add(new Claimed(request, answer));
+    if (!checking) checkAll();
+  }
+
+  /**
+   * One pass over the engine's records serves all requests that came before it began. After thousands of splits, leaders ask for every child
+   * that this store has not opened yet, and a pass for each would keep the workers from opening them.
+   */
+  private void checkAll() {
+    List<Claimed> batch = unchecked;
+    unchecked = new ArrayList<>();
+    checking = !batch.isEmpty();
+    if (!checking) return;
     shared.workers().execute(() -> {
-      String obstacle = obstacle(request);
+      Map<Long, RegionRecord> found = RegionHost.found(shared.engine());
+      List<Optional<String>> obstacles = batch.stream().map(each -> obstacle(each.request, found)).toList();
       loop.execute(() -> {
-        CreatePeerAnswer refusal = obstacle == null ? known(request) : refused(obstacle);
-        if (refusal == null) shared.workers().execute(() -> make(request, answer));
-        else finish(request, refusal, answer);
+        for (int i = 0; i < batch.size(); i++) checked(batch.get(i), obstacles.get(i));
+        checkAll();
       });
     });
+  }
+
+  private void checked(Claimed claimed, Optional<String> obstacle) {
+    CreatePeerAnswer refusal = obstacle.map(EmptyReplicas::refused).orElseGet(() -> known(claimed.request));
+    if (refusal == null) shared.workers().execute(() -> make(claimed.request, claimed.answer));
+    else finish(claimed.request, refusal, claimed.answer);
   }
 
   private void finish(CreatePeer request, CreatePeerAnswer outcome, Consumer<CreatePeerAnswer> answer) {
@@ -131,14 +158,14 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
   }
 
   /** On a worker: what the engine and the log say. */
-  private String obstacle(CreatePeer request) {
-    for (Map.Entry<Long, RegionRecord> found : RegionHost.found(shared.engine()).entrySet()) {
-      if (found.getKey() == request.region()) return "a replica of the region is about to be opened or to go";
+  private Optional<String> obstacle(CreatePeer request, Map<Long, RegionRecord> records) {
+    if (records.containsKey(request.region())) return Optional.of("a replica of the region is about to be opened or to go");
+    for (Map.Entry<Long, RegionRecord> found : records.entrySet()) {
       if (found.getValue().range().overlaps(request.record().range()))
-        return "region " + found.getKey() + " has " + found.getValue().range() + " here";
+        return Optional.of("region " + found.getKey() + " has " + found.getValue().range() + " here");
     }
     GroupLog log = shared.log().group(request.region());
     boolean fresh = log.lastIndex() == 0 && log.state().equals(StoredState.NONE);
-    return fresh ? null : "the log of the last replica is not gone yet";
+    return fresh ? Optional.empty() : Optional.of("the log of the last replica is not gone yet");
   }
 }
