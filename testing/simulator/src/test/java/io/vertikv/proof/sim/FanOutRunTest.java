@@ -190,6 +190,21 @@ class FanOutRunTest {
     assertEquals(expected, WireReply.items(new Pipeline(2, List.of(mgetOfQuietKeys(keys, value))).await().getFirst()));
   }
 
+  /** The keys of each store exceed one request, but not three. */
+  @Test
+  void anMgetOfLongKeysTakesSeveralRequestsForEachStore() {
+    int keys = 90;
+    start(48);
+    List<String> names = commands("%d" + "k".repeat(50_000), keys);
+    new Pipeline(1, names.stream().map(name -> "SET " + name + " v").toList()).await();
+    pass(ELECTION_MILLIS);
+    List<String> mget = List.of("MGET " + String.join(" ", names));
+    cluster.costs().take();
+    assertEquals(values(keys, "v"), WireReply.items(new Pipeline(2, mget).await().getFirst()));
+    long requests = cluster.costs().take().messages().get(TrafficKind.OPERATIONS) / 2;
+    assertTrue(requests > STORES - 1 && requests <= 3 * (STORES - 1), requests + " requests");
+  }
+
   @Test
   void readsCauseNoBackgroundWork() {
     int regions = 300;

@@ -152,7 +152,7 @@ final class ReadPhase {
   private void askFirst(TransactionId reader, List<ReadUnits.Wanted> part, Map<Long, StoreReading> byStore) {
     RegionRoute route = home.routeOf(part.getFirst().unit());
     long region = route == null ? 0 : route.region();
-    boolean probablyQuiet = route != null && home.quietReads() != null && part.size() <= QuietReadRequest.KEYS_MAX
+    boolean probablyQuiet = route != null && home.quietReads() != null && QuietReadRequest.fits(part.size(), keyBytesOf(part))
         && !home.marks().wasBusyAfter(region, beganNanos - home.busyRegionNanos()) && !home.answers().isSilent(region);
     long store = probablyQuiet ? home.quietReads().leaderOf(route) : 0;
     if (store == 0) {
@@ -207,13 +207,14 @@ final class ReadPhase {
     /** As the phase began: a mark that is learned later proves nothing about that moment. */
     private final List<ReadMark> marks = new ArrayList<>();
     private int keys;
+    private long keyBytes;
 
     StoreReading(TransactionId reader, long store) {
       this.reader = reader;
       this.store = store;
     }
 
-    boolean hasRoomFor(List<ReadUnits.Wanted> part) { return keys + part.size() <= QuietReadRequest.KEYS_MAX; }
+    boolean hasRoomFor(List<ReadUnits.Wanted> part) { return QuietReadRequest.fits(keys + part.size(), keyBytes + keyBytesOf(part)); }
 
     void add(long region, List<ReadUnits.Wanted> part) {
       List<byte[]> units = new ArrayList<>(part.size());
@@ -222,6 +223,7 @@ final class ReadPhase {
       asked.add(new QuietReadRequest.Part(region, units));
       marks.add(home.marks().of(region));
       keys += part.size();
+      keyBytes += keyBytesOf(part);
     }
 
     void ask() {
@@ -251,6 +253,12 @@ final class ReadPhase {
         }
       }
     }
+  }
+
+  private static long keyBytesOf(List<ReadUnits.Wanted> part) {
+    long bytes = 0;
+    for (ReadUnits.Wanted unit : part) bytes += unit.unit().length;
+    return bytes;
   }
 
   private static long answerBytesMax(List<ReadUnits.Wanted> part) {

@@ -18,9 +18,14 @@ import java.util.List;
 public record QuietReadRequest(long settings, List<Part> parts) {
   /** The keys of all parts together. They are read in one task of an event loop. */
   public static final int KEYS_MAX = 1024;
+  /** The bytes of all keys together. A few of the longest keys would exceed a frame. */
+  public static final int KEY_BYTES_MAX = 1 << 20;
   private static final int VERSION = 1;
 
   public record Part(long region, List<byte[]> keys) {}
+
+  /** Whether one request may have so many keys, with so many bytes together. */
+  public static boolean fits(int keys, long keyBytes) { return keys <= KEYS_MAX && keyBytes <= KEY_BYTES_MAX; }
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter().u8(RequestKind.QUIET_READ.code()).u8(VERSION).varint(settings).varint(parts.size());
@@ -38,8 +43,12 @@ public record QuietReadRequest(long settings, List<Part> parts) {
     List<Part> parts = in.list(count(in), each -> new Part(each.varint(), each.list(count(each), ByteReader::sized)));
     in.expectEnd();
     int keys = 0;
-    for (Part part : parts) keys += part.keys.size();
-    if (keys > KEYS_MAX) throw new MalformedBytes("a read of " + keys + " keys");
+    long keyBytes = 0;
+    for (Part part : parts) {
+      keys += part.keys.size();
+      for (byte[] key : part.keys) keyBytes += key.length;
+    }
+    if (!fits(keys, keyBytes)) throw new MalformedBytes("a read of " + keys + " keys with " + keyBytes + " bytes");
     return new QuietReadRequest(settings, parts);
   }
 

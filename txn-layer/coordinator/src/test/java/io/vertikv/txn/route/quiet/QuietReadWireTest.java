@@ -57,6 +57,14 @@ class QuietReadWireTest {
   }
 
   @Test
+  void aRequestWithTooManyBytesOfKeysIsRefused() {
+    QuietReadRequest.Part full = new QuietReadRequest.Part(5, List.of(new byte[QuietReadRequest.KEY_BYTES_MAX]));
+    assertEquals(1, QuietReadRequest.decode(new QuietReadRequest(0, List.of(full)).encode()).parts().size());
+    byte[] request = new QuietReadRequest(0, List.of(full, REQUEST.parts().getFirst())).encode();
+    assertThrows(MalformedBytes.class, () -> QuietReadRequest.decode(request));
+  }
+
+  @Test
   void aResponseWithAPartTwiceOrWithAnUnknownPartIsRefused() {
     for (List<QuietReadResponse.Part> parts : List.of(List.of(SECOND, SECOND),
         List.of(new QuietReadResponse.Part(2, SECOND.found())))) {
