@@ -17,10 +17,13 @@ public final class GroupClock {
     boolean wantsTicks();
   }
 
-  /** All of 10,000 have their turn within the interval of heartbeats. */
-  private static final int TICKS_PER_TURN = 2048;
-  /** More than so many do not all have one each time, but every third: that is often enough. */
-  private static final int EACH_TURN_MAX = 256;
+  /**
+   * More groups than these take turns. A leader sends heartbeats only in its ticks, so thousands that wake together, as when a store returns,
+   * cannot send more than their stores can answer.
+   */
+  private static final int TICKS_PER_TURN = 256;
+  /** A group still has a tick after so many turns, which is less than half an election timeout. */
+  private static final int TURNS_PER_TICK_MAX = 20;
 
   private final Loop loop;
   private final int tickMillis;
@@ -54,7 +57,7 @@ public final class GroupClock {
 
   /** What is woken meanwhile has its first tick with the next turn. */
   private void turn() {
-    int most = Math.clamp(Math.ceilDiv(awake.size(), 3), EACH_TURN_MAX, TICKS_PER_TURN);
+    int most = Math.max(TICKS_PER_TURN, Math.ceilDiv(awake.size(), TURNS_PER_TICK_MAX));
     for (int due = Math.min(awake.size(), most); due > 0 && !awake.isEmpty(); due--) {
       Ticked next = awake.removeFirst();
       next.tick();

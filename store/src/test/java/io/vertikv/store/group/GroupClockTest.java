@@ -61,8 +61,8 @@ class GroupClockTest {
       clock.wake(each);
     }
     loop.turn();
-    assertEquals(2048, ticks(all));
-    for (int turn = 1; turn < 5; turn++) loop.turn();
+    assertEquals(500, ticks(all));
+    for (int turn = 1; turn < 20; turn++) loop.turn();
     assertTrue(all.stream().allMatch(each -> each.ticks >= 1));
     while (loop.timer != null) loop.turn();
     assertTrue(all.stream().allMatch(each -> each.ticks == 2));
@@ -73,15 +73,15 @@ class GroupClockTest {
   }
 
   @Test
-  void hundredsHaveTheirTurnEveryThirdTime() {
-    List<Sleeper> all = Stream.generate(Sleeper::new).limit(900).toList();
+  void moreHundredsCauseNoMoreTicks() {
+    List<Sleeper> all = Stream.generate(Sleeper::new).limit(768).toList();
     for (Sleeper each : all) {
       each.wantedTicks = 5;
       clock.wake(each);
     }
     for (int turn = 1; turn <= 3; turn++) {
       loop.turn();
-      assertEquals(300 * turn, ticks(all));
+      assertEquals(256 * turn, ticks(all));
     }
     assertTrue(all.stream().allMatch(each -> each.ticks == 1));
   }

@@ -9,7 +9,7 @@ import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.step.ReadMarks;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.region.direct.QuietRows;
+import io.vertikv.txn.action.QuietRows;
 import io.vertikv.txn.route.quiet.QuietReadRequest;
 import io.vertikv.txn.route.quiet.QuietReadResponse;
 import io.vertikv.txn.route.quiet.QuietReadServer;

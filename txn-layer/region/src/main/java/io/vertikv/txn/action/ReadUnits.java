@@ -15,7 +15,6 @@ import io.vertikv.txn.Participant.ReadMark;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
-import io.vertikv.txn.region.direct.QuietRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -34,7 +34,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.RegionMachine;
-import io.vertikv.txn.region.direct.QuietRows;
+import io.vertikv.txn.action.QuietRows;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.merge.MergeAnswer;
 import io.vertikv.txn.region.merge.MergeEntry;

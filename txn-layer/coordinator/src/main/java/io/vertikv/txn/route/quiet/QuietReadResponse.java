@@ -3,7 +3,7 @@ package io.vertikv.txn.route.quiet;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.txn.region.direct.QuietRows;
+import io.vertikv.txn.action.QuietRows;
 import java.util.ArrayList;
 import java.util.List;
 

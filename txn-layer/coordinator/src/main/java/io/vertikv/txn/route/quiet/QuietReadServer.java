@@ -5,7 +5,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.direct.DirectReader;
-import io.vertikv.txn.region.direct.QuietRows;
+import io.vertikv.txn.action.QuietRows;
 import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.Replicas;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.txn.region.direct.QuietRows;
+import io.vertikv.txn.action.QuietRows;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;

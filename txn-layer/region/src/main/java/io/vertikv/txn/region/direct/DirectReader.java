@@ -3,6 +3,7 @@ package io.vertikv.txn.region.direct;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.ExpiryTime;
+import io.vertikv.txn.action.QuietRows;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.cache.SharedRows;

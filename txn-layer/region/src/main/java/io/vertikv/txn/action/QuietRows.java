@@ -1,4 +1,4 @@
-package io.vertikv.txn.region.direct;
+package io.vertikv.txn.action;
 
 import java.util.List;
 
