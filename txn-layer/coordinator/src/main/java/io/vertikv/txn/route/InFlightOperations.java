@@ -4,6 +4,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,21 @@ public final class InFlightOperations {
           () -> operation.failed(new RegionFailure.Busy("too many operations wait for the leader of the data")));
       return null;
     }
+    return admit(operation);
+  }
+
+  /**
+   * Takes an operation that may have run already, even beyond the limit on operations: a refusal would say that it has not run, and only
+   * its repetition finds its outcome. There is at most one for each blocked client and each write of a batch.
+   */
+  PendingOperation takeAgain(RegionOperation operation, RequestId name) {
+    PendingOperation pending = admit(operation);
+    pending.name(name.stream(), name.sequence());
+    pending.uncertain = true;
+    return pending;
+  }
+
+  private PendingOperation admit(RegionOperation operation) {
     count++;
     if (operation.lane() != null) operation.lane().begins();
     return new PendingOperation(operation, this, ++submissions, now() + config.leaderWaitNanos());

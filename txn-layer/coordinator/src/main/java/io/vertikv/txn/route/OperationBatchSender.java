@@ -230,10 +230,9 @@ public final class OperationBatchSender {
         ended();
       }
 
-      /** A router that is full refuses the repetition as not executed, which says nothing about the batch's copy. */
       @Override
       public void failed(RegionFailure why) {
-        failure = why instanceof RegionFailure.Unknown ? why : RemoteSender.LOST;
+        failure = why;
         ended();
       }
     }

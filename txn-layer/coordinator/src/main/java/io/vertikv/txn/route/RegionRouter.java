@@ -175,11 +175,7 @@ public final class RegionRouter implements RegionGateway {
   @Override
   public void submitAgain(RegionOperation operation, RequestId name) {
     adopt();
-    PendingOperation pending = context.intake.take(operation);
-    if (pending == null) return;
-    pending.name(name.stream(), name.sequence());
-    pending.uncertain = true;
-    place(pending);
+    place(context.intake.takeAgain(operation, name));
   }
 
   @Override

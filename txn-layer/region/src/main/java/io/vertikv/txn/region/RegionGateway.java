@@ -75,7 +75,10 @@ public interface RegionGateway {
     throw new IllegalStateException("this gateway does not track the disk syncs of other stores");
   }
 
-  /** Submits work that may have been done under this name: then it has the outcome that it had. */
+  /**
+   * Submits a write that may have been done under this name: then it has the outcome that it had. It fails only with
+   * {@link RegionFailure.Unknown}, because any other failure would say that it was not done.
+   */
   default void submitAgain(RegionOperation operation, RequestId name) {
     throw new IllegalStateException("nothing has a name here");
   }

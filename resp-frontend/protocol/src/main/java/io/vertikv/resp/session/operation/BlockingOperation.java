@@ -185,10 +185,9 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     inTurn = null;
     endSpread();
     if (over) return;
-    if (WaitOperation.neverRan(failure) && (waits || doubted != null)) {
+    if (WaitOperation.neverRan(failure) && waits) {
       if (release == null) session.loop().schedule(AGAIN_MILLIS, this::lookAgain);
-      else if (doubted == null) let();
-      else refuse(new RegionFailure.Unknown("its leader was lost, and no other one could be asked in time"));
+      else let();
     } else {
       refuse(failure);
     }
@@ -203,7 +202,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private void lookAgain() {
     if (over) return;
     boolean nobodyHears = release == Release.CLOSE || release == Release.GONE;
-    if (nobodyHears || release != null && waits && doubted == null) let();
+    if (nobodyHears || release != null && waits) let();
     else look();
   }
 

@@ -62,6 +62,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three stores with two loops each, and a sender on store 1. Region n has the key n, and is led by store n % 3 + 1. */
 class OperationBatchTest implements Transport, RegionGateway {
+  private static final RouteConfig ONE_OPERATION_OF_99_BYTES = new RouteConfig(true, 1_000_000_000, 1_000_000_000, 20, 0,
+      new RouteConfig.Limits(1, 99, 99, 99, 99, 1, 99, 1, 1));
+
   private final RouteTime time = new RouteTime();
   private final Loop home = time.loop();
   private final List<Loop> loops = List.of(time.loop(), time.loop());
@@ -349,12 +352,24 @@ class OperationBatchTest implements Transport, RegionGateway {
     regions(6);
     mode = RegionOperation.Mode.WRITE;
     losesAnswers = true;
-    RouteConfig.Limits oneOperation = new RouteConfig.Limits(1, 99, 99, 99, 99, 1, 99, 1, 1);
-    if (byOwnRouter) config = new RouteConfig(true, 1_000_000_000, 1_000_000_000, 20, 0, oneOperation);
+    operationBytes = 60;
+    if (byOwnRouter) config = ONE_OPERATION_OF_99_BYTES;
     else failureOfRepetition = new RegionFailure.Busy("full");
     runAll();
     assertNull(done);
     assertInstanceOf(RegionFailure.Unknown.class, batchFailure);
+  }
+
+  @Test
+  void aRouterThatIsFullOfOperationsStillFindsTheOutcomesOfLostWrites() {
+    regions(6);
+    mode = RegionOperation.Mode.WRITE;
+    losesAnswers = true;
+    config = ONE_OPERATION_OF_99_BYTES;
+    runAll();
+    assertNull(batchFailure);
+    assertEquals(List.of(), gaps());
+    assertRepeatedUnderTheirIds(1, 2, 4, 5);
   }
 
   @Test
