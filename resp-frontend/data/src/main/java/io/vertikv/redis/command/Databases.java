@@ -54,8 +54,11 @@ public final class Databases {
 
   /** True when there are as many as Redis has and each number stands for itself: nothing to look up. */
   public boolean usual() {
-    return stored == null && count == COUNT;
+    return isUnswapped() && count == COUNT;
   }
+
+  /** True when each number stands for itself. */
+  public boolean isUnswapped() { return stored == null; }
 
   /** Takes over a map as loaded from the data: element i is what number i stands for. */
   public void restore(int[] map) {

@@ -182,6 +182,15 @@ class SimRunTest {
     }
   }
 
+  /** A simulated node has more databases than the default, which must not keep its reads in the queue. */
+  @Test
+  void aCalmNodeAnswersReadsDirectly() {
+    Set<SimFeature> with = Set.of(SimFeature.SINGLE_NODE, SimFeature.REGISTERS, SimFeature.DIRECT_READS);
+    SimResult result = SimRun.once(new SimPlan(1, SimPlan.STEPS, Mutation.NONE, false, false, with, EnumSet.allOf(SimFeature.class)));
+    assertTrue(result.held(), result::violation);
+    assertTrue(result.acted().contains(SimFeature.DIRECT_READS));
+  }
+
   @Test
   void anotherSeedDoesSomethingElse() {
     assertNotEquals(SimRun.run(SimPlan.of(1)).traceHash(), SimRun.run(SimPlan.of(2)).traceHash());

@@ -44,6 +44,13 @@ class SwarmTest {
     }
   }
 
+  /** A direct read would bypass the operation that the mutation breaks. */
+  @Test
+  void aMutationDrawsNoDirectReads() {
+    for (long seed = 1; seed <= 20; seed++)
+      assertFalse(drawn(SimPlan.of(seed, Mutation.REPLICA_SESSIONS_READ_STALE)).contains(SimFeature.DIRECT_READS));
+  }
+
   @Test
   void theReportNamesAPairThatNeverActedInOneSeed() {
     FeaturePairs pairs = new FeaturePairs();

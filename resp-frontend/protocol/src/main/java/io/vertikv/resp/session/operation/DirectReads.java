@@ -38,7 +38,7 @@ public final class DirectReads {
 
   /** False: the command is not answered, and nothing was done. */
   public boolean answer(Session session, BoundCommand route, Args args) {
-    if (!isShort(route, args) || !mayReadNow(session) || !frontEnd.databases().latest().usual()) return false;
+    if (!isShort(route, args) || !mayReadNow(session) || !frontEnd.databases().latest().isUnswapped()) return false;
     CommandRun run = new CommandRun(route, args, frontEnd.replyMemory());
     if (session.client().noTouch()) run.leaveUntouched();
     if (route.kind == Kind.READ_OF_KEYS) args.keepKeys();

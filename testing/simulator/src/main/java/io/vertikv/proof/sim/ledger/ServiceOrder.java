@@ -11,28 +11,21 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.ForwardingOperation;
-import io.vertikv.txn.region.Lane;
-import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.ReplicationWaitHandle;
-import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.WaitHandle;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 
 /**
  * Whether clients that wait at one leader are served in the order in which they came. Looks at what is run there, and not at the line that the leader keeps:
@@ -113,37 +106,9 @@ public final class ServiceOrder {
 
     /** What comes from sessions of this one. */
     public RegionGateway door(RegionGateway door) {
-      return new RegionGateway() {
+      return new ForwardingGateway(door) {
         @Override
-        public void submit(RegionOperation operation) { door.submit(operation); }
-
-        @Override
-        public void submitWalk(RegionOperation operation) { door.submitWalk(operation); }
-
-        @Override
-        public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
-          door.runInBatch(operations, then, failed);
-        }
-
-        @Override
-        public void flush() { door.flush(); }
-
-        @Override
-        public WaitHandle await(WaitingOperation operation) { return door.await(new Stay(Place.this, operation)); }
-
-        @Override
-        public ReplicationWaitHandle awaitDisks(Lane lane, int wanted, IntConsumer told) {
-          return door.awaitDisks(lane, wanted, told);
-        }
-
-        @Override
-        public void submitAgain(RegionOperation operation, RequestId name) { door.submitAgain(operation, name); }
-
-        @Override
-        public OpenTransaction begin() { return door.begin(); }
-
-        @Override
-        public RegionGateway steps() { return door.steps(); }
+        public WaitHandle await(WaitingOperation operation) { return super.await(new Stay(Place.this, operation)); }
       };
     }
   }

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.ledger.ForwardingGateway;
 import io.vertikv.proof.sim.ledger.ServiceOrder;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.SimFeature;
@@ -30,6 +31,7 @@ import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.feature.UsersFeature;
 import io.vertikv.txn.action.Decision;
+import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.route.ActionOperation;
 import java.util.ArrayList;
@@ -97,7 +99,7 @@ public final class SimFront {
     frontEnd.eviction().useMemory(EVICTION_BYTES);
     frontEnd.eviction().limit(_ -> cluster.mutation().limit(cluster.sizeLimit()));
     frontEnd.traceTo(cluster.traces().of(store.id()));
-    frontLoop = new FrontLoop(frontEnd, loop, waits.door(core.routing().router(loop)), RegionFacts.one());
+    frontLoop = new FrontLoop(frontEnd, loop, waits.door(withDrawnDirectReads(core.routing().router(loop))), RegionFacts.one());
     if (cluster.has(SimFeature.KEYSPACE_EVENTS)) cluster.toldKeys().listen(frontEnd, loop);
     if (cluster.has(SimFeature.USERS)) store.loop().execute(() -> users.users().start(() -> {}));
     if (cluster.has(SimFeature.STORED_CONFIG)) {
@@ -111,6 +113,18 @@ public final class SimFront {
       tikv = new SimTikvServer(loop, core.routing().tikvCalls(loop, store::reaches));
       tikv.collect(cluster.tikv().lifeMillis());
     }
+  }
+
+  /** Mutations of reads wrap operations, and a direct read is none, so their runs do not draw the feature. */
+  private RegionGateway withDrawnDirectReads(RegionGateway router) {
+    return new ForwardingGateway(router) {
+      @Override
+      public boolean readNow(DirectRead read) {
+        boolean answered = cluster.has(SimFeature.DIRECT_READS) && super.readNow(read);
+        if (answered) cluster.acts(SimFeature.DIRECT_READS);
+        return answered;
+      }
+    };
   }
 
   private static void checkAudited(AuditLog.Event event) {

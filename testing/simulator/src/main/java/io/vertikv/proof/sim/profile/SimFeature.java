@@ -29,6 +29,8 @@ public enum SimFeature {
   /** The replicas of each region are compared a few times a second. */
   CONSISTENCY_CHECKS(Kind.CLUSTER, 40, FRONT_END),
   RETENTION(Kind.CLUSTER, 50),
+  /** A front end answers short reads itself, as a server does. Without this feature, every read takes a region's queue. */
+  DIRECT_READS(Kind.CLUSTER, 50, FRONT_END),
   /** The run ends with one lasting fault, during which clients must be served: one of its {@link #LASTING_FAULTS}, or any if it has none. */
   SERVICE_CHECK(Kind.CLUSTER, 30, PLACEMENT, FRONT_END),
   /** That fault is instead that requests for timestamps get no answer. */
