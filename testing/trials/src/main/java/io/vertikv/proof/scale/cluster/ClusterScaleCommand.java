@@ -60,8 +60,8 @@ abstract class ClusterScaleCommand extends TrialCommand {
     return new ScalePlan(keys, clients, warmUpSeconds, seconds, rounds);
   }
 
-  /** Prints the table also if the measurement fails. Returns true if it has not failed. */
-  final boolean report(CostTable table, PrintWriter out, Measurement measurement)
+  /** Prints the tables also if the measurement fails. Returns true if it has not failed. */
+  final boolean report(List<CostTable> tables, PrintWriter out, Measurement measurement)
       throws IOException, InterruptedException {
     out.printf(Locale.ROOT,
         "%d processors, %,d keys of %d bytes, %d clients for each node; medians of %d rounds of %d s after %d s of warm-up%n",
@@ -78,8 +78,10 @@ abstract class ClusterScaleCommand extends TrialCommand {
         out.println("FAILED: " + unanswered);
         return false;
       } finally {
-        out.println();
-        table.lines().forEach(out::println);
+        for (CostTable table : tables) {
+          out.println();
+          table.lines().forEach(out::println);
+        }
       }
     });
   }

@@ -16,7 +16,7 @@ final class CostTable {
     private final String title;
     private final Map<ScaleCost, Double> figures = new EnumMap<>(ScaleCost.class);
 
-    private Column(String title) { this.title = title; }
+    Column(String title) { this.title = title; }
 
     String title() { return title; }
 
@@ -27,7 +27,8 @@ final class CostTable {
 
     void add(ScaleCost cost, double more) { figures.merge(cost, more, Double::sum); }
 
-    private double get(ScaleCost cost) { return figures.getOrDefault(cost, Double.NaN); }
+    /** NaN: it was not measured. */
+    double get(ScaleCost cost) { return figures.getOrDefault(cost, Double.NaN); }
   }
 
   private final List<ScaleCost> rows;

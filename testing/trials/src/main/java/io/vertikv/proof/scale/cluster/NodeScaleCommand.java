@@ -3,12 +3,14 @@ package io.vertikv.proof.scale.cluster;
 import io.vertikv.server.admin.PlacementJson;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial scale nodes}. */
 @Command(name = "nodes", header = "Measure how costs grow with the number of nodes.",
     description = "Compares the CPU for SET and GET on a small and a large cluster, with plain clients and with cluster clients. "
+        + "A second table compares the large cluster with as many nodes in small clusters. "
         + "Then kills two nodes of the large cluster, and checks what the others still serve. "
         + ClusterScaleCommand.OUTCOME)
 public final class NodeScaleCommand extends ClusterScaleCommand {
@@ -32,10 +34,15 @@ public final class NodeScaleCommand extends ClusterScaleCommand {
     checkRange("--regions", regions, 1, PlacementJson.ROWS_MAX / large);
     ScalePlan plan = plan(large);
     CostTable table = new CostTable(NodeScale.COSTS, small + " nodes", large + " nodes");
-    return report(table, out, folder -> {
-      new MeasuredCluster.Setup(plan, small, small * regions, table.small(), out).run(folder, NodeScale::measure);
+    int clusters = large / small;
+    CostTable sameProcesses = new CostTable(NodeScale.OF_REQUESTS, clusters + " x " + small + " nodes", large + " nodes");
+    return report(clusters > 1 ? List.of(table, sameProcesses) : List.of(table), out, folder -> {
+      new MeasuredCluster.Setup(plan, small, small * regions, table.small(), out).run(folder,
+          cluster -> NodeScale.measure(cluster, () -> {}));
+      if (clusters > 1) new SeparateClusters(plan, clusters, small, small * regions, out).measure(folder, sameProcesses.small());
       new MeasuredCluster.Setup(plan, large, large * regions, table.large(), out).run(folder, cluster -> {
-        NodeScale.measure(cluster);
+        NodeScale.measure(cluster, () -> {});
+        for (ScaleCost cost : NodeScale.OF_REQUESTS) sameProcesses.large().put(cost, table.large().get(cost));
         new TwoNodesDown(cluster).run();
       });
     });

@@ -3,6 +3,7 @@ package io.vertikv.proof.scale.cluster;
 import io.vertikv.redis.type.KeyHash;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,7 +26,7 @@ public final class RegionScaleCommand extends ClusterScaleCommand {
     checkRange("--large", large, small + 1, KeyHash.SLOTS);
     ScalePlan plan = plan(RegionScale.NODES);
     CostTable table = new CostTable(RegionScale.COSTS, title(small), title(large));
-    return report(table, out, folder -> {
+    return report(List.of(table), out, folder -> {
       new MeasuredCluster.Setup(plan, RegionScale.NODES, small, table.small(), out).run(folder, RegionScale::measure);
       new MeasuredCluster.Setup(plan, RegionScale.NODES, large, table.large(), out).run(folder, RegionScale::measure);
     });
