@@ -42,6 +42,10 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   @Override
   public List<StagedWrite.Done> staged() { return List.of(); }
 
+  /** In a transaction of one region, all keys have the same counters. */
+  @Override
+  public void countKey(byte[] key, int counter, long delta) { count(counter, delta); }
+
   @Override
   public void resetCounter(int counter) {
     long value = counter(counter);

@@ -45,6 +45,12 @@ public interface Tx {
   /** Adds to one of the region's counters, which are exact and are stored with the data. */
   void count(int counter, long delta);
 
+  /**
+   * As {@link #count}, for a key that this transaction writes. The count goes to the region of that key, so a region that deletes its keys
+   * and resets its counters drops both together.
+   */
+  void countKey(byte[] key, int counter, long delta);
+
   /** One clock reading for the whole transaction, milliseconds since 1970; see {@link ExpiryTime} for when it falls. */
   long nowMillis();
 

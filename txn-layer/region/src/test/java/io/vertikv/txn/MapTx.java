@@ -420,6 +420,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   }
 
   @Override
+  public void countKey(byte[] key, int counter, long delta) { count(counter, delta); }
+
+  @Override
   public void count(int counter, long delta) {
     counters[counter] += delta;
     undo.add(() -> counters[counter] -= delta);

@@ -51,6 +51,9 @@ public record FixedExpiry(Tx tx, long expiryMillis) implements Tx {
   public void remind(byte[] key, long oldDueMillis, long newDueMillis) { tx.remind(key, oldDueMillis, newDueMillis); }
 
   @Override
+  public void countKey(byte[] key, int counter, long delta) { tx.countKey(key, counter, delta); }
+
+  @Override
   public void count(int counter, long delta) { tx.count(counter, delta); }
 
   @Override

@@ -80,7 +80,7 @@ public final class KeyEntry {
 
   /** Puts a header in place of whatever is there: a new value, or the same one changed. */
   public void write(Header next) {
-    if (stored == null) tx.count(keysCounter(key.db()), 1);
+    if (stored == null) tx.countKey(key.header(), keysCounter(key.db()), 1);
     else if (live == null) expired();
     if (live == null) EventKind.NEW.tell(tx, "new", key);
     if (live == null) tx.execution().tally().usage().created(key.header());
@@ -97,7 +97,7 @@ public final class KeyEntry {
     boolean existed = live != null;
     if (stored != null) {
       if (!existed) expired();
-      tx.count(keysCounter(key.db()), -1);
+      tx.countKey(key.header(), keysCounter(key.db()), -1);
       moveReminder(0);
       account(stored, null);
       tx.delete(key.header());
@@ -149,9 +149,9 @@ public final class KeyEntry {
     long oldDue = before == null ? 0 : before.expireAtMillis();
     long newDue = after == null ? 0 : after.expireAtMillis();
     if (oldDue != newDue) {
-      tx.count(dueCounter(key.db()), newDue - oldDue);
+      tx.countKey(key.header(), dueCounter(key.db()), newDue - oldDue);
       int change = (newDue != 0 ? 1 : 0) - (oldDue != 0 ? 1 : 0);
-      if (change != 0) tx.count(expiresCounter(key.db()), change);
+      if (change != 0) tx.countKey(key.header(), expiresCounter(key.db()), change);
     }
     if (before != null && before.encoding().hasParts()) {
       boolean kept = after != null && after.encoding().hasParts() && after.generation() == before.generation();

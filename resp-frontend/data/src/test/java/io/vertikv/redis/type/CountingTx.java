@@ -42,6 +42,9 @@ public record CountingTx(Tx below, int[] reads) implements Tx {
   }
 
   @Override
+  public void countKey(byte[] key, int counter, long delta) { below.countKey(key, counter, delta); }
+
+  @Override
   public void count(int counter, long delta) { below.count(counter, delta); }
 
   @Override

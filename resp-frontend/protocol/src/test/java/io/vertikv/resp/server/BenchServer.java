@@ -136,6 +136,9 @@ public final class BenchServer {
     public void remind(byte[] key, long oldDueMillis, long newDueMillis) {}
 
     @Override
+    public void countKey(byte[] key, int counter, long delta) {}
+
+    @Override
     public void count(int counter, long delta) {}
 
     @Override

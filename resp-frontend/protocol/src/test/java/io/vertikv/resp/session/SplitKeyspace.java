@@ -401,6 +401,9 @@ public final class SplitKeyspace implements RegionGateway {
     }
 
     @Override
+    public void countKey(byte[] key, int counter, long delta) { count(counter, delta); }
+
+    @Override
     public void count(int counter, long delta) { counters[counter] += delta; }
 
     @Override

@@ -222,6 +222,58 @@ class FanOutRunTest {
     assertTrue(afterReads <= idle * 6 / 5, afterReads + " visits, and " + idle + " without reads");
   }
 
+  /** Runs the transactions, each with its own number, while a flush has emptied some regions and waits for the others. */
+  private void runDuringAFlush(String transaction) {
+    Pipeline flush = new Pipeline(1, List.of("FLUSHDB"));
+    cluster.network().cut(1, 2);
+    time.after(500 * SimScheduler.MILLI, cluster.network()::heal);
+    for (int i = 0; !flush.isAnswered(); i++) runNumbered(transaction, i);
+    assertEquals(List.of(OK), flush.await());
+    pass(ELECTION_MILLIS);
+  }
+
+  private void runNumbered(String transaction, int number) {
+    List<WireReply> replies = new Pipeline(3, List.of(transaction.replace("#", Integer.toString(number)).split("; "))).await();
+    assertFalse(replies.getLast() instanceof WireReply.Failure, transaction + ": " + replies);
+  }
+
+  private void assertCountersEqualKeys() {
+    List<WireReply> keys = WireReply.items(new Pipeline(3, List.of("KEYS *")).await().getFirst());
+    List<String> questions = new ArrayList<>(List.of("DBSIZE", "INFO keyspace"));
+    for (WireReply key : keys) questions.add("TTL " + ((WireReply.Text) key).value());
+    List<WireReply> replies = new Pipeline(3, questions).await();
+    long expiring = replies.stream().skip(2).filter(ttl -> WireReply.number(ttl) > 0).count();
+    assertEquals(keys.size(), WireReply.number(replies.getFirst()));
+    String info = ((WireReply.Text) replies.get(1)).value();
+    assertTrue(info.contains("db0:keys=%d,expires=%d,".formatted(keys.size(), expiring)), expiring + " keys expire: " + info);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"MSETNX a# v b# v c# v", "MSET a# v b# v c# v; DEL a# b#",
+      "MULTI; SET a# v EX 900; SET b# v; SET c# v EX 900; EXEC; MULTI; RENAME a# d#; PERSIST c#; EXEC",
+      "BEGIN; SET a# v; SAVEPOINT s; SET b# v EX 900; ROLLBACK TO s; SET c# v; COMMIT"})
+  void countersEqualTheKeysAfterTransactionsDuringAFlush(String transaction) {
+    start(24);
+    runDuringAFlush(transaction);
+    assertCountersEqualKeys();
+  }
+
+  /** Counts that outlived the block's flush would cancel out in the sum, until the next flush resets them one by one. */
+  @Test
+  void aFlushInABlockDropsTheCountsOfEarlierWrites() {
+    start(24);
+    runNumbered("MULTI; MSETNX a v b v c v d v; FLUSHDB; MSETNX e v f v g v; EXEC", 0);
+    assertCountersEqualKeys();
+    pass(ELECTION_MILLIS);
+    long magnitudes = 0;
+    for (SimReplica replica : cluster.replicas()) {
+      if (!replica.executor().serving()) continue;
+      long store = replica.store().id();
+      for (long counter : replica.executor().newCounters().lastKnownCounters(store, Set.of(store))) magnitudes += Math.abs(counter);
+    }
+    assertEquals(3, magnitudes);
+  }
+
   /** A client sets each key again as soon as it is gone, so the client's successes count the deletions. */
   @Test
   void aFlushWhoseAnswersAreLostDeletesEachKeyOnce() {

@@ -23,11 +23,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What an operation has touched and written, cut by regions: one {@link Prewrite} for each, the first of them the primary. What is counted is
- * counted there: of counters only the sum over all regions means anything.
+ * What an operation has touched and written, cut by regions: one {@link Prewrite} for each, the first of them the primary.
+ * A key is counted in its own region, because a flush resets the counters of each region at another moment.
  */
 final class PrewritePlan {
   private final Coordinator home;
@@ -56,6 +57,8 @@ final class PrewritePlan {
     final List<WatchedRange> ranges = new ArrayList<>(0);
     final List<Effects.Write> writes = new ArrayList<>();
     final List<BufferedTx.Reminder> reminders = new ArrayList<>();
+    /** The deltas by counter. */
+    final Map<Integer, Long> counts = new TreeMap<>();
 
     Part(byte[] key, List<GatheredUnit> units, long closedSince, RegionWideChange clearance) {
       this.clearance = clearance;
@@ -68,6 +71,16 @@ final class PrewritePlan {
       for (GatheredUnit unit : units) if (unit.written) return true;
       return false;
     }
+
+    void count(int counter, long delta) { counts.merge(counter, delta, Long::sum); }
+
+    List<Effects.Count> changedCounts() {
+      List<Effects.Count> changed = new ArrayList<>(counts.size());
+      counts.forEach((counter, delta) -> {
+        if (delta != 0) changed.add(new Effects.Count(counter, delta));
+      });
+      return changed;
+    }
   }
 
   List<Prewrite> prewrites() {
@@ -76,6 +89,8 @@ final class PrewritePlan {
     Map<Bytes, Part> byUnit = new HashMap<>();
     for (Part part : parts) for (GatheredUnit unit : part.units) byUnit.put(Bytes.of(unit.start), part);
     distribute(byUnit);
+    // Only the regions know which units of a blind transaction are new.
+    if (!tx.access().isBlind()) distributeCounts(parts.getFirst(), byUnit);
     return prewrites(parts);
   }
 
@@ -88,6 +103,15 @@ final class PrewritePlan {
       writes.add(new Effects.Write(entry.key(), entry.value()));
     }
     for (BufferedTx.Reminder reminder : tx.reminders()) partOf(reminder.key(), byUnit).reminders.add(reminder);
+  }
+
+  private void distributeCounts(Part primary, Map<Bytes, Part> byUnit) {
+    long[] withoutKey = tx.counts().clone();
+    for (GatheredTx.KeyCount count : tx.keyCounts()) {
+      partOf(count.key(), byUnit).count(count.counter(), count.delta());
+      withoutKey[count.counter()] -= count.delta();
+    }
+    for (int i = 0; i < withoutKey.length; i++) if (withoutKey[i] != 0) primary.count(i, withoutKey[i]);
   }
 
   /** What lies in a region that the operation has gone through goes there in one part, and it has one even when it has nothing. */
@@ -138,8 +162,8 @@ final class PrewritePlan {
   }
 
   /**
-   * The primary counts for all. Where it changes a key, whoever wants the region's counters waits until it is committed; where it has only read,
-   * nobody would, and a client could miss what it was told is done.
+   * The primary takes the counts that belong to no key. Where it changes a key, whoever wants the region's counters waits until it is
+   * committed; where it has only read, nobody would, and a client could miss what it was told is done.
    */
   private static void beginWithWriter(List<Part> parts) {
     for (int i = 0; i < parts.size(); i++) {
@@ -162,8 +186,7 @@ final class PrewritePlan {
     long uniqueId = tx.clock().lastUniqueId();
     for (Part part : parts) {
       boolean decides = part.key == primary;
-      Effects effects = new Effects(part.writes, part.reminders, decides ? counts() : List.of(), uniqueId,
-          part.clearance);
+      Effects effects = new Effects(part.writes, part.reminders, part.changedCounts(), uniqueId, part.clearance);
       List<Held> held = new ArrayList<>(part.units.size());
       List<Prewrite.Expected> expected = new ArrayList<>(part.units.size());
       List<byte[]> predecessors = new ArrayList<>(0);
@@ -202,13 +225,5 @@ final class PrewritePlan {
     for (int i = 0; i < records.size(); i++) if (Arrays.equals(records.get(i), part.record)) return i;
     records.add(part.record);
     return records.size() - 1;
-  }
-
-  private List<Effects.Count> counts() {
-    List<Effects.Count> counts = new ArrayList<>();
-    // Only the regions know which units of a blind transaction are new.
-    long[] deltas = tx.access().isBlind() ? new long[0] : tx.counts();
-    for (int i = 0; i < deltas.length; i++) if (deltas[i] != 0) counts.add(new Effects.Count(i, deltas[i]));
-    return counts;
   }
 }

@@ -138,6 +138,9 @@ final class Notebook {
     public void remind(byte[] key, long oldDueMillis, long newDueMillis) { throw new UnsupportedOperationException(); }
 
     @Override
+    public void countKey(byte[] key, int counter, long delta) { throw new UnsupportedOperationException(); }
+
+    @Override
     public void count(int counter, long delta) { throw new UnsupportedOperationException(); }
 
     @Override

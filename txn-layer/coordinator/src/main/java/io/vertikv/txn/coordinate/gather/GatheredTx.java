@@ -31,6 +31,9 @@ import java.util.random.RandomGenerator;
  * takes effect. In an {@code OffLoopRun} a miss blocks instead, and the operation continues.
  */
 public final class GatheredTx extends BufferedTx {
+  /** One call of {@link #countKey}. */
+  public record KeyCount(byte[] key, int counter, long delta) {}
+
   /** Nothing lies in it. */
   private static final KeyRange NOWHERE = new KeyRange(new byte[]{0}, new byte[]{0});
   /** Beyond this nothing is kept for later transactions. */
@@ -56,6 +59,7 @@ public final class GatheredTx extends BufferedTx {
   private boolean writesOnSnapshot;
   private Origin origin;
   private final BitSet resetCounters = new BitSet();
+  private List<KeyCount> keyCounts = new ArrayList<>(0);
   /** Null: the operations cannot stage. */
   private Stages stages;
   private long bytesAtOnceMax = Long.MAX_VALUE;
@@ -169,11 +173,14 @@ public final class GatheredTx extends BufferedTx {
   }
 
   /** After the outcome. */
-  public void forgetWrites() { clear(); }
+  public void forgetWrites() {
+    clear();
+    keyCounts.clear();
+  }
 
   /** The operation begins from its start. */
   public void begin() {
-    clear();
+    forgetWrites();
     writtenBytes = 0;
     resetCounters.clear();
     staged.clear();
@@ -367,11 +374,30 @@ public final class GatheredTx extends BufferedTx {
     return resetCounters.get(counter) ? counted(counter) : overview.count(counter) + counted(counter);
   }
 
+  @Override
+  public void countKey(byte[] key, int counter, long delta) {
+    count(counter, delta);
+    keyCounts.add(new KeyCount(key, counter, delta));
+    undoBy(() -> keyCounts.removeLast());
+  }
+
+  /** The part of {@link #counts} that belongs to keys. */
+  public List<KeyCount> keyCounts() { return keyCounts; }
+
+  private void forgetKeyCounts(int counter) {
+    if (keyCounts.stream().noneMatch(count -> count.counter() == counter)) return;
+    List<KeyCount> before = keyCounts;
+    keyCounts = new ArrayList<>(before);
+    keyCounts.removeIf(count -> count.counter() == counter);
+    undoBy(() -> keyCounts = before);
+  }
+
   /** In each region on its own: nobody need know what they have counted. */
   @Override
   public void resetCounter(int counter) {
     requireAllClosed();
     count(counter, -counted(counter));
+    forgetKeyCounts(counter);
     if (resetCounters.get(counter)) return;
     resetCounters.set(counter);
     undoBy(() -> resetCounters.clear(counter));
