@@ -65,5 +65,7 @@ class CheckCommandTest {
     return JsonObject.of("regions", rows);
   }
 
-  private static String edge(int i, int regions) { return i % regions == 0 ? "" : HexFormat.of().toHexDigits((byte) i); }
+  private static String edge(int i, int regions) {
+    return i % regions == 0 ? "" : HexFormat.of().toHexDigits((byte) i);
+  }
 }

@@ -117,7 +117,9 @@ final class RegionEviction {
   }
 
   /** The end of a suspension writes no row, so only a measurement notices it. */
-  private boolean mayBecomeIdle() { return store.sumsIdle().getAsBoolean() && !suspended && journal.isApplied(); }
+  private boolean mayBecomeIdle() {
+    return store.sumsIdle().getAsBoolean() && !suspended && journal.isApplied();
+  }
 
   private void becomeIdle(Measured figures) {
     idle = true;

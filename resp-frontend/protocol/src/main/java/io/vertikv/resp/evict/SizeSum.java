@@ -14,7 +14,9 @@ record SizeSum(long bytes, long evictableKeys, long rangeDigest) {
   /** The hash of the end of all keys, which must differ from that of their start, although both are written as the empty key. */
   private static final long END_OF_KEYS = -1;
 
-  static SizeSum of(Measured region) { return new SizeSum(region.bytes(), region.evictableKeys(), digest(region.range())); }
+  static SizeSum of(Measured region) {
+    return new SizeSum(region.bytes(), region.evictableKeys(), digest(region.range()));
+  }
 
   SizeSum plus(SizeSum other) {
     return new SizeSum(bytes + other.bytes, evictableKeys + other.evictableKeys, rangeDigest + other.rangeDigest);
@@ -25,9 +27,13 @@ record SizeSum(long bytes, long evictableKeys, long rangeDigest) {
   }
 
   /** False if the regions leave a gap or overlap. A collision of hashes could give writers a wrong credit, but evicts no key. */
-  boolean coversAllKeys() { return rangeDigest == digest(KeyRange.ALL); }
+  boolean coversAllKeys() {
+    return rangeDigest == digest(KeyRange.ALL);
+  }
 
-  private static long digest(KeyRange range) { return (range.unbounded() ? END_OF_KEYS : hash(range.end())) - hash(range.start()); }
+  private static long digest(KeyRange range) {
+    return (range.unbounded() ? END_OF_KEYS : hash(range.end())) - hash(range.start());
+  }
 
   private static long hash(byte[] key) {
     long hash = UsageTable.mix(key.length);

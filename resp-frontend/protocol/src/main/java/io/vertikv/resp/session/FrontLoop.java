@@ -237,7 +237,8 @@ public final class FrontLoop {
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
 
   /** See {@link RegionGateway#runInBatch}. */
-  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then,
+      Consumer<RegionFailure> failed) {
     gateway.runInBatch(operations, then, failed);
     turn.submitted();
   }

@@ -126,7 +126,8 @@ class EvictionPlannerTest {
   @Test
   void farAboveTheLimitWritersGetCreditOnlyWhileTheSizeFalls() {
     List<Long> credits = LongStream.of(200_000, 220_000, 210_000, 190_000).mapToObj(bytes -> {
-      planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)), SizeSum.NONE)), 5, 0);
+      planner.plan(
+          Map.of(1L, new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)), SizeSum.NONE)), 5, 0);
       return planner.request().grant().creditBytes();
     }).toList();
     assertEquals(List.of(500L, 0L, 0L, 500L), credits);

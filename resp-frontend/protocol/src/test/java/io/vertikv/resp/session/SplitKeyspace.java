@@ -135,7 +135,9 @@ public final class SplitKeyspace implements RegionGateway {
   }
 
   /** Gives settings to the key's region alone. */
-  public void settle(byte[] key, SharedSettings settings) { of(key).settle(settings); }
+  public void settle(byte[] key, SharedSettings settings) {
+    of(key).settle(settings);
+  }
 
   /** Operations so far; one that walks is many. */
   public int asked() { return asked; }
@@ -151,7 +153,8 @@ public final class SplitKeyspace implements RegionGateway {
   public int batchedOperations() { return batchedOperations; }
 
   @Override
-  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then,
+      Consumer<RegionFailure> failed) {
     BitSet done = new BitSet();
     if (batched == null) {
       then.accept(done);

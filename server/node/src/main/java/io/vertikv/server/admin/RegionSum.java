@@ -57,7 +57,9 @@ public record RegionSum(long regions, long withKeys, long bytes, long keys) {
   }
 
   /** Keys are in hex, and an empty end is that of all keys. */
-  private static boolean isBefore(String key, String end) { return end.isEmpty() || key.compareTo(end) < 0; }
+  private static boolean isBefore(String key, String end) {
+    return end.isEmpty() || key.compareTo(end) < 0;
+  }
 
   /** @param next where the next part begins; empty: there is none */
   private record Part(RegionSum sum, String next) {

@@ -155,8 +155,10 @@ public final class StoreRouting {
     coordinator.shareClaims(claims);
     coordinator.reportChangesTo(store.host().changes());
     if (ports.member().isAlone()) coordinator.commitThrough(jointCommits);
-    else coordinator.readQuietRegionsThrough(
-        new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at)), config.busyRegionNanos());
+    else
+      coordinator.readQuietRegionsThrough(
+          new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at)),
+          config.busyRegionNanos());
     coordinator.handOverUnless(this::leads);
     coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;

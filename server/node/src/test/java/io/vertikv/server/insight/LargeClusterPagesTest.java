@@ -146,7 +146,8 @@ class LargeClusterPagesTest {
     start(2_000);
     KeyRange range = new KeyRange(edge(5, 2_000).array(), edge(1_505, 2_000).array());
     assertEquals(new RegionSum(1_500, 1_500, 150_000, 3_000), RegionSum.fetch(range, 1_500,
-        asked -> Future.succeededFuture(list(Map.of("from", asked.get("from"), "limit", asked.get("limit"))))).result());
+        asked -> Future.succeededFuture(list(Map.of("from", asked.get("from"), "limit", asked.get("limit")))))
+        .result());
     rowsSent = 0;
     assertEquals(RegionSum.NONE, RegionSum.fetch(range, 1_500,
         asked -> Future.succeededFuture(rowsSent == 0 ? list(Map.of("from", asked.get("from"))) : new JsonObject()))

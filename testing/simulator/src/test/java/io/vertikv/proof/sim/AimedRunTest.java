@@ -32,7 +32,8 @@ class AimedRunTest {
     for (String name : features.split(" ", -1)) with.add(SimFeature.valueOf(name));
     int struck = 0;
     for (long seed = 1; seed <= SEEDS_MAX; seed++) {
-      SimPlan plan = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, with, EnumSet.allOf(SimFeature.class));
+      SimPlan plan = new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, with,
+          EnumSet.allOf(SimFeature.class));
       SimResult result = SimRun.once(plan);
       assertTrue(result.held(), () -> result.violation() + "\n" + plan.command());
       if (result.happened().containsKey(event) && ++struck == STRUCK_SEEDS) return;

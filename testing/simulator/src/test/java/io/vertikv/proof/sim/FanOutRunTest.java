@@ -105,13 +105,16 @@ class FanOutRunTest {
     public void broken() { throw new AssertionError("the connection was closed"); }
   }
 
-  private static List<String> commands(String format, int count) { return IntStream.range(0, count).mapToObj(format::formatted).toList(); }
+  private static List<String> commands(String format, int count) {
+    return IntStream.range(0, count).mapToObj(format::formatted).toList();
+  }
 
   private static byte[] rawPlace(String key) { return OrderedKeys.RAW.place(key.getBytes(StandardCharsets.UTF_8)); }
 
   private void splitRawKeys(List<String> cuts) {
     SimReplica leader = cluster.replicas().stream()
-        .filter(each -> each.executor().serving() && each.executor().region().range().contains(rawPlace("k"))).findFirst().orElseThrow();
+        .filter(each -> each.executor().serving() && each.executor().region().range().contains(rawPlace("k")))
+        .findFirst().orElseThrow();
     SimNemesis.split(cluster, leader, new TreeSet<>(cuts.stream().map(cut -> Bytes.of(rawPlace(cut))).toList()));
     pass(ELECTION_MILLIS);
   }
@@ -138,7 +141,8 @@ class FanOutRunTest {
       assertEquals(Collections.nCopies(regions, OK), new Pipeline(1, commands(set, regions)).await());
 
     assertEquals(regions, WireReply.items(assertOneRequestForEachStore(1, "KEYS *")).size());
-    assertEquals(regions, WireReply.number(WireReply.items(assertOneRequestForEachStore(1, "RAW.AGGREGATE a z COUNT")).getLast()));
+    assertEquals(regions,
+        WireReply.number(WireReply.items(assertOneRequestForEachStore(1, "RAW.AGGREGATE a z COUNT")).getLast()));
     assertEquals(OK, assertOneRequestForEachStore(1, "FLUSHALL"));
     assertEquals(List.of(), WireReply.items(assertOneRequestForEachStore(1, "KEYS *")));
     // CREATE writes in one tour, waits for older commits in two, and records its timestamp.
@@ -233,7 +237,8 @@ class FanOutRunTest {
   }
 
   private void runNumbered(String transaction, int number) {
-    List<WireReply> replies = new Pipeline(3, List.of(transaction.replace("#", Integer.toString(number)).split("; "))).await();
+    List<WireReply> replies = new Pipeline(3, List.of(transaction.replace("#", Integer.toString(number)).split("; ")))
+        .await();
     assertFalse(replies.getLast() instanceof WireReply.Failure, transaction + ": " + replies);
   }
 
@@ -245,7 +250,8 @@ class FanOutRunTest {
     long expiring = replies.stream().skip(2).filter(ttl -> WireReply.number(ttl) > 0).count();
     assertEquals(keys.size(), WireReply.number(replies.getFirst()));
     String info = ((WireReply.Text) replies.get(1)).value();
-    assertTrue(info.contains("db0:keys=%d,expires=%d,".formatted(keys.size(), expiring)), expiring + " keys expire: " + info);
+    assertTrue(info.contains("db0:keys=%d,expires=%d,".formatted(keys.size(), expiring)),
+        expiring + " keys expire: " + info);
   }
 
   @ParameterizedTest
@@ -269,7 +275,8 @@ class FanOutRunTest {
     for (SimReplica replica : cluster.replicas()) {
       if (!replica.executor().serving()) continue;
       long store = replica.store().id();
-      for (long counter : replica.executor().newCounters().lastKnownCounters(store, Set.of(store))) magnitudes += Math.abs(counter);
+      for (long counter : replica.executor().newCounters().lastKnownCounters(store, Set.of(store)))
+        magnitudes += Math.abs(counter);
     }
     assertEquals(3, magnitudes);
   }

@@ -186,7 +186,8 @@ class SimRunTest {
   @Test
   void aCalmNodeAnswersReadsDirectly() {
     Set<SimFeature> with = Set.of(SimFeature.SINGLE_NODE, SimFeature.REGISTERS, SimFeature.DIRECT_READS);
-    SimResult result = SimRun.once(new SimPlan(1, SimPlan.STEPS, Mutation.NONE, false, false, with, EnumSet.allOf(SimFeature.class)));
+    SimResult result = SimRun
+        .once(new SimPlan(1, SimPlan.STEPS, Mutation.NONE, false, false, with, EnumSet.allOf(SimFeature.class)));
     assertTrue(result.held(), result::violation);
     assertTrue(result.acted().contains(SimFeature.DIRECT_READS));
   }

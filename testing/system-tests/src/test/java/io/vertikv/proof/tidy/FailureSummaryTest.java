@@ -72,7 +72,8 @@ class FailureSummaryTest {
 
   private void report(String name, String cases) throws IOException {
     Path reports = Files.createDirectories(folder.resolve("module/target/surefire-reports"));
-    Files.writeString(reports.resolve("TEST-a." + name + ".xml"), "<testsuite time=\"1\">\n" + cases + "</testsuite>\n");
+    Files.writeString(reports.resolve("TEST-a." + name + ".xml"),
+        "<testsuite time=\"1\">\n" + cases + "</testsuite>\n");
   }
 
   private List<String> summary() throws IOException, InterruptedException {

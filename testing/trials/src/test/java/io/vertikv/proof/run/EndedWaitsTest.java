@@ -41,11 +41,12 @@ class EndedWaitsTest {
   @Test
   void anInterruptedSplitHasTheLastAnswer() throws Exception {
     byte[] body = "{\"error\":\"not now\"}".getBytes(StandardCharsets.UTF_8);
-    HttpServer admin = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
-      exchange.sendResponseHeaders(503, body.length);
-      exchange.getResponseBody().write(body);
-      exchange.close();
-    });
+    HttpServer admin = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/",
+        exchange -> {
+          exchange.sendResponseHeaders(503, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
     admin.start();
     try (EvenSplit split = new EvenSplit(8, admin.getAddress().getPort(), Credentials.NONE)) {
       assertTrue(Poll.until(PATIENCE, 10, () -> messageWhenInterrupted(split::await).contains("not now")));

@@ -297,12 +297,16 @@ public final class Coordinator implements CrossRegionExecutor {
   ReadMarks marks() { return marks; }
 
   /** Null: no store is asked for its quiet regions. */
-  QuietReadSender quietReads() { return quietReads != null && supports(Feature.QUIET_READS) ? quietReads : null; }
+  QuietReadSender quietReads() {
+    return quietReads != null && supports(Feature.QUIET_READS) ? quietReads : null;
+  }
 
   long busyRegionNanos() { return busyRegionNanos; }
 
   /** Null: the region of the key is not known. */
-  RegionRoute routeOf(byte[] key) { return environment.routes.find(key); }
+  RegionRoute routeOf(byte[] key) {
+    return environment.routes.find(key);
+  }
 
   boolean supports(Feature feature) { return environment.version.supports(feature); }
 

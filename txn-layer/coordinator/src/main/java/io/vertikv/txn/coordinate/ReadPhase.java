@@ -152,7 +152,8 @@ final class ReadPhase {
   private void askFirst(TransactionId reader, List<ReadUnits.Wanted> part, Map<Long, StoreReading> byStore) {
     RegionRoute route = home.routeOf(part.getFirst().unit());
     long region = route == null ? 0 : route.region();
-    boolean probablyQuiet = route != null && home.quietReads() != null && QuietReadRequest.fits(part.size(), keyBytesOf(part))
+    boolean probablyQuiet = route != null && home.quietReads() != null
+        && QuietReadRequest.fits(part.size(), keyBytesOf(part))
         && !home.marks().wasBusyAfter(region, beganNanos - home.busyRegionNanos()) && !home.answers().isSilent(region);
     long store = probablyQuiet ? home.quietReads().leaderOf(route) : 0;
     if (store == 0) {
@@ -214,7 +215,9 @@ final class ReadPhase {
       this.store = store;
     }
 
-    boolean hasRoomFor(List<ReadUnits.Wanted> part) { return QuietReadRequest.fits(keys + part.size(), keyBytes + keyBytesOf(part)); }
+    boolean hasRoomFor(List<ReadUnits.Wanted> part) {
+      return QuietReadRequest.fits(keys + part.size(), keyBytes + keyBytesOf(part));
+    }
 
     void add(long region, List<ReadUnits.Wanted> part) {
       List<byte[]> units = new ArrayList<>(part.size());

@@ -72,7 +72,9 @@ public final class FanOut<A, F> {
      * Asks as {@link #visitAhead} does, with one request for each store, and gives short answers by the indexes of their parts. A part
      * without an answer is a gap, in which nothing was written.
      */
-    default LoopPromise<Map<Integer, Answer<A>>, F> visitInBatch(List<KeyRange> parts) { return LoopPromise.of(Map.of()); }
+    default LoopPromise<Map<Integer, Answer<A>>, F> visitInBatch(List<KeyRange> parts) {
+      return LoopPromise.of(Map.of());
+    }
 
     /** True: the end waits for all visits, so that none takes effect after it. */
     default boolean writes() {
@@ -235,7 +237,8 @@ public final class FanOut<A, F> {
 
   /** No visit is under way, so a part without an answer is a gap. */
   private byte[] endOfUncovered(Target target) {
-    for (Part<A> part : parts) if (part.target == target && part.answer != null && !isDeclined(part)) return part.range.start();
+    for (Part<A> part : parts)
+      if (part.target == target && part.answer != null && !isDeclined(part)) return part.range.start();
     return target.end;
   }
 

@@ -59,7 +59,8 @@ public final class OperationBatchSender {
 
   public OperationBatchSender(Environment environment) { this.environment = environment; }
 
-  void send(List<? extends RegionOperation> operations, RegionRouter router, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+  void send(List<? extends RegionOperation> operations, RegionRouter router, Consumer<BitSet> then,
+      Consumer<RegionFailure> failed) {
     if (environment.version().supports(Feature.OPERATION_BATCHES)) new Batch(operations, router, then, failed).send();
     else then.accept(new BitSet());
   }
@@ -87,7 +88,8 @@ public final class OperationBatchSender {
     /** Null: no repeated write has failed. */
     private RegionFailure failure;
 
-    Batch(List<? extends RegionOperation> operations, RegionRouter router, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+    Batch(List<? extends RegionOperation> operations, RegionRouter router, Consumer<BitSet> then,
+        Consumer<RegionFailure> failed) {
       this.operations = operations;
       this.router = router;
       this.then = then;
@@ -183,7 +185,8 @@ public final class OperationBatchSender {
       }
 
       private void garbled(MalformedBytes malformed) {
-        LOG.warn("store {} has answered a batch of operations with bytes that cannot be decoded: {}", store, malformed.getMessage());
+        LOG.warn("store {} has answered a batch of operations with bytes that cannot be decoded: {}", store,
+            malformed.getMessage());
         lost();
       }
 

@@ -123,7 +123,8 @@ public final class RegionRouter implements RegionGateway {
   }
 
   @Override
-  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then,
+      Consumer<RegionFailure> failed) {
     if (batches == null) then.accept(new BitSet());
     else batches.send(operations, this, then, failed);
   }

@@ -35,7 +35,8 @@ public interface RegionGateway {
    * @param then   gets the indexes of the operations that have an outcome
    * @param failed gets {@link RegionFailure.Unknown} if a write may have taken effect, and asking again did not help
    */
-  default void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+  default void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then,
+      Consumer<RegionFailure> failed) {
     then.accept(new BitSet());
   }
 

@@ -77,7 +77,9 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   }
 
   @Override
-  public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) { return send(shareAhead(part)); }
+  public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) {
+    return send(shareAhead(part));
+  }
 
   private ShareRun shareAhead(KeyRange part) {
     return shares.flushesParts()
@@ -113,7 +115,9 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     return writes() ? run.reply().equals(ShareRun.MERGED) : !shares.acceptsAhead(run.reply());
   }
 
-  private CommandRun share(Args args) { return new CommandRun(command.route(), args, session.frontEnd().replyMemory()); }
+  private CommandRun share(Args args) {
+    return new CommandRun(command.route(), args, session.frontEnd().replyMemory());
+  }
 
   private LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> send(ShareRun run) {
     return VisitOperation.send(session, run).map(answer -> {
@@ -206,7 +210,8 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   /** Any other error would tell the client that nothing was done. */
   private static RespReply halfDone(String reason) {
-    return RespReply.error(Errors.text(new RegionFailure.Unknown("It was done in some regions before it failed: " + reason)));
+    return RespReply
+        .error(Errors.text(new RegionFailure.Unknown("It was done in some regions before it failed: " + reason)));
   }
 
   private void startAgain() {

@@ -33,9 +33,11 @@ public final class VisitOperation<V extends RegionVisit> extends RunOperation<V>
    * See {@link FanOut.Task#visitInBatch}. An error reply stays a gap, since it may be due to the limits for replies between nodes. A visit
    * that has one has written nothing.
    */
-  public static <V extends RegionVisit> LoopPromise<Map<Integer, FanOut.Answer<V>>, RegionFailure> sendInBatch(Session session,
+  public static <V extends RegionVisit> LoopPromise<Map<Integer, FanOut.Answer<V>>, RegionFailure> sendInBatch(
+      Session session,
       List<V> visits) {
-    List<VisitOperation<V>> operations = visits.stream().map(visit -> new VisitOperation<>(session, visit, _ -> {}, _ -> {})).toList();
+    List<VisitOperation<V>> operations = visits.stream()
+        .map(visit -> new VisitOperation<>(session, visit, _ -> {}, _ -> {})).toList();
     return (answered, failed) -> session.frontLoop().runInBatch(operations, done -> {
       Map<Integer, FanOut.Answer<V>> answers = new HashMap<>();
       done.stream().forEach(index -> {

@@ -772,7 +772,8 @@ class KeyspaceWalkTest {
     int batches = Math.ceilDiv(count, FanOut.BATCH_MAX);
     assertCost(1, 2 + batches, () -> assertEquals("+OK\r\n", ask("FLUSHALL")));
     assertEquals("*0\r\n", ask("KEYS *"));
-    regions.retain(header("a"), new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 1, 60_000, 0));
+    regions.retain(header("a"),
+        new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 1, 60_000, 0));
     assertCost(1, 2 + batches, () -> assertEquals(":1\r\n", ask("RETENTION DROP feed")));
     assertEquals(":0\r\n", ask("RETENTION DROP feed"));
   }

@@ -87,14 +87,16 @@ public final class AimedFaults {
   private void isolateLeaseHolder() {
     if (cluster.time().nowNanos() < nextLeaseCutNanos) return;
     nextLeaseCutNanos = cluster.time().nowNanos() + random.nextLong(LEASE_CUT_INTERVAL_NANOS_MAX);
-    List<SimReplica> holders = cluster.replicas().stream().filter(each -> each.group().leads() && each.group().leaseValid()).toList();
+    List<SimReplica> holders = cluster.replicas().stream()
+        .filter(each -> each.group().leads() && each.group().leaseValid()).toList();
     if (holders.isEmpty()) return;
     SimReplica holder = holders.get(random.nextInt(holders.size()));
     long store = holder.store().id();
     long committed = holder.group().commitIndex();
     holder.store().trace("is cut off with a lease of", holder.region(), 0);
     cluster.network().heal();
-    isolation.begin(store, () -> cluster.ledger().of(holder.region()).highest() > committed && !holder.group().leaseValid());
+    isolation.begin(store,
+        () -> cluster.ledger().of(holder.region()).highest() > committed && !holder.group().leaseValid());
     for (SimNode other : cluster.nodes()) if (other.up() && other.id() != store) other.store().disconnected(store);
   }
 

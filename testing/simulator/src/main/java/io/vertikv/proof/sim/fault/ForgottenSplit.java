@@ -25,7 +25,8 @@ final class ForgottenSplit {
       boolean madeBySplit = begins.index() > 0 && begins.term() == 0;
       if (!madeBySplit) continue;
       for (SimReplica parent : child.store().replicas().all()) {
-        if (parent.group().leads() || parent.log().state().commit() >= begins.index() || !isParent(parent, child)) continue;
+        if (parent.group().leads() || parent.log().state().commit() >= begins.index() || !isParent(parent, child))
+          continue;
         strike(parent);
         return;
       }
@@ -46,7 +47,8 @@ final class ForgottenSplit {
     long term = parent.group().term();
     long lastIndex = parent.log().lastIndex();
     cluster.crash(cluster.node(store), false);
-    isolation.begin(store, () -> Leaders.of(cluster, region).map(leader -> cutLog(leader, store, term, lastIndex)).orElse(false));
+    isolation.begin(store,
+        () -> Leaders.of(cluster, region).map(leader -> cutLog(leader, store, term, lastIndex)).orElse(false));
   }
 
   /** Takes the next step. Returns true when a leader of a later term lacks the entries that the victim needs. */

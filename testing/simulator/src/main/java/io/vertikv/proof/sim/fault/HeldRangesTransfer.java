@@ -40,7 +40,8 @@ final class HeldRangesTransfer {
     if (violation != null) throw new SimViolation(violation);
     for (Bytes record : held.rangesByRecord().keySet()) {
       if (seenRecords.add(record))
-        Leaders.of(cluster, cluster.ledger().reference().regionAt(record.array())).ifPresent(leader -> strike(leader, record));
+        Leaders.of(cluster, cluster.ledger().reference().regionAt(record.array()))
+            .ifPresent(leader -> strike(leader, record));
     }
   }
 

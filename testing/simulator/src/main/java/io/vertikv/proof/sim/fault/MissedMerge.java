@@ -37,7 +37,8 @@ final class MissedMerge {
   private boolean strike(SimReplica right, MergeState.Frozen frozen) {
     RaftGroup group = right.group();
     Set<Long> stores = group.addresses().stores(group.membership());
-    Optional<Long> spare = cluster.nodes().stream().map(SimNode::id).filter(store -> !stores.contains(store)).findFirst();
+    Optional<Long> spare = cluster.nodes().stream().map(SimNode::id).filter(store -> !stores.contains(store))
+        .findFirst();
     Optional<Long> victim = Leaders.of(cluster, frozen.left()).flatMap(
         left -> stores.stream().filter(store -> store != left.store().id() && store != right.store().id()).findFirst());
     if (spare.isEmpty() || victim.isEmpty()) return false;

@@ -35,7 +35,8 @@ public abstract class ForwardingGateway implements RegionGateway {
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
 
   @Override
-  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then, Consumer<RegionFailure> failed) {
+  public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then,
+      Consumer<RegionFailure> failed) {
     gateway.runInBatch(operations, then, failed);
   }
 
@@ -49,10 +50,14 @@ public abstract class ForwardingGateway implements RegionGateway {
   public WaitHandle await(WaitingOperation operation) { return gateway.await(operation); }
 
   @Override
-  public ReplicationWaitHandle awaitCopies(Lane lane, int wanted, IntConsumer told) { return gateway.awaitCopies(lane, wanted, told); }
+  public ReplicationWaitHandle awaitCopies(Lane lane, int wanted, IntConsumer told) {
+    return gateway.awaitCopies(lane, wanted, told);
+  }
 
   @Override
-  public ReplicationWaitHandle awaitDisks(Lane lane, int wanted, IntConsumer told) { return gateway.awaitDisks(lane, wanted, told); }
+  public ReplicationWaitHandle awaitDisks(Lane lane, int wanted, IntConsumer told) {
+    return gateway.awaitDisks(lane, wanted, told);
+  }
 
   @Override
   public void submitAgain(RegionOperation operation, RequestId name) { gateway.submitAgain(operation, name); }

@@ -169,7 +169,8 @@ public final class Sabotage {
   }
 
   static RouteConfig withoutDeadlines(RouteConfig c) {
-    return new RouteConfig(c.requestIds(), TimeUnit.DAYS.toNanos(1), c.answerWaitNanos(), c.retryMillis(), c.busyRegionNanos(), c.limits());
+    return new RouteConfig(c.requestIds(), TimeUnit.DAYS.toNanos(1), c.answerWaitNanos(), c.retryMillis(),
+        c.busyRegionNanos(), c.limits());
   }
 
   static RegionConfig withoutDeadlines(RegionConfig c) {

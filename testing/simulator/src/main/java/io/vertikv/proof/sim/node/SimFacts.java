@@ -40,7 +40,9 @@ public record SimFacts(SimStore store, String host) implements ServerFacts {
   public Processor processor() { return new Processor(0, 0); }
 
   @Override
-  public Storage storage() { return new Storage("", store.cluster().has(SimFeature.UNSYNCED_WRITES) ? "never" : "always", 0); }
+  public Storage storage() {
+    return new Storage("", store.cluster().has(SimFeature.UNSYNCED_WRITES) ? "never" : "always", 0);
+  }
 
   @Override
   public Replication replication() { return new Replication(store.id(), 0, 0, 0, 0, 0, size() / 2 + 1, -1); }

@@ -99,7 +99,8 @@ public final class SimFront {
     frontEnd.eviction().useMemory(EVICTION_BYTES);
     frontEnd.eviction().limit(_ -> cluster.mutation().limit(cluster.sizeLimit()));
     frontEnd.traceTo(cluster.traces().of(store.id()));
-    frontLoop = new FrontLoop(frontEnd, loop, waits.door(withDrawnDirectReads(core.routing().router(loop))), RegionFacts.one());
+    frontLoop = new FrontLoop(frontEnd, loop, waits.door(withDrawnDirectReads(core.routing().router(loop))),
+        RegionFacts.one());
     if (cluster.has(SimFeature.KEYSPACE_EVENTS)) cluster.toldKeys().listen(frontEnd, loop);
     if (cluster.has(SimFeature.USERS)) store.loop().execute(() -> users.users().start(() -> {}));
     if (cluster.has(SimFeature.STORED_CONFIG)) {

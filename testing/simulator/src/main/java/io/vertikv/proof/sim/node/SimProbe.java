@@ -130,9 +130,11 @@ final class SimProbe implements CoreProbe {
     if (kind == RequestKind.CHECK && mutation == Mutation.ODD_REPLICA_KEPT) return withoutReplacing(handler);
     if (kind == RequestKind.COUNTERS && mutation == Mutation.SKIPPED_REGIONS_NOT_LISTED)
       return withoutSkippedRegions(handler);
-    if (kind == RequestKind.KEY_DIRECTORY) return cluster.faultPoints().delayable(store, mutation.directoryHandler(handler));
+    if (kind == RequestKind.KEY_DIRECTORY)
+      return cluster.faultPoints().delayable(store, mutation.directoryHandler(handler));
     if (kind == RequestKind.QUIET_READ && cluster.has(SimFeature.AIMED_FAULTS))
-      return cluster.faultPoints().delayable(store, mutation == Mutation.BUSY_REGIONS_READ_AS_QUIET ? alwaysQuiet(handler) : handler);
+      return cluster.faultPoints().delayable(store,
+          mutation == Mutation.BUSY_REGIONS_READ_AS_QUIET ? alwaysQuiet(handler) : handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
   }

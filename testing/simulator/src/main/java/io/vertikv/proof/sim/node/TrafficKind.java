@@ -21,7 +21,8 @@ public enum TrafficKind {
   static TrafficKind of(GroupMessage message) { return message.group() == StoreHeartbeats.GROUP ? HEARTBEATS : RAFT; }
 
   static TrafficKind ofRequest(byte[] payload) {
-    if (payload[0] == RequestKind.OPERATIONS.code() || payload[0] == RequestKind.OPERATION_BATCH.code()) return OPERATIONS;
+    if (payload[0] == RequestKind.OPERATIONS.code() || payload[0] == RequestKind.OPERATION_BATCH.code())
+      return OPERATIONS;
     if (payload[0] == RequestKind.QUIET_READ.code()) return OPERATIONS;
     if (payload[0] == RequestKind.TIMESTAMPS.code()) return TIMESTAMPS;
     if (payload[0] == RequestKind.ROUTES.code()) return ROUTES;

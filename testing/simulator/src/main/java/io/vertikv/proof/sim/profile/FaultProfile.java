@@ -390,7 +390,9 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     return new RouteConfig(requestIds, (leaderMillis + draw.nextInt(2_000)) * SimScheduler.MILLI,
         (answerMillis + draw.nextInt(2_000)) * SimScheduler.MILLI, 1 + draw.nextInt(20),
         // Most regions of a run are written all the time, so only without this pause are stores asked for quiet regions often.
-        has(SimFeature.AIMED_FAULTS) || random.of("busy regions").nextBoolean() ? 0 : RouteConfig.defaults().busyRegionNanos(),
+        has(SimFeature.AIMED_FAULTS) || random.of("busy regions").nextBoolean()
+            ? 0
+            : RouteConfig.defaults().busyRegionNanos(),
         new RouteConfig.Limits(operations + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16,
             outcomeBytesMax(), operations + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10)),
             draw.nextBoolean() ? 0 : draw.nextInt(8)));

@@ -40,7 +40,8 @@ public final class IdleProfile extends FaultProfile {
   @Override
   public RouteConfig route() {
     RouteConfig usual = RouteConfig.defaults();
-    return new RouteConfig(true, usual.leaderWaitNanos(), usual.answerWaitNanos(), TIMER_MILLIS, usual.busyRegionNanos(), usual.limits());
+    return new RouteConfig(true, usual.leaderWaitNanos(), usual.answerWaitNanos(), TIMER_MILLIS,
+        usual.busyRegionNanos(), usual.limits());
   }
 
   @Override

@@ -54,7 +54,8 @@ final class Caches extends ClientGroup {
 
   @Override
   public boolean idle() {
-    return !cluster.has(SimFeature.AIMED_FAULTS) || hasLookedLast && readers.stream().allMatch(reader -> reader.asked.isEmpty());
+    return !cluster.has(SimFeature.AIMED_FAULTS)
+        || hasLookedLast && readers.stream().allMatch(reader -> reader.asked.isEmpty());
   }
 
   /** One that somebody has cached; else a new one. */

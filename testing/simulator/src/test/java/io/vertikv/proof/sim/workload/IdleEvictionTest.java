@@ -60,7 +60,8 @@ class IdleEvictionTest {
   @Test
   void theFirstChangeOfAnIdleRegionIsMeasuredExactly() {
     try (Cache cache = filled(EvictionPolicy.ALLKEYS_LRU)) {
-      for (String command : List.of("SET key0 short", "DEL key1", "MSET key2 a key3 b key4 c", "RENAME key5 key6", "FLUSHALL")) {
+      for (String command : List.of("SET key0 short", "DEL key1", "MSET key2 a key3 b key4 c", "RENAME key5 key6",
+          "FLUSHALL")) {
         cache.pass(IDLE_MILLIS);
         long before = cache.reportedBytes();
         cache.ask(command.split(" ", -1));
@@ -143,7 +144,8 @@ class IdleEvictionTest {
     /** The committed rows, all of which are strings. */
     long usedBytes() {
       long bytes = 0;
-      try (EngineCursor rows = cluster.ledger().reference().engine().cursor(Family.WRITE, RedisKeys.chosenDatabases(), ReadTier.DISK)) {
+      try (EngineCursor rows = cluster.ledger().reference().engine().cursor(Family.WRITE, RedisKeys.chosenDatabases(),
+          ReadTier.DISK)) {
         while (rows.next()) bytes += rows.key().length + rows.value().length;
       }
       return bytes;

@@ -17,7 +17,8 @@ final class NodeScale {
   private record Load(ScaleCost cost, Request request, ClientKind client) {}
 
   private static final List<Load> LOADS = List.of(new Load(ScaleCost.PLAIN_GET, Request.GET, ClientKind.PLAIN),
-      new Load(ScaleCost.MAPPED_GET, Request.GET, ClientKind.CLUSTER), new Load(ScaleCost.PLAIN_SET, Request.SET, ClientKind.PLAIN),
+      new Load(ScaleCost.MAPPED_GET, Request.GET, ClientKind.CLUSTER),
+      new Load(ScaleCost.PLAIN_SET, Request.SET, ClientKind.PLAIN),
       new Load(ScaleCost.MAPPED_SET, Request.SET, ClientKind.CLUSTER));
 
   private NodeScale() {}

@@ -35,11 +35,13 @@ public final class NodeScaleCommand extends ClusterScaleCommand {
     ScalePlan plan = plan(large);
     CostTable table = new CostTable(NodeScale.COSTS, small + " nodes", large + " nodes");
     int clusters = large / small;
-    CostTable sameProcesses = new CostTable(NodeScale.OF_REQUESTS, clusters + " x " + small + " nodes", large + " nodes");
+    CostTable sameProcesses = new CostTable(NodeScale.OF_REQUESTS, clusters + " x " + small + " nodes",
+        large + " nodes");
     return report(clusters > 1 ? List.of(table, sameProcesses) : List.of(table), out, folder -> {
       new MeasuredCluster.Setup(plan, small, small * regions, table.small(), out).run(folder,
           cluster -> NodeScale.measure(cluster, () -> {}));
-      if (clusters > 1) new SeparateClusters(plan, clusters, small, small * regions, out).measure(folder, sameProcesses.small());
+      if (clusters > 1)
+        new SeparateClusters(plan, clusters, small, small * regions, out).measure(folder, sameProcesses.small());
       new MeasuredCluster.Setup(plan, large, large * regions, table.large(), out).run(folder, cluster -> {
         NodeScale.measure(cluster, () -> {});
         for (ScaleCost cost : NodeScale.OF_REQUESTS) sameProcesses.large().put(cost, table.large().get(cost));

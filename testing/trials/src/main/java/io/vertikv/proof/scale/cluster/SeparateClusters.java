@@ -38,7 +38,8 @@ record SeparateClusters(ScalePlan plan, int clusters, int nodesOfEach, int regio
       figures.put(cost, columns.stream().mapToDouble(column -> column.get(cost)).average().orElseThrow());
   }
 
-  private CostTable.Column measureOne(Path folder, CostTable.Column column, Phaser loads) throws IOException, InterruptedException {
+  private CostTable.Column measureOne(Path folder, CostTable.Column column, Phaser loads)
+      throws IOException, InterruptedException {
     try {
       new MeasuredCluster.Setup(plan, nodesOfEach, regionsOfEach, column, out).run(folder,
           cluster -> NodeScale.measure(cluster, loads::arriveAndAwaitAdvance));

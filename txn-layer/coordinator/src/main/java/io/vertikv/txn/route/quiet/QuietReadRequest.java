@@ -25,10 +25,13 @@ public record QuietReadRequest(long settings, List<Part> parts) {
   public record Part(long region, List<byte[]> keys) {}
 
   /** Whether one request may have so many keys, with so many bytes together. */
-  public static boolean fits(int keys, long keyBytes) { return keys <= KEYS_MAX && keyBytes <= KEY_BYTES_MAX; }
+  public static boolean fits(int keys, long keyBytes) {
+    return keys <= KEYS_MAX && keyBytes <= KEY_BYTES_MAX;
+  }
 
   public byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(RequestKind.QUIET_READ.code()).u8(VERSION).varint(settings).varint(parts.size());
+    ByteWriter out = new ByteWriter().u8(RequestKind.QUIET_READ.code()).u8(VERSION).varint(settings)
+        .varint(parts.size());
     for (Part part : parts) {
       out.varint(part.region).varint(part.keys.size());
       for (byte[] key : part.keys) out.sized(key);

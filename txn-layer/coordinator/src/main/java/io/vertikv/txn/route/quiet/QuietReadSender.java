@@ -29,7 +29,9 @@ public final class QuietReadSender {
   }
 
   /** The store that probably leads the region; 0: none is known. */
-  public long leaderOf(RegionRoute route) { return replicas.leaderStore(route); }
+  public long leaderOf(RegionRoute route) {
+    return replicas.leaderStore(route);
+  }
 
   /** @param then runs once, in a later task; its response has no parts if the store has not answered within the time */
   public void send(long store, QuietReadRequest request, long waitNanos, Consumer<QuietReadResponse> then) {

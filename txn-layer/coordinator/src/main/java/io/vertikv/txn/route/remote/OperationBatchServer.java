@@ -145,7 +145,8 @@ public final class OperationBatchServer implements RequestDispatcher.RequestHand
     private void advance() {
       advancesSoon = false;
       if (answered) return;
-      boolean mayStart = !isAbandoned && roomBytes >= 0 && loop.nanoTime() - lastStartNanos <= 0 && allUnderWay.get() < UNDER_WAY_MAX;
+      boolean mayStart = !isAbandoned && roomBytes >= 0 && loop.nanoTime() - lastStartNanos <= 0
+          && allUnderWay.get() < UNDER_WAY_MAX;
       while (mayStart && next < items.size() && underWay < pace.window(outcomes.size())) startItem(next++);
       if (underWay == 0) answer();
     }
@@ -163,7 +164,9 @@ public final class OperationBatchServer implements RequestDispatcher.RequestHand
     private void submit(int index, Loop regionLoop) {
       Item item = items.get(index);
       LocalReplica replica = replicas.find(item.region());
-      RegionOperation operation = replica != null && replica.loop().equals(regionLoop) ? admit(item, readers.get(regionLoop)) : null;
+      RegionOperation operation = replica != null && replica.loop().equals(regionLoop)
+          ? admit(item, readers.get(regionLoop))
+          : null;
       if (operation == null) {
         refused(index);
         return;

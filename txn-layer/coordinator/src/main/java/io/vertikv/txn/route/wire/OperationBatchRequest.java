@@ -42,13 +42,19 @@ public record OperationBatchRequest(Pace pace, List<Item> items) {
     }
 
     /** How many operations may be under way once so many have completed. It also bounds a loop's work between two looks at its sockets. */
-    public int window(int completed) { return Math.clamp(completed, windowMin, windowMax); }
+    public int window(int completed) {
+      return Math.clamp(completed, windowMin, windowMax);
+    }
 
     /** No operation starts later than this after its batch has arrived. */
-    public long startMillisMax() { return startMillisMax; }
+    public long startMillisMax() {
+      return startMillisMax;
+    }
 
     /** The answer waits no longer than this for operations that are under way. */
-    public long waitMillisMax() { return waitMillisMax; }
+    public long waitMillisMax() {
+      return waitMillisMax;
+    }
   }
 
   /**
@@ -58,7 +64,8 @@ public record OperationBatchRequest(Pace pace, List<Item> items) {
   public record Item(long region, RequestId request, Bytes operation) {}
 
   public byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(RequestKind.OPERATION_BATCH.code()).u8(VERSION).u8(pace.ordinal()).varint(items.size());
+    ByteWriter out = new ByteWriter().u8(RequestKind.OPERATION_BATCH.code()).u8(VERSION).u8(pace.ordinal())
+        .varint(items.size());
     for (Item item : items) {
       out.varint(item.region);
       if (item.request == null) out.varint(0);

@@ -62,7 +62,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three stores with two loops each, and a sender on store 1. Region n has the key n, and is led by store n % 3 + 1. */
 class OperationBatchTest implements Transport, RegionGateway {
-  private static final RouteConfig ONE_OPERATION_OF_99_BYTES = new RouteConfig(true, 1_000_000_000, 1_000_000_000, 20, 0,
+  private static final RouteConfig ONE_OPERATION_OF_99_BYTES = new RouteConfig(true, 1_000_000_000, 1_000_000_000, 20,
+      0,
       new RouteConfig.Limits(1, 99, 99, 99, 99, 1, 99, 1, 1));
 
   private final RouteTime time = new RouteTime();
@@ -157,7 +158,8 @@ class OperationBatchTest implements Transport, RegionGateway {
     RegionRouter router = new RegionRouter(home, this, _ -> null, routes, (_, _) -> {}, config,
         new Random(1));
     router.sendBatches(
-        new OperationBatchSender(new OperationBatchSender.Environment(home, this, routes, _ -> null, version, servers.get(1L))));
+        new OperationBatchSender(
+            new OperationBatchSender.Environment(home, this, routes, _ -> null, version, servers.get(1L))));
     operations = IntStream.range(0, leaders.size()).mapToObj(KeyOperation::new).toList();
     done = null;
     router.runInBatch(operations, indexes -> done = indexes, why -> batchFailure = why);
@@ -196,7 +198,9 @@ class OperationBatchTest implements Transport, RegionGateway {
   private void answerRepetition(OperationRequest request, ReplyTarget reply) {
     int key = request.operation().u32();
     repeatedIds.put(key, request.request());
-    byte[] answer = failureOfRepetition == null ? OperationResponse.done(key(key)) : OperationResponse.failed(failureOfRepetition);
+    byte[] answer = failureOfRepetition == null
+        ? OperationResponse.done(key(key))
+        : OperationResponse.failed(failureOfRepetition);
     home.execute(() -> reply.answered(answer));
   }
 
@@ -394,7 +398,8 @@ class OperationBatchTest implements Transport, RegionGateway {
     assertEquals(List.of(0, 1), gaps());
     assertEquals(0, requests);
     List<OperationBatchResponse> answers = new ArrayList<>();
-    servers.get(1L).run(new OperationBatchRequest(Pace.WRITES, List.of(new Item(0, null, Bytes.of(key(0))))), home, answers::add);
+    servers.get(1L).run(new OperationBatchRequest(Pace.WRITES, List.of(new Item(0, null, Bytes.of(key(0))))), home,
+        answers::add);
     time.settle();
     assertEquals(List.of(OperationBatchResponse.NOTHING_DONE), answers);
     assertEquals(0, runs);
@@ -416,7 +421,8 @@ class OperationBatchTest implements Transport, RegionGateway {
     failure = new RegionFailure.Unknown("deposed");
     byte[] request = new OperationBatchRequest(Pace.WRITES, List.of(new Item(6, null, Bytes.of(key(6))),
         new Item(7, null, Bytes.of(key(7))), new Item(4, new RequestId(9, 5, false), Bytes.of(key(4))))).encode();
-    assertEquals("29010203" + "06000400000006" + "07000400000007" + "040500000000000000090400000004", HexFormat.of().formatHex(request));
+    assertEquals("29010203" + "06000400000006" + "07000400000007" + "040500000000000000090400000004",
+        HexFormat.of().formatHex(request));
     List<byte[]> answers = new ArrayList<>();
     servers.get(2L).asked(1, Arrays.copyOf(request, request.length + 1), answers::add);
     servers.get(2L).asked(1, request, answers::add);

@@ -127,7 +127,9 @@ public final class SharedRows {
   }
 
   /** The rows that were read before this call have had their values since this reading of the monotonic clock. */
-  public long changedNanos() { return changedNanos; }
+  public long changedNanos() {
+    return changedNanos;
+  }
 
   /** False if the store has so few rows that they lie in the processor's cache anyway. */
   public boolean gainsByPrefetch() {

@@ -71,13 +71,19 @@ public final class RegionJournal {
   }
 
   /** True if the engine has all rows that were written. */
-  public boolean isApplied() { return unapplied.isEmpty() && pendingRows().isEmpty(); }
+  public boolean isApplied() {
+    return unapplied.isEmpty() && pendingRows().isEmpty();
+  }
 
   /** The region as the engine has it, without the unapplied writes. The noted rows stay as they are. */
-  public RegionView appliedView() { return new RegionView(bounds.region(), engine.snapshot(), List.of(), List.of()); }
+  public RegionView appliedView() {
+    return new RegionView(bounds.region(), engine.snapshot(), List.of(), List.of());
+  }
 
   /** The latest listener runs once: when a row is noted, which is before the engine gets that row, or when the journal stops. */
-  public void onNextChange(Runnable listener) { changeListener = listener; }
+  public void onNextChange(Runnable listener) {
+    changeListener = listener;
+  }
 
   /** False if more than single rows have changed since the last view: by a split, a merge, a deleted range or a change of leader. */
   public boolean isContinuous() {

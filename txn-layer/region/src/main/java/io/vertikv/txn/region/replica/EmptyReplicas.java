@@ -159,7 +159,8 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
 
   /** On a worker: what the engine and the log say. */
   private Optional<String> obstacle(CreatePeer request, Map<Long, RegionRecord> records) {
-    if (records.containsKey(request.region())) return Optional.of("a replica of the region is about to be opened or to go");
+    if (records.containsKey(request.region()))
+      return Optional.of("a replica of the region is about to be opened or to go");
     for (Map.Entry<Long, RegionRecord> found : records.entrySet()) {
       if (found.getValue().range().overlaps(request.record().range()))
         return Optional.of("region " + found.getKey() + " has " + found.getValue().range() + " here");
