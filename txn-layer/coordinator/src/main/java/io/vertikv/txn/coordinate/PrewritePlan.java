@@ -162,8 +162,8 @@ final class PrewritePlan {
   }
 
   /**
-   * The primary takes the counts that belong to no key. Where it changes a key, whoever wants the region's counters waits until it is
-   * committed; where it has only read, nobody would, and a client could miss what it was told is done.
+   * The primary takes the counts that belong to no key. A read of a region's counters waits for a transaction that changes a key
+   * there. It would not wait for one that has only read there, and a client could miss what it was told is done.
    */
   private static void beginWithWriter(List<Part> parts) {
     for (int i = 0; i < parts.size(); i++) {

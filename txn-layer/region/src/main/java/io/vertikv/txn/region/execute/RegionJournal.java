@@ -27,7 +27,7 @@ public final class RegionJournal {
   private final BatchQueue batches;
   /** Null: nothing is noted. */
   private WrittenRows written;
-  /** Null: nobody waits for the next change. */
+  /** Null: no listener waits for the next change. */
   private Runnable changeListener;
 
   RegionJournal(Engine engine, RegionBounds bounds, RegionTx tx, PendingIndex index, UnappliedBatches unapplied,
