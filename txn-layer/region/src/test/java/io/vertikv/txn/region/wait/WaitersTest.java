@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Operations that wait at a region's leader until somebody writes. */
 class WaitersTest {
   private static final int LIST = 1;
+  private static final int BULK_ROWS = 3_000;
 
   @TempDir
   Path folder;
@@ -129,6 +130,42 @@ class WaitersTest {
     store.run(put("c", "1"));
     store.run(put("c", "2"));
     assertEquals("ax", waits.result);
+  }
+
+  /** Runs on a worker, and writes the key among so many other rows that all bypass the region's table. */
+  private static TestOperation putInBulk(String key, String value) {
+    return new TestOperation(Mode.WRITE, null, tx -> {
+      tx.execution().takeTime();
+      for (int i = 0; i < BULK_ROWS; i++) tx.put(bytes("row" + i), bytes("1"));
+      tx.put(bytes(key), bytes(value));
+      return "OK";
+    });
+  }
+
+  @Test
+  void aBulkWriteServesWaitersInOrderBeforeALaterOperation() throws Exception {
+    // With their keys in memory, the waiters join the line in the order of their submission.
+    store.run(get("a"), get("b"));
+    Take[] takes = {Take.from("a"), Take.from("b", "a"), Take.from("a")};
+    submit(takes);
+    TestOperation later = get("a");
+    store.run(putInBulk("a", "xy"));
+    store.run(later);
+    assertEquals(List.of("ax", "ay"), results(takes).subList(0, 2));
+    assertNull(later.result);
+    assertFalse(takes[2].isDone());
+  }
+
+  @Test
+  void aBulkWriteOfOtherKeysLeavesWaitersInLine() throws Exception {
+    Take waits = Take.from("a");
+    submit(waits);
+    store.run(putInBulk("b", "1"));
+    Take late = Take.from("a");
+    submit(put("a", "x"), late);
+    store.loop.until(waits::isDone);
+    assertEquals("ax", waits.result);
+    assertFalse(late.isDone());
   }
 
   @Test
