@@ -63,6 +63,7 @@ public final class SplitKeyspace implements RegionGateway {
   private Runnable interrupting;
   private int interruptedAfter;
   private int asked;
+  private int refusable;
   private boolean walking;
   private boolean reversed;
   /** Null: no operation is run in a batch. */
@@ -142,6 +143,9 @@ public final class SplitKeyspace implements RegionGateway {
   /** Operations so far; one that walks is many. */
   public int asked() { return asked; }
 
+  /** The operations so far that a router's limit on operations could have refused. */
+  public int refusable() { return refusable; }
+
   /** Batches run the operations of the keys that pass the test, at the next flush. */
   public void runInBatches(Predicate<byte[]> keys) {
     batched = keys;
@@ -195,7 +199,10 @@ public final class SplitKeyspace implements RegionGateway {
   public OpenTransaction begin() { return wide.begin(); }
 
   @Override
-  public void submit(RegionOperation operation) { waiting.add(operation); }
+  public void submit(RegionOperation operation) {
+    if (!(operation instanceof ActionOperation) && !operation.is(OperationTrait.PART_OF_FAN_OUT)) refusable++;
+    waiting.add(operation);
+  }
 
   @Override
   public void submitWalk(RegionOperation operation) {

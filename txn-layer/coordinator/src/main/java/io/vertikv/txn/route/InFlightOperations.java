@@ -5,6 +5,7 @@ import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.function.Consumer;
 
 /**
@@ -30,9 +31,12 @@ public final class InFlightOperations {
 
   /**
    * Null: it is refused. Steps of transactions are not: who takes part in one was let in, and has a few for each region.
+   * Nor are the parts of a fan-out, of which a connection has one window: the command's own parts could fill the limit at each attempt,
+   * and a flush would end half done.
    */
   PendingOperation take(RegionOperation operation) {
-    if (count >= config.limits().operationsMax() && !(operation instanceof ActionOperation)) {
+    if (count >= config.limits().operationsMax() && !(operation instanceof ActionOperation)
+        && !operation.is(OperationTrait.PART_OF_FAN_OUT)) {
       loop.execute(
           () -> operation.failed(new RegionFailure.Busy("too many operations wait for the leader of the data")));
       return null;

@@ -129,7 +129,8 @@ public class Note implements RegionOperation, OutcomeCodec {
   @Override
   public boolean is(OperationTrait trait) {
     return trait == OperationTrait.MAY_NEED_OTHER_KEYS && text.endsWith("*")
-        || trait == OperationTrait.COVERS_RANGE && text.endsWith("~");
+        || trait == OperationTrait.COVERS_RANGE && text.endsWith("~")
+        || trait == OperationTrait.PART_OF_FAN_OUT && text.endsWith("+");
   }
 
   @Override

@@ -306,6 +306,17 @@ class OrderedLineTest {
   }
 
   @Test
+  void thePartsOfAFanOutPassTheLimitOnOperationsAndCountTowardsIt() {
+    RouteCluster cluster = new RouteCluster(false, limited(2, 1000));
+    Note[] notes = writes("a", "b+", "c+", "d+", "e");
+    cluster.run(notes);
+    assertInstanceOf(RegionFailure.Busy.class, notes[4].failure);
+    cluster.lead(2);
+    cluster.time.pass(100);
+    assertEquals(List.of("a", "b+", "c+", "d+"), cluster.notebook.lines);
+  }
+
+  @Test
   void tooManyBytesAreRefused() {
     RouteCluster cluster = new RouteCluster(false, limited(100, 1000));
     Note[] notes = new Note[20];

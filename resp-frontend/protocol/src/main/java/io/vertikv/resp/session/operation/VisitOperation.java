@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.HashMap;
 import java.util.List;
@@ -47,6 +48,9 @@ public final class VisitOperation<V extends RegionVisit> extends RunOperation<V>
       answered.accept(answers);
     }, failed);
   }
+
+  @Override
+  public boolean is(OperationTrait trait) { return trait == OperationTrait.PART_OF_FAN_OUT || super.is(trait); }
 
   @Override
   public void writeTo(ByteWriter out) { run.writeTo(out); }

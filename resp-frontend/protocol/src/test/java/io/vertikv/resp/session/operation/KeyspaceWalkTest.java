@@ -141,6 +141,15 @@ class KeyspaceWalkTest {
     return Arrays.stream(reply.split("\r\n")).filter(line -> !line.startsWith("$") && !line.startsWith("*")).toList();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"KEYS *", "SCAN 0", "RANDOMKEY", "DBSIZE", "FLUSHALL"})
+  void theLimitOnOperationsCanRefuseAWalkOnlyAtItsStart(String command) {
+    splitInto(32);
+    int before = regions.refusable();
+    assertFalse(ask(command).startsWith("-"));
+    assertEquals(1, regions.refusable() - before);
+  }
+
   @Test
   void everyRegionCountsWhatItHas() {
     set("a", "b", "c", "d", "e");
