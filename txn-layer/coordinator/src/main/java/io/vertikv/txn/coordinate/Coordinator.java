@@ -124,7 +124,7 @@ public final class Coordinator implements CrossRegionExecutor {
     this.random = new SplittableRandom(random.nextLong());
     this.patienceNanos = patienceNanos;
     this.counters = counters;
-    this.steps = new StepBatcher(loop, environment.regions, environment.routes);
+    this.steps = new StepBatcher(loop, environment.regions, environment.routes, environment.units);
     this.answers = new RegionAnswers(loop, steps);
     this.scheduler = new BatchScheduler(this, new ReturningClients(loop, answers));
     this.contention = new Contention(loop, answers);

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Action;
@@ -32,17 +33,22 @@ public final class ActionOperation implements PortableOperation {
 
   private final Action action;
   private final long settings;
+  private final KeyUnits units;
   private final Consumer<RegionFailure> end;
 
   /**
    * @param settings the number of those by which it was made
    * @param end      told once; null: the action has its outcome
    */
-  public ActionOperation(Action action, long settings, Consumer<RegionFailure> end) {
+  public ActionOperation(Action action, long settings, KeyUnits units, Consumer<RegionFailure> end) {
     this.action = action;
     this.settings = settings;
+    this.units = units;
     this.end = end;
   }
+
+  /** A step that was made by the first settings, or by none. No region has earlier ones, so the step needs no units. */
+  public ActionOperation(Action action, Consumer<RegionFailure> end) { this(action, 0, null, end); }
 
   public static boolean isNext(ByteReader in) { return in.remaining() > 0 && in.peek() == MARK; }
 
@@ -55,7 +61,7 @@ public final class ActionOperation implements PortableOperation {
     long settings = version == SETTLED ? in.varint() : 0;
     Action action = Action.read(in, units);
     in.expectEnd();
-    return new ActionOperation(action, settings, failure -> {
+    return new ActionOperation(action, settings, units, failure -> {
       throw new IllegalStateException("a step that came from another node has no end here");
     });
   }
@@ -83,8 +89,18 @@ public final class ActionOperation implements PortableOperation {
   public void run(Tx tx) {
     // A prewrite waits for nobody, not even for who is about to change them.
     if (action instanceof Prewrite) LeaderDuties.of(tx).participant();
-    if (action.restsOnSettings()) tx.region().settings().expect(settings);
+    if (action.restsOnSettings()) checkSettings(tx.region());
     action.run(tx);
+  }
+
+  /**
+   * A region in which no client's key can lie has no place for a transaction's record, so changes of the settings leave it out. Such a
+   * region never catches up, and a refusal would be repeated for ever. The settings place none of its keys, so it may be read.
+   */
+  private void checkSettings(RegionAccess region) {
+    SharedSettings there = region.settings();
+    boolean leftOut = there.number() < settings && !action.writes() && units.possibleIn(region.range()) == null;
+    if (!leftOut) there.expect(settings);
   }
 
   @Override

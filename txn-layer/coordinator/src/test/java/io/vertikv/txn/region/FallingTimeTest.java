@@ -164,7 +164,7 @@ class FallingTimeTest {
     loop.elapse(EndedRecords.KEPT_MILLIS);
     byte[] record = new ByteWriter().u8('a').u8(1).raw(new TransactionId(loop.wallMillis(), 1).toByteArray())
         .toByteArray();
-    regions.submitTo(record, new ActionOperation(new Decision(Decision.Intent.ROLLBACK, record), 0, _ -> {}));
+    regions.submitTo(record, new ActionOperation(new Decision(Decision.Intent.ROLLBACK, record), _ -> {}));
     loop.elapse(100);
     loop.step(HOUR);
     assertTrue(isKeptAfterCleaning(cleaner, record));

@@ -35,7 +35,7 @@ final class SqlLockRequests {
       require(session, request.locks().stream().allMatch(NamedLock::isForReaders) ? "RAW.MGET" : "RAW.LOCK");
     NamedLockStep step = new NamedLockStep(request);
     ReplyPromise answer = session.later();
-    session.frontLoop().submitStep(new ActionOperation(step, 0,
+    session.frontLoop().submitStep(new ActionOperation(step,
         failure -> answer.reply(failure == null ? reply(step.response()) : RespReply.error(Errors.text(failure)))));
     return SessionCommand.LATER;
   }

@@ -147,7 +147,7 @@ public final class SimFront {
     for (SimReplica replica : List.copyOf(store.replicas().all())) {
       if (!replica.executor().serving()) continue;
       for (byte[] record : replica.executor().runner().silentTransactions(0))
-        router.submit(new ActionOperation(new Decision(Decision.Intent.ROLLBACK, record), 0, over -> {}));
+        router.submit(new ActionOperation(new Decision(Decision.Intent.ROLLBACK, record), over -> {}));
     }
     router.flush();
   }

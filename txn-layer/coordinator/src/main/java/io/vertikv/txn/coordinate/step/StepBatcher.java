@@ -11,6 +11,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class StepBatcher {
   private final Loop loop;
   private final RegionGateway regions;
   private final RouteCache known;
+  private final KeyUnits units;
   /** By region. */
   private final Map<Long, List<Runnable>> postponed = new LinkedHashMap<>();
   private final List<Runnable> carried = new ArrayList<>();
@@ -33,8 +35,9 @@ public final class StepBatcher {
   private boolean flushes;
   private boolean timerSet;
 
-  public StepBatcher(Loop loop, RegionGateway regions, RouteCache known) {
+  public StepBatcher(Loop loop, RegionGateway regions, RouteCache known, KeyUnits units) {
     this.known = known;
+    this.units = units;
     this.loop = loop;
     this.regions = regions;
   }
@@ -94,7 +97,7 @@ public final class StepBatcher {
   public void ask(Action action, long settings, Consumer<RegionFailure> then) {
     if (action instanceof Prewrite && expected != null) sendCarried();
     if (action instanceof Prewrite prewrite && !postponed.isEmpty()) sendPostponed(regionOf(prewrite.key()));
-    send(new ActionOperation(action, settings, failure -> {
+    send(new ActionOperation(action, settings, units, failure -> {
       if (failure instanceof RegionFailure.OtherSettings(SharedSettings current)) known.learn(current);
       then.accept(failure);
     }));

@@ -138,7 +138,7 @@ class EvictedUnitsTest {
   private <A extends Action> A run(A action) {
     List<RegionFailure> outcome = new ArrayList<>();
     runs = 0;
-    leader.region.submit(new ForwardingOperation(new ActionOperation(action, 0, outcome::add)) {
+    leader.region.submit(new ForwardingOperation(new ActionOperation(action, outcome::add)) {
       @Override
       public void run(Tx tx) {
         runs++;

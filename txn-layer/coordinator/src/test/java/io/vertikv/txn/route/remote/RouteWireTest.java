@@ -20,6 +20,7 @@ import io.vertikv.txn.action.TransactionHeartbeat;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.InFlightOperations;
 import io.vertikv.txn.route.Note;
@@ -122,8 +123,8 @@ class RouteWireTest {
   void aStepSaysByWhichSettingsItWasMade() {
     TransactionHeartbeat step = new TransactionHeartbeat(new TransactionId(1, 2), new byte[]{'k'}, List.of(),
         List.of(), null);
-    String plain = written(new ActionOperation(step, 0, failure -> {}));
-    String settled = written(new ActionOperation(step, 300, failure -> {}));
+    String plain = written(new ActionOperation(step, failure -> {}));
+    String settled = written(new ActionOperation(step, 300, new SingleKeys(), failure -> {}));
     assertEquals("a704", plain.substring(0, 4));
     assertEquals("a705ac02" + plain.substring(4), settled);
     assertEquals(settled, written(ActionOperation.read(new ByteReader(hex(settled)), null)));
