@@ -48,7 +48,9 @@ public final class ActionOperation implements PortableOperation {
   }
 
   /** A step that was made by the first settings, or by none. No region has earlier ones, so the step needs no units. */
-  public ActionOperation(Action action, Consumer<RegionFailure> end) { this(action, 0, null, end); }
+  public ActionOperation(Action action, Consumer<RegionFailure> end) {
+    this(action, 0, null, end);
+  }
 
   public static boolean isNext(ByteReader in) { return in.remaining() > 0 && in.peek() == MARK; }
 

@@ -50,7 +50,8 @@ class ActionOperationTest {
   private final MapTx region = new MapTx();
 
   private static ActionOperation scan(long settings, KeyUnits units) {
-    RegionScan scan = new RegionScan(units, ID, new RegionScan.Query(KeyRange.ALL, false, 0, false, RegionScan.NO_COUNTER));
+    RegionScan scan = new RegionScan(units, ID,
+        new RegionScan.Query(KeyRange.ALL, false, 0, false, RegionScan.NO_COUNTER));
     return new ActionOperation(scan, settings, units, _ -> {});
   }
 
