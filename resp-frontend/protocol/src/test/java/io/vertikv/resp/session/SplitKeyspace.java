@@ -144,7 +144,9 @@ public final class SplitKeyspace implements RegionGateway {
   public int asked() { return asked; }
 
   /** The operations so far that a router's limit on operations could have refused. */
-  public int refusable() { return refusable; }
+  public int refusable() {
+    return refusable;
+  }
 
   /** Batches run the operations of the keys that pass the test, at the next flush. */
   public void runInBatches(Predicate<byte[]> keys) {
