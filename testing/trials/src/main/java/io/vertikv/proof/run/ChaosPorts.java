@@ -18,6 +18,7 @@ public record ChaosPorts(int redis, int node, int admin) {
   private static final int LOWEST = 10_000;
   private static final int COUNT = 17_000;
   private static final int TRIES_MAX = 10_000;
+  private static final int BACKLOG = 256;
   /** By this process: the port of a node that is down looks free to a test that runs meanwhile. */
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
@@ -38,11 +39,17 @@ public record ChaosPorts(int redis, int node, int admin) {
     }
   }
 
-  /** A port that a node can advertise. The other nodes seek its discovery at the usual distance, so no test gets that port. */
-  public static int freeToAdvertise() throws IOException {
+  /**
+   * Listens on a port that a node can advertise. The other nodes seek its discovery at the usual distance, so no test gets that port.
+   * The socket that found the port stays open: a process that another thread is starting keeps a closed socket bound for a moment.
+   */
+  public static ServerSocket listenToAdvertise() throws IOException {
     List<ServerSocket> held = new ArrayList<>();
     try {
-      return hold(new Random(), held, 0, DiscoveryConfig.PORT_OFFSET);
+      int port = hold(new Random(), held, 0, DiscoveryConfig.PORT_OFFSET);
+      ServerSocket listener = held.stream().filter(socket -> socket.getLocalPort() == port).findFirst().orElseThrow();
+      held.remove(listener);
+      return listener;
     } finally {
       for (ServerSocket socket : held) socket.close();
     }
@@ -62,7 +69,8 @@ public record ChaosPorts(int redis, int node, int admin) {
   private static List<ServerSocket> tryAll(int port, int... offsets) {
     List<ServerSocket> sockets = new ArrayList<>();
     try {
-      for (int offset : offsets) sockets.add(new ServerSocket(port + offset, 1, InetAddress.getLoopbackAddress()));
+      for (int offset : offsets)
+        sockets.add(new ServerSocket(port + offset, BACKLOG, InetAddress.getLoopbackAddress()));
     } catch (IOException taken) {
       // Another port will do; those of this try stay held until all are chosen.
     }

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Stands in front of one node's port for other nodes, on a port of its own, and lets pass what {@link Links} allow. */
 public final class FaultProxy implements AutoCloseable {
-  private static final int BACKLOG = 256;
   private static final int CONNECT_MILLIS = 2_000;
 
   private final int node;
@@ -29,8 +28,7 @@ public final class FaultProxy implements AutoCloseable {
   }
 
   public static FaultProxy open(int node, int targetPort, Links links) throws IOException {
-    FaultProxy proxy = new FaultProxy(node, targetPort, links,
-        new ServerSocket(ChaosPorts.freeToAdvertise(), BACKLOG, InetAddress.getLoopbackAddress()));
+    FaultProxy proxy = new FaultProxy(node, targetPort, links, ChaosPorts.listenToAdvertise());
     Thread.ofVirtual().name("proxy of node " + node).start(proxy::accept);
     return proxy;
   }
