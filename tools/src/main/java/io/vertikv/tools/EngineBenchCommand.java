@@ -82,8 +82,7 @@ final class EngineBenchCommand implements Callable<Integer> {
     RocksConfig defaults = RocksConfig.defaults((cacheMib + memtablesMib) * MIB);
     long memtables = memtablesMib * MIB;
     return new RocksConfig(defaults.cacheBytes(), memtables, memtables / 2, defaults.blockBytes(),
-        defaults.bloomBitsPerKey(), defaults.tableFileBytes(), defaults.backgroundJobs(), defaults.openFilesMax(),
-        defaults.writeBytesPerSecondMax(), defaults.statistics());
+        defaults.bloomBitsPerKey(), defaults.tableFileBytes(), defaults.backgroundJobs(), defaults.openFilesMax());
   }
 
   /** In no order, as a node writes, whose keys lie in the order of their hashes: levels overlap then. */

@@ -18,6 +18,9 @@ public interface Engine extends EngineReader, AutoCloseable {
    */
   void write(EngineBatch batch);
 
+  /** The rate that each writer should keep so that the engine does not stall; 0: any rate. */
+  default long writeBytesPerSecond() { return 0; }
+
   /** Makes everything written so far survive a crash. Blocks. */
   void flush();
 

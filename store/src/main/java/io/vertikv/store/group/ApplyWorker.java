@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * newest row of each key. A group that needs the engine calls {@link #hurry}. After a small batch the lane still rests for a moment:
  * waking it for the next few entries would cost more than writing them.
  *
+ * <p><b>Pacing.</b> While the engine asks for a lower rate, batches are smaller and the lane rests after each. The groups' windows then
+ * fill, and clients are slowed evenly.
+ *
  * <p><b>A full disk.</b> A batch that the engine has no room for is tried again until there is; what is committed
  * meanwhile waits behind it, within every group's window. A stop does not wait for that: the log has it all.
  */
@@ -47,6 +50,8 @@ public final class ApplyWorker {
   private static final int TAKEN_MAX = 1 << 15;
   private static final int JOINED_BYTES_MAX = 64 << 10;
   private static final long REST_NANOS = 500_000;
+  private static final int PACED_BATCHES_PER_SECOND = 50;
+  private static final long PACED_REST_NANOS_MAX = 250_000_000;
   private static final long FULL_DISK_RETRY_NANOS = 200_000_000;
 
   private final SerialWorker.Factory lanes;
@@ -61,6 +66,8 @@ public final class ApplyWorker {
   private final EngineBatch sorted = new EngineBatch();
   private final List<Applied> done = new ArrayList<>();
   private int writtenBytes;
+  /** The rate that the engine asked for after the last write; 0: any. */
+  private long pacedRate;
   /** The engine had no room for the batch. */
   private boolean held;
   private SerialWorker lane;
@@ -201,6 +208,10 @@ public final class ApplyWorker {
     }
 
     private long rest() {
+      if (pacedRate > 0 && !held && !closing) {
+        pause = Pause.RESTING;
+        return Math.clamp((long) (1e9 * writtenBytes / pacedRate), REST_NANOS, PACED_REST_NANOS_MAX);
+      }
       if (!held && (writtenBytes >= SMALL_BATCH_BYTES || replaying != null)) return 0;
       pause = Pause.RESTING;
       if (!held) return REST_NANOS;
@@ -278,7 +289,10 @@ public final class ApplyWorker {
     task.target().apply(rest, batch);
   }
 
-  private boolean hasRoom() { return replaying == null && batch.sizeBytes() < BATCH_BYTES_MAX; }
+  private boolean hasRoom() {
+    long bytesMax = pacedRate == 0 ? BATCH_BYTES_MAX : Math.min(BATCH_BYTES_MAX, pacedRate / PACED_BATCHES_PER_SECOND);
+    return replaying == null && batch.sizeBytes() < bytesMax;
+  }
 
   private void replay(Replayed task) {
     List<LogEntry> entries = new ArrayList<>();
@@ -326,6 +340,7 @@ public final class ApplyWorker {
     if (batch.isEmpty()) return true;
     try {
       engine.write(batch.sorted(sorted));
+      pacedRate = engine.writeBytesPerSecond();
       return true;
     } catch (EngineFailure failure) {
       if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;

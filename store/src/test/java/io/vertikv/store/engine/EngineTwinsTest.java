@@ -49,7 +49,7 @@ class EngineTwinsTest {
   }
 
   private static RocksConfig small() {
-    return new RocksConfig(8 << 20, 4 << 20, 2 << 20, 1024, 10, 1 << 20, 2, 64, 0, true);
+    return new RocksConfig(8 << 20, 4 << 20, 2 << 20, 1024, 10, 1 << 20, 2, 64);
   }
 
   private static final class Twins {

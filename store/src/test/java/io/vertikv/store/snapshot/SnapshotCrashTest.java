@@ -167,7 +167,7 @@ class SnapshotCrashTest {
   private RocksEngine open() { return RocksEngine.open(folder.resolve("engine"), config()); }
 
   private static RocksConfig config() {
-    return new RocksConfig(8 << 20, 1 << 20, 256 << 10, 1024, 10, 1 << 20, 2, 64, 0, false);
+    return new RocksConfig(8 << 20, 1 << 20, 256 << 10, 1024, 10, 1 << 20, 2, 64);
   }
 
   private static SnapshotConfig large() {

@@ -211,6 +211,6 @@ class SnapshotTwinsTest {
 
   private RocksEngine open(String name) {
     return RocksEngine.open(folder.resolve(name),
-        new RocksConfig(8 << 20, 1 << 20, 256 << 10, 1024, 10, 1 << 20, 2, 64, 0, false));
+        new RocksConfig(8 << 20, 1 << 20, 256 << 10, 1024, 10, 1 << 20, 2, 64));
   }
 }

@@ -10,9 +10,11 @@ import java.util.List;
  * How memory is shared out. The launcher sizes heap and direct memory before Java starts; this is the rest, and the
  * parts of the heap that cache versions and run commands. Of the memory that the process may use, by default: a quarter heap, an eighth
  * direct, a quarter block cache, at most 64 MiB memtables; the remainder is the operating system's page cache.
+ *
+ * @param grownMemtableBytes the memtables' limit when the data is large
  */
-public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versionCacheBytes, long workBytes,
-    long scriptBytes, long socketBytes) {
+public record MemoryConfig(long blockCacheBytes, long memtableBytes, long grownMemtableBytes, long versionCacheBytes,
+    long workBytes, long scriptBytes, long socketBytes) {
   private static final long MIB = 1 << 20;
   private static final long MOST = 1L << 42;
 
@@ -26,6 +28,10 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versio
       "auto",
       "RocksDB's memtables, outside the heap. auto: a sixteenth of the "
           + "memory, at most 64MiB, because inserts into larger ones are slower.");
+  static final Setting<Long> MEMTABLES_MAX = Setting.of("memory.memtables-max",
+      SettingType.autoSize(0, 1L << 36, machine -> wholeMib(forData(machine) / 16)), "auto",
+      "The memtables grow to a 2,048th of the data, up to this size, and take the difference from the block cache.",
+      "auto: a sixteenth of the memory.");
   static final Setting<Long> VERSION_CACHE = Setting.of("memory.version-cache",
       SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().cache()), "auto",
       "Cache of hot keys, on the heap. auto: what the other limits leave, 15 to 25% of the heap.");
@@ -40,7 +46,8 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versio
       SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().sockets()), "auto",
       "Socket output buffers, in direct memory. At the limit each client gets 8KiB instead of 1MiB.",
       "auto: an eighth of the direct memory.");
-  static final List<Setting<?>> SETTINGS = List.of(BLOCK_CACHE, MEMTABLES, VERSION_CACHE, WORK, SCRIPTS, SOCKETS);
+  static final List<Setting<?>> SETTINGS = List.of(BLOCK_CACHE, MEMTABLES, MEMTABLES_MAX, VERSION_CACHE, WORK, SCRIPTS,
+      SOCKETS);
 
   public MemoryConfig {
     // RocksDB charges its memtables to its cache, and needs at least half of that for blocks.
@@ -50,7 +57,8 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long versio
   }
 
   static MemoryConfig from(SettingValues values) {
-    return new MemoryConfig(values.get(BLOCK_CACHE), values.get(MEMTABLES), values.get(VERSION_CACHE),
+    return new MemoryConfig(values.get(BLOCK_CACHE), values.get(MEMTABLES),
+        Math.min(values.get(MEMTABLES_MAX), (values.get(BLOCK_CACHE) + values.get(MEMTABLES)) / 2), values.get(VERSION_CACHE),
         values.get(WORK), values.get(SCRIPTS), values.get(SOCKETS));
   }
 

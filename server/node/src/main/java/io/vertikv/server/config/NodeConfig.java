@@ -20,7 +20,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     DiagnosticsConfig watch,
     TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing,
     ConsoleConfig console, SqlConfig sql, SentinelConfig sentinel, UnixSocketConfig unixSocket,
-    EvictionConfig eviction, CheckSettings check, TikvConfig tikv) {
+    EvictionConfig eviction, CheckSettings check, TikvConfig tikv, EngineConfig engine) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
@@ -40,6 +40,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       new ConfigSection("store", "This node's store in its cluster.", StoreConfig.SETTINGS),
       new ConfigSection("disk", "Limits on disk space.", StorageConfig.DISK),
       new ConfigSection("log", "The Raft log, which is also the write-ahead log.", StorageConfig.LOG),
+      new ConfigSection("engine", "RocksDB. The defaults follow the machine and the data.", EngineConfig.SETTINGS),
       new ConfigSection("region", "Backpressure and timeouts of regions.", RegionLimitsConfig.SETTINGS),
       new ConfigSection("check", "The consistency check of replicas.", CheckSettings.SETTINGS),
       new ConfigSection("gc", "Old versions.", CleaningConfig.GC),
@@ -139,7 +140,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
         AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values),
         SqlConfig.from(values), SentinelConfig.from(values), UnixSocketConfig.from(values),
-        EvictionConfig.from(values), CheckSettings.from(values), TikvConfig.from(values));
+        EvictionConfig.from(values), CheckSettings.from(values), TikvConfig.from(values), EngineConfig.from(values));
   }
 
   private static List<Setting<?>> topLevel() {

@@ -1,7 +1,9 @@
 package io.vertikv.server.node;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespDecoder;
+import io.vertikv.server.config.EngineConfig;
 import io.vertikv.server.config.LimitsConfig;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.StorageConfig;
@@ -12,10 +14,17 @@ import io.vertikv.store.raftlog.writer.LogWriterConfig;
 import io.vertikv.store.raftlog.writer.SyncMode;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.route.RouteConfig;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 
 /** What each module is told, from the node's configuration. */
 public final class ModuleConfigs {
+  /** One flush and two compactions, so that a long compaction does not hold up level 0. */
+  private static final int ENGINE_JOBS_MIN = 3;
+  private static final int ENGINE_FILES_MIN = 256;
+  /** For segments of the log, snapshots and other stores. */
+  private static final int OTHER_FILES = 4096;
+
   private ModuleConfigs() {}
 
   public static RespConfig resp(NodeConfig node) {
@@ -48,10 +57,25 @@ public final class ModuleConfigs {
         node.memory().blockCacheBytes() + node.memory().memtableBytes()));
     long memtables = node.memory().memtableBytes();
     int loops = node.server().eventLoops();
-    int jobs = Math.min(loops * defaults.backgroundJobs(), RocksConfig.BACKGROUND_JOBS_MAX);
+    int jobs = Math.clamp(2L * loops, ENGINE_JOBS_MIN, RocksConfig.BACKGROUND_JOBS_MAX);
+    EngineConfig engine = node.engine();
     return new RocksConfig(defaults.cacheBytes(), memtables, memtables / 2, defaults.blockBytes(),
-        defaults.bloomBitsPerKey(), defaults.tableFileBytes(), jobs, defaults.openFilesMax(),
-        defaults.writeBytesPerSecondMax(), defaults.statistics(), loops);
+        defaults.bloomBitsPerKey(), engine.tableBytes(), jobs, engineFiles(openFilesOfProcess(), node.limits().connections()),
+        engine.writeBytesPerSecondMax(), loops,
+        new RocksConfig.Growth(node.memory().grownMemtableBytes(), engine.blobBytesMin(), engine.blobsFromBytes()));
+  }
+
+  /** The files that clients' connections leave, but at least a quarter: few nodes have as many clients as they allow. */
+  static int engineFiles(long processLimit, int connections) {
+    return Math.clamp(Math.max(processLimit / 4, processLimit - connections - OTHER_FILES), ENGINE_FILES_MIN,
+        RocksConfig.OPEN_FILES_MAX);
+  }
+
+  /** Java has raised the soft limit to the hard one. Windows has no limit. */
+  private static long openFilesOfProcess() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+        ? system.getMaxFileDescriptorCount()
+        : RocksConfig.OPEN_FILES_MAX;
   }
 
   public static RaftLogConfig log(NodeConfig node) {

@@ -478,12 +478,10 @@ public final class StoreDisk implements StoreStorage {
 
   @Override
   public List<RegionSize> sizes(List<KeyRange> ranges) {
-    long[] keys = engine.approximateKeys(Family.WRITE, ranges);
     List<RegionSize> sizes = new ArrayList<>();
-    for (int i = 0; i < keys.length; i++) {
-      KeyRange range = ranges.get(i);
+    for (KeyRange range : ranges) {
       long bytes = engine.approximateBytes(Family.WRITE, range) + engine.approximateBytes(Family.HISTORY, range);
-      sizes.add(new RegionSize(bytes, keys[i]));
+      sizes.add(new RegionSize(bytes, engine.approximateKeys(Family.WRITE, range)));
     }
     return sizes;
   }

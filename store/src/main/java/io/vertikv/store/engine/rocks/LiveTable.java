@@ -14,8 +14,26 @@ import java.util.List;
  * @param size in bytes
  */
 record LiveTable(String fileName, int level, long size, byte[] smallestKey, byte[] largestKey, long largestSeqno,
-    long numEntries, long numDeletions) {
+    long numEntries, long numDeletions, BlobSample blobs) {
   static final int LAST_LEVEL = 6;
+
+  /** As RocksDB lists it: the counts may be 0, and the blobs are not known. {@link TableCatalog} adds both. */
+  LiveTable(String fileName, int level, long size, byte[] smallestKey, byte[] largestKey, long largestSeqno,
+      long numEntries, long numDeletions) {
+    this(fileName, level, size, smallestKey, largestKey, largestSeqno, numEntries, numDeletions, BlobSample.NONE);
+  }
+
+  LiveTable with(long entries, long deletions, BlobSample sample) {
+    return new LiveTable(fileName, level, size, smallestKey, largestKey, largestSeqno, entries, deletions, sample);
+  }
+
+  /** RocksDB numbers its files as it begins them, and never gives a number again. */
+  long number() { return numberOf(fileName); }
+
+  static long numberOf(String path) {
+    int start = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1;
+    return Long.parseLong(path, start, path.lastIndexOf('.'), 10);
+  }
 
   /** Within the database's folder. */
   String name() { return fileName.substring(fileName.lastIndexOf('/') + 1); }
@@ -25,9 +43,4 @@ record LiveTable(String fileName, int level, long size, byte[] smallestKey, byte
   EngineTable of(Family family) { return new EngineTable(name(), new FamilyRange(family, range()), size); }
 
   static long size(List<LiveTable> tables) { return tables.stream().mapToLong(LiveTable::size).sum(); }
-
-  static boolean meets(LiveTable one, LiveTable other) {
-    return Arrays.compareUnsigned(one.largestKey, other.smallestKey) >= 0
-        && Arrays.compareUnsigned(one.smallestKey, other.largestKey) <= 0;
-  }
 }

@@ -8,11 +8,8 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import io.vertikv.store.bytes.KeyRange;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.SymbolLookup;
-import java.lang.invoke.MethodHandleProxies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,21 +23,15 @@ import org.rocksdb.RocksDBException;
  * Lists the tables of a family within a bounded part of the heap. Any thread.
  *
  * <p>RocksDB's Java API copies the first and last key of every table of all families into the heap, and a key may have
- * many megabytes, because it contains a set's member. So this class reads the list through RocksDB's C API, which is in
- * the same library, and copies only the beginning of a long key. The library for Windows has no C API.
+ * many megabytes, because it contains a set's member. So this class reads the list through {@link RocksC},
+ * and copies only the beginning of a long key.
  */
 final class LiveTables {
   /** For the bounds in one list, unless that leaves less than {@link #BOUND_BYTES_MIN} for each. */
   static final int BOUNDS_BYTES_MAX = 1 << 20;
   private static final int BOUND_BYTES_MIN = 256;
   /** Null if the library does not have it. A database is open by now, so the library is loaded. */
-  private static final CApi C = SymbolLookup.loaderLookup().find("rocksdb_livefiles").isPresent()
-      && ADDRESS.byteSize() == Long.BYTES ? new CApi() : null;
-
-  /** Public for the proxy that implements it. */
-  public interface CFunction {
-    Object call(Object... arguments);
-  }
+  private static final CApi C = RocksC.AVAILABLE ? new CApi() : null;
 
   private LiveTables() {}
 
@@ -72,37 +63,34 @@ final class LiveTables {
 
   @SuppressWarnings("restricted")
   private static final class CApi {
-    private final CFunction list = function("", FunctionDescriptor.of(ADDRESS, ADDRESS));
-    private final CFunction destroy = function("_destroy", FunctionDescriptor.ofVoid(ADDRESS));
-    private final CFunction count = function("_count", FunctionDescriptor.of(JAVA_INT, ADDRESS));
-    private final CFunction familyName = field("_column_family_name", ADDRESS);
-    private final CFunction fileName = field("_name", ADDRESS);
-    private final CFunction level = field("_level", JAVA_INT);
-    private final CFunction size = field("_size", JAVA_LONG);
-    private final CFunction largestSeqno = field("_largest_seqno", JAVA_LONG);
-    private final CFunction entries = field("_entries", JAVA_LONG);
-    private final CFunction deletions = field("_deletions", JAVA_LONG);
-    private final CFunction smallestKey = keyField("_smallestkey");
-    private final CFunction largestKey = keyField("_largestkey");
+    private final RocksC.Function list = function("", FunctionDescriptor.of(ADDRESS, ADDRESS));
+    private final RocksC.Function destroy = function("_destroy", FunctionDescriptor.ofVoid(ADDRESS));
+    private final RocksC.Function count = function("_count", FunctionDescriptor.of(JAVA_INT, ADDRESS));
+    private final RocksC.Function familyName = field("_column_family_name", ADDRESS);
+    private final RocksC.Function fileName = field("_name", ADDRESS);
+    private final RocksC.Function level = field("_level", JAVA_INT);
+    private final RocksC.Function size = field("_size", JAVA_LONG);
+    private final RocksC.Function largestSeqno = field("_largest_seqno", JAVA_LONG);
+    private final RocksC.Function entries = field("_entries", JAVA_LONG);
+    private final RocksC.Function deletions = field("_deletions", JAVA_LONG);
+    private final RocksC.Function smallestKey = keyField("_smallestkey");
+    private final RocksC.Function largestKey = keyField("_largestkey");
 
-    private static CFunction function(String suffix, FunctionDescriptor type) {
-      MemorySegment symbol = SymbolLookup.loaderLookup().findOrThrow("rocksdb_livefiles" + suffix);
-      return MethodHandleProxies.asInterfaceInstance(CFunction.class,
-          Linker.nativeLinker().downcallHandle(symbol, type).asSpreader(Object[].class, type.argumentLayouts().size()));
+    private static RocksC.Function function(String suffix, FunctionDescriptor type) {
+      return RocksC.function("livefiles" + suffix, type);
     }
 
-    private static CFunction field(String suffix, MemoryLayout type) {
+    private static RocksC.Function field(String suffix, MemoryLayout type) {
       return function(suffix, FunctionDescriptor.of(type, ADDRESS, JAVA_INT));
     }
 
-    private static CFunction keyField(String suffix) {
+    private static RocksC.Function keyField(String suffix) {
       return function(suffix, FunctionDescriptor.of(ADDRESS, ADDRESS, JAVA_INT, ADDRESS));
     }
 
     List<LiveTable> tables(RocksDB db, String family) {
       try (Arena arena = Arena.ofConfined()) {
-        // A rocksdb_t begins with the pointer that the Java object has. LiveTablesTest notices if a release changes that.
-        MemorySegment files = (MemorySegment) list.call(arena.allocateFrom(JAVA_LONG, db.getNativeHandle()));
+        MemorySegment files = (MemorySegment) list.call(RocksC.database(db, arena));
         try {
           return tables(files, family, arena.allocate(JAVA_LONG));
         } finally {
@@ -125,11 +113,11 @@ final class LiveTables {
       return tables;
     }
 
-    private static String text(CFunction field, MemorySegment files, int index) {
+    private static String text(RocksC.Function field, MemorySegment files, int index) {
       return ((MemorySegment) field.call(files, index)).reinterpret(Integer.MAX_VALUE).getString(0);
     }
 
-    private static MemorySegment key(CFunction field, MemorySegment files, int index, MemorySegment length) {
+    private static MemorySegment key(RocksC.Function field, MemorySegment files, int index, MemorySegment length) {
       return ((MemorySegment) field.call(files, index, length)).reinterpret(length.get(JAVA_LONG, 0));
     }
   }

@@ -2,6 +2,7 @@ package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.EngineStats;
 import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReclaimOutcome;
@@ -28,13 +29,16 @@ final class RocksDatabase {
   final IteratorPool pool;
   final RocksReads reads;
   final RocksProperties properties;
-  final RocksSizes sizes;
+  final WritePacer pacer;
+  final VacatedRanges vacated;
+  final Map<Family, TableCatalog> catalogs = new EnumMap<>(Family.class);
   final RocksReclaimer reclaimer;
   final Map<Family, RocksTombstones> tombstones = new EnumMap<>(Family.class);
   private final Path folder;
   private final RocksOptions options;
   private final LongSupplier freeBytes;
   private final RocksFamilies handles;
+  private final RocksTuning tuning;
   /** By family: a damaged table of level 0. Any compaction would read it and stop the store, so there is none. */
   private final Map<Family, String> damagedAtTop = new ConcurrentHashMap<>();
 
@@ -45,17 +49,34 @@ final class RocksDatabase {
     handles = RocksFamilies.open(folder, options);
     db = handles.db();
     families = handles.handles();
-    reclaimer = new RocksReclaimer(db, families, freeBytes);
+    RocksConfig config = options.config();
+    int inlineBytesMax = config.growth().blobBytesMin() == 0 ? Integer.MAX_VALUE : config.growth().blobBytesMin();
+    for (Family family : Family.values())
+      catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling(), inlineBytesMax));
+    tuning = new RocksTuning(db, handle(Family.WRITE), config, options.blobs(), options::limitMemtables);
+    pacer = new WritePacer(db, families, config, options.background());
+    vacated = new VacatedRanges(db, handle(Family.WRITE), catalogs.get(Family.WRITE));
+    reclaimer = new RocksReclaimer(db, families, List.copyOf(catalogs.values()), tuning, freeBytes);
     pool = new IteratorPool(db, families);
     reads = RocksReads.ofNewest(db, families, pool, tombstones);
     properties = new RocksProperties(db, families, options);
-    sizes = new RocksSizes(db);
     for (Family family : List.of(Family.WRITE, Family.HISTORY, Family.TTL)) {
-      tombstones.put(family, new RocksTombstones(db, handle(family)));
+      tombstones.put(family, new RocksTombstones(db, handle(family), catalogs.get(family)));
     }
   }
 
   ColumnFamilyHandle handle(Family family) { return families.get(family.ordinal()); }
+
+  RocksSizes sizes(Family family) { return new RocksSizes(db, handle(family), catalogs.get(family)); }
+
+  /** See {@link RocksEngine#stats}. */
+  EngineStats look() throws RocksDBException {
+    pool.dropIdle();
+    catalogs.values().forEach(TableCatalog::secondPassed);
+    pacer.compacting(!reclaimer.picks() && damagedAtTop.isEmpty());
+    pacer.look(db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"));
+    return properties.read(pacer, catalogs.values().stream().map(TableCatalog::known).toList());
+  }
 
   void flush() throws RocksDBException {
     try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
@@ -87,14 +108,26 @@ final class RocksDatabase {
 
   /** See {@link RocksEngine#compactDeleted}. */
   void compactDeleted() throws RocksDBException {
+    synchronized (reclaimer) {
+      tuning.look(catalogs.get(Family.WRITE).recent(), freeBytes.getAsLong());
+    }
+    if (!damagedAtTop.containsKey(Family.WRITE)) clearVacated();
     for (Map.Entry<Family, RocksTombstones> each : tombstones.entrySet()) {
       if (damagedAtTop.containsKey(each.getKey())) continue;
       boolean calm = each.getValue().isCalm();
       Optional<KeyRange> inTheWay = each.getValue().inTheWay(freeBytes.getAsLong());
-      Optional<KeyRange> urgent = inTheWay.isPresent() ? inTheWay : each.getValue().nextVacated(sizes, freeBytes);
-      if (urgent.isPresent()) compact(each.getKey(), urgent.get());
+      if (inTheWay.isPresent()) compact(each.getKey(), inTheWay.get());
       else if (calm) compactDeleted(each.getKey(), each.getValue());
     }
+  }
+
+  private void clearVacated() throws RocksDBException {
+    List<KeyRange> ranges;
+    synchronized (reclaimer) {
+      ranges = vacated.dropTables(this::flush);
+    }
+    for (KeyRange range : ranges)
+      if (tombstones.get(Family.WRITE).isWorthClearing(range, sizes(Family.WRITE), freeBytes)) compact(Family.WRITE, range);
   }
 
   private void compactDeleted(Family family, RocksTombstones found) throws RocksDBException {

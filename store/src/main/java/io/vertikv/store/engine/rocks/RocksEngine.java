@@ -16,6 +16,7 @@ import io.vertikv.store.engine.ReclaimOutcome;
 import io.vertikv.store.engine.TableFolder;
 import io.vertikv.store.engine.TableFormat;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public final class RocksEngine implements Engine {
   static RocksEngine open(Path folder, RocksConfig config, HealthListener listener, LongSupplier freeBytes) {
     RocksDB.loadLibrary();
     boolean room = freeBytes.getAsLong() > RocksOptions.compactionBytes(config);
-    RocksOptions options = new RocksOptions(config, room);
+    RocksOptions options = new RocksOptions(config, room, hasBlobFiles(folder));
     try {
       return new RocksEngine(freeBytes, listener, options, folder, room);
     } catch (RocksDBException e) {
@@ -70,6 +71,15 @@ public final class RocksEngine implements Engine {
     } catch (EngineFailure e) {
       options.close();
       throw e;
+    }
+  }
+
+  private static boolean hasBlobFiles(Path folder) {
+    try (DirectoryStream<Path> blobs = Files.newDirectoryStream(folder, "*.blob")) {
+      return blobs.iterator().hasNext();
+    } catch (IOException newOrUnreadable) {
+      // Opening the database creates the folder, or says what is wrong with it.
+      return false;
     }
   }
 
@@ -120,13 +130,18 @@ public final class RocksEngine implements Engine {
   public void write(EngineBatch batch) {
     if (batch.isEmpty()) return;
     insideOrStop("write", () -> {
+      long newestTable = open.catalogs.get(Family.WRITE).newestTable();
       try (WriteBatch serialized = new WriteBatch(batch.serialized())) {
         open.db.write(options.write(), serialized);
       }
       open.properties.wrote(batch.count());
-      for (KeyRange range : batch.vacated()) open.tombstones.get(Family.WRITE).vacated(range);
+      for (KeyRange range : batch.vacated()) open.vacated.add(range, newestTable);
+      open.pacer.wrote(batch.sizeBytes());
     });
   }
+
+  @Override
+  public long writeBytesPerSecond() { return query("pace", () -> open.pacer.bytesPerSecond()); }
 
   @Override
   public void flush() {
@@ -220,8 +235,8 @@ public final class RocksEngine implements Engine {
   }
 
   /**
-   * Compacts where much was deleted, and the deleting has ebbed or readers are slowed down ({@link RocksTombstones}). To be called about once a second, while the disk has room, by one
-   * worker at a time. Blocks, for long.
+   * Fits the options to the data ({@link RocksTuning}), drops the tables of deleted ranges, and compacts where much was deleted
+   * ({@link RocksTombstones}). To be called about once a second, while the disk has room, by one worker at a time. Blocks, for long.
    */
   public void compactDeleted() {
     gate.enter();
@@ -265,12 +280,12 @@ public final class RocksEngine implements Engine {
 
   @Override
   public long approximateBytes(Family family, KeyRange range) {
-    return query("sizes", () -> open.sizes.bytes(open.handle(family), range));
+    return query("sizes", () -> open.sizes(family).bytes(range));
   }
 
-  /** About how many keys lie in each of the ranges: by what its tables hold on average, and what memtables do. May block. */
-  public long[] approximateKeys(Family family, List<KeyRange> ranges) {
-    return query("live tables", () -> open.sizes.keys(open.handle(family), ranges));
+  /** About how many keys lie in the range: by what its tables hold on average, and what memtables do. May block. */
+  public long approximateKeys(Family family, KeyRange range) {
+    return query("live tables", () -> open.sizes(family).keys(range));
   }
 
   /**
@@ -279,8 +294,7 @@ public final class RocksEngine implements Engine {
    */
   public EngineStats stats() {
     return query("stats", () -> {
-      open.pool.dropIdle();
-      EngineStats stats = open.properties.read();
+      EngineStats stats = open.look();
       health.seen(stats, open.properties.version(Family.META));
       return stats;
     });

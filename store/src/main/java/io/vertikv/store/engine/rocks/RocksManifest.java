@@ -37,9 +37,8 @@ final class RocksManifest {
 
   /** Durable when it returns. The next open deletes the file. */
   static void remove(Path folder, Family family, LiveTable table) throws IOException {
-    long number = Long.parseLong(table.fileName().replaceAll("\\D", ""));
     byte[] edit = new ByteWriter().varint(FAMILY_TAG).varint(family.id()).varint(DELETED_FILE_TAG).varint(table.level())
-        .varint(number).toByteArray();
+        .varint(table.number()).toByteArray();
     Path manifest = folder.resolve(Files.readString(folder.resolve("CURRENT")).strip());
     Files.write(manifest, framed(edit, Files.size(manifest)), StandardOpenOption.APPEND, StandardOpenOption.SYNC);
   }

@@ -1,6 +1,12 @@
 package io.vertikv.store.engine.rocks;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import java.lang.foreign.FunctionDescriptor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,6 +18,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
@@ -19,14 +26,15 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
 import org.rocksdb.HyperClockCache;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RateLimiter;
-import org.rocksdb.RateLimiterMode;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
 import org.rocksdb.Statistics;
-import org.rocksdb.StatsLevel;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
@@ -37,7 +45,6 @@ final class RocksOptions implements AutoCloseable {
   /** Block sizes differ too much for one estimate: 0 lets the cache grow its table as needed. */
   private static final long ENTRY_CHARGE_UNKNOWN = 0;
   private static final int SHARDS_BY_SIZE = -1;
-  private static final int MEMTABLES_PER_FAMILY_MAX = 4;
   private static final int LEVEL_0_FILES = 8;
   private static final double MEMTABLE_BLOOM_SHARE = 0.02;
   /** Up to the kind of a region's record: its keys follow each other behind it. */
@@ -45,12 +52,20 @@ final class RocksOptions implements AutoCloseable {
   private static final String FIRST_BYTE = "rocksdb.FixedPrefix.1";
   private static final long REFILL_MICROS = 100_000;
   private static final int FAIRNESS = 10;
+  /** RocksDB's kExceptHistogramOrTimers, which its Java API lacks: counters cost next to nothing, unlike timers. */
+  private static final int ONLY_COUNTERS = 1;
+  private static final int JOBS_PER_SUBCOMPACTION = 4;
+  private static final long BLOB_READAHEAD_BYTES = 256 << 10;
 
   private final Deque<AbstractNativeReference> owned = new ArrayDeque<>();
   private final RocksConfig config;
   private final Cache cache;
   private final Statistics statistics;
   private final SstFileManager files;
+  private final WriteBufferManager memtables;
+  private final RateLimiter background;
+  private final boolean blobs;
+  private final Options sampling;
   private final DBOptions database;
   private final WriteOptions write;
   private final List<ColumnFamilyDescriptor> families = new ArrayList<>();
@@ -59,12 +74,18 @@ final class RocksOptions implements AutoCloseable {
   private final CompactRangeOptions compaction;
   private final List<Options> tables = new ArrayList<>();
 
-  /** @param compacting whether the engine compacts by itself from the first moment on */
-  RocksOptions(RocksConfig config, boolean compacting) {
+  /**
+   * @param compacting whether the engine compacts by itself from the first moment on
+   * @param hasBlobFiles whether the database has some already
+   */
+  RocksOptions(RocksConfig config, boolean compacting, boolean hasBlobFiles) {
     this.config = config;
+    blobs = config.growth().blobBytesMin() > 0 && (hasBlobFiles || config.growth().blobsFromBytes() == 0);
     cache = own(new HyperClockCache(config.cacheBytes(), ENTRY_CHARGE_UNKNOWN, SHARDS_BY_SIZE, false));
-    statistics = config.statistics() ? own(new Statistics()) : null;
-    if (statistics != null) statistics.setStatsLevel(StatsLevel.EXCEPT_DETAILED_TIMERS);
+    statistics = own(counters());
+    memtables = own(new WriteBufferManager(config.memtablesBytesMax(), cache, false));
+    background = own(new RateLimiter(WritePacer.limited(WritePacer.BACKGROUND_RATE_MIN, config), REFILL_MICROS, FAIRNESS));
+    sampling = own(new Options().setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true)));
     files = own(files());
     database = databaseOptions();
     // No write-ahead log: the Raft log is the log, and replay starts at the applied index of the last flush.
@@ -96,18 +117,45 @@ final class RocksOptions implements AutoCloseable {
 
   Cache cache() { return cache; }
 
-  /** Null when statistics are off. */
   Statistics statistics() { return statistics; }
+
+  RocksConfig config() { return config; }
+
+  /** Limits what flushes and compactions write. */
+  RateLimiter background() { return background; }
+
+  /** Whether the clients' family is opened with blob files on. */
+  boolean blobs() { return blobs; }
+
+  /** For reading a table once, outside of the database and its cache. */
+  Options sampling() { return sampling; }
+
+  /** Without the C API the limit stays, and memtables are flushed before they have grown. */
+  void limitMemtables(long bytes) {
+    if (!RocksC.AVAILABLE) return;
+    RocksC.function("write_buffer_manager_set_buffer_size", FunctionDescriptor.ofVoid(ADDRESS, JAVA_LONG))
+        .call(RocksC.struct(memtables), bytes);
+  }
+
+  /** Changes options of an open family. */
+  static void change(RocksDB db, ColumnFamilyHandle family, MutableColumnFamilyOptions changes) throws RocksDBException {
+    try {
+      db.setOptions(family, changes);
+    } catch (RocksDBException e) {
+      // The options are in force before RocksDB writes its OPTIONS file, and no start reads that file.
+      if (RocksFailures.kind(e.getStatus()) != EngineFailure.Kind.DISK_FULL) throw e;
+    }
+  }
 
   ColumnFamilyDescriptor family(Family family) { return families.get(family.ordinal()); }
 
   /** What an ordinary compaction may read, and so write: level 0 and the first level below. */
   static long compactionBytes(RocksConfig config) {
-    return 2 * levelBytes(config);
+    return 2 * levelBytes(config.memtableBytes());
   }
 
-  private static long levelBytes(RocksConfig config) {
-    return Math.max(LEVEL_0_FILES * config.memtableBytes(), 64 * MIB);
+  static long levelBytes(long memtableBytes) {
+    return Math.max(LEVEL_0_FILES * memtableBytes, 64 * MIB);
   }
 
   /** For tables of the family that are written or read outside of the database. */
@@ -131,6 +179,16 @@ final class RocksOptions implements AutoCloseable {
     }
   }
 
+  private static Statistics counters() {
+    Statistics statistics = new Statistics();
+    if (!RocksC.AVAILABLE) return statistics;
+    try (Options holder = new Options().setStatistics(statistics)) {
+      RocksC.function("options_set_statistics_level", FunctionDescriptor.ofVoid(ADDRESS, JAVA_INT))
+          .call(RocksC.struct(holder), ONLY_COUNTERS);
+    }
+    return statistics;
+  }
+
   private DBOptions databaseOptions() {
     DBOptions options = own(new DBOptions()).setCreateIfMissing(true);
     // All families stand at one batch on disk: data and applied index never part.
@@ -142,36 +200,54 @@ final class RocksOptions implements AutoCloseable {
     // Event loops close cursors: files are removed by background threads.
     options.setAvoidUnnecessaryBlockingIO(true);
     options.setMaxBackgroundJobs(config.backgroundJobs()).setMaxOpenFiles(config.openFilesMax());
+    options.setMaxSubcompactions(Math.max(1, config.backgroundJobs() / JOBS_PER_SUBCOMPACTION));
     options.setBytesPerSync(MIB).setMaxManifestFileSize(64 * MIB);
     options.setInfoLogLevel(InfoLogLevel.INFO_LEVEL).setMaxLogFileSize(16 * MIB).setKeepLogFileNum(4);
-    options.setWriteBufferManager(own(new WriteBufferManager(config.memtablesBytesMax(), cache, false)));
+    options.setWriteBufferManager(memtables);
     // A failed flush stays failed: the store stops and replays its log; silent repair would hide a dying disk.
     options.setMaxBgErrorResumeCount(0);
     // But for want of room: then this one looks every 5 s whether there is some again, and lets the flush be repeated.
     options.setSstFileManager(files);
-    if (statistics != null) options.setStatistics(statistics);
-    if (config.writeBytesPerSecondMax() > 0) {
-      options.setRateLimiter(own(new RateLimiter(config.writeBytesPerSecondMax(), REFILL_MICROS, FAIRNESS,
-          RateLimiterMode.WRITES_ONLY, true)));
-    }
-    return options;
+    return options.setStatistics(statistics).setRateLimiter(background);
   }
 
   private ColumnFamilyOptions settings(Family family) {
     ColumnFamilyOptions options = own(withInsertHints(family == Family.META ? RECORD_KIND : FIRST_BYTE));
-    options.setWriteBufferSize(config.memtableBytes()).setMaxWriteBufferNumber(MEMTABLES_PER_FAMILY_MAX);
+    options.setWriteBufferSize(config.memtableBytes());
+    // RocksDB's own stalls begin where WritePacer has reached its lowest rate.
+    options.setMaxWriteBufferNumber(WritePacer.MEMTABLES_SLOWEST + 1);
+    options.setLevel0SlowdownWritesTrigger(WritePacer.LEVEL_0_FILES_SLOWEST);
+    options.setLevel0StopWritesTrigger(WritePacer.LEVEL_0_FILES_SLOWEST + LEVEL_0_FILES);
+    options.setSoftPendingCompactionBytesLimit(WritePacer.DEBT_BYTES_SLOWEST);
+    options.setHardPendingCompactionBytesLimit(2 * WritePacer.DEBT_BYTES_SLOWEST);
     options.setLevelCompactionDynamicLevelBytes(true).setTargetFileSizeBase(config.tableFileBytes());
+    // Counted from the first level that is in use, so only a large store has large tables.
+    options.setTargetFileSizeMultiplier(2);
     // Memtables are small: eight flushed ones go down together, or every compaction would rewrite the whole level below for
     // little. A read passes them by with their filters.
     options.setLevel0FileNumCompactionTrigger(LEVEL_0_FILES);
-    options.setMaxBytesForLevelBase(levelBytes(config));
+    options.setMaxBytesForLevelBase(levelBytes(config.memtableBytes()));
     // Everywhere: ZSTD at the bottom saves little space and takes 2.5 times the CPU of an export, more of a compaction.
     options.setCompressionType(CompressionType.LZ4_COMPRESSION);
     if (readByExactKey(family) && config.bloomBitsPerKey() > 0) {
       options.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(MEMTABLE_BLOOM_SHARE);
     }
     options.setTableFormatConfig(tables(family));
-    return options;
+    return family == Family.WRITE ? withBlobs(options) : options;
+  }
+
+  /** Only the clients' newest rows live long enough for blob files. {@link RocksTuning} turns them and their collection on. */
+  private ColumnFamilyOptions withBlobs(ColumnFamilyOptions options) {
+    options.setEnableBlobFiles(blobs).setMinBlobSize(config.growth().blobBytesMin());
+    options.setBlobFileSize(config.blobFileBytes()).setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
+    options.setBlobCompactionReadaheadSize(BLOB_READAHEAD_BYTES);
+    if (!RocksC.AVAILABLE) return options;
+    // Blobs share the block cache, so that there is one bound on memory.
+    try (Options holder = new Options(database, options)) {
+      RocksC.function("options_set_blob_cache", FunctionDescriptor.ofVoid(ADDRESS, ADDRESS)).call(RocksC.struct(holder),
+          RocksC.struct(cache));
+      return own(new ColumnFamilyOptions(holder));
+    }
   }
 
   /**
@@ -196,8 +272,10 @@ final class RocksOptions implements AutoCloseable {
 
   private BlockBasedTableConfig tables(Family family) {
     BlockBasedTableConfig tables = new BlockBasedTableConfig().setBlockCache(cache).setBlockSize(config.blockBytes());
-    // Indexes and filters live in the cache, so that memory is bounded: about 16 KiB for each MiB of table. In pieces
-    // they would cost a fifth more CPU a read (measured); tables are small enough to do without.
+    // Indexes and filters live in the cache, so that memory is bounded. They are up to 1.6 % of the data, which no cache of a large
+    // store holds: so they are partitioned, and a miss reads one block of them instead of a table's whole index or filter.
+    tables.setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true).setMetadataBlockSize(config.blockBytes());
+    tables.setPinTopLevelIndexAndFilter(true);
     tables.setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true);
     tables.setPinL0FilterAndIndexBlocksInCache(true);
     tables.setOptimizeFiltersForMemory(true);

@@ -4,6 +4,7 @@ import io.vertikv.store.engine.EngineStats;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.HealthListener.WriteStall;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
@@ -24,15 +25,24 @@ final class RocksProperties {
     this.options = options;
   }
 
-  EngineStats read() throws RocksDBException {
+  EngineStats read(WritePacer pacer, List<TableList> tables) throws RocksDBException {
+    long blobFileBytes = sum("total-blob-file-size");
+    EngineStats.Load load = new EngineStats.Load(
+        tables.stream().mapToLong(list -> list.all().size() + list.blobFiles()).sum(), blobFileBytes,
+        tables.stream().mapToLong(TableList::blobGarbageBytes).sum(),
+        ticker(TickerType.BLOCK_CACHE_INDEX_ADD) + ticker(TickerType.BLOCK_CACHE_FILTER_ADD), pacer.pressure(),
+        pacer.slowedNanos() + TimeUnit.MICROSECONDS.toNanos(ticker(TickerType.STALL_MICROS)),
+        options.background().getTotalBytesThrough());
+    // RocksDB's own misses include compactions and scans, and count a read twice that an event loop has tried first.
     return new EngineStats(sum("size-all-mem-tables"), options.cache().getUsage(), options.cache().getPinnedUsage(),
         sum("estimate-table-readers-mem"), sum("estimate-pending-compaction-bytes"), one("num-running-flushes"),
-        one("num-running-compactions"), stall(), level0FilesMax(), sum("total-sst-files-size"),
-        sum("estimate-live-data-size"), one("background-errors"), ticker(TickerType.BLOCK_CACHE_HIT),
-        ticker(TickerType.BLOCK_CACHE_MISS), writes.get(), writtenRows.get());
+        one("num-running-compactions"), stall(), level0FilesMax(), sum("total-sst-files-size") + blobFileBytes,
+        sum("estimate-live-data-size"), one("background-errors"),
+        ticker(TickerType.BLOCK_CACHE_HIT) + ticker(TickerType.BLOB_DB_CACHE_HIT),
+        ticker(TickerType.BLOCK_CACHE_ADD) + ticker(TickerType.BLOB_DB_CACHE_ADD), writes.get(), writtenRows.get(), load);
   }
 
-  /** Counts a batch, because RocksDB's own statistics slow it down. Any thread. */
+  /** Counts a batch. RocksDB's own counter includes the probes. Any thread. */
   void wrote(int rows) {
     writtenRows.addAndGet(rows);
     writes.incrementAndGet();
@@ -70,6 +80,6 @@ final class RocksProperties {
   private long sum(String name) throws RocksDBException { return db.getAggregatedLongProperty("rocksdb." + name); }
 
   private long ticker(TickerType type) {
-    return options.statistics() == null ? 0 : options.statistics().getTickerCount(type);
+    return options.statistics().getTickerCount(type);
   }
 }

@@ -1,20 +1,20 @@
 package io.vertikv.store.engine.rocks;
 
 import static io.vertikv.store.engine.rocks.LiveTable.LAST_LEVEL;
-import static io.vertikv.store.engine.rocks.LiveTable.meets;
 import static io.vertikv.store.engine.rocks.LiveTable.size;
 
-import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReclaimOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
@@ -35,6 +35,7 @@ import org.rocksdb.Snapshot;
  * <li>Tables in which nothing lives any more are dropped, without writing anything.
  * <li>The oldest table of level 0 goes to an empty level above the data, cut into small tables.
  * <li>Those go down one by one, each with the few tables that it meets there; likewise tables with deletions further down.
+ * <li>When no deletion is left, the tables that refer to the oldest blob files are rewritten, with the blobs that live there.
  * </ol>
  *
  * <p>One thread at a time, a worker: a step blocks for as long as it writes. Nobody may ingest tables meanwhile.
@@ -55,9 +56,11 @@ final class RocksReclaimer {
 
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
+  private final List<TableCatalog> catalogs;
+  private final RocksTuning tuning;
   private final LongSupplier freeBytes;
   /** While this class picks: where each family's level 0 goes. */
-  private final Map<ColumnFamilyHandle, Integer> entries = new HashMap<>();
+  private final Map<ColumnFamilyHandle, Integer> entries = new ConcurrentHashMap<>();
   private final Set<String> whole = new HashSet<>();
   /** The last step did not fit. */
   private boolean blocked;
@@ -87,12 +90,16 @@ final class RocksReclaimer {
   }
 
   /** @param freeBytes on the engine's disk; may block */
-  RocksReclaimer(RocksDB db, List<ColumnFamilyHandle> families, LongSupplier freeBytes) {
+  RocksReclaimer(RocksDB db, List<ColumnFamilyHandle> families, List<TableCatalog> catalogs, RocksTuning tuning,
+      LongSupplier freeBytes) {
+    this.catalogs = catalogs;
+    this.tuning = tuning;
     this.db = db;
     this.families = families;
     this.freeBytes = freeBytes;
   }
 
+  /** Any thread. */
   boolean picks() { return !entries.isEmpty(); }
 
   /** From here on this class picks compactions, or else RocksDB. */
@@ -110,12 +117,7 @@ final class RocksReclaimer {
   }
 
   void disableCompactions(ColumnFamilyHandle family, boolean disabled) throws RocksDBException {
-    try {
-      db.setOptions(family, MutableColumnFamilyOptions.builder().setDisableAutoCompactions(disabled).build());
-    } catch (RocksDBException e) {
-      // The option is in force before RocksDB writes its OPTIONS file, and no start reads that file.
-      if (RocksFailures.kind(e.getStatus()) != EngineFailure.Kind.DISK_FULL) throw e;
-    }
+    RocksOptions.change(db, family, MutableColumnFamilyOptions.builder().setDisableAutoCompactions(disabled).build());
   }
 
   /** False: RocksDB ends what it had begun, and takes tables away meanwhile that a step here would read. */
@@ -154,17 +156,17 @@ final class RocksReclaimer {
 
   private boolean dropDead(ColumnFamilyHandle family, ReadOptions then) throws RocksDBException {
     boolean dropped = false;
-    List<LiveTable> tables = LiveTables.of(db, family);
-    tables.removeIf(table -> table.level() == 0);
-    tables.sort(Comparator.comparingInt(LiveTable::level).reversed());
+    TableList tables = new TableList(LiveTables.of(db, family), 0, 0, false);
+    Set<Long> gone = new HashSet<>();
     try (RocksIterator living = db.newIterator(family, then)) {
-      for (LiveTable table : List.copyOf(tables)) {
-        if (lives(living, table)) continue;
-        boolean alone = tables.stream().noneMatch(other -> other != table
-            && (isInside(other, table) || other.level() > table.level() && meets(other, table)));
+      for (LiveTable table : tables.meeting(KeyRange.ALL).reversed()) {
+        if (table.level() == 0 || lives(living, table)) continue;
+        boolean alone = tables.meeting(table.range()).stream()
+            .filter(other -> other.level() > 0 && other.number() != table.number() && !gone.contains(other.number()))
+            .noneMatch(other -> isInside(other, table) || other.level() > table.level());
         if (!alone) continue;
         db.deleteFilesInRanges(family, Arrays.asList(table.smallestKey(), table.largestKey()), true);
-        tables.remove(table);
+        gone.add(table.number());
         dropped = true;
       }
     }
@@ -179,15 +181,27 @@ final class RocksReclaimer {
 
   /** Runs the smallest compaction that may free something. */
   ReclaimOutcome step() throws RocksDBException {
-    long bytesMax = (freeBytes.getAsLong() - SPARE_BYTES) / ROOM_FACTOR;
+    long roomBytes = freeBytes.getAsLong() - SPARE_BYTES;
     List<Step> steps = new ArrayList<>();
-    for (ColumnFamilyHandle family : families) steps(family, steps);
+    for (int i = 0; i < families.size(); i++) steps(families.get(i), catalogs.get(i).current(), steps);
+    double blobShare = steps.isEmpty() ? blobStep(roomBytes, steps) : 0;
     Optional<Step> least = steps.stream().min(Comparator.comparingLong(Step::bytes));
-    blocked = least.isPresent() && least.get().bytes() > bytesMax;
+    blocked = least.isPresent() && least.get().bytes() > roomBytes / ROOM_FACTOR;
     if (least.isEmpty()) return ReclaimOutcome.NOTHING;
     if (blocked) return ReclaimOutcome.NO_ROOM;
+    tuning.collectBlobs(blobShare);
     run(least.get());
     return ReclaimOutcome.SOME;
+  }
+
+  /** Adds the rewriting of a table that refers to the oldest blob file, if there is garbage. Returns the share of files to collect. */
+  private double blobStep(long roomBytes, List<Step> steps) throws RocksDBException {
+    TableList tables = catalogs.get(Family.WRITE.ordinal()).current();
+    long garbageMin = Math.max(MIB, (long) (tables.blobFileBytes() * BlobCollection.STOP_SHARE_IF_SHORT));
+    if (!tables.isComplete() || tables.blobGarbageBytes() < garbageMin) return 0;
+    tables.all().stream().min(Comparator.comparingLong(table -> table.blobs().oldestFile()))
+        .ifPresent(table -> steps.add(new Step(families.get(Family.WRITE.ordinal()), table.level(), List.of(table), 0)));
+    return BlobCollection.shareThatFits(tables, roomBytes);
   }
 
   private void run(Step step) throws RocksDBException {
@@ -199,11 +213,10 @@ final class RocksReclaimer {
     stepped = true;
   }
 
-  private void steps(ColumnFamilyHandle family, List<Step> steps) throws RocksDBException {
-    List<LiveTable> tables = LiveTables.of(db, family);
+  private void steps(ColumnFamilyHandle family, TableList tables, List<Step> steps) {
     int entry = entries.get(family);
     int before = steps.size();
-    for (LiveTable table : tables) {
+    for (LiveTable table : tables.all()) {
       if (table.level() == 0 || table.level() > entry && table.numDeletions() == 0) continue;
       int next = below(tables, table, table.level());
       if (next > LAST_LEVEL) continue;
@@ -211,7 +224,7 @@ final class RocksReclaimer {
       steps.add(cut.isWorthIt() && !isWhole(table) ? cut : step(family, tables, table, next));
     }
     if (steps.size() > before) return;
-    tables.stream().filter(table -> table.level() == 0).min(Comparator.comparingLong(LiveTable::largestSeqno))
+    tables.level(0).stream().min(Comparator.comparingLong(LiveTable::largestSeqno))
         .ifPresent(oldest -> steps.add(step(family, tables, oldest, entry)));
   }
 
@@ -220,21 +233,18 @@ final class RocksReclaimer {
     return whole.stream().anyMatch(path -> path.endsWith(table.fileName()));
   }
 
-  private static Step step(ColumnFamilyHandle family, List<LiveTable> tables, LiveTable table,
-      int level) {
+  private static Step step(ColumnFamilyHandle family, TableList tables, LiveTable table, int level) {
     List<LiveTable> together = new ArrayList<>(List.of(table));
-    if (level > table.level()) together.addAll(met(tables, table, level));
-    return new Step(family, level, together, size(met(tables, table, below(tables, table, level))));
+    if (level > table.level()) together.addAll(tables.meeting(table.range(), level));
+    int next = below(tables, table, level);
+    return new Step(family, level, together, next > LAST_LEVEL ? 0 : size(tables.meeting(table.range(), next)));
   }
 
   /** The first level below this one at which the table meets others; one more than the last: it meets none. */
-  private static int below(List<LiveTable> tables, LiveTable table, int level) {
-    return tables.stream().filter(other -> other.level() > level && meets(other, table))
-        .mapToInt(LiveTable::level).min().orElse(LAST_LEVEL + 1);
-  }
-
-  private static List<LiveTable> met(List<LiveTable> tables, LiveTable table, int level) {
-    return tables.stream().filter(other -> other.level() == level && meets(other, table)).toList();
+  private static int below(TableList tables, LiveTable table, int level) {
+    int next = level + 1;
+    while (next <= LAST_LEVEL && tables.meeting(table.range(), next).isEmpty()) next++;
+    return next;
   }
 
   private static boolean isInside(LiveTable one, LiveTable other) {

@@ -1,11 +1,9 @@
 package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.bytes.KeyRange;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyHandle;
@@ -20,10 +18,9 @@ import org.rocksdb.RocksIterator;
  * is in proportion to what was deleted.
  *
  * <p>A run of tombstones in which a reader gave up is compacted without waiting for either, within a budget of bytes. RocksDB could turn such a run into a
- * range deletion as it reads (min_tombstones_for_range_conversion), but a fault there deletes live data. One thread at a time, a worker, except {@link #met} and {@link #vacated}.
+ * range deletion as it reads (min_tombstones_for_range_conversion), but a fault there deletes live data. One thread at a time, a worker, except {@link #met}.
  */
 final class RocksTombstones {
-  private static final int VACATED_MAX = 4096;
   private static final int COUNT_MIN = 10_000;
   private static final long BYTES_MIN = 16 << 20;
   /** Of the entries of all tables that would be rewritten, one in so many is a tombstone at least. */
@@ -40,11 +37,10 @@ final class RocksTombstones {
   record Obstacle(KeyRange ahead, boolean forward) {}
 
   private final AtomicReference<Obstacle> obstacle = new AtomicReference<>();
-  private final Queue<KeyRange> vacated = new ArrayBlockingQueue<>(VACATED_MAX);
   private final RocksDB db;
   private final ColumnFamilyHandle family;
-  private long version = -1;
-  private List<LiveTable> tables = List.of();
+  private final TableCatalog catalog;
+  private TableList tables = TableList.EMPTY;
   private boolean searched;
   private long inMemory;
   private long seen;
@@ -52,21 +48,19 @@ final class RocksTombstones {
   /** Until the next compaction for readers. */
   private long restLooks;
 
-  RocksTombstones(RocksDB db, ColumnFamilyHandle family) {
+  RocksTombstones(RocksDB db, ColumnFamilyHandle family, TableCatalog catalog) {
+    this.catalog = catalog;
     this.db = db;
     this.family = family;
   }
 
   /** A look, about once a second. True: the deleting has ebbed. */
   boolean isCalm() throws RocksDBException {
-    long now = db.getLongProperty(family, "rocksdb.current-super-version-number");
-    if (now != version) {
-      version = now;
-      tables = LiveTables.of(db, family);
-      searched = false;
-    }
+    TableList now = catalog.recent();
+    if (now != tables) searched = false;
+    tables = now;
     inMemory = db.getLongProperty(family, "rocksdb.num-deletes-active-mem-table");
-    long all = inMemory + deletions(tables);
+    long all = inMemory + tables.sums().deletions();
     calm = all - seen > all / CALM_PART ? 0 : Math.min(calm + 1, CALM_LOOKS);
     seen = all;
     return calm == CALM_LOOKS;
@@ -88,25 +82,14 @@ final class RocksTombstones {
     return 2 * bytes > freeBytes ? Optional.empty() : Optional.of(run);
   }
 
-  /** Any thread. The deletion of a range counts as one tombstone, however much it covers. */
-  void vacated(KeyRange range) {
-    // What does not fit is left to normal compactions.
-    var _ = vacated.offer(range);
-  }
-
-  /** After a look: a deleted range that takes much space and is still empty, if the disk has room for its compaction. */
-  Optional<KeyRange> nextVacated(RocksSizes sizes, LongSupplier freeBytes) throws RocksDBException {
-    for (int left = vacated.size(); left > 0; left--) {
-      KeyRange range = vacated.remove();
-      // Each region deletes its own part.
-      for (; left > 1 && Arrays.equals(vacated.element().start(), range.end()); left--)
-        range = new KeyRange(range.start(), vacated.remove().end());
-      long deadBytes = sizes.bytes(family, range);
-      if (deadBytes >= BYTES_MIN && 2 * (LiveTable.size(rewrittenWith(range)) - deadBytes) <= freeBytes.getAsLong()
-          && runOf(new Obstacle(range, true)).equals(range))
-        return Optional.of(range);
-    }
-    return Optional.empty();
+  /**
+   * Whether to compact a range that was deleted as a whole, which counts as one tombstone however much it covers: the range still takes
+   * much space and is still empty, and the disk has room for its compaction.
+   */
+  boolean isWorthClearing(KeyRange range, RocksSizes sizes, LongSupplier freeBytes) throws RocksDBException {
+    long deadBytes = sizes.bytes(range);
+    return deadBytes >= BYTES_MIN && 2 * (LiveTable.size(rewrittenWith(range)) - deadBytes) <= freeBytes.getAsLong()
+        && runOf(new Obstacle(range, true)).equals(range);
   }
 
   /** Up to the first live entry behind the run. */
@@ -124,40 +107,34 @@ final class RocksTombstones {
 
   /** Roughly: the tables that the range meets, and level 0 with the level below, since its tables span all keys. */
   private List<LiveTable> rewrittenWith(KeyRange range) {
-    int base = tables.stream().mapToInt(LiveTable::level).filter(level -> level > 0).min().orElse(0);
-    return tables.stream().filter(table -> table.level() <= base || range.overlaps(table.range())).toList();
+    TableList known = catalog.known();
+    int base = known.baseLevel();
+    List<LiveTable> rewritten = new ArrayList<>();
+    for (int level = 0; level <= LiveTable.LAST_LEVEL; level++)
+      rewritten.addAll(level <= base ? known.level(level) : known.meeting(range, level));
+    return rewritten;
   }
 
   /** As of the last look: the memtable holds many. */
-  boolean wantsFlush() { return areMany(inMemory, tables); }
+  boolean wantsFlush() { return areMany(inMemory, tables.sums()); }
 
   /** As of the last look: a range to be compacted, for which the disk has room. None twice while the tables stay the same. */
   Optional<KeyRange> range(long freeBytes) {
     if (searched) return Optional.empty();
     searched = true;
-    for (LiveTable table : tables) {
+    for (LiveTable table : tables.all()) {
       // At the last level only snapshots keep them, and RocksDB sees to that itself.
       if (table.level() == LiveTable.LAST_LEVEL || SHARE * table.numDeletions() < table.numEntries()) continue;
-      List<LiveTable> met = tables.stream().filter(other -> LiveTable.meets(other, table)).toList();
-      long deletions = deletions(met);
-      if (SHARE * deletions < entries(met) || !areMany(deletions, met) || 2 * LiveTable.size(met) > freeBytes)
-        continue;
-      return Optional.of(table.range());
+      TableList.Sums met = TableList.sums(tables.meeting(table.range()));
+      if (SHARE * met.deletions() >= met.entries() && areMany(met.deletions(), met) && 2 * met.tableBytes() <= freeBytes)
+        return Optional.of(table.range());
     }
     return Optional.empty();
   }
 
   /** By their number, or by what so many values of these tables take on average. */
-  private static boolean areMany(long deletions, List<LiveTable> among) {
-    long valueBytes = LiveTable.size(among) / Math.max(1, entries(among) - deletions(among));
+  private static boolean areMany(long deletions, TableList.Sums among) {
+    long valueBytes = among.dataBytes() / Math.max(1, among.entries() - among.deletions());
     return deletions >= COUNT_MIN || deletions * valueBytes >= BYTES_MIN;
-  }
-
-  private static long deletions(List<LiveTable> tables) {
-    return tables.stream().mapToLong(LiveTable::numDeletions).sum();
-  }
-
-  private static long entries(List<LiveTable> tables) {
-    return tables.stream().mapToLong(LiveTable::numEntries).sum();
   }
 }

@@ -46,10 +46,10 @@ class LongKeysTest {
   void aLookAtTheTablesDoesNotCopyTheirKeysIntoTheHeap() {
     try (RocksEngine engine = withATableForEachKey()) {
       ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-      engine.approximateKeys(Family.TTL, List.of(KeyRange.ALL));
+      engine.approximateKeys(Family.TTL, KeyRange.ALL);
       long before = threads.getCurrentThreadAllocatedBytes();
       engine.compactDeleted();
-      assertTrue(engine.approximateKeys(Family.WRITE, List.of(KeyRange.ALL))[0] > 0);
+      assertTrue(engine.approximateKeys(Family.WRITE, KeyRange.ALL) > 0);
       long allocated = threads.getCurrentThreadAllocatedBytes() - before;
       assertTrue(allocated < TABLES * KEY_BYTES, allocated + " bytes");
     }

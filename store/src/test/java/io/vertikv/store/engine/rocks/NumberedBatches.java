@@ -22,7 +22,7 @@ final class NumberedBatches {
   private NumberedBatches() {}
 
   static RocksConfig smallConfig() {
-    return new RocksConfig(8 << 20, 1 << 20, 64 << 10, 1024, 10, 1 << 20, 2, 64, 0, true);
+    return new RocksConfig(8 << 20, 1 << 20, 64 << 10, 1024, 10, 1 << 20, 2, 64);
   }
 
   /** The number in META, an entry in WRITE, and a lock that replaces the one of five batches ago. */

@@ -18,7 +18,7 @@ class RocksConfigTest {
 
   @Test
   void theDefaultsArePinned() {
-    assertEquals(new RocksConfig(256 * MIB, 64 * MIB, 32 * MIB, 4096, 10, 32 * MIB, 2, 1000, 0, false),
+    assertEquals(new RocksConfig(256 * MIB, 64 * MIB, 32 * MIB, 4096, 10, 32 * MIB, 2, 1000),
         RocksConfig.defaults(256 * MIB));
   }
 
@@ -57,7 +57,7 @@ class RocksConfigTest {
   }
 
   private static RocksConfig config(long cache, long memtables, long memtable, int block, int jobs) {
-    return new RocksConfig(cache, memtables, memtable, block, 10, MIB, jobs, 64, 0, false);
+    return new RocksConfig(cache, memtables, memtable, block, 10, MIB, jobs, 64);
   }
 
   private static void assertRefused(String field, Runnable attempt) {

@@ -71,8 +71,8 @@ class RocksEngineTest {
     RocksConfig plain = RocksConfig.defaults(64 << 20);
     RocksConfig config = new RocksConfig(plain.cacheBytes(), plain.memtablesBytesMax(), plain.memtableBytes(),
         plain.blockBytes(),
-        plain.bloomBitsPerKey(), plain.tableFileBytes(), plain.backgroundJobs(), plain.openFilesMax(), 0, false,
-        writers);
+        plain.bloomBitsPerKey(), plain.tableFileBytes(), plain.backgroundJobs(), plain.openFilesMax(), 0,
+        writers, plain.growth());
     try (RocksEngine engine = RocksEngine.open(folder, config);
         ExecutorService threads = Executors.newFixedThreadPool(writers)) {
       List<Future<?>> writing = new ArrayList<>();
@@ -339,15 +339,15 @@ class RocksEngineTest {
     try (RocksEngine engine = open()) {
       List<KeyRange> ranges = List.of(KeyRange.ALL, new KeyRange(numbered(0), numbered(1_000)),
           new KeyRange(numbered(1_500), numbered(9_999)), new KeyRange(numbered(5_000), numbered(9_999)));
-      assertArrayEquals(new long[4], engine.approximateKeys(Family.WRITE, ranges));
+      assertArrayEquals(new long[4], keysIn(engine, ranges));
       for (int i = 0; i < 2_000; i++) engine.write(new EngineBatch().put(Family.WRITE, numbered(i), new byte[100]));
       engine.write(new EngineBatch().put(Family.HISTORY, numbered(5_000), new byte[100]));
       // RocksDB guesses by the heights of a skip list that is built by chance.
-      long[] inMemory = engine.approximateKeys(Family.WRITE, ranges);
+      long[] inMemory = keysIn(engine, ranges);
       assertTrue(inMemory[0] > 200 && inMemory[0] < 20_000, inMemory[0] + " keys");
       assertEquals(0, inMemory[3]);
       engine.flush();
-      long[] keys = engine.approximateKeys(Family.WRITE, ranges);
+      long[] keys = keysIn(engine, ranges);
       assertEquals(2_000, keys[0], 200);
       assertEquals(1_000, keys[1], 300);
       assertEquals(500, keys[2], 300);
@@ -447,5 +447,9 @@ class RocksEngineTest {
       db.close();
       options.close();
     }
+  }
+
+  private static long[] keysIn(RocksEngine engine, List<KeyRange> ranges) {
+    return ranges.stream().mapToLong(range -> engine.approximateKeys(Family.WRITE, range)).toArray();
   }
 }

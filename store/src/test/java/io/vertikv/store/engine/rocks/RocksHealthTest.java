@@ -30,7 +30,8 @@ class RocksHealthTest {
   });
 
   private void look(long errors) {
-    health.seen(new EngineStats(0, 0, 0, 0, 0, 0, 0, HealthListener.WriteStall.NONE, 0, 0, 0, errors, 0, 0, 0, 0), 1);
+    health.seen(new EngineStats(0, 0, 0, 0, 0, 0, 0, HealthListener.WriteStall.NONE, 0, 0, 0, errors, 0, 0, 0, 0,
+        EngineStats.Load.NONE), 1);
   }
 
   @Test

@@ -26,8 +26,7 @@ class RocksReclaimerTest {
   private static final int KEYS = 4_000;
   private static final int VALUE_BYTES = 2_000;
   private static final int STEPS_MAX = 10_000;
-  private static final RocksConfig SMALL = new RocksConfig(8 << 20, 1 << 20, 256 << 10, 4096, 10, 1 << 20, 2, 100, 0,
-      false);
+  private static final RocksConfig SMALL = new RocksConfig(8 << 20, 1 << 20, 256 << 10, 4096, 10, 1 << 20, 2, 100);
 
   @TempDir
   private Path folder;

@@ -1,0 +1,44 @@
+package io.vertikv.store.engine.rocks;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandleProxies;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksObject;
+
+/**
+ * RocksDB's C API, for what its Java API lacks. Both are in one library, except on Windows, where the C API is missing. A struct of the
+ * C API begins with the C++ object that the Java API has too, so the two can share objects. Each use has a test that fails if a release
+ * changes that. The library must be loaded before this class is used.
+ */
+final class RocksC {
+  static final boolean AVAILABLE = SymbolLookup.loaderLookup().find("rocksdb_livefiles").isPresent()
+      && ADDRESS.byteSize() == Long.BYTES;
+
+  /** Public for the proxy that implements it. */
+  public interface Function {
+    Object call(Object... arguments);
+  }
+
+  private RocksC() {}
+
+  /** Looking a function up takes milliseconds, so keep one that is called often. */
+  @SuppressWarnings("restricted")
+  static Function function(String name, FunctionDescriptor type) {
+    MemorySegment symbol = SymbolLookup.loaderLookup().findOrThrow("rocksdb_" + name);
+    return MethodHandleProxies.asInterfaceInstance(Function.class,
+        Linker.nativeLinker().downcallHandle(symbol, type).asSpreader(Object[].class, type.argumentLayouts().size()));
+  }
+
+  /** For options, a cache or a write buffer manager. The function must touch nothing behind the struct's first field. */
+  static MemorySegment struct(RocksObject object) { return MemorySegment.ofAddress(object.getNativeHandle()); }
+
+  /** A {@code rocksdb_t} begins with the pointer that the Java object has. */
+  static MemorySegment database(RocksDB db, Arena arena) { return arena.allocateFrom(JAVA_LONG, db.getNativeHandle()); }
+}

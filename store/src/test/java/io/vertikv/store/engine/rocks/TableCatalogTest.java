@@ -1,0 +1,55 @@
+package io.vertikv.store.engine.rocks;
+
+import static io.vertikv.store.engine.rocks.RandomRows.put;
+import static io.vertikv.store.engine.rocks.RandomRows.range;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Family;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TableCatalogTest {
+  private static final RocksConfig SMALL_TABLES = new RocksConfig(8 << 20, 2 << 20, 1 << 20, 4096, 10,
+      RocksConfig.TABLE_BYTES_MIN, 2, 100);
+
+  /** With few tables and with many, which are counted in different ways. */
+  @ParameterizedTest
+  @ValueSource(ints = {40_000, 160_000})
+  void keysAreCountedInAllTablesAfterARestart(int rows, @TempDir Path folder) {
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES)) {
+      put(engine, RandomRows.shuffled(rows), 0, 120);
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      assertTrue(engine.tables(Family.WRITE).size() > rows / 1600);
+    }
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES)) {
+      assertEquals(rows, engine.approximateKeys(Family.WRITE, KeyRange.ALL), rows / 50.0);
+      for (int from = 0; from < rows; from += rows / 10)
+        assertEquals(rows / 10.0, engine.approximateKeys(Family.WRITE, range(from, from + rows / 10)), rows / 100.0);
+    }
+  }
+
+  @Test
+  void theTablesOfARangeAreThoseThatOverlapIt() {
+    Random random = new Random(1);
+    List<LiveTable> tables = new ArrayList<>();
+    for (int level = 0; level <= LiveTable.LAST_LEVEL; level++) {
+      for (int from = random.nextInt(50); from < 1000; from += level == 0 ? 100 : 40) {
+        int to = from + random.nextInt(level == 0 ? 900 : 40);
+        tables.add(new LiveTable("/" + tables.size() + ".sst", level, 1, RandomRows.key(from), RandomRows.key(to), 0, 0, 0));
+      }
+    }
+    TableList list = new TableList(tables.reversed(), 0, 0, true);
+    IntStream.range(0, 1000).mapToObj(from -> range(from, from + 1 + random.nextInt(90)))
+        .forEach(range -> assertEquals(tables.stream().filter(table -> table.range().overlaps(range)).toList(),
+            list.meeting(range)));
+  }
+}
