@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * What stores tell each other of scripts that were loaded.
+ * What stores tell each other of scripts that were loaded. Times are Unix ms, and a flush drops all that was loaded up to its time.
  *
  * <pre>
  * request   kind u8 = 14 | version u8 = 1 | flushed ms u64 | what u8 | count varint | ...

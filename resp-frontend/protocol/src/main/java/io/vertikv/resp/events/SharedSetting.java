@@ -25,7 +25,8 @@ import java.util.function.Consumer;
  * <pre>
  * request   kind u8 = 13 | setting
  * answer    setting: the one that holds there now
- * setting   version u8 = 1 | number u64 | store u64 | kinds u32
+ * setting   version u8 = 1 | number u64 | store u64 | kinds u32: from the lowest bit, g$lshzxetdnKEm
+ * number    the time of the CONFIG SET in ms, above any number that the node knew; 0: never set
  * </pre>
  */
 public final class SharedSetting implements RequestDispatcher.RequestHandler {

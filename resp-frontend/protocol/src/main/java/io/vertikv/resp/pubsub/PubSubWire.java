@@ -21,7 +21,8 @@ import java.util.function.ToIntFunction;
  * answer    version u8 = 1 | u8: 1 taken, 2 not understood without those before: send all
  * </pre>
  *
- * Channel kinds: 0 channel, 1 pattern, 2 shard channel.
+ * Channel kinds: 0 channel, 1 pattern, 2 shard channel. The number rises by one, separately for the wishes and for each loop's messages.
+ * Messages without a higher number are dropped.
  */
 final class PubSubWire {
   static final int CHANGES = 1;
