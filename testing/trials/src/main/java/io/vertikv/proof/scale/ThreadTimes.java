@@ -15,13 +15,13 @@ import java.util.regex.Pattern;
  * @param processNanos includes threads that have ended
  * @param threads by Linux thread id
  */
-record ThreadTimes(long processNanos, Map<Long, Task> threads) {
+public record ThreadTimes(long processNanos, Map<Long, Task> threads) {
   /** @param name cut to 15 characters by Linux */
-  record Task(String name, long cpuNanos) {}
+  public record Task(String name, long cpuNanos) {}
 
   private static final Pattern DUMPED_THREAD = Pattern.compile("(?m)^\"(.*)\" .* nid=(\\d+) ");
 
-  static ThreadTimes of(long pid) throws IOException {
+  public static ThreadTimes of(long pid) throws IOException {
     Map<Long, Task> threads = new HashMap<>();
     try (DirectoryStream<Path> tasks = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
       for (Path task : tasks) {

@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * The shared library that delays a process's syncs and shifts its wall clock, built from {@code faults.c}. Debian's
+ * The shared library that delays a process's syncs and reads, and shifts its wall clock, built from {@code faults.c}. Debian's
  * libfaketime shifts only the clock, and its libfiu and libeatmydata make a sync fail or skip it, but cannot delay it.
  */
 public record FaultLibrary(Path file) {

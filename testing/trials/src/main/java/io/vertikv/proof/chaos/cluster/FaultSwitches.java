@@ -16,13 +16,15 @@ import java.util.List;
 public final class FaultSwitches {
   private static final int SYNC_DELAY_OFFSET = 0;
   private static final int CLOCK_SHIFT_OFFSET = Long.BYTES;
-  private static final int BYTES = 2 * Long.BYTES;
+  private static final int READ_DELAY_OFFSET = 2 * Long.BYTES;
+  private static final int DELAYED_READS_OFFSET = 3 * Long.BYTES;
+  private static final int BYTES = 4 * Long.BYTES;
 
   private final FaultLibrary library;
   private final Path file;
   private final ByteBuffer switches;
 
-  FaultSwitches(FaultLibrary library, Path file) throws IOException {
+  public FaultSwitches(FaultLibrary library, Path file) throws IOException {
     this.library = library;
     this.file = Files.write(file, new byte[BYTES]).toAbsolutePath();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -31,7 +33,7 @@ public final class FaultSwitches {
   }
 
   /** Put before a command, these words run it with the library, under the same process id. */
-  List<String> commandPrefix() {
+  public List<String> commandPrefix() {
     return List.of("env", "LD_PRELOAD=" + library.file(), "FAULT_SWITCHES=" + file);
   }
 
@@ -48,9 +50,18 @@ public final class FaultSwitches {
     switches.putLong(CLOCK_SHIFT_OFFSET, millis);
   }
 
-  /** Ends both faults. */
+  /** Each read at an offset of a file takes so much longer. RocksDB reads its tables and blob files in that way. */
+  public void delayReads(long millis) {
+    switches.putLong(READ_DELAY_OFFSET, millis);
+  }
+
+  /** How many reads are being delayed at this moment. */
+  public long delayedReads() { return switches.getLong(DELAYED_READS_OFFSET); }
+
+  /** Ends all faults. */
   public void heal() {
     delaySyncs(0);
+    delayReads(0);
     shiftClock(0);
   }
 }

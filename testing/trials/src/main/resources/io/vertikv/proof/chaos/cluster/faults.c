@@ -1,5 +1,5 @@
 /*
- * Preloaded into a node by FaultLibrary: delays its syncs and shifts its wall clock. The trial switches both while the
+ * Preloaded into a node by FaultLibrary: delays its syncs and reads, and shifts its wall clock. The trial switches these while the
  * node runs, through the file that FAULT_SWITCHES names. Monotonic clocks are left alone.
  */
 #define _GNU_SOURCE
@@ -23,10 +23,13 @@
 struct switches {
   int64_t sync_delay_millis;
   int64_t clock_shift_millis;
+  int64_t read_delay_millis;
+  /* Written by the node, and read by the trial. */
+  int64_t delayed_reads;
 };
 
-static const struct switches no_faults;
-static const volatile struct switches *switches = &no_faults;
+static struct switches no_faults;
+static volatile struct switches *switches = &no_faults;
 static int (*real_clock_gettime)(clockid_t, struct timespec *);
 static int (*real_cond_timedwait)(pthread_cond_t *, pthread_mutex_t *, const struct timespec *);
 
@@ -36,8 +39,8 @@ __attribute__((constructor)) static void load(void) {
   real_cond_timedwait = dlvsym(RTLD_NEXT, "pthread_cond_timedwait", "GLIBC_2.3.2");
   if (!real_cond_timedwait) real_cond_timedwait = dlsym(RTLD_NEXT, "pthread_cond_timedwait");
   const char *path = getenv("FAULT_SWITCHES");
-  int file = path ? open(path, O_RDONLY) : -1;
-  void *mapped = file < 0 ? MAP_FAILED : mmap(NULL, sizeof no_faults, PROT_READ, MAP_SHARED, file, 0);
+  int file = path ? open(path, O_RDWR) : -1;
+  void *mapped = file < 0 ? MAP_FAILED : mmap(NULL, sizeof no_faults, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
   if (mapped == MAP_FAILED) {
     perror("the file in FAULT_SWITCHES cannot be mapped");
     _exit(1);
@@ -78,6 +81,17 @@ int sync_file_range(int file, off64_t offset, off64_t bytes, unsigned flags) {
   int (*real)(int, off64_t, off64_t, unsigned) = dlsym(RTLD_NEXT, "sync_file_range");
   delay_sync();
   return real(file, offset, bytes, flags);
+}
+
+ssize_t pread(int file, void *buffer, size_t bytes, off_t offset) {
+  int64_t millis = switches->read_delay_millis;
+  if (millis > 0) {
+    const struct timespec delay = {millis / 1000, millis % 1000 * NANOS_PER_MILLI};
+    __atomic_add_fetch(&switches->delayed_reads, 1, __ATOMIC_SEQ_CST);
+    nanosleep(&delay, NULL);
+    __atomic_sub_fetch(&switches->delayed_reads, 1, __ATOMIC_SEQ_CST);
+  }
+  return syscall(SYS_pread64, file, buffer, bytes, offset);
 }
 
 static void shift(struct timespec *moment, int64_t millis) {
