@@ -134,7 +134,7 @@ public final class EngineBatch {
     return deleteRange(Family.WRITE, range);
   }
 
-  /** The hints, which stay if their deletions are cut back. */
+  /** The hints of {@link #vacate}. The batch deletes each of these ranges. */
   public List<KeyRange> vacated() { return vacated; }
 
   /** All changes of the other batch, after those of this one. */
@@ -147,6 +147,8 @@ public final class EngineBatch {
 
   /** Takes out what was added since these were {@link #sizeBytes} and {@link #count}. */
   public void cutBack(int toSizeBytes, int toCount) {
+    // The engine drops the files of a vacated range, so no hint may outlive its deletion. Without a hint, space only returns later.
+    vacated.clear();
     records.cutBack(toSizeBytes);
     count = toCount;
   }

@@ -71,6 +71,16 @@ class EngineBatchTest {
   }
 
   @Test
+  void aRangeWhoseDeletionIsTakenOutIsNotVacated() {
+    EngineBatch batch = new EngineBatch().delete(Family.META, utf8("m"));
+    int sizeBytes = batch.sizeBytes();
+    batch.vacate(A_TO_C).append(new EngineBatch().vacate(new KeyRange(utf8("y"), utf8("z"))));
+    batch.cutBack(sizeBytes, 1);
+    assertEquals(List.of(), batch.vacated());
+    assertEquals(List.of("delete META 6d"), seen(batch));
+  }
+
+  @Test
   void aClearedBatchIsAsNew() {
     EngineBatch batch = new EngineBatch().put(Family.WRITE, new byte[100], new byte[10_000]);
     batch.clear();
