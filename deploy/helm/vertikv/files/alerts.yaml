@@ -312,20 +312,60 @@ groups:
         annotations:
           summary: "Flushes or compactions have failed on {{ $labels.instance }}."
           action: Read the node's log and check its disk. A restart resets the count.
+      # See "An overloaded engine" in docs/operate/failures.md. Debt comes first, then slowed writers, and a stall last.
+      - alert: VertikvCompactionDebt
+        expr: vertikv_engine_pending_compaction_bytes > 32 * 2^30
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The compactions of {{ $labels.instance }} are {{ $value | humanize1024 }}B behind. Writers are slowed from 64GiB on."
+          action: If the debt keeps growing, use a faster disk or more processors, or add nodes.
+      - alert: VertikvWritersSlowed
+        expr: rate(vertikv_engine_slowed_seconds_total[5m]) > 0.1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} pauses its writers {{ $value | humanizePercentage }} of the time, so that flushes and compactions keep up."
+          action: This is normal during a bulk load. Otherwise use a faster disk or more processors, add nodes, or raise engine.write-rate if you have set it.
       - alert: VertikvEngineStalls
         expr: vertikv_engine_write_stall > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "The disk of {{ $labels.instance }} does not keep up, and RocksDB delays writes."
-          action: Write less, use a faster disk or add nodes.
+          summary: "The disk of {{ $labels.instance }} does not keep up even with slowed writers, and RocksDB stalls writes."
+          action: Check the disk, and engine.write-rate if you have set it. Write less until compactions have caught up.
+      - alert: VertikvIndexMisses
+        # Compactions load the indexes of their new tables, so misses of indexes matter only beside many reads of data.
+        expr: |
+          rate(vertikv_engine_cache_index_misses_total[5m]) / rate(vertikv_engine_cache_misses_total[5m]) > 0.5
+          and rate(vertikv_engine_cache_misses_total[5m]) - rate(vertikv_engine_cache_index_misses_total[5m]) > 500
+        for: 30m
+        labels: {severity: info}
+        annotations:
+          summary: "The cache of {{ $labels.instance }} is too small for its indexes and filters: they are {{ $value | humanizePercentage }} of its misses."
+          action: If reads are too slow, add memory or nodes, or raise memory.block-cache.
+      - alert: VertikvBlobGarbage
+        # A collection starts at a quarter, and its copies raise the share to two fifths at most.
+        expr: vertikv_engine_blob_garbage_bytes > 2^30 > vertikv_engine_blob_file_bytes / 2
+        for: 6h
+        labels: {severity: warning}
+        annotations:
+          summary: "The blob files of {{ $labels.instance }} keep {{ $value | humanize1024 }}B of overwritten and deleted values."
+          action: The node frees this space by copying the other values. Make sure that a fifth of the disk is free, and that the disk keeps up.
+      - alert: VertikvFewOpenFiles
+        expr: vertikv_engine_files > vertikv_engine_open_files_max
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot keep its {{ $value }} tables and blob files open, so reads must open files again."
+          action: Raise the process's limit on open files (LimitNOFILE, ulimit -n), and restart the node.
       - alert: VertikvWritesWait
         expr: rate(vertikv_region_stalls_total[2m]) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} does not keep up, and clients are waiting."
-          action: Write less, use a faster disk or add nodes.
+          action: The storage dashboard shows whether the log's syncs are slow or writers are slowed. Write less, use a faster disk or add nodes.
       - alert: VertikvApplyLags
         expr: min_over_time(vertikv_region_apply_lag_entries[5m]) > 1000
         for: 5m

@@ -256,6 +256,61 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'vertikv_engine_pending_compaction_bytes{vertikv_cluster="sick"}', values: 4e10+0x65}
+      - {series: 'vertikv_engine_pending_compaction_bytes{vertikv_cluster="well"}', values: 9e10+0x40 3e10+0x25}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 61m
+        exp_samples: [{labels: '{alertname="VertikvCompactionDebt",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_engine_slowed_seconds_total{vertikv_cluster="sick"}', values: 0+12x25}
+      - {series: 'vertikv_engine_slowed_seconds_total{vertikv_cluster="well"}', values: 0+60x5 303+3x20}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="VertikvWritersSlowed",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_engine_cache_misses_total{vertikv_cluster="sick"}', values: 0+120000x40}
+      - {series: 'vertikv_engine_cache_index_misses_total{vertikv_cluster="sick"}', values: 0+70000x40}
+      - {series: 'vertikv_engine_cache_misses_total{vertikv_cluster="well",instance="reads"}', values: 0+120000x40}
+      - {series: 'vertikv_engine_cache_index_misses_total{vertikv_cluster="well",instance="reads"}', values: 0+50000x40}
+      - {series: 'vertikv_engine_cache_misses_total{vertikv_cluster="well",instance="compacts"}', values: 0+120000x40}
+      - {series: 'vertikv_engine_cache_index_misses_total{vertikv_cluster="well",instance="compacts"}', values: 0+110000x40}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 36m
+        exp_samples: [{labels: '{alertname="VertikvIndexMisses",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_engine_blob_garbage_bytes{vertikv_cluster="sick"}', values: 6e9+0x370}
+      - {series: 'vertikv_engine_blob_file_bytes{vertikv_cluster="sick"}', values: 1e10+0x370}
+      - {series: 'vertikv_engine_blob_garbage_bytes{vertikv_cluster="well",instance="collects"}', values: 4e9+0x370}
+      - {series: 'vertikv_engine_blob_file_bytes{vertikv_cluster="well",instance="collects"}', values: 1e10+0x370}
+      - {series: 'vertikv_engine_blob_garbage_bytes{vertikv_cluster="well",instance="small"}', values: 9e6+0x370}
+      - {series: 'vertikv_engine_blob_file_bytes{vertikv_cluster="well",instance="small"}', values: 1e7+0x370}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 361m
+        exp_samples: [{labels: '{alertname="VertikvBlobGarbage",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_engine_files{vertikv_cluster="sick"}', values: 2000+0x65}
+      - {series: 'vertikv_engine_open_files_max{vertikv_cluster="sick"}', values: 1024+0x65}
+      - {series: 'vertikv_engine_files{vertikv_cluster="well"}', values: 1000+0x65}
+      - {series: 'vertikv_engine_open_files_max{vertikv_cluster="well"}', values: 1024+0x65}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 61m
+        exp_samples: [{labels: '{alertname="VertikvFewOpenFiles",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
       - {series: 'vertikv_engine_write_stall{vertikv_cluster="sick"}', values: 1+0x9}
       - {series: 'vertikv_engine_write_stall{vertikv_cluster="well"}', values: 0 1 1 0 1 1 1}
     promql_expr_test:

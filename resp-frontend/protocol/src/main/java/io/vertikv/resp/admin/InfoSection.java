@@ -7,9 +7,11 @@ import io.vertikv.resp.pubsub.Channels;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.tracking.TrackingFigures;
 import io.vertikv.store.bytes.Printable;
+import io.vertikv.store.engine.EngineStats;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
@@ -38,9 +40,10 @@ enum InfoSection {
               ? 1
               : 0)),
   KEYSPACE("Keyspace",
-      InfoSection::keyspace);
+      InfoSection::keyspace),
+  ROCKSDB("RocksDB", (findings, lines) -> findings.facts().engine().ifPresent(engine -> rocksDb(engine, lines)));
 
-  static final Set<InfoSection> DEFAULT = EnumSet.complementOf(EnumSet.of(COMMANDSTATS, LATENCYSTATS));
+  static final Set<InfoSection> DEFAULT = EnumSet.complementOf(EnumSet.of(COMMANDSTATS, LATENCYSTATS, ROCKSDB));
 
   /** Lines of a section as they are written. */
   static final class Lines {
@@ -114,6 +117,24 @@ enum InfoSection {
         .put("vertikv_protocol_errors", statistics.protocolErrors());
     findings.frontEnd().access().denials().counts()
         .forEach((reason, count) -> lines.put("acl_access_denied_" + reason, count));
+  }
+
+  /** Redis has no such section. Its name and the fields without a prefix are those of Kvrocks, with sums over the column families. */
+  private static void rocksDb(EngineStats engine, Lines lines) {
+    EngineStats.Load load = engine.load();
+    lines.put("block_cache_usage", engine.cacheBytes()).put("block_cache_pinned_usage", engine.cachePinnedBytes())
+        .put("block_cache_hit", engine.cacheHits()).put("block_cache_miss", engine.cacheMisses())
+        .put("all_mem_tables", engine.memtableBytes())
+        .put("estimate_pending_compaction_bytes", engine.pendingCompactionBytes())
+        .put("num_running_flushes", engine.runningFlushes()).put("num_running_compactions", engine.runningCompactions())
+        .put("num_background_errors", engine.backgroundErrors())
+        .put("vertikv_index_and_filter_miss", load.indexMisses())
+        .put("vertikv_level0_files", engine.level0FilesMax())
+        .put("vertikv_write_pressure", "%.2f", load.pressure())
+        .put("vertikv_write_slowed_ms", TimeUnit.NANOSECONDS.toMillis(load.slowedNanos()))
+        .put("vertikv_write_stall", engine.stall().name().toLowerCase(Locale.ROOT))
+        .put("vertikv_files", load.files()).put("vertikv_file_bytes", engine.tableFileBytes())
+        .put("vertikv_blob_file_bytes", load.blobFileBytes()).put("vertikv_blob_garbage_bytes", load.blobGarbageBytes());
   }
 
   private static void commandStats(Findings findings, Lines lines) {

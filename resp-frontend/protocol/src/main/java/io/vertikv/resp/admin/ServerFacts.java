@@ -2,6 +2,7 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.store.engine.EngineStats;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,6 +24,9 @@ public interface ServerFacts {
   Processor processor();
 
   Storage storage();
+
+  /** As of a moment ago. Empty: the data is not in RocksDB. */
+  default Optional<EngineStats> engine() { return Optional.empty(); }
 
   Replication replication();
 

@@ -63,6 +63,7 @@ final class Diagnosis {
       diagnosis.checkConditions(store, node, available);
       if (available) diagnosis.checkReadiness(store, node);
       diagnosis.checkDisk(store, node);
+      diagnosis.found.addAll(EngineDiagnosis.of(store, node));
       diagnosis.checkWork(store, node);
       diagnosis.checkCertificate(store, node.number("certificateExpiresAt"));
       node.objects("following").forEach(master -> diagnosis.checkFollowing(store, master));
@@ -215,8 +216,8 @@ final class Diagnosis {
       add("disk-low", WARNING, "stores", its, disk + " has less than " + DISK_FREE_PERCENT_MIN + " % free.",
           "Enlarge the disk, delete keys or add a node.");
     if (node.number("stalled") > 0)
-      add("write-stall", WARNING, "stores", its, disk + " does not keep up, so writes are held back.",
-          "Write less, use a faster disk or add a node.");
+      add("write-stall", WARNING, "stores", its, disk + " does not keep up, so RocksDB stalls writes.",
+          "Check the disk, and `engine.write-rate` if you have set it. Write less until compactions have caught up.");
     else if (node.number("slowScore") >= PlacementSetting.SLOW_STORE_SCORE.standard()
         && !hasAny(node, StoreCondition.DISK_STALLED, StoreCondition.LOOP_STALLED, StoreCondition.NO_TIMESTAMPS,
             StoreCondition.SLOW))

@@ -52,6 +52,7 @@ final class OwnPulse {
   private final Set<String> writing = new HashSet<>();
   /** At the latest looks, the oldest first. */
   private final Deque<Long> failureTotals = new ArrayDeque<>();
+  private final EngineHistory engine = new EngineHistory();
   private JsonObject condition = new JsonObject();
   private Set<Long> leaderlessBefore = Set.of();
   private volatile Set<Long> leaderless = Set.of();
@@ -89,6 +90,8 @@ final class OwnPulse {
         .put("diskFull", Objects.requireNonNullElse(storage.room().lacking(), ""))
         .put("slowScore", store.core().health().slowScore())
         .put("certificateExpiresAt", context.certificates().map(OwnPulse::firstExpiryMillis).orElse(0L));
+    condition.put(EngineReport.FIELD,
+        engine.add(store.loop().nanoTime(), readings.engine(), readings.disk().engineFilesMax()).json());
     putCopies(store.leases(), frontEnd.replication());
   }
 

@@ -34,6 +34,7 @@ final class StoresPage {
         .put("startedAt", pulse.startedAt()).put("clients", pulse.number("clients"))
         .put("leaderless", pulse.number("leaderless")).put("commands", rates.shown(Rates.Counter.COMMANDS))
         .put("reads", rates.shown(Rates.Counter.READS)).put("writes", rates.shown(Rates.Counter.WRITES))
-        .put("p99Millis", rates.latencyMillis(0.99)).put("busy", pulse.number("busyPercent") / 100.0);
+        .put("p99Millis", rates.latencyMillis(0.99)).put("busy", pulse.number("busyPercent") / 100.0)
+        .put(EngineReport.FIELD, pulse.json().getJsonObject(EngineReport.FIELD));
   }
 }

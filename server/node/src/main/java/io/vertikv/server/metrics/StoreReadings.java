@@ -27,9 +27,10 @@ public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine
    *
    * @param usedBytes by the engine's tables and the Raft log
    * @param full      commands that add data are refused
+   * @param engineFilesMax how many files the engine may keep open
    */
   public record OfDisk(long capacityBytes, long usedBytes, long freeBytes, long freeBytesMin, boolean full,
-      int slowScore) {}
+      int slowScore, int engineFilesMax) {}
 
   /**
    * What only the loops of the regions may look at; figures of several are added up.

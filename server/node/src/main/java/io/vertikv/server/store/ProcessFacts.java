@@ -9,6 +9,7 @@ import io.vertikv.server.config.choice.ClusterMode;
 import io.vertikv.server.node.LogLevels;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.ProductVersion;
+import io.vertikv.store.engine.EngineStats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ public final class ProcessFacts implements ServerFacts {
 
   private final NodeContext context;
   private final Identity identity;
-  private final LongSupplier engineBytes;
+  private final Supplier<EngineStats> engine;
   private final LongSupplier logBytes;
   private final Supplier<Replication> replication;
   private final Supplier<ClusterMap> cluster;
@@ -44,7 +45,7 @@ public final class ProcessFacts implements ServerFacts {
   private final IntSupplier clusterVersion;
   private final PlacementCommands.Pages placement;
 
-  public ProcessFacts(NodeContext context, LongSupplier engineBytes, LongSupplier logBytes,
+  public ProcessFacts(NodeContext context, Supplier<EngineStats> engine, LongSupplier logBytes,
       Supplier<Replication> replication, Supplier<ClusterMap> cluster, boolean clustered,
       IntSupplier clusterVersion, PlacementCommands.Pages placement) {
     this.placement = placement;
@@ -53,7 +54,7 @@ public final class ProcessFacts implements ServerFacts {
     this.clustered = clustered;
     this.clusterVersion = clusterVersion;
     this.context = context;
-    this.engineBytes = engineBytes;
+    this.engine = engine;
     this.logBytes = logBytes;
     byte[] runId = new byte[RUN_ID_BYTES];
     new SecureRandom().nextBytes(runId);
@@ -76,9 +77,17 @@ public final class ProcessFacts implements ServerFacts {
     PooledByteBufAllocatorMetric buffers = PooledByteBufAllocator.DEFAULT.metric();
     List<String> status = lines(STATUS);
     return new Memory(runtime.totalMemory() - runtime.freeMemory(), runtime.totalMemory(), runtime.maxMemory(),
-        buffers.usedDirectMemory(), engineBytes.getAsLong(), kilobytes(status, "VmRSS:"), kilobytes(status, "VmHWM:"),
+        buffers.usedDirectMemory(), engineBytes(), kilobytes(status, "VmRSS:"), kilobytes(status, "VmHWM:"),
         machineBytes());
   }
+
+  private long engineBytes() {
+    EngineStats stats = engine.get();
+    return stats.memtableBytes() + stats.cacheBytes() + stats.tableReaderBytes();
+  }
+
+  @Override
+  public Optional<EngineStats> engine() { return Optional.of(engine.get()); }
 
   private static long machineBytes() {
     return kilobytes(lines(Path.of("/proc/meminfo")), "MemTotal:");

@@ -442,7 +442,8 @@ public final class StoreDisk implements StoreStorage {
   StoreReadings.OfDisk readings(int slowScore) {
     StoreReport.Disk now = space;
     return new StoreReadings.OfDisk(now.capacity(), now.used(), lastFreeBytes,
-        context.config().storage().freeBytesMin(), watch.lacking() != null, slowScore);
+        context.config().storage().freeBytesMin(), watch.lacking() != null, slowScore,
+        ModuleConfigs.engine(context.config()).openFilesMax());
   }
 
   /** The engine's gauges, as of a moment ago. */
@@ -484,12 +485,6 @@ public final class StoreDisk implements StoreStorage {
       sizes.add(new RegionSize(bytes, engine.approximateKeys(Family.WRITE, range)));
     }
     return sizes;
-  }
-
-  /** Memory that the engine has for itself, as of a moment ago. */
-  long engineBytes() {
-    EngineStats stats = engineStats;
-    return stats.memtableBytes() + stats.cacheBytes() + stats.tableReaderBytes();
   }
 
   /** What the Raft log still needs on disk, as of a moment ago. */

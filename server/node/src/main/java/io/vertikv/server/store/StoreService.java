@@ -242,7 +242,7 @@ public final class StoreService implements Service {
 
   /** For INFO and similar commands. */
   public ServerFacts facts() {
-    return new ProcessFacts(context, disk::engineBytes, disk::logBytes, gauges::replication, slots::map,
+    return new ProcessFacts(context, disk::engineStats, disk::logBytes, gauges::replication, slots::map,
         !member.isAlone() && context.config().server().clusterMode().reportsCluster(), version::number,
         new PlacementPages(loop, core.placement().client())::reply);
   }

@@ -75,8 +75,30 @@ function columns(session, page) {
   ];
 }
 
+const ofEngine = show => store => show(live(store).engine);
+const withHint = (value, hint) => html`${value}<div class="hint">${hint}</div>`;
+
+const ENGINE_COLUMNS = [
+  { title: 'Store', class: 'wide', cell: store => html`<strong>Store ${store.store}</strong>` },
+  { title: 'Compaction debt', class: 'number', cell: ofEngine(engine => bytes(engine.debtBytes)) },
+  { title: 'Writers slowed', class: 'number', cell: ofEngine(engine => percent(engine.slowedShare)) },
+  { title: 'Cache misses/s', class: 'number', cell: ofEngine(engine => withHint(short(engine.misses), `${short(engine.hits)} hits`)) },
+  { title: 'Of indexes and filters', class: 'number', cell: ofEngine(engine => short(engine.indexMisses)) },
+  { title: 'Blob files', class: 'number', cell: ofEngine(engine => withHint(bytes(engine.blobBytes), `${bytes(engine.garbageBytes)} garbage`)) },
+  { title: 'Files', class: 'number', cell: ofEngine(engine => withHint(count(engine.files), `${count(engine.filesMax)} may be open`)) },
+];
+
+/** A node of an older release does not report on its engine. */
+function Engines({ stores }) {
+  const rows = stores.filter(store => live(store).engine && !store.gateway);
+  return rows.length > 0 && html`
+    <${Card} title="Engines" hint="rates over the last minute">
+      <${Table} label="Engines" columns=${ENGINE_COLUMNS} rows=${rows} rowKey=${store => store.store} /><//>`;
+}
+
 export function Stores({ session }) {
   return html`<${Loaded} poll=${usePoll('api/stores')}>${page => html`
     <${Gaps} of=${page} />
-    <${Card}><${Table} label="Stores" columns=${columns(session, page)} rows=${page.stores} rowKey=${store => store.store} /><//>`}<//>`;
+    <${Card}><${Table} label="Stores" columns=${columns(session, page)} rows=${page.stores} rowKey=${store => store.store} /><//>
+    <${Engines} stores=${page.stores} />`}<//>`;
 }

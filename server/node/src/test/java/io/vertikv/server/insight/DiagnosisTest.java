@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiagnosisTest {
   private final MadeCluster cluster = new MadeCluster(4);
@@ -58,6 +59,12 @@ class DiagnosisTest {
           critical disk-full         | {"diskFull": "There is no room.", "diskCapacity": 1000}
           warning disk-low           | {"diskCapacity": 1000, "diskAvailable": 99}
           warning write-stall        | {"stalled": 1, "slowScore": 100}
+          warning write-stall        | {"stalled": 1, "engine": {"slowedShare": 1, "debtBytes": 300000000000}}
+          warning writers-slowed     | {"engine": {"slowedShare": 0.11, "debtBytes": 70000000000}}
+          info compaction-debt       | {"engine": {"debtBytes": 35000000000}}
+          info index-misses          | {"engine": {"misses": 1100, "indexMisses": 551}}
+          info blob-garbage          | {"engine": {"blobBytes": 4000000000, "garbageBytes": 2000000001}}
+          warning few-open-files     | {"engine": {"files": 257, "filesMax": 256}}
           warning disk-slow          | {"slowScore": 80}
           warning engine-errors      | {"engineErrors": 1}
           warning replicas-broken    | {"broken": 2}
@@ -86,6 +93,15 @@ class DiagnosisTest {
         """
             {"diskCapacity": 1000, "diskAvailable": 100, "slowScore": 79, "busyPercent": 90, "certificateExpiresAt": 1802000000000,
              "leases": [{"name": "a", "bytes": 5, "bytesMax": 10}]}"""));
+    assertEquals(List.of(), found());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{'slowedShare': 0.1, 'debtBytes': 34000000000, 'files': 256, 'filesMax': 256}",
+      "{'misses': 9000, 'indexMisses': 4500}", "{'misses': 9000, 'indexMisses': 8500}",
+      "{'blobBytes': 9000000000, 'garbageBytes': 4500000000}", "{'blobBytes': 1000000000, 'garbageBytes': 1000000000}"})
+  void anEngineWithinItsLimitsIsNoFinding(String engine) {
+    cluster.nodes.get(2L).put("engine", new JsonObject(engine.replace('\'', '"')));
     assertEquals(List.of(), found());
   }
 

@@ -76,6 +76,7 @@ class ConsoleBrowserTest {
     logIn("default", PASSWORD);
     browser.awaitElement(".chart canvas");
     show("Stores", "leads placement");
+    browser.awaitText("may be open");
     show("Heat map", "Load over the key space");
     show("Slow commands", SCRIPT + " " + IMAGE);
     show("Clients", "<b>bold</b>");

@@ -1,6 +1,7 @@
 package io.vertikv.proof.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
@@ -156,6 +157,16 @@ class ServerMetricsTest {
     assertEquals(0, scrape.figure("vertikv_placement_regions_in_state{state=\"missing-peer\"}"));
     assertEquals(0, scrape.figure("vertikv_placement_scheduler_paused{scheduler=\"replica-repair\"}"));
     assertEquals(1, scrape.figure(MERGE_PAUSED));
+  }
+
+  @Test
+  void infoHasTheEnginesFiguresOnlyOnRequest() {
+    assertTrue(scrape.figure("vertikv_engine_open_files_max") >= 256);
+    try (Jedis redis = new Jedis(node.host(), node.port(), 60_000)) {
+      String section = redis.info("rocksdb");
+      assertTrue(section.matches("(?s)# RocksDB\r\n.*\nall_mem_tables:[1-9].*\nvertikv_blob_file_bytes:0\r\n.*"), section);
+      assertFalse(redis.info().contains("# RocksDB"));
+    }
   }
 
   @Test
