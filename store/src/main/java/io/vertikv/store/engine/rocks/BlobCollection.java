@@ -18,8 +18,11 @@ final class BlobCollection {
   private static final int FILES_FREE = 1024;
   private static final int FILES_FREE_PER_TABLE = 16;
   private static final int FILE_COST_PART = 16;
+  /** A list is incomplete for a moment when a table is compacted away, and for good when one is damaged. */
+  private static final int INCOMPLETE_LOOKS_MAX = 60;
 
   private final RocksConfig config;
+  private int incompleteLooks;
 
   BlobCollection(RocksConfig config) { this.config = config; }
 
@@ -30,7 +33,8 @@ final class BlobCollection {
    */
   double share(TableList tables, long freeBytes, double present) {
     if (tables.blobFiles() == 0) return 0;
-    if (!tables.isComplete()) return present;
+    incompleteLooks = tables.isComplete() ? 0 : Math.min(incompleteLooks + 1, INCOMPLETE_LOOKS_MAX);
+    if (incompleteLooks > 0) return incompleteLooks < INCOMPLETE_LOOKS_MAX ? present : 0;
     // Without blob files for new tables, a collection puts the values back into the tables.
     boolean wanted = config.growth().blobBytesMin() == 0 || isWorthIt(tables, freeBytes, present > 0);
     if (!wanted) return 0;

@@ -16,6 +16,8 @@ final class BlobSample {
   private static final int KEYS_MAX = 512;
   static final int KEY_BYTES_MAX = 256;
   private static final long SPACING_BYTES_MIN = 16 << 10;
+  /** A table may refer to the blobs of many regions. It then has more than {@link #KEYS_MAX} keys. */
+  static final long SPACING_BYTES_MAX = 4 << 20;
 
   private final long oldestFile;
   /** The sampled keys, in order and without gaps, because a store has hundreds of thousands. */
@@ -36,7 +38,7 @@ final class BlobSample {
   /** The number of the oldest blob file that the table refers to; the largest number if it refers to none. */
   long oldestFile() { return oldestFile; }
 
-  /** Each end may be off by a 256th of all bytes. */
+  /** Each end may be off by a 256th of all bytes, and by {@link #SPACING_BYTES_MAX} at most. */
   long bytesIn(KeyRange range) {
     return (range.unbounded() ? bytes() : bytesBefore(range.end())) - bytesBefore(range.start());
   }
@@ -94,10 +96,8 @@ final class BlobSample {
       oldestFile = Math.min(oldestFile, file);
       sum += blobBytes;
       if (passes(sum - blobBytes, sum)) points.add(lastPoint());
-      while (points.size() >= KEYS_MAX) thinOut();
+      while (points.size() >= KEYS_MAX && spacing < SPACING_BYTES_MAX) thinOut();
     }
-
-    boolean isEmpty() { return sum == 0; }
 
     BlobSample build() {
       if (sum > (points.isEmpty() ? 0 : points.getLast().sum)) points.add(lastPoint());

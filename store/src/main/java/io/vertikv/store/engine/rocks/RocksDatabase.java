@@ -50,9 +50,8 @@ final class RocksDatabase {
     db = handles.db();
     families = handles.handles();
     RocksConfig config = options.config();
-    int inlineBytesMax = config.growth().blobBytesMin() == 0 ? Integer.MAX_VALUE : config.growth().blobBytesMin();
     for (Family family : Family.values())
-      catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling(), inlineBytesMax));
+      catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling()));
     tuning = new RocksTuning(db, handle(Family.WRITE), config, options.blobs(), options::limitMemtables);
     pacer = new WritePacer(db, families, config, options.background());
     vacated = new VacatedRanges(db, handle(Family.WRITE), catalogs.get(Family.WRITE));
@@ -121,13 +120,16 @@ final class RocksDatabase {
     }
   }
 
+  /** One compaction at most, so that the other work of a look goes on. */
   private void clearVacated() throws RocksDBException {
-    List<KeyRange> ranges;
     synchronized (reclaimer) {
-      ranges = vacated.dropTables(this::flush);
+      vacated.dropTables(this::flush);
     }
-    for (KeyRange range : ranges)
-      if (tombstones.get(Family.WRITE).isWorthClearing(range, sizes(Family.WRITE), freeBytes)) compact(Family.WRITE, range);
+    for (KeyRange range = vacated.nextDropped(); range != null; range = vacated.nextDropped()) {
+      if (!tombstones.get(Family.WRITE).isWorthClearing(range, sizes(Family.WRITE), freeBytes)) continue;
+      compact(Family.WRITE, range);
+      return;
+    }
   }
 
   private void compactDeleted(Family family, RocksTombstones found) throws RocksDBException {

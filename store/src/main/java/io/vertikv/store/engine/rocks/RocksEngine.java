@@ -16,7 +16,6 @@ import io.vertikv.store.engine.ReclaimOutcome;
 import io.vertikv.store.engine.TableFolder;
 import io.vertikv.store.engine.TableFormat;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public final class RocksEngine implements Engine {
   static RocksEngine open(Path folder, RocksConfig config, HealthListener listener, LongSupplier freeBytes) {
     RocksDB.loadLibrary();
     boolean room = freeBytes.getAsLong() > RocksOptions.compactionBytes(config);
-    RocksOptions options = new RocksOptions(config, room, hasBlobFiles(folder));
+    RocksOptions options = new RocksOptions(config, room, new BlobFolder(folder).oldest() != BlobFolder.NONE);
     try {
       return new RocksEngine(freeBytes, listener, options, folder, room);
     } catch (RocksDBException e) {
@@ -71,15 +70,6 @@ public final class RocksEngine implements Engine {
     } catch (EngineFailure e) {
       options.close();
       throw e;
-    }
-  }
-
-  private static boolean hasBlobFiles(Path folder) {
-    try (DirectoryStream<Path> blobs = Files.newDirectoryStream(folder, "*.blob")) {
-      return blobs.iterator().hasNext();
-    } catch (IOException newOrUnreadable) {
-      // Opening the database creates the folder, or says what is wrong with it.
-      return false;
     }
   }
 

@@ -201,6 +201,8 @@ final class RocksOptions implements AutoCloseable {
     options.setAvoidUnnecessaryBlockingIO(true);
     options.setMaxBackgroundJobs(config.backgroundJobs()).setMaxOpenFiles(config.openFilesMax());
     options.setMaxSubcompactions(Math.max(1, config.backgroundJobs() / JOBS_PER_SUBCOMPACTION));
+    // RocksDB reads blobs one by one also in a scan. Without this advice the kernel notices the runs in each file, and reads ahead.
+    options.setAdviseRandomOnOpen(false);
     options.setBytesPerSync(MIB).setMaxManifestFileSize(64 * MIB);
     options.setInfoLogLevel(InfoLogLevel.INFO_LEVEL).setMaxLogFileSize(16 * MIB).setKeepLogFileNum(4);
     options.setWriteBufferManager(memtables);

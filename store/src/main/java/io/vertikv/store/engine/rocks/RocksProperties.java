@@ -27,9 +27,12 @@ final class RocksProperties {
 
   EngineStats read(WritePacer pacer, List<TableList> tables) throws RocksDBException {
     long blobFileBytes = sum("total-blob-file-size");
+    long garbage = tables.stream().mapToLong(TableList::blobGarbageBytes).sum();
+    // RocksDB counts no garbage for the tables that are dropped.
+    long uncountedGarbage = Math.max(0, garbage - sum("live-blob-file-garbage-size"));
     EngineStats.Load load = new EngineStats.Load(
         tables.stream().mapToLong(list -> list.all().size() + list.blobFiles()).sum(), blobFileBytes,
-        tables.stream().mapToLong(TableList::blobGarbageBytes).sum(),
+        garbage,
         ticker(TickerType.BLOCK_CACHE_INDEX_ADD) + ticker(TickerType.BLOCK_CACHE_FILTER_ADD), pacer.pressure(),
         pacer.slowedNanos() + TimeUnit.MICROSECONDS.toNanos(ticker(TickerType.STALL_MICROS)),
         options.background().getTotalBytesThrough());
@@ -37,7 +40,7 @@ final class RocksProperties {
     return new EngineStats(sum("size-all-mem-tables"), options.cache().getUsage(), options.cache().getPinnedUsage(),
         sum("estimate-table-readers-mem"), sum("estimate-pending-compaction-bytes"), one("num-running-flushes"),
         one("num-running-compactions"), stall(), level0FilesMax(), sum("total-sst-files-size") + blobFileBytes,
-        sum("estimate-live-data-size"), one("background-errors"),
+        Math.max(0, sum("estimate-live-data-size") - uncountedGarbage), one("background-errors"),
         ticker(TickerType.BLOCK_CACHE_HIT) + ticker(TickerType.BLOB_DB_CACHE_HIT),
         ticker(TickerType.BLOCK_CACHE_ADD) + ticker(TickerType.BLOB_DB_CACHE_ADD), writes.get(), writtenRows.get(), load);
   }

@@ -53,6 +53,7 @@ final class RocksReclaimer {
   private static final int ROOM_FACTOR = 2;
   private static final int PATH = 0;
   private static final int LOOKS_PER_DROP = 10;
+  private static final int BLOB_REST_LOOKS = 30;
 
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
@@ -68,6 +69,7 @@ final class RocksReclaimer {
   /** There were steps since dead tables were looked for last. */
   private boolean stepped;
   private int ends;
+  private int blobRestLooks;
 
   /**
    * @param level that takes the result
@@ -184,24 +186,41 @@ final class RocksReclaimer {
     long roomBytes = freeBytes.getAsLong() - SPARE_BYTES;
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < families.size(); i++) steps(families.get(i), catalogs.get(i).current(), steps);
-    double blobShare = steps.isEmpty() ? blobStep(roomBytes, steps) : 0;
     Optional<Step> least = steps.stream().min(Comparator.comparingLong(Step::bytes));
-    blocked = least.isPresent() && least.get().bytes() > roomBytes / ROOM_FACTOR;
-    if (least.isEmpty()) return ReclaimOutcome.NOTHING;
+    blocked = least.isPresent() && ROOM_FACTOR * least.get().bytes() > roomBytes;
+    if (least.isEmpty()) return blobStep(roomBytes);
     if (blocked) return ReclaimOutcome.NO_ROOM;
-    tuning.collectBlobs(blobShare);
+    tuning.collectBlobs(0);
     run(least.get());
     return ReclaimOutcome.SOME;
   }
 
-  /** Adds the rewriting of a table that refers to the oldest blob file, if there is garbage. Returns the share of files to collect. */
-  private double blobStep(long roomBytes, List<Step> steps) throws RocksDBException {
-    TableList tables = catalogs.get(Family.WRITE.ordinal()).current();
+  /** If there is garbage, rewrites a table that refers to the oldest blob file. */
+  private ReclaimOutcome blobStep(long roomBytes) throws RocksDBException {
+    TableCatalog catalog = catalogs.get(Family.WRITE.ordinal());
+    TableList tables = catalog.current();
     long garbageMin = Math.max(MIB, (long) (tables.blobFileBytes() * BlobCollection.STOP_SHARE_IF_SHORT));
-    if (!tables.isComplete() || tables.blobGarbageBytes() < garbageMin) return 0;
-    tables.all().stream().min(Comparator.comparingLong(table -> table.blobs().oldestFile()))
-        .ifPresent(table -> steps.add(new Step(families.get(Family.WRITE.ordinal()), table.level(), List.of(table), 0)));
-    return BlobCollection.shareThatFits(tables, roomBytes);
+    Optional<LiveTable> oldest = tables.all().stream().min(Comparator.comparingLong(table -> table.blobs().oldestFile()));
+    if (oldest.isEmpty() || !tables.isComplete() || tables.blobGarbageBytes() < garbageMin) return ReclaimOutcome.NOTHING;
+    if (blobRestLooks > 0) {
+      blobRestLooks--;
+      return ReclaimOutcome.NOTHING;
+    }
+    LiveTable table = oldest.get();
+    double share = BlobCollection.shareThatFits(tables, roomBytes);
+    long copiedBytes = (long) (share * Math.min(tables.sums().blobBytes(), ROOM_FACTOR * table.blobs().bytes()));
+    blocked = ROOM_FACTOR * table.size() + copiedBytes > roomBytes;
+    if (blocked) return ReclaimOutcome.NO_ROOM;
+    tuning.collectBlobs(share);
+    run(new Step(families.get(Family.WRITE.ordinal()), table.level(), List.of(table), 0));
+    // A version that only a snapshot can read is in no sample, and may keep an older file. Then the step has copied nothing.
+    long file = table.blobs().oldestFile();
+    if (referring(catalog.current(), file) >= referring(tables, file)) blobRestLooks = BLOB_REST_LOOKS;
+    return ReclaimOutcome.SOME;
+  }
+
+  private static long referring(TableList tables, long blobFile) {
+    return tables.all().stream().filter(table -> table.blobs().oldestFile() == blobFile).count();
   }
 
   private void run(Step step) throws RocksDBException {

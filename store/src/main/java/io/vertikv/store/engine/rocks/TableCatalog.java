@@ -1,5 +1,6 @@
 package io.vertikv.store.engine.rocks;
 
+import io.vertikv.store.engine.Family;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +40,6 @@ final class TableCatalog {
   private final ColumnFamilyHandle family;
   private final Path folder;
   private final Options reading;
-  private final int inlineBytesMax;
   private final SampleFiles samples;
   private final ReentrantLock listing = new ReentrantLock();
   private final AtomicInteger restSeconds = new AtomicInteger();
@@ -51,13 +51,11 @@ final class TableCatalog {
   private long version = -1;
   private long sampledEntries;
 
-  /** @param inlineBytesMax the longest value that new tables hold themselves */
-  TableCatalog(RocksDB db, ColumnFamilyHandle family, Path folder, Options reading, int inlineBytesMax) {
+  TableCatalog(RocksDB db, ColumnFamilyHandle family, Path folder, Options reading) {
     this.db = db;
     this.family = family;
     this.folder = folder;
     this.reading = reading;
-    this.inlineBytesMax = inlineBytesMax;
     samples = new SampleFiles(folder);
   }
 
@@ -101,8 +99,8 @@ final class TableCatalog {
     long blobFileBytes = property("live-blob-file-size");
     newestTable = tables.stream().mapToLong(LiveTable::number).max().orElse(newestTable);
     sampledEntries = 0;
-    boolean complete = examine(tables, blobFiles > 0);
-    if (blobFiles > 0 || known().blobFiles() > 0) samples.keepOnly(examined.keySet());
+    boolean complete = examine(tables, blobFiles > 0 ? new BlobFolder(folder) : null);
+    if (family.getID() == Family.WRITE.id()) samples.keepOnly(examined.keySet());
     list = new TableList(tables, blobFiles, blobFileBytes, complete);
     version = now;
     restSeconds.set((int) Math.min(REST_SECONDS_MAX,
@@ -110,8 +108,12 @@ final class TableCatalog {
     return list;
   }
 
-  /** Replaces each table by one with its counts and blobs. False: a table could not be read. */
-  private boolean examine(List<LiveTable> tables, boolean hasBlobs) {
+  /**
+   * Replaces each table by one with its counts and blobs. False: a table could not be read.
+   *
+   * @param blobFolder null if the family has no blob files
+   */
+  private boolean examine(List<LiveTable> tables, BlobFolder blobFolder) {
     // The tables of the upper levels are the first to be compacted away.
     tables.sort(Comparator.comparingInt(LiveTable::level));
     Map<Long, Counts> counts = missingCounts(tables);
@@ -121,7 +123,7 @@ final class TableCatalog {
       LiveTable table = tables.get(i);
       LiveTable before = examined.get(table.number());
       try {
-        if (before == null) before = examined(table, counts.get(table.number()), hasBlobs);
+        if (before == null) before = examined(table, counts.get(table.number()), blobFolder);
       } catch (RocksDBException unread) {
         // Whoever reads or checks a damaged table reports the damage.
         LOG.debug("{} is gone or damaged: {}", table.name(), unread.getMessage());
@@ -149,13 +151,13 @@ final class TableCatalog {
     return counts;
   }
 
-  private LiveTable examined(LiveTable table, Counts known, boolean hasBlobs) throws RocksDBException {
+  private LiveTable examined(LiveTable table, Counts known, BlobFolder blobFolder) throws RocksDBException {
     Counts counts = table.numEntries() > 0
         ? new Counts(table.numEntries(), table.numDeletions())
         : known != null ? known : counts(table);
-    BlobSample blobs = hasBlobs ? samples.read(table) : BlobSample.NONE;
+    BlobSample blobs = blobFolder == null ? BlobSample.NONE : samples.read(table);
     if (blobs == null) {
-      blobs = BlobSampler.of(folder.resolve(table.name()), reading, inlineBytesMax);
+      blobs = BlobSampler.of(folder.resolve(table.name()), reading, blobFolder);
       samples.write(table, blobs);
       sampledEntries += counts.entries;
     }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
@@ -79,6 +80,29 @@ class BlobFilesTest {
       assertTrue(samples.size() > 0);
       if (start == 1) for (Path sample : samples) Files.write(sample, new byte[]{1, 2, 3, 4, 5, 6});
     }
+  }
+
+  /** The member of a large set is a row of the form 1 | timestamp. */
+  @Test
+  void aRowThatLooksLikeAReferenceIsNotCounted() {
+    try (RocksEngine engine = RocksEngine.open(folder, BLOBS)) {
+      EngineBatch members = new EngineBatch();
+      for (int row = 0; row < ROWS; row++)
+        members.put(Family.WRITE, key(row), new ByteWriter().u8(1).u64(1_798_880_000_000L + 977L * row << 18).toByteArray());
+      engine.write(members);
+      put(engine, range(ROWS, ROWS + 2), 0, MIB);
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      assertBytes(2 * MIB + 200_000, engine, KeyRange.ALL);
+    }
+  }
+
+  @Test
+  void aTableWithTheBlobsOfManyRegionsTellsThemApart() {
+    BlobSample.Builder builder = new BlobSample.Builder();
+    for (int row = 0; row < 600_000; row++) builder.add(key(row), key(row).length, 20, 100_000);
+    BlobSample sample = builder.build();
+    for (int from = 0; from < 600_000; from += 1_000)
+      assertEquals(100e6, sample.bytesIn(RandomRows.range(from, from + 1_000)), 2.0 * BlobSample.SPACING_BYTES_MAX);
   }
 
   @Test

@@ -77,6 +77,24 @@ class VacatedRangesTest {
     }
   }
 
+  /** As in a cluster, where a store has every other region. One gap has a row, and in one an old row lies under its deletion. */
+  @Test
+  void tablesAreDroppedAcrossEmptyGaps() {
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES)) {
+      put(engine, RandomRows.shuffled(ROWS).filter(row -> row / 100 % 2 == 0 || row == 3_150 || row == 3_350), 0, BYTES);
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      engine.compactDeleted();
+      engine.write(new EngineBatch().delete(Family.WRITE, key(3_350)));
+      for (int from = 0; from < ROWS; from += 200) engine.write(new EngineBatch().vacate(range(from, from + 100)));
+      engine.compactDeleted();
+      assertRowsOnDisk(0, engine);
+    }
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES)) {
+      check(engine, IntStream.of(3_150), 0, BYTES);
+      assertGone(engine, IntStream.range(0, ROWS).filter(row -> row != 3_150));
+    }
+  }
+
   @Test
   void anOlderSnapshotKeepsTheTablesUntilItIsClosed() {
     try (RocksEngine engine = filled()) {
