@@ -76,12 +76,13 @@ final class VolumeProbes {
     run(KeyJob.range(Verb.GET, plan.keys(), Math.max(0, keyCount - SAMPLED_KEYS), keyCount), plan.pipelining());
   }
 
-  /** Regions report now and then, so a wrong count gets some time to become right. */
+  /** Regions are measured every ten seconds, so a wrong count gets some time to become right. */
   private long placementKeys() throws IOException, InterruptedException {
-    Poll.until(patience(), POLL_MILLIS, () -> {
+    boolean right = Poll.until(patience(), POLL_MILLIS, () -> {
       VolumeNode.PlacementCounts counts = node.placement();
       return counts.complete() && Math.abs(counts.keys() - keyCount) <= COUNT_TOLERANCE * keyCount;
     });
+    if (!right) out.println("  placement's count is still wrong by over a tenth after " + patience().toSeconds() + " s");
     return node.placement().keys();
   }
 

@@ -57,6 +57,23 @@ class TrialCommandTest {
   }
 
   @Test
+  void volumeRefusesWrongSizesAndParts() {
+    """
+        --sizes 0                         | --sizes = 0.0: must be from 0.001 to 100000
+        --sizes 10,1                      | --sizes = 1.0: must be at least 0.001 more than the size before it
+        --probe-at 5                      | --probe-at = 5.0: must be one of the sizes
+        --only get                        | --only = get: must be one of load, restart, scan, cold-get,
+        --only reopen                     | the part reopen needs --baseline
+        --baseline-up-to 1                | need --baseline
+        --baseline x --baseline-up-to 0.5 | --baseline-up-to = 0.5: must be at least the first size
+        --batch 0                         | --batch = 0: must be from 1 to 2000
+        """.lines().map(line -> line.split(" +\\| ")).forEach(row -> {
+      String said = run(ExitCode.USAGE, "trial volume " + row[0]);
+      assertTrue(said.contains(row[1]), said);
+    });
+  }
+
+  @Test
   void theSubcommandsOfScaleRefuseWrongSizesAndMisplacedOptions() {
     """
         regions --small 1                     | --small = 1: must be from 2 to 16383
