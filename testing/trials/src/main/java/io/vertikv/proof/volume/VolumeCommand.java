@@ -101,7 +101,8 @@ public final class VolumeCommand extends TrialCommand {
 
     VolumeReport report = new VolumeReport(own, earlier);
     try {
-      VolumeTrial trial = new VolumeTrial(new VolumeTrial.Candidate(Program.own(Main.class), ownSettings, plan, own), folder, out);
+      VolumeTrial trial = new VolumeTrial(new VolumeTrial.Candidate(Program.own(Main.class), ownSettings, plan, own),
+          folder, out);
       if (baseline != null)
         trial.runBaseline(new VolumeTrial.Candidate(Program.of(OlderBuild.of(baseline, out)), baselineSettings,
             baselineUpTo == null ? plan : plan.upTo(bytes(baselineUpTo)), earlier));
