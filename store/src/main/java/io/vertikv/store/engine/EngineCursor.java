@@ -24,10 +24,17 @@ public interface EngineCursor extends AutoCloseable {
    */
   default void limitDeleted() {}
 
+  /** How many deleted entries the moves have stepped over since {@link #limitDeleted}. */
+  default long deletedPassed() { return 0; }
+
   /** The entry's key and value; owned by the caller; valid only after a move that returned true. */
   byte[] key();
 
+  /** A move does not read a large value, so this may read the disk, or throw as a move does. */
   byte[] value();
+
+  /** True if the entry's value lies apart from its key, and {@link #value} would cost a read of its own. */
+  default boolean isValueUnread() { return false; }
 
   /** The value for a caller that copies only a part of it: the span is valid until the next call of this cursor. */
   default Span value(Span into) {

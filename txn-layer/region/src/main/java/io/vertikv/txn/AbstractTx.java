@@ -2,6 +2,7 @@ package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -51,6 +52,10 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
     long value = counter(counter);
     if (value != 0) count(counter, -value);
   }
+
+  /** Only a transaction on a snapshot can tell. */
+  @Override
+  public Optional<List<byte[]>> overdue(long nowMillis, int keysMax) { return Optional.empty(); }
 
   @Override
   public boolean settingsMayBeStale() { return false; }

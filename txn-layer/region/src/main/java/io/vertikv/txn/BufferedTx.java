@@ -191,6 +191,12 @@ public abstract class BufferedTx extends AbstractTx {
       public Span value(Span into) { return cursor.value(into); }
 
       @Override
+      public boolean isValueUnread() { return cursor.isValueUnread(); }
+
+      @Override
+      public long deletedPassed() { return cursor.deletedPassed(); }
+
+      @Override
       public void close() { cursor.close(); }
     };
   }

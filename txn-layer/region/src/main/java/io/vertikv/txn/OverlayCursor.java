@@ -17,10 +17,14 @@ public final class OverlayCursor implements Cursor {
   private final int sign;
   /** Taken from the overlay, and not yet passed; null: none is. */
   private Entry ahead;
-  private boolean belowValid;
-  private boolean started;
+  /** The cursor below moves only when its next row is needed, so that its value can be read on demand. */
+  private boolean belowUsed = true;
+  /** Where the cursor below stands; null: at its end. */
+  private byte[] belowKey;
   private byte[] key;
+  /** Null: the row is that of the cursor below. */
   private byte[] value;
+  private long deleted;
 
   /** @param entries in the order of the direction */
   public OverlayCursor(List<Entry> entries, Cursor below, Direction direction) {
@@ -36,29 +40,24 @@ public final class OverlayCursor implements Cursor {
 
   @Override
   public boolean next() {
-    if (!started) {
-      started = true;
-      belowValid = below.next();
-    }
     while (true) {
+      if (belowUsed) belowKey = below.next() ? below.key() : null;
       if (ahead == null && entries.hasNext()) ahead = entries.next();
-      boolean overValid = ahead != null;
-      if (!overValid && !belowValid) return false;
-      int order = !overValid ? 1 : !belowValid ? -1 : sign * Arrays.compareUnsigned(ahead.key(), below.key());
+      int order = ahead == null ? 1 : belowKey == null ? -1 : sign * Arrays.compareUnsigned(ahead.key(), belowKey);
+      belowUsed = belowKey != null && order >= 0;
       if (order > 0) {
-        key = below.key();
-        value = below.value();
-        belowValid = below.next();
-        return true;
+        key = belowKey;
+        value = null;
+        return belowKey != null;
       }
       Entry entry = ahead;
       ahead = null;
-      if (order == 0) belowValid = below.next();
       if (entry.value() != null) {
         key = entry.key();
         value = entry.value();
         return true;
       }
+      deleted++;
     }
   }
 
@@ -66,7 +65,13 @@ public final class OverlayCursor implements Cursor {
   public byte[] key() { return key; }
 
   @Override
-  public byte[] value() { return value; }
+  public byte[] value() { return value == null ? below.value() : value; }
+
+  @Override
+  public boolean isValueUnread() { return value == null && below.isValueUnread(); }
+
+  @Override
+  public long deletedPassed() { return deleted + below.deletedPassed(); }
 
   @Override
   public void close() { below.close(); }

@@ -3,6 +3,7 @@ package io.vertikv.txn;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.lease.RetentionLeases;
+import java.util.List;
 import java.util.Optional;
 
 /** What a {@link Tx} sees of its region as a whole: range, indexes, counters and settings. For the operation's thread. */
@@ -29,6 +30,12 @@ public interface RegionAccess {
    * @param fromKey reminders at {@code fromMillis} with a smaller key are skipped; empty: none is
    */
   Cursor due(long fromMillis, byte[] fromKey, long untilMillis);
+
+  /**
+   * The keys of all reminders in the engine whose time is before this one, in the same state of the engine as scans read. Empty if there are
+   * more than {@code keysMax}, or if this transaction cannot tell at a bounded cost.
+   */
+  Optional<List<byte[]>> overdue(long nowMillis, int keysMax);
 
   /** The sum of what was {@linkplain Tx#count counted}. */
   long counter(int counter);

@@ -420,6 +420,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   }
 
   @Override
+  public Optional<List<byte[]>> overdue(long nowMillis, int keysMax) { return Optional.empty(); }
+
+  @Override
   public void countKey(byte[] key, int counter, long delta) { count(counter, delta); }
 
   @Override

@@ -14,6 +14,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>Small values lie header by header, and the walk is one step each. Between two headers the walk seeks past the parts of a
  * large value, and after {@link #STEPS_MAX} parts that wait for the garbage collection.
+ *
+ * <p>A header that lies in a blob file is read only for its type or its TTL, or if {@link OverdueKeys} cannot tell that it is alive.
  */
 public final class KeyScan implements AutoCloseable {
   /** All places are below: 14 bits of slot, 32 of position. */
@@ -22,40 +24,55 @@ public final class KeyScan implements AutoCloseable {
   private static final int STEPS_MAX = 8;
   /** A page ends after so many rows that are no headers, such as the parts of deleted values. */
   private static final int GARBAGE_ROWS_MAX = 4096;
+  /** The regions that one call passes share so many deleted rows, each by its part of the places. */
+  public static final int DELETED_ROWS_OF_CALL_MAX = 1 << 15;
+  /** The least share. A call passes at most 1,024 regions. */
+  private static final int DELETED_ROWS_OF_REGION_MIN = 32;
   private static final int FAIR_STEPS = 16;
   /** How often a random key may turn out to be dead before the walk goes on to the next living one. */
   private static final int RANDOM_TRIES = 16;
 
   private final Tx tx;
-  private final byte[] end;
+  /** For a page, all of its database. */
+  private final KeyRange range;
   private Cursor cursor;
   private byte[] at;
+  /** Null: it was not read. */
   private Header header;
+  /** Null until it is needed. */
+  private OverdueKeys overdue;
   private int garbageRows;
 
-  private KeyScan(Tx tx, KeyRange range) { this(tx, range.end(), tx.scan(range, Direction.FORWARD)); }
+  private KeyScan(Tx tx, KeyRange range) { this(tx, range, tx.scan(range, Direction.FORWARD)); }
 
-  private KeyScan(Tx tx, byte[] end, Cursor cursor) {
+  private KeyScan(Tx tx, KeyRange range, Cursor cursor) {
     this.tx = tx;
-    this.end = end;
+    this.range = range;
     this.cursor = cursor;
   }
 
   /** As {@link #from}, but it may end early among many deleted keys: see {@link #nextPlace}. */
   public static KeyScan page(Tx tx, int db, long place) {
-    byte[] end = RedisKeys.database(db).end();
-    PageCursor.Layout layout = new PageCursor.Layout(PLACES, at -> startOf(db, at), KeyScan::placeOf, end);
-    return new KeyScan(tx, end, new PageCursor(tx, layout, place));
+    KeyRange database = RedisKeys.database(db);
+    PageCursor.Layout layout = new PageCursor.Layout(PLACES, at -> startOf(db, at), KeyScan::placeOf, database.end());
+    return new KeyScan(tx, database, new PageCursor(tx, layout, place));
   }
 
   /** Once {@link #next} has said false: where the walk goes on, or 0 if nothing is left. */
   public long nextPlace() {
     if (!(cursor instanceof PageCursor page)) return 0;
-    if (page.nextPosition() != 0 || !page.wasSlow()) return page.nextPosition();
-    // The call would go on in the next region, and do as much work there.
+    if (page.nextPosition() != 0) return page.nextPosition();
     KeyRange region = tx.region().range();
-    boolean endsInDatabase = !region.unbounded() && Arrays.compareUnsigned(region.end(), end) < 0;
-    return endsInDatabase && beginsPlace(region.end()) ? placeOf(region.end()) : 0;
+    boolean endsInDatabase = !region.unbounded() && range.contains(region.end());
+    if (!endsInDatabase || !beginsPlace(region.end())) return 0;
+    // With 0 the call goes on in the next region, and may do as much work there.
+    return page.wasSlow() || page.deletedPassed() > deletedRowsMax(region) ? placeOf(region.end()) : 0;
+  }
+
+  /** Of a region that ends in the database. */
+  private long deletedRowsMax(KeyRange region) {
+    long places = placeOf(region.end()) - (range.contains(region.start()) ? placeOf(region.start()) : 0);
+    return Math.max(DELETED_ROWS_OF_REGION_MIN, DELETED_ROWS_OF_CALL_MAX * places / PLACES);
   }
 
   /** Headers from a place on, which is below {@link #PLACES}. */
@@ -103,7 +120,7 @@ public final class KeyScan implements AutoCloseable {
     while (cursor.next()) {
       at = cursor.key();
       if (RedisKeys.isHeader(at)) {
-        header = Header.decode(cursor.value());
+        if (!cursor.isValueUnread()) header = Header.decode(cursor.value());
         return true;
       }
       if (++garbageRows == GARBAGE_ROWS_MAX && cursor instanceof PageCursor page) page.end();
@@ -121,22 +138,28 @@ public final class KeyScan implements AutoCloseable {
       return;
     }
     cursor.close();
-    cursor = tx.scan(new KeyRange(RedisKeys.behind(at), end), Direction.FORWARD);
+    cursor = tx.scan(new KeyRange(RedisKeys.behind(at), range.end()), Direction.FORWARD);
   }
 
   /** False when the key has expired and only its record is left. */
   public boolean alive() {
-    return KeyEntry.isAlive(tx, at, header);
+    if (header == null && overdue == null) overdue = new OverdueKeys(tx);
+    return header == null && overdue.provesAlive(at) || KeyEntry.isAlive(tx, at, header());
+  }
+
+  private Header header() {
+    if (header == null) header = Header.decode(cursor.value());
+    return header;
   }
 
   /** What the client calls the key. */
   public byte[] name() { return RedisKeys.keyOf(at).name(); }
 
-  public ValueType type() { return header.type(); }
+  public ValueType type() { return header().type(); }
 
   int db() { return RedisKeys.keyOf(at).db(); }
 
-  long expireAtMillis() { return header.expireAtMillis(); }
+  long expireAtMillis() { return header().expireAtMillis(); }
 
   public long place() { return (long) RedisKeys.slotOf(at) << 32 | RedisKeys.positionOf(at); }
 

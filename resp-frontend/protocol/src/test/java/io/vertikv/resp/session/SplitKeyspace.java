@@ -379,6 +379,9 @@ public final class SplitKeyspace implements RegionGateway {
     }
 
     @Override
+    public Optional<List<byte[]>> overdue(long nowMillis, int keysMax) { return Optional.empty(); }
+
+    @Override
     public Cursor scanBounded(KeyRange range) { return scan(range, Direction.FORWARD); }
 
     @Override

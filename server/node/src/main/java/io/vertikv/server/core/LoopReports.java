@@ -58,7 +58,7 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
     loop = ports.links().background(owner.loop());
     StoreStorage storage = ports.storage();
     sizes = new RegionSizes(loop, storage.workers(), storage::sizes, this::measured);
-    splits = new SplitRunner(loop, storage.workers(), storage.engine(), ports.config().units(), searching);
+    splits = new SplitRunner(loop, storage.longWorkers(), storage.engine(), ports.config().units(), searching);
     reporter = new RegionReporter(loop, this, ports.version(), sender);
     owner.observeWith(this);
     changed(owner.regions());

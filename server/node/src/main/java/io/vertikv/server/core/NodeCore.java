@@ -132,7 +132,7 @@ public final class NodeCore {
     Loop home = ports.links().background(ports.links().home());
     ConsistencyChecks opened = new ConsistencyChecks(
         new ConsistencyChecks.Environment(ports.store(), home, ports.links().transport(home), ports.storage().engine(),
-            ports.storage().workers(), store.host(), ports.config().check(),
+            ports.storage().longWorkers(), store.host(), ports.config().check(),
             region -> routing != null && routing.replicas().leaderOf(region) == ports.store(),
             damagedTables::awaitsEngine),
         quarantine, store.conditions());

@@ -68,7 +68,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
         links.home(),
         links.background(links.home()), links::transport, routing.home(), routing::others, links::canAsk,
         probe.changes(store.host().changes()),
-        ports.storage().scriptWorkers());
+        ports.storage().clientWorkers().scripts());
     for (NodeFeature feature : features) {
       feature.attach(frontEnd, host);
       feature.handlers().forEach(store::handle);

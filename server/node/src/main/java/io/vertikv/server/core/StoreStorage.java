@@ -16,6 +16,7 @@ import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.txn.coordinate.BlockingWorkers;
+import io.vertikv.txn.region.replica.ClientWorkers;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -48,16 +49,18 @@ public interface StoreStorage {
   /** The entries in which the last two runs of the process have ended. */
   List<ApplyMarks.Mark> fatalEntries();
 
-  /** For cold reads and other short blocking work. */
+  /** For short jobs that others wait for, such as reads of the log and small records. */
   Executor workers();
+
+  /** For jobs that read or write much of a region: snapshots, checks, searches for a split, erasures. */
+  Executor longWorkers();
+
+  ClientWorkers clientWorkers();
 
   /** Runs tasks of the start, which may block, and returns when all have ended. Throws what a task has thrown. */
   default void runAll(List<Runnable> tasks) {
     tasks.forEach(Runnable::run);
   }
-
-  /** For slow scripts in one region. */
-  Executor scriptWorkers();
 
   /** For slow scripts over several regions, which wait for other threads. */
   BlockingWorkers wideScriptWorkers();

@@ -262,6 +262,14 @@ public final class ServerMetrics implements MultiCollector {
           now -> now.store().engine().backgroundErrors()));
 
   private static final List<MetricFamily<?>> DISK = List.of(
+      gauge("vertikv_cold_reads_running", "Keys that are being read from the disk, at most engine.read-depth.",
+          now -> now.store().disk().coldReads().running()),
+      gauge("vertikv_cold_reads_waiting", "Keys that wait to be read from the disk.",
+          now -> now.store().disk().coldReads().waiting()),
+      counter("vertikv_cold_reads", "Keys read by the pool for cold reads.",
+          now -> now.store().disk().coldReads().reads()),
+      counter("vertikv_cold_read_seconds", "Duration of these reads, excluding waits.",
+          now -> now.store().disk().coldReads().nanos() / 1e9),
       gauge("vertikv_disk_capacity_bytes", "Size of the file system of the data folder.",
           now -> now.store().disk().capacityBytes()),
       gauge("vertikv_disk_used_bytes", "Space taken by RocksDB's tables and the Raft log.",

@@ -9,6 +9,7 @@ import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.history.HistoryDemands;
+import io.vertikv.txn.region.execute.ColdReads;
 import io.vertikv.txn.region.execute.RegionStats;
 import io.vertikv.txn.region.merge.MergeCounters;
 import java.util.List;
@@ -30,7 +31,7 @@ public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine
    * @param engineFilesMax how many files the engine may keep open
    */
   public record OfDisk(long capacityBytes, long usedBytes, long freeBytes, long freeBytesMin, boolean full,
-      int slowScore, int engineFilesMax) {}
+      int slowScore, int engineFilesMax, ColdReads.Readings coldReads) {}
 
   /**
    * What only the loops of the regions may look at; figures of several are added up.

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The threads of slow scripts, apart from the workers for cold reads. There are two pools, because a script over several regions may wait for a region
+ * The threads of slow scripts, apart from the {@link StoreThreads}. There are two pools, because a script over several regions may wait for a region
  * whose own script still waits for a thread. The queues are bounded by the limits on operations in flight.
  */
 final class ScriptWorkers implements BlockingWorkers {

@@ -48,6 +48,7 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.coordinate.BlockingWorkers;
+import io.vertikv.txn.region.replica.ClientWorkers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -62,8 +63,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -72,7 +71,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a store has on disk, and the threads that touch it: the Raft log with its writer, the engine with an apply thread for each loop,
- * workers for cold reads.
+ * and the {@link StoreThreads}.
  *
  * <pre>
  * DATA/log        segments of the Raft log
@@ -99,6 +98,7 @@ public final class StoreDisk implements StoreStorage {
   private final SnapshotStore snapshots;
   private final ApplyMarksFile marksFile;
   private final Map<Loop, ApplyWorker> applies = new ConcurrentHashMap<>();
+  private final StoreThreads pools;
   private final ExecutorService workers;
   private final ScriptWorkers scriptWorkers;
   private final LogCompactor keeper;
@@ -131,8 +131,8 @@ public final class StoreDisk implements StoreStorage {
     this.device = device;
     this.log = log;
     int threads = Math.max(WORKERS_MIN, context.config().server().eventLoops());
-    this.workers = Executors.newFixedThreadPool(threads, Thread.ofPlatform().daemon().name("worker-", 0)
-        .uncaughtExceptionHandler((thread, failure) -> context.fatal().accept(failure)).factory());
+    this.pools = new StoreThreads(engine, threads, context.config().engine().readDepth(), context.fatal());
+    this.workers = pools.shortJobs();
     this.scriptWorkers = new ScriptWorkers(threads, context.fatal());
     this.keeper = new LogCompactor(engine, workers, log::liveBytes, this::logBytesMax, () -> roomToFlush);
   }
@@ -353,7 +353,10 @@ public final class StoreDisk implements StoreStorage {
   }
 
   @Override
-  public Executor scriptWorkers() { return scriptWorkers.oneRegion(); }
+  public Executor longWorkers() { return pools.longJobs(); }
+
+  @Override
+  public ClientWorkers clientWorkers() { return new ClientWorkers(pools.coldReads(), pools.commands(), scriptWorkers.oneRegion()); }
 
   @Override
   public BlockingWorkers wideScriptWorkers() { return scriptWorkers; }
@@ -409,7 +412,7 @@ public final class StoreDisk implements StoreStorage {
     if (!givingBack.compareAndSet(false, true)) return;
     boolean lacked = saving;
     saving = lacks;
-    workers.execute(() -> {
+    pools.space().execute(() -> {
       try {
         if (lacks) giveBack();
         else if (lacked) engine.hasRoom();
@@ -443,7 +446,7 @@ public final class StoreDisk implements StoreStorage {
     StoreReport.Disk now = space;
     return new StoreReadings.OfDisk(now.capacity(), now.used(), lastFreeBytes,
         context.config().storage().freeBytesMin(), watch.lacking() != null, slowScore,
-        ModuleConfigs.engine(context.config()).openFilesMax());
+        ModuleConfigs.engine(context.config()).openFilesMax(), pools.coldReads().readings());
   }
 
   /** The engine's gauges, as of a moment ago. */
@@ -505,9 +508,8 @@ public final class StoreDisk implements StoreStorage {
     engine.endCompactions();
     if (!scriptWorkers.close(WORKERS_END_SECONDS))
       LOG.warn("scripts still run {} s after the end of the service", WORKERS_END_SECONDS);
-    workers.shutdown();
-    if (!workers.awaitTermination(WORKERS_END_SECONDS, TimeUnit.SECONDS))
-      LOG.warn("cold reads are still running {} s after the service stopped", WORKERS_END_SECONDS);
+    if (!pools.close(WORKERS_END_SECONDS))
+      LOG.warn("workers are still running {} s after the service stopped", WORKERS_END_SECONDS);
     try (engine) {
       if (!context.lifetime().hasFailed()) flush("the next start replays the log");
     } finally {

@@ -205,7 +205,7 @@ public final class StoreService implements Service {
 
   private SnapshotTransfer openSnapshots(Loop at, LoopGroups groups, GroupSnapshots.Bounds bounds) {
     GroupSnapshots own = new GroupSnapshots(
-        new GroupSnapshots.Environment(at, disk.workers(), wire.transport(at), disk.engine(), disk.snapshots()),
+        new GroupSnapshots.Environment(at, disk.longWorkers(), wire.transport(at), disk.engine(), disk.snapshots()),
         snapshotBudget, groups, context.fatal()::accept);
     own.confine(bounds);
     snapshots.put(at, own);

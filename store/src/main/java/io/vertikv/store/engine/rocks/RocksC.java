@@ -8,6 +8,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksObject;
@@ -29,11 +30,21 @@ final class RocksC {
   private RocksC() {}
 
   /** Looking a function up takes milliseconds, so keep one that is called often. */
-  @SuppressWarnings("restricted")
   static Function function(String name, FunctionDescriptor type) {
-    MemorySegment symbol = SymbolLookup.loaderLookup().findOrThrow("rocksdb_" + name);
     return MethodHandleProxies.asInterfaceInstance(Function.class,
-        Linker.nativeLinker().downcallHandle(symbol, type).asSpreader(Object[].class, type.argumentLayouts().size()));
+        handle("rocksdb_" + name, type).asSpreader(Object[].class, type.argumentLayouts().size()));
+  }
+
+  static boolean exports(String symbol) { return AVAILABLE && SymbolLookup.loaderLookup().find(symbol).isPresent(); }
+
+  /** For a function on the path of a read: a public interface with its exact parameters boxes nothing. Keep it in a constant. */
+  static <T> T typed(Class<T> signature, String symbol, FunctionDescriptor type) {
+    return MethodHandleProxies.asInterfaceInstance(signature, handle(symbol, type));
+  }
+
+  @SuppressWarnings("restricted")
+  private static MethodHandle handle(String symbol, FunctionDescriptor type) {
+    return Linker.nativeLinker().downcallHandle(SymbolLookup.loaderLookup().findOrThrow(symbol), type);
   }
 
   /** For options, a cache or a write buffer manager. The function must touch nothing behind the struct's first field. */

@@ -26,6 +26,8 @@ public record RocksConfig(long cacheBytes, long memtablesBytesMax, long memtable
   public static final long TABLE_BYTES = 32 * MIB;
   public static final long TABLE_BYTES_MIN = 128 * KIB;
   public static final int BLOB_BYTES = 768;
+  /** A reference to a smaller value saves nothing. Scans of keys also rely on it: the header of a large hash is never a blob. */
+  public static final int BLOB_BYTES_MIN = 128;
 
   /**
    * How the engine changes as its data grows.

@@ -20,6 +20,7 @@ final class RocksCursor implements EngineCursor {
     BEFORE_FIRST, AT_ENTRY, NOWHERE, CLOSED
   }
 
+  private static final byte[] NO_BYTES = new byte[0];
   private static final int SCRATCH_BYTES = 256;
   private static final int SCRATCH_BYTES_MAX = 4096;
   /** A larger array is worth its allocation only after so many entries have not fitted. */
@@ -45,7 +46,7 @@ final class RocksCursor implements EngineCursor {
   private byte[] passed;
   /** Null: see {@link #limitDeleted}. */
   private PerfContext counters;
-  private long deletedMax;
+  private long deletedBefore;
 
   /** Takes the caller's place in the gate over. */
   RocksCursor(RocksReads reads, Family family, KeyRange range, ReadTier tier, Gate gate) throws RocksDBException {
@@ -100,7 +101,12 @@ final class RocksCursor implements EngineCursor {
   @Override
   public void limitDeleted() {
     counters = reads.counters();
-    deletedMax = counters.getInternalDeleteSkippedCount() + RocksReads.SKIPPED_MAX;
+    deletedBefore = counters.getInternalDeleteSkippedCount();
+  }
+
+  @Override
+  public long deletedPassed() {
+    return counters == null ? 0 : counters.getInternalDeleteSkippedCount() - deletedBefore;
   }
 
   @Override
@@ -114,16 +120,32 @@ final class RocksCursor implements EngineCursor {
 
   @Override
   public byte[] value() {
-    requireEntry();
-    int length = iterator.value(scratch);
+    int length = readValue();
     return length <= scratch.length ? Arrays.copyOf(scratch, length) : outgrown(iterator.value());
   }
 
   @Override
   public Span value(Span into) {
+    int length = readValue();
+    return into.of(length <= scratch.length ? scratch : outgrown(iterator.value()), 0, length);
+  }
+
+  /** No row of the clients' family is empty, so only a blob appears so. */
+  @Override
+  public boolean isValueUnread() {
+    requireEntry();
+    return family == Family.WRITE && reads.hasLazyBlobs() && iterator.value(NO_BYTES) == 0;
+  }
+
+  /** Copies what fits into the scratch array, and returns the value's length. */
+  private int readValue() {
     requireEntry();
     int length = iterator.value(scratch);
-    return into.of(length <= scratch.length ? scratch : outgrown(iterator.value()), 0, length);
+    if (length > 0 || !reads.hasLazyBlobs()) return length;
+    if (LazyBlobs.load(iterator)) return iterator.value(scratch);
+    place = Place.NOWHERE;
+    requireGoodStatus(true);
+    throw new IllegalStateException("a blob was not loaded, and RocksDB names no reason");
   }
 
   private byte[] readKey() {
@@ -168,7 +190,7 @@ final class RocksCursor implements EngineCursor {
       key = readKey();
       if (!range.contains(key)) return false;
     }
-    if (counters != null && counters.getInternalDeleteSkippedCount() > deletedMax) {
+    if (deletedPassed() > RocksReads.SKIPPED_MAX) {
       reads.gaveUp(family, new RocksTombstones.Obstacle(ahead(forward), forward));
       throw NotInMemory.TOMBSTONES;
     }

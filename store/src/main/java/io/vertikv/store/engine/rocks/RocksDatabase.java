@@ -58,6 +58,7 @@ final class RocksDatabase {
     reclaimer = new RocksReclaimer(db, families, List.copyOf(catalogs.values()), tuning, freeBytes);
     pool = new IteratorPool(db, families);
     reads = RocksReads.ofNewest(db, families, pool, tombstones);
+    reads.warmUp();
     properties = new RocksProperties(db, families, options);
     for (Family family : List.of(Family.WRITE, Family.HISTORY, Family.TTL)) {
       tombstones.put(family, new RocksTombstones(db, handle(family), catalogs.get(family)));

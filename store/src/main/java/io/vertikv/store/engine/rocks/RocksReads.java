@@ -3,6 +3,7 @@ package io.vertikv.store.engine.rocks;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,9 @@ final class RocksReads implements AutoCloseable {
     if (tier == ReadTier.FLUSHED && snapshot != null)
       throw new IllegalArgumentException("a snapshot has no disk state");
     try {
-      return db.get(families.get(family.ordinal()), options(tier), key);
+      ColumnFamilyHandle handle = families.get(family.ordinal());
+      if (tier == ReadTier.MEMORY && RocksC.AVAILABLE) return MemoryGet.get(db, handle, memory, key);
+      return db.get(handle, options(tier), key);
     } catch (RocksDBException e) {
       throw RocksFailures.ofRead(e);
     }
@@ -90,6 +93,19 @@ final class RocksReads implements AutoCloseable {
   BoundedIterator iterator(Family family, KeyRange range, ReadTier tier) throws RocksDBException {
     if (pool != null) return pool.borrow(family, range, tier, options(tier));
     return BoundedIterator.fresh(db, families.get(family.ordinal()), options(tier), range);
+  }
+
+  /** True if iterators leave blobs unread. A scan uses every value. */
+  boolean hasLazyBlobs() { return !scan && LazyBlobs.AVAILABLE; }
+
+  /** Makes the first call of {@link MemoryGet}, which takes milliseconds that an event loop should not spend. */
+  void warmUp() throws RocksDBException {
+    if (!RocksC.AVAILABLE) return;
+    try {
+      MemoryGet.get(db, families.get(Family.META.ordinal()), memory, new byte[0]);
+    } catch (NotInMemory _) {
+      // Any outcome has linked the function.
+    }
   }
 
   /** The counters of the calling thread's reads. They are switched on for that thread, at an increment for each entry. */
@@ -128,6 +144,7 @@ final class RocksReads implements AutoCloseable {
   private ReadOptions options(org.rocksdb.ReadTier tier) {
     ReadOptions options = new ReadOptions().setReadTier(tier).setBackgroundPurgeOnIteratorCleanup(true);
     if (scan) options.setFillCache(false).setReadaheadSize(SCAN_READAHEAD_BYTES);
+    if (hasLazyBlobs()) LazyBlobs.allow(options);
     return snapshot == null ? options : options.setSnapshot(snapshot);
   }
 }

@@ -31,7 +31,7 @@ final class PlanCall implements RegionCall {
   private static final long UNPAGED_SECONDS_MAX = 25;
   /** The work of two pages. */
   private static final long TURN_STEPS = 1 << 25;
-  /** About 2,000 rows, or 2 ms: no longer than the cold reads whose workers it uses. */
+  /** About 2,000 rows, or 2 ms: no longer than the short scans whose workers it uses. */
   private static final long SHORT_STEPS = 1 << 19;
   /** Steps do not count the waits for the disk. */
   private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

@@ -46,5 +46,11 @@ public final class MvccCursor implements Cursor {
   public Span value(Span into) { return CommitRecord.narrowToValue(records.value(into)); }
 
   @Override
+  public boolean isValueUnread() { return records.isValueUnread(); }
+
+  @Override
+  public long deletedPassed() { return records.deletedPassed(); }
+
+  @Override
   public void close() { records.close(); }
 }

@@ -38,7 +38,9 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.direct.DirectReader;
+import io.vertikv.txn.region.execute.ColdReads;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.replica.ClientWorkers;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.RegionSnapshotSource;
 import io.vertikv.txn.region.replica.ReplicaFactory;
@@ -109,7 +111,8 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this),
         new SnapshotBudget(SNAPSHOTS));
-    host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, this::work, scriptJobs::add,
+    host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, this::work, this::work,
+        new ClientWorkers(new ColdReads(engine, this::work, 4, all.loop::nanoTime), this::work, scriptJobs::add),
         TestReplicas.raft(), LIMITS, all.config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
         ClusterVersion.newest()), ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),

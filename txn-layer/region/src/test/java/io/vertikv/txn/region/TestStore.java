@@ -28,7 +28,9 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.NoTransport;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.change.ChangeFormat;
+import io.vertikv.txn.region.execute.ColdReads;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.replica.ClientWorkers;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaFactory;
 import io.vertikv.txn.region.replica.ReplicaGuard;
@@ -88,6 +90,7 @@ public final class TestStore implements AutoCloseable {
         new RaftGroup.Machine(oracle, oracle, SnapshotPort.NONE, found.index()), log.group(ORACLE), new Random(1));
     oracle.bind(new PlacementRaft(placementGroup, loop));
     RegionHost host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, workers, workers,
+        new ClientWorkers(new ColdReads(engine, workers, 4, loop::nanoTime), workers, workers),
         RaftConfig.defaults(), GroupLimits.defaults(), config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
         ClusterVersion.newest()), ChangeFormat.NOTHING);
     RegionHost.Environment place = new RegionHost.Environment(RaftGroup.Identity.alone(REGION, PEER), loop,

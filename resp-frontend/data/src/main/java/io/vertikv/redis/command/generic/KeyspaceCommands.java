@@ -72,10 +72,11 @@ public final class KeyspaceCommands {
         long place = keys.place();
         if ((looked >= count || bytes > SCAN_BYTES_MAX) && place != last) return ScanArgs.reply(last + 1, shown);
         last = place;
-        if (!keys.alive()) continue;
-        if (wanted.type() != null && !DataTypes.of(keys.type()).name().equalsIgnoreCase(wanted.type())) continue;
+        // The name comes first, since the other conditions may have to read the value.
         Slice name = Slice.of(keys.name());
         if (!wanted.shows(name)) continue;
+        if (wanted.type() != null && !DataTypes.of(keys.type()).name().equalsIgnoreCase(wanted.type())) continue;
+        if (!keys.alive()) continue;
         shown.add(ValueReplies.bulk(name));
         bytes += name.length();
       }
@@ -107,9 +108,8 @@ public final class KeyspaceCommands {
     long bytes = 0;
     try (KeyScan keys = KeyScan.from(tx, args.db(), 0)) {
       while (keys.next()) {
-        if (!keys.alive()) continue;
         byte[] name = keys.name();
-        if (!pattern.matchesAll() && !pattern.matches(name)) continue;
+        if (!pattern.matchesAll() && !pattern.matches(name) || !keys.alive()) continue;
         names.add(RespReply.bulk(name));
         bytes += name.length;
         if (bytes > ValueReplies.REPLY_BYTES_MAX) throw TOO_MANY;

@@ -43,6 +43,8 @@ public final class PageCursor implements Cursor {
   /** The page ends with the present position. */
   private boolean ending;
   private boolean ended;
+  /** Deleted rows in the windows that are closed. */
+  private long deleted;
 
   public PageCursor(Tx tx, Layout layout, long from) {
     this.tx = tx;
@@ -130,7 +132,14 @@ public final class PageCursor implements Cursor {
   public byte[] value() { return rows.value(); }
 
   @Override
+  public boolean isValueUnread() { return rows.isValueUnread(); }
+
+  @Override
+  public long deletedPassed() { return deleted + (rows == null ? 0 : rows.deletedPassed()); }
+
+  @Override
   public void close() {
+    deleted = deletedPassed();
     if (rows != null) rows.close();
     rows = null;
   }

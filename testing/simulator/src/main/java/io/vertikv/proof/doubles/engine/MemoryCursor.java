@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.engine.rocks.RocksConfig;
 import java.util.Arrays;
 
 /** A cursor over one tree. */
@@ -64,6 +65,10 @@ final class MemoryCursor implements EngineCursor {
 
   @Override
   public byte[] value() { return current().value().clone(); }
+
+  /** As if blob files began at the lowest size that a node accepts. */
+  @Override
+  public boolean isValueUnread() { return family == Family.WRITE && current().value().length >= RocksConfig.BLOB_BYTES_MIN; }
 
   @Override
   public void close() {

@@ -27,6 +27,8 @@ import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
+import io.vertikv.txn.region.execute.ColdReader;
+import io.vertikv.txn.region.execute.ColdReads;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.merge.MergeState;
@@ -74,7 +76,9 @@ public final class ReferenceStore {
       this.record = record;
       Region begun = new Region(region, record.range(), record.epoch(), Membership.UNINITIALISED);
       executor = new RegionExecutor(
-          new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, Runnable::run, RegionTimings.NONE,
+          new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run,
+              new ColdReader(new ColdReads(engine, Runnable::run, 1, idle::nanoTime), idle), Runnable::run, Runnable::run,
+              RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),
               new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()),
               ClusterVersion.newest(), new CommittedChanges(), format),

@@ -30,6 +30,8 @@ import io.vertikv.store.raftlog.writer.LogAdmission;
 import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.txn.coordinate.BlockingWorkers;
+import io.vertikv.txn.region.execute.ColdReads;
+import io.vertikv.txn.region.replica.ClientWorkers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -42,6 +44,7 @@ import java.util.function.Consumer;
 /** The storage of one incarnation of a store. Each step of a thread is an event, delayed by the simulated disk. */
 final class SimStorage implements StoreStorage {
   private static final StoreReport.Disk SPACE = new StoreReport.Disk(1L << 40, 1L << 30, 1L << 39);
+  private static final int READ_DEPTH = 16;
 
   private final SimNode node;
   private final SimCluster cluster;
@@ -50,6 +53,7 @@ final class SimStorage implements StoreStorage {
   private final SegmentedLog log;
   private final Consumer<Throwable> failed;
   private final SimBlockingWorkers wideScripts;
+  private final ClientWorkers clientWorkers;
   private final List<SimWorker> lanes = new ArrayList<>();
   private LogWriter writer;
   private LogSink sink;
@@ -64,6 +68,7 @@ final class SimStorage implements StoreStorage {
     this.loop = loop;
     this.failed = failed;
     log = open(cluster.mutation().device(node.device()), cluster.profile().log(), cluster.mutation());
+    clientWorkers = new ClientWorkers(new ColdReads(engine, workers(), READ_DEPTH, loop::nanoTime), workers(), workers());
     wideScripts = new SimBlockingWorkers(cluster.time(), node.frontRandom(),
         what -> cluster.trace().note(node.id(), what, 0, 0));
   }
@@ -154,7 +159,10 @@ final class SimStorage implements StoreStorage {
   }
 
   @Override
-  public Executor scriptWorkers() { return workers(); }
+  public Executor longWorkers() { return workers(); }
+
+  @Override
+  public ClientWorkers clientWorkers() { return clientWorkers; }
 
   @Override
   public BlockingWorkers wideScriptWorkers() { return wideScripts; }

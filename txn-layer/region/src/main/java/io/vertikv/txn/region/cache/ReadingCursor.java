@@ -37,6 +37,7 @@ public final class ReadingCursor implements Cursor {
   private byte[] key;
   /** Null: the row is the engine's. */
   private byte[] pendingValue;
+  private long deleted;
 
   /** @param index {@linkplain PendingIndex#sort sorted} for the range */
   public ReadingCursor(PendingIndex index, KeyRange range, Direction direction, Cursor below,
@@ -71,7 +72,10 @@ public final class ReadingCursor implements Cursor {
       KeyState row = ahead;
       dependencies.on(row);
       ahead = index.first(beyond(row.key), direction);
-      if (row.value == null) continue;
+      if (row.value == null) {
+        deleted++;
+        continue;
+      }
       key = row.key;
       pendingValue = row.value;
       return true;
@@ -101,6 +105,12 @@ public final class ReadingCursor implements Cursor {
 
   @Override
   public byte[] value() { return pendingValue == null ? below.value() : pendingValue; }
+
+  @Override
+  public boolean isValueUnread() { return pendingValue == null && below.isValueUnread(); }
+
+  @Override
+  public long deletedPassed() { return deleted + below.deletedPassed(); }
 
   @Override
   public void close() { below.close(); }

@@ -107,7 +107,7 @@ final class DetachedRuns {
       if (operation.is(OperationTrait.MAY_RUN_LONG)) readApplied(List.of(operation), parts.scriptWorkers());
       else quick.add(operation);
     }
-    if (!quick.isEmpty()) readApplied(quick, parts.workers());
+    if (!quick.isEmpty()) readApplied(quick, parts.commandWorkers());
   }
 
   private void readApplied(List<RegionOperation> operations, Executor workers) {
@@ -188,7 +188,7 @@ final class DetachedRuns {
   }
 
   private void run(ParkedOperation parked, Detached detached, Consumer<RegionFailure> then) {
-    Executor workers = parked.operation.is(OperationTrait.MAY_RUN_LONG) ? parts.scriptWorkers() : parts.workers();
+    Executor workers = parked.operation.is(OperationTrait.MAY_RUN_LONG) ? parts.scriptWorkers() : parts.commandWorkers();
     workers.execute(() -> {
       RegionFailure outcome;
       try (EngineSnapshot _ = detached.snapshot()) {

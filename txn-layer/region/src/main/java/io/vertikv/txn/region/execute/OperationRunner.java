@@ -145,9 +145,7 @@ public final class OperationRunner implements MergeIntake {
     this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteDeletes);
     this.afterCommit = new AfterCommitQueue(loop, batches, outcomes, this::flushIfFenced);
     this.once = new Deduplicator(batches, outcomes);
-    this.parking = new ParkedOperations(tx, new ColdReader(parts.engine(), parts.workers(), loop),
-        config.loadRoundsMax(),
-        outcomes, flush);
+    this.parking = new ParkedOperations(tx, loop, parts.coldReader(), config.loadRoundsMax(), outcomes, flush);
     this.lockWaiters = new LockWaiters(loop, tx, parking);
     this.traffic = new RegionTraffic(parts.random());
     this.replicationWaiters = new ReplicationWaiters(outcomes, flush);

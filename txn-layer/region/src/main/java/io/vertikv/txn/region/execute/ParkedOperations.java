@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute;
 
+import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -24,22 +25,28 @@ import java.util.Set;
 public final class ParkedOperations {
   /** Each key that is waited for has a row that cannot be evicted. */
   private static final int KEYS_MAX = 1 << 16;
+  /** A lane's keys are not put into one request behind more keys of other lanes, since only requests take turns at the disk. */
+  private static final int SHARED_KEYS_MAX = 32;
 
   private final RegionTx tx;
+  private final Loop loop;
   private final ColdReader cold;
   private final int roundsMax;
   private final OutcomeNotifier outcomes;
   private final Runnable flush;
   private final ArrayDeque<ParkedOperation> ready = new ArrayDeque<>();
   private final ArrayList<KeyState> toLoad = new ArrayList<>();
+  /** The lane that has added to {@link #toLoad} last; null: none. */
+  private Lane loadingLane;
   /** Rows that a worker reads or is about to read: those for which somebody waits are among them. */
   private final Set<KeyState> loading = new LinkedHashSet<>();
   /** Lanes in which an operation waits here, or is run by itself, with those that are behind it. */
   private final Map<Lane, ArrayDeque<RegionOperation>> held = new IdentityHashMap<>();
 
   /** @param flush lets the region run again */
-  ParkedOperations(RegionTx tx, ColdReader cold, int roundsMax, OutcomeNotifier outcomes, Runnable flush) {
+  ParkedOperations(RegionTx tx, Loop loop, ColdReader cold, int roundsMax, OutcomeNotifier outcomes, Runnable flush) {
     this.tx = tx;
+    this.loop = loop;
     this.cold = cold;
     this.roundsMax = roundsMax;
     this.outcomes = outcomes;
@@ -62,7 +69,8 @@ public final class ParkedOperations {
     ArrayDeque<RegionOperation> behind = held.get(operation.lane());
     if (behind == null) return false;
     behind.add(operation);
-    operation.keys(this::prefetch);
+    loadsFor(operation);
+    if (!cold.isCrowded()) operation.keys(this::prefetch);
     return true;
   }
 
@@ -74,6 +82,7 @@ public final class ParkedOperations {
   boolean park(ParkedOperation parked) {
     hold(parked.operation);
     if (tx.meter().missing().isEmpty() || ++parked.rounds > roundsMax || namesTooMany(parked.operation)) return false;
+    loadsFor(parked.operation);
     // One that goes on behind a miss may have found the row at a later try: no worker would bring that.
     for (KeyState row : tx.meter().missing()) if (!row.known()) await(row, parked);
     parked.operation.keys(key -> {
@@ -85,6 +94,11 @@ public final class ParkedOperations {
     });
     if (parked.awaited == 0) ready.add(parked);
     return true;
+  }
+
+  private void loadsFor(RegionOperation operation) {
+    if (toLoad.size() > SHARED_KEYS_MAX && (loadingLane == null || operation.lane() != loadingLane)) load();
+    loadingLane = operation.lane();
   }
 
   private static boolean namesTooMany(RegionOperation operation) {
@@ -121,8 +135,9 @@ public final class ParkedOperations {
 
   /** Has everything read that this turn asked for. */
   void load() {
+    loadingLane = null;
     if (toLoad.isEmpty()) return;
-    cold.read(toLoad, this::loaded);
+    cold.read(new ColdRequest(toLoad, loop, this::loaded));
     toLoad.clear();
   }
 

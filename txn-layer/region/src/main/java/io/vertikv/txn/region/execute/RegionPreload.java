@@ -86,7 +86,7 @@ final class RegionPreload {
 
   private void read(KeyRange range, long losses) {
     if (parts.cache().isTight()) return;
-    parts.workers().execute(() -> {
+    parts.commandWorkers().execute(() -> {
       try {
         Page page = page(range);
         parts.loop().execute(() -> {

@@ -58,7 +58,7 @@ public final class DamagedTables {
   public void everySecond() {
     Collection<QuarantineRecord> broken = quarantine.all();
     if (broken.isEmpty() && cleared.isEmpty() || !working.compareAndSet(false, true)) return;
-    host.shared.workers().execute(() -> {
+    host.shared.longWorkers().execute(() -> {
       try {
         clear(broken);
       } catch (EngineFailure failure) {

@@ -33,6 +33,7 @@ import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
+import io.vertikv.txn.region.execute.ColdReader;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.execute.SplitHandler;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
@@ -62,12 +63,14 @@ public final class RegionHost {
    * What all regions of a store share.
    *
    * @param apply the apply thread of each loop
+   * @param workers for short jobs, which others wait for
+   * @param longWorkers for jobs that read or write much of a region
    * @param machine what a group drives that has this executor: the executor, or who watches what passes between them
    * @param breakdown takes replicas out of service that are broken
    * @param version   to be asked before anything is written that older programs do not know
    */
   public record Shared(Engine engine, SegmentedLog log, LogSink writer, Function<Loop, ApplyWorker> apply,
-      Executor workers, Executor scriptWorkers, RaftConfig raft, GroupLimits limits, RegionConfig config,
+      Executor workers, Executor longWorkers, ClientWorkers clients, RaftConfig raft, GroupLimits limits, RegionConfig config,
       Function<RegionExecutor, RegionMachine> machine,
       ReplicaGuard.Breakdown breakdown, ClusterVersion version) {}
 
@@ -102,6 +105,7 @@ public final class RegionHost {
   final Shared shared;
   private final CacheBudget cache;
   private final Map<Loop, CacheBudget> cacheByLoop = new ConcurrentHashMap<>();
+  private final Map<Loop, ColdReader> coldReaders = new ConcurrentHashMap<>();
   private final RowHandovers handovers = new RowHandovers();
   private final WorkBudget work;
   private final HistoryHolds holds;
@@ -125,6 +129,10 @@ public final class RegionHost {
   /** Of all regions here, to be used on that loop. */
   public CacheBudget cache(Loop loop) {
     return cacheByLoop.computeIfAbsent(loop, absent -> cache.forAnotherLoop());
+  }
+
+  private ColdReader coldReader(Loop loop) {
+    return coldReaders.computeIfAbsent(loop, absent -> new ColdReader(shared.clients().coldReads(), loop));
   }
 
   /** Of all regions here. */
@@ -225,7 +233,8 @@ public final class RegionHost {
     Loop loop = guard.loop();
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
-        place.timestamps(), workers, guard.workers(shared.scriptWorkers()), timings, random, cache(place.loop()),
+        place.timestamps(), workers, coldReader(place.loop()), guard.workers(shared.clients().commands()),
+        guard.workers(shared.clients().scripts()), timings, random, cache(place.loop()),
         handovers, work, holds, shared.version(), changes, format),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);

@@ -154,7 +154,7 @@ public final class ReplicaDestroyer {
 
   /** What a replica has that nobody uses any more, and whose peer has its tombstone. */
   void destroy(long region, boolean damaged, Loop loop, Runnable gone) {
-    shared.workers().execute(() -> {
+    shared.longWorkers().execute(() -> {
       RegionRecord.read(shared.engine(), region).ifPresent(record -> {
         if (damaged) ReplicaData.dropTables(shared.engine(), region, record.range());
         ReplicaData.erase(shared.engine(), region, record.range());

@@ -49,6 +49,7 @@ import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.apply.HistoryHolds;
+import io.vertikv.txn.region.execute.ColdReads;
 import io.vertikv.txn.region.split.SplitRecovery;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -235,7 +236,9 @@ final class PeerStore {
           Life::fail);
       dispatcher.place(RequestKind.SNAPSHOT, snapshots);
       host = new RegionHost(
-          new RegionHost.Shared(engine, log, writer, loop -> apply, workers(), scriptJobs::add, RaftConfig.defaults(),
+          new RegionHost.Shared(engine, log, writer, loop -> apply, workers(), workers(),
+              new ClientWorkers(new ColdReads(engine, workers(), 4, this::nanoTime), workers(), scriptJobs::add),
+              RaftConfig.defaults(),
               LIMITS, RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
               ClusterVersion.newest()),
           (write, records) -> {

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.version.ClusterVersion;
@@ -210,6 +211,12 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
       public Span value(Span into) { return rows.value(into); }
 
       @Override
+      public boolean isValueUnread() { return rows.isValueUnread(); }
+
+      @Override
+      public long deletedPassed() { return rows.deletedPassed(); }
+
+      @Override
       public void close() { rows.close(); }
     };
   }
@@ -254,6 +261,22 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   @Override
   public Cursor due(long fromMillis, byte[] fromKey, long untilMillis) {
     return DueCursor.of(moment.region(), engine, fromMillis, fromKey, untilMillis, ReadTier.DISK);
+  }
+
+  @Override
+  public Optional<List<byte[]>> overdue(long nowMillis, int keysMax) {
+    List<byte[]> keys = new ArrayList<>();
+    if (nowMillis <= DUE_MILLIS_MIN) return Optional.of(keys);
+    try (Cursor due = DueCursor.of(moment.region(), engine, DUE_MILLIS_MIN, new byte[0], nowMillis - 1, ReadTier.DISK_BOUNDED)) {
+      while (due.next()) {
+        if (keys.size() == keysMax) return Optional.empty();
+        keys.add(due.key());
+      }
+      return Optional.of(keys);
+    } catch (NotInMemory _) {
+      // The sweep has left many deleted reminders.
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -91,6 +91,12 @@ public final class RowMeter {
       }
 
       @Override
+      public boolean isValueUnread() { return cursor.isValueUnread(); }
+
+      @Override
+      public long deletedPassed() { return cursor.deletedPassed(); }
+
+      @Override
       public void close() { cursor.close(); }
     };
   }
