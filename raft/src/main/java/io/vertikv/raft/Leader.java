@@ -40,6 +40,9 @@ import java.util.Optional;
  * itself, and leaves office once a membership without it is committed.
  */
 final class Leader implements Role {
+  /** Of the election timeout. A commit that has taken this long waits for a peer that is behind. */
+  private static final int STUCK_COMMIT_PART = 4;
+
   private final Replica replica;
   private final Transitions transitions;
   private final RaftLog log;
@@ -56,6 +59,8 @@ final class Leader implements Role {
   private long openingIndex;
   private long sinceHeartbeat;
   private long sinceQuorumCheck;
+  /** For how long entries have been uncommitted without any commit. */
+  private long sinceCommit;
   private boolean quiesced;
   /** When it was elected or last woke, by the replica's clock. */
   private long wokeNanos;
@@ -156,6 +161,12 @@ final class Leader implements Role {
 
   boolean hasCommittedInTerm() { return log.commitIndex() >= openingIndex; }
 
+  /** See {@link RaftNode#waitsForLaggards}. */
+  boolean waitsForLaggards() {
+    return transfer != null || !hasCommittedInTerm()
+        || sinceCommit >= replica.config.electionTimeoutNanos() / STUCK_COMMIT_PART;
+  }
+
   ProgressTable progress() { return table; }
 
   void reportUnreachable(long peer) {
@@ -212,6 +223,7 @@ final class Leader implements Role {
   public void onTick(long patienceNanos) {
     if (quiesced || table.size() == 0) return;
     if (transfer != null && transfer.onTick(patienceNanos)) giveUpTransfer();
+    if (log.commitIndex() < log.lastIndex()) sinceCommit += patienceNanos;
     sinceHeartbeat += patienceNanos;
     if (sinceHeartbeat >= replica.config.heartbeatNanos()) sendHeartbeats();
     sinceQuorumCheck += patienceNanos;
@@ -440,6 +452,7 @@ final class Leader implements Role {
     if (reached <= log.commitIndex() || !replica.safety.mayCommitByCounting(log.term(reached), replica.ballot.term()))
       return;
     replica.commitTo(reached);
+    sinceCommit = 0;
     uncommitted.committedTo(reached);
     if (isMembershipCommitted()) onMembershipCommitted();
   }

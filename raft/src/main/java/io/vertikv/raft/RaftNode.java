@@ -345,6 +345,16 @@ public final class RaftNode {
     return leader.progress().holding(index) + (replica.log.stableIndex() >= index ? 1 : 0);
   }
 
+  /** See {@link ProgressTable#leastMatched}; 0 unless this node leads. */
+  public long leastMatched(long base, boolean unknownToo) {
+    return transitions.role() instanceof Leader leader ? leader.progress().leastMatched(base, unknownToo) : 0;
+  }
+
+  /** Whether this node leads, and a commit or a transfer may be waiting for a peer that is behind. The host must not pace any peer then. */
+  public boolean waitsForLaggards() {
+    return transitions.role() instanceof Leader leader && leader.waitsForLaggards();
+  }
+
   public Membership membership() { return replica.membership(); }
 
   public boolean isQuiesced() { return transitions.role().isQuiesced(); }

@@ -44,7 +44,9 @@ final class Replicator {
     long next = progress.next();
     if (log.term(next - 1) < 0) return needSnapshot(peer, progress);
     if (next > log.lastIndex()) return sendEmpty(peer, progress);
-    return switch (log.read(next, replica.config.appendBytesMax())) {
+    // A probe is repeated at each sign of life, so its entries would arrive several times.
+    if (progress.state() == ProgressState.PROBING && log.isOld(next)) return sendEmpty(peer, progress);
+    return switch (log.read(peer, next, replica.config.appendBytesMax())) {
       case EntryRead.Available(List<LogEntry> entries) -> send(peer, progress, entries);
       case EntryRead.Loading _ -> {
         progress.awaitEntries(true);

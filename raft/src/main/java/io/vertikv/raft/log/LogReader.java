@@ -22,4 +22,14 @@ public interface LogReader {
 
   /** Entries first to last (inclusive), cut so that all but the first fit into {@code bytesMax}. */
   EntryRead entries(long first, long last, int bytesMax);
+
+  /** The same for entries that are to be sent to this peer. The host may pace a peer that is far behind by answering {@code Loading}. */
+  default EntryRead entriesFor(long peer, long first, long last, int bytesMax) {
+    return entries(first, last, bytesMax);
+  }
+
+  /** True if the entry is kept, but so old that the host would have to load it. */
+  default boolean isOld(long index) {
+    return false;
+  }
 }

@@ -117,8 +117,8 @@ public final class RaftLog {
   }
 
   /** Entries from {@code first} to send. A shared view is only valid because sending happens right before hand-out. */
-  public EntryRead read(long first, int bytesMax) {
-    if (first < unhandedFirst) return reader.entries(first, unhandedFirst - 1, bytesMax);
+  public EntryRead read(long peer, long first, int bytesMax) {
+    if (first < unhandedFirst) return reader.entriesFor(peer, first, unhandedFirst - 1, bytesMax);
     if (first == unhandedFirst && unhandedBytes <= bytesMax)
       return new EntryRead.Available(Collections.unmodifiableList(unhanded));
     int from = (int) (first - unhandedFirst);
@@ -127,6 +127,9 @@ public final class RaftLog {
     while (to < unhanded.size() && (bytes += unhanded.get(to).sizeBytes()) <= bytesMax) to++;
     return new EntryRead.Available(List.copyOf(unhanded.subList(from, to)));
   }
+
+  /** See {@link LogReader#isOld}. */
+  public boolean isOld(long index) { return index < unhandedFirst && reader.isOld(index); }
 
   public boolean hasUnhanded() { return !unhanded.isEmpty() || truncateFrom != 0; }
 

@@ -49,6 +49,20 @@ public final class ProgressTable {
     return count;
   }
 
+  /**
+   * The least index that a peer holds which can go on from a log that begins after {@code base}; {@code Long.MAX_VALUE} if no peer can.
+   *
+   * @param unknownToo whether a peer that has accepted nothing in this term counts, with index 0
+   */
+  public long leastMatched(long base, boolean unknownToo) {
+    long least = Long.MAX_VALUE;
+    for (Progress row : rows) {
+      boolean fitsLog = row.matched() >= base || row.matched() == 0 && unknownToo;
+      if (fitsLog && row.state() != ProgressState.SNAPSHOTTING) least = Math.min(least, row.matched());
+    }
+    return least;
+  }
+
   private Progress newcomer(long next) {
     Progress progress = new Progress(next, new Inflights(inflightMax, inflightBytesMax));
     progress.markActive(true);

@@ -94,10 +94,10 @@ class RaftLogTest {
     for (long index = 1; index <= 4; index++) log.append(entry(index, 1));
     handOut(1);
     for (long index = 5; index <= 8; index++) log.append(entry(index, 2));
-    assertEquals(List.of(1L, 2L, 3L, 4L), indexes(log.read(1, 1 << 20)));
-    assertEquals(List.of(5L, 6L, 7L, 8L), indexes(log.read(5, 1 << 20)));
-    assertEquals(List.of(5L, 6L), indexes(log.read(5, 80)), "an entry of 8 bytes weighs 40");
-    assertEquals(List.of(7L), indexes(log.read(7, 1)), "one entry always fits");
+    assertEquals(List.of(1L, 2L, 3L, 4L), indexes(log.read(2, 1, 1 << 20)));
+    assertEquals(List.of(5L, 6L, 7L, 8L), indexes(log.read(2, 5, 1 << 20)));
+    assertEquals(List.of(5L, 6L), indexes(log.read(2, 5, 80)), "an entry of 8 bytes weighs 40");
+    assertEquals(List.of(7L), indexes(log.read(2, 7, 1)), "one entry always fits");
   }
 
   @Test

@@ -74,6 +74,11 @@ final class ApplyFeed {
     return handed < committed;
   }
 
+  /** Whether committed entries wait for more than the usual delay, in memory or in the log. */
+  boolean isBehind() {
+    return full() || applied < aloneUntil;
+  }
+
   void committed(IndexRange range) {
     committed = range.last();
     feed();

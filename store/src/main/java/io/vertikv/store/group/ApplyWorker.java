@@ -160,6 +160,9 @@ public final class ApplyWorker {
     if (pause != Pause.RESTING) lane.wake();
   }
 
+  /** The entries of all groups that wait in memory. Any thread. */
+  long queuedBytes() { return queuedBytes.get(); }
+
   private static long bytesOf(List<LogEntry> entries) {
     long bytes = 0;
     for (int i = 0; i < entries.size(); i++) bytes += entries.get(i).sizeBytes();

@@ -65,7 +65,7 @@ final class LogFeed {
 
   void append(LogAppend append) {
     if (append.truncateFrom() > 0) {
-      log.truncate(append.truncateFrom());
+      held.truncate(append.truncateFrom());
       if (append.entries().isEmpty()) enqueue(new LogOperation.Truncate(group, append.truncateFrom()));
     }
     List<StoredEntry> entries = new ArrayList<>(append.entries().size());

@@ -95,6 +95,7 @@ public final class LoopGroups implements Mailbox {
         notices.heardFrom(fromStore, group.id(), message.message().from());
         continue;
       }
+      if (message.replicatedIndex() != 0) group.retention().announced(message.replicatedIndex());
       guard(group, () -> group.step(fromStore, message.message()));
       if (group != last) touched.add(group);
       last = group;

@@ -13,10 +13,12 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipChange;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.membership.PeerChange;
+import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.raft.message.Envelope;
 import io.vertikv.raft.message.RaftMessage;
 import io.vertikv.raft.message.SnapshotMark;
+import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.DropReason;
 import io.vertikv.raft.ready.LogAppend;
@@ -25,6 +27,8 @@ import io.vertikv.raft.ready.ReadOutcome;
 import io.vertikv.raft.ready.Ready;
 import io.vertikv.raft.ready.SnapshotNeed;
 import io.vertikv.raft.support.StoreSupport;
+import io.vertikv.store.group.catchup.Backlogs;
+import io.vertikv.store.group.catchup.CatchUpLane;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.group.member.PeerAddresses;
@@ -33,6 +37,8 @@ import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.StoredState;
 import io.vertikv.store.raftlog.writer.AckTarget;
+import io.vertikv.store.rpc.GroupMessage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,6 +61,8 @@ import java.util.random.RandomGenerator;
  */
 public final class RaftGroup implements AckTarget {
   private static final long NANOS_PER_MILLI = 1_000_000;
+  /** Of a group's window for applying. With so much in the queue of the whole loop, followers leave committed entries to their logs. */
+  private static final int APPLY_QUEUE_PART = 4;
   /** A question to all peers, for the commit index that it carries. */
   private static final GroupRead NOBODY = new GroupRead() {
     @Override
@@ -85,6 +93,13 @@ public final class RaftGroup implements AckTarget {
    */
   public record Machine(GroupListener listener, ApplyTarget target, SnapshotPort snapshots, long appliedIndex) {}
 
+  /**
+   * What a peer lacks.
+   *
+   * @param logBytes 0 if it needs a snapshot
+   */
+  public record PeerLag(long store, long logBytes, boolean needsSnapshot) {}
+
   private final Identity identity;
   private final GroupHost host;
   private final GroupLog log;
@@ -92,6 +107,9 @@ public final class RaftGroup implements AckTarget {
   private final SnapshotPort snapshots;
   private final HeldEntries held = new HeldEntries();
   private final WaitingReads reads = new WaitingReads();
+  private final Backlogs backlogs;
+  private final HostedLog reader;
+  private final LogRetention retention;
   private final LogFeed logFeed;
   private final ApplyFeed applyFeed;
   private final GroupPeers peers;
@@ -107,10 +125,7 @@ public final class RaftGroup implements AckTarget {
   /** What to do once nothing of a retired replica is under way; null: nothing. */
   private Runnable whenStill;
 
-  /** Where the log begins once everything queued for it is written. */
-  private long compacted;
   private volatile boolean mayCompact = true;
-  private final LogRetention retention = new LogRetention();
   private long usedNanos;
   /** The group does not become idle before this time. */
   private long activeUntilNanos;
@@ -133,10 +148,11 @@ public final class RaftGroup implements AckTarget {
     listener = machine.listener();
     snapshots = machine.snapshots();
     peers = new GroupPeers(host.engine(), identity);
-    compacted = log.mark().index();
     StoredState state = log.state();
     LostPeers lost = LostPeers.read(host.engine(), identity.group());
-    HostedLog reader = new HostedLog(log, lost, held, host);
+    backlogs = new Backlogs(new BacklogSource(), log,
+        new Backlogs.Environment(host.loop(), host.workers(), host.limits().loadBytesMax(), electionTimeoutNanos()));
+    reader = new HostedLog(log, lost, held, backlogs);
     logFeed = new LogFeed(identity.group(), host, reader, held, state, this);
     applyFeed = new ApplyFeed(identity.group(), host, machine, new ApplyWorker.Past(log, lost), held, peers::committed);
     Membership membership = GroupRecord.membership(host.engine(), identity.group()).orElse(identity.founders());
@@ -148,7 +164,7 @@ public final class RaftGroup implements AckTarget {
     liveness = new PeerLiveness(this, node, peers, host.wire().stores());
     restore = new PendingRestore(this, snapshots, logFeed, applyFeed);
     reader.recoveredMemberships().forEach(peers::learn);
-    reader.neverBlock(this::entriesLoaded);
+    retention = new LogRetention(node, log, host);
     usedNanos = host.loop().nanoTime() - idleNanosMax();
     activeUntilNanos = openedNanos;
   }
@@ -274,6 +290,8 @@ public final class RaftGroup implements AckTarget {
     if (awaitsSnapshot && message instanceof AppendRequest append && append.previous().index() == 0) return;
     peers.heard(message.from(), fromStore);
     node.step(message, host.loop().nanoTime());
+    if (message instanceof AppendAccepted accepted && accepted.term() == node.term())
+      backlogs.accepted(accepted.from(), accepted.matched());
   }
 
   /** Takes the payload into the log; call {@link #pump} at the end of the turn. */
@@ -404,17 +422,15 @@ public final class RaftGroup implements AckTarget {
     if (retired) return;
     // While a snapshot replaces state and log, what the engine has flushed says nothing about the log.
     if (restoring()) return;
-    long unwanted = pressed
-        ? pinned
-        : Math.min(pinned, retention.until(node.status(), node.isLeader(), applyFeed.applied(), host.limits(),
-            host.loop().nanoTime()));
-    long upTo = Math.min(applyFeed.applied(), Math.min(flushed, unwanted));
-    if (upTo <= compacted) {
-      if (compacted >= applyFeed.applied()) mayCompact = false;
-      return;
-    }
-    compacted = upTo;
-    logFeed.compact(upTo);
+    long applied = applyFeed.applied();
+    if (retention.cut(Math.min(applied, Math.min(flushed, pinned)), applied, pressed))
+      logFeed.compact(retention.compacted());
+    else if (retention.compacted() >= applied) mayCompact = false;
+  }
+
+  /** What the log keeps for other replicas. */
+  public LogRetention retention() {
+    return retention;
   }
 
   /** False: the log has forgotten all that was applied. Any thread. */
@@ -530,6 +546,26 @@ public final class RaftGroup implements AckTarget {
     return false;
   }
 
+  /** The peers that lack more than the entries on their way to them. None unless this replica leads. */
+  public List<PeerLag> laggards() {
+    if (!leads() || node.copies(node.commitIndex()) == node.membership().peers().size()) return List.of();
+    Set<Long> broken = brokenPeers();
+    List<PeerLag> found = new ArrayList<>();
+    for (RaftStatus.PeerStatus peer : node.status().peers()) {
+      boolean needsSnapshot = peer.state() == ProgressState.SNAPSHOTTING || retention.isAbandoned(peer.matched());
+      boolean follows = peer.state() == ProgressState.REPLICATING && !backlogs.has(peer.peer());
+      if (follows || peer.matched() >= node.commitIndex() || broken.contains(peer.peer())) continue;
+      long logBytes = needsSnapshot ? 0 : log.bytes(peer.matched() + 1, node.commitIndex() + 1);
+      found.add(new PeerLag(peers.storeOf(peer.peer()), logBytes, needsSnapshot));
+    }
+    return found;
+  }
+
+  /** The committed entries that this replica has yet to apply; 0 while the state machine keeps up. */
+  public long unappliedBytes() {
+    return retired || !applyFeed.isBehind() ? 0 : log.bytes(applyFeed.applied() + 1, node.commitIndex() + 1);
+  }
+
   public Membership membership() { return node.membership(); }
 
   public RaftStatus status() { return node.status(); }
@@ -573,6 +609,7 @@ public final class RaftGroup implements AckTarget {
   public void retire(Runnable still) {
     retired = true;
     publishLease();
+    backlogs.clear();
     whenStill = still;
     applyFeed.stop();
     applyFeed.hurry();
@@ -627,6 +664,7 @@ public final class RaftGroup implements AckTarget {
   private void handle(Ready ready) {
     send(ready.sendNow());
     if (ready.softState().isPresent()) {
+      if (!node.isLeader()) backlogs.clear();
       if (!node.isCampaigning()) host.wire().elections().over(this);
       listener.roleChanged(ready.softState().get());
     }
@@ -645,7 +683,8 @@ public final class RaftGroup implements AckTarget {
     for (int i = 0; i < envelopes.size(); i++) {
       Envelope envelope = envelopes.get(i);
       long store = peers.storeOf(envelope.to());
-      if (store != 0) host.wire().send(identity.group(), store, envelope);
+      long replicatedIndex = GroupMessage.carriesIndex(envelope.message()) ? retention.announce() : 0;
+      if (store != 0) host.wire().send(identity.group(), store, envelope, replicatedIndex);
     }
   }
 
@@ -667,7 +706,7 @@ public final class RaftGroup implements AckTarget {
         if (retired) break;
         send(promise.messages());
         node.onAppended(promise.ack());
-        if (held.sizeBytes() > host.limits().heldBytesMax() && !node.isLeader()) dropDurable(append);
+        if (!node.isLeader()) dropDurable(append);
         restore.advance();
         pump();
       }
@@ -681,17 +720,38 @@ public final class RaftGroup implements AckTarget {
 
   /**
    * What an append that was not overtaken by a truncation has made durable can be read from the log again. A follower
-   * must take what its leader sends; a leader keeps what it holds, and refuses proposals instead.
+   * must take what its leader sends; a leader keeps what it holds, and refuses proposals instead. A store that catches up
+   * may receive faster than it applies, in thousands of groups, each of which stays within its own limit.
    */
   private void dropDurable(LogOperation.Append append) {
     if (append.entries().isEmpty()) return;
-    long durable = Math.min(append.entries().getLast().index(), node.status().stableIndex());
-    while (held.firstIndex() <= durable && held.sizeBytes() > host.limits().heldBytesMax()) held.removeFirst();
+    GroupLimits limits = host.limits();
+    boolean queueIsLong = host.apply().queuedBytes() > limits.applyBytesMax() / APPLY_QUEUE_PART;
+    if (!queueIsLong && held.sizeBytes() <= limits.heldBytesMax()) return;
+    long last = append.entries().getLast().index();
+    long durable = Math.min(last, node.status().stableIndex());
+    boolean dropsAll = queueIsLong && last <= node.commitIndex();
+    while (held.firstIndex() <= durable && (dropsAll || held.sizeBytes() > limits.heldBytesMax())) held.removeFirst();
   }
 
-  private void entriesLoaded() {
-    node.onEntriesLoaded();
-    pump();
+  private final class BacklogSource implements Backlogs.Group {
+    @Override
+    public CatchUpLane laneTo(long peer) {
+      long store = peers.storeOf(peer);
+      return store == 0 || node.misses(peer) ? null : host.wire().laneTo(store);
+    }
+
+    @Override
+    public boolean isUrgent() { return node.waitsForLaggards(); }
+
+    @Override
+    public List<LogEntry> read(long first, long end) { return reader.read(first, end); }
+
+    @Override
+    public void loaded() {
+      node.onEntriesLoaded();
+      pump();
+    }
   }
 
   private void settle() {
@@ -739,7 +799,7 @@ public final class RaftGroup implements AckTarget {
     }
     awaitsSnapshot = false;
     held.clear();
-    compacted = mark.last().index();
+    retention.restored(mark.last().index());
     applyFeed.restart(mark.last().index());
     peers.reread();
     listener.restored(mark);

@@ -115,6 +115,6 @@ public final class StoreHeartbeats {
   }
 
   private void send(long store, RaftMessage message) {
-    environment.wire.send(GROUP, store, new Envelope(store, message));
+    environment.wire.send(GROUP, store, new Envelope(store, message), 0);
   }
 }

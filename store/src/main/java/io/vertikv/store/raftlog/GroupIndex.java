@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where a group's entries are: the writer's own, mutable side of {@link IndexView}. Four arrays with a slot an entry
- * (20 bytes of index each), so a store may hold millions.
+ * Where a group's entries are: the writer's own, mutable side of {@link IndexView}. Three arrays with a slot an entry
+ * (20 bytes of index each, and up to half as much unused), so a store may hold millions.
  *
  * <p>Views are published without locks: a view shares the arrays and shows the slots up to its last index, and the
  * writer fills only slots above the last one it published. A truncation, the one case where a visible slot would be
- * written again, copies the arrays first; so does moving entries. Counts in {@link SegmentTable} follow every change.
+ * written again, copies the arrays first; moving entries copies their places. Counts in {@link SegmentTable} follow every change.
  */
 final class GroupIndex {
   private static final int INITIAL_SLOTS = 8;
@@ -19,7 +19,7 @@ final class GroupIndex {
   private long first = 1;
   private long last;
   private long[] places = new long[INITIAL_SLOTS];
-  private int[] lengths = new int[INITIAL_SLOTS];
+  private long[] sums = new long[INITIAL_SLOTS + 1];
   private StoredEntry[] cached = new StoredEntry[INITIAL_SLOTS];
   private StoredTerms terms = StoredTerms.EMPTY;
   private StoredMark mark = StoredMark.ZERO;
@@ -30,10 +30,12 @@ final class GroupIndex {
   private long statePlace;
   private long markPlace;
   private long nextOrdinal;
+  /** The last old segment that was searched in vain for entries. Entries are only ever added to the active segment. */
+  private long leftSegment;
 
   GroupIndex(SegmentTable segments) { this.segments = segments; }
 
-  IndexView view() { return new IndexView(base, first, last, places, lengths, cached, terms, mark, state, health); }
+  IndexView view() { return new IndexView(base, first, last, places, sums, cached, terms, mark, state, health); }
 
   long first() { return first; }
 
@@ -68,11 +70,11 @@ final class GroupIndex {
     int slot = (int) (last + 1 - base);
     if (slot == places.length) resize(base, Math.max(INITIAL_SLOTS, slot + (slot >> 1)));
     places[slot] = place;
-    lengths[slot] = length;
+    sums[slot + 1] = sums[slot] + length;
     cached[slot] = entry;
     last++;
     terms = terms.with(last, term);
-    segments.retain(place, length);
+    segments.retain(place, storedBytes(slot));
   }
 
   /** Drops the entries at or after the index. */
@@ -157,15 +159,23 @@ final class GroupIndex {
 
   /** The entries from the index on have a new place, one after the other. */
   void move(List<StoredEntry> entries, long place) {
-    resize(base, places.length);
+    places = places.clone();
     long at = place;
     for (int i = 0; i < entries.size(); i++) {
       int slot = (int) (entries.get(i).index() - base);
-      segments.release(places[slot], lengths[slot]);
-      segments.retain(at, lengths[slot]);
+      segments.release(places[slot], storedBytes(slot));
+      segments.retain(at, storedBytes(slot));
       places[slot] = at;
-      at += RecordKind.ENTRY_BYTES + lengths[slot];
+      at += storedBytes(slot);
     }
+  }
+
+  /** The first index whose entry lies in a segment that is not the active one; last + 1 when there is none. */
+  long firstIn(long sequence) {
+    if (sequence == leftSegment) return last + 1;
+    long index = nextIn(sequence, first);
+    if (index > last) leftSegment = sequence;
+    return index;
   }
 
   /** The first index at or after {@code from} whose entry lies in the segment; last + 1 when there is none. */
@@ -182,7 +192,10 @@ final class GroupIndex {
     return index;
   }
 
-  int length(long index) { return lengths[(int) (index - base)]; }
+  /** The length of the arrays, which a search or a move of entries costs. */
+  int slots() { return places.length; }
+
+  private long storedBytes(int slot) { return RecordKind.ENTRY_BYTES + sums[slot + 1] - sums[slot]; }
 
   boolean statedIn(long sequence) { return in(sequence, statePlace) || in(sequence, markPlace); }
 
@@ -203,7 +216,7 @@ final class GroupIndex {
   private void releaseEntries(long from, long to) {
     for (long index = from; index <= to; index++) {
       int slot = (int) (index - base);
-      segments.release(places[slot], lengths[slot]);
+      segments.release(places[slot], storedBytes(slot));
     }
   }
 
@@ -213,13 +226,13 @@ final class GroupIndex {
     int to = (int) (Math.max(first, newBase) - newBase);
     int live = (int) (last + 1 - Math.max(first, newBase));
     long[] morePlaces = new long[slots];
-    int[] moreLengths = new int[slots];
+    long[] moreSums = new long[slots + 1];
     StoredEntry[] moreCached = new StoredEntry[slots];
     System.arraycopy(places, from, morePlaces, to, live);
-    System.arraycopy(lengths, from, moreLengths, to, live);
+    System.arraycopy(sums, from, moreSums, to, live + 1);
     System.arraycopy(cached, from, moreCached, to, live);
     places = morePlaces;
-    lengths = moreLengths;
+    sums = moreSums;
     cached = moreCached;
     base = newBase;
   }

@@ -48,6 +48,17 @@ public final class GroupLog {
     return now.holds(index) ? now.terms().term(index) : NO_TERM;
   }
 
+  /** What the entries from {@code from} to below {@code to} take in the segments, as far as the log holds them. Costs no pass over them. */
+  public long bytes(long from, long to) {
+    return view.bytes(from, to);
+  }
+
+  /** The end of the range that {@link #entries} would read; {@code from} if the log does not hold that entry. */
+  public long endWithin(long from, long to, long bytesMax) {
+    IndexView now = view;
+    return from < to && now.holds(from) ? now.endWithin(from, Math.min(to, now.last() + 1), bytesMax) : from;
+  }
+
   /**
    * Entries from {@code from} to below {@code to} with at most that many payload bytes (but at least one), as far as
    * they are in memory: empty when the first one is not. Never blocks.

@@ -5,14 +5,22 @@ package io.vertikv.store.raftlog;
  * needed. The arrays are shared with later views: the writer fills only slots that no published view shows.
  *
  * @param base index of slot 0
+ * @param sums a running sum of the payloads' lengths, before each slot and behind the last one
  */
-record IndexView(long base, long first, long last, long[] places, int[] lengths, StoredEntry[] cached,
+record IndexView(long base, long first, long last, long[] places, long[] sums, StoredEntry[] cached,
     StoredTerms terms,
     StoredMark mark, StoredState state, GroupHealth health) {
 
   long place(long index) { return places[slot(index)]; }
 
-  int length(long index) { return lengths[slot(index)]; }
+  int length(long index) { return (int) (sums[slot(index) + 1] - sums[slot(index)]); }
+
+  /** What the entries from {@code from} to below {@code to} take in the segments, as far as this view holds them. */
+  long bytes(long from, long to) {
+    long start = Math.max(from, first);
+    long end = Math.min(to, last + 1);
+    return start >= end ? 0 : sums[slot(end)] - sums[slot(start)] + (end - start) * RecordKind.ENTRY_BYTES;
+  }
 
   /** Null when the entry must be read from disk. */
   StoredEntry cached(long index) { return cached[slot(index)]; }

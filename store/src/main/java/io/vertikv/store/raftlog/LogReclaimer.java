@@ -6,11 +6,19 @@ import java.util.Map;
 
 /**
  * Decides what to free. Segments go from the oldest on only, so that records which void older ones (truncations,
- * removals) always outlive them. Live entries in the oldest segment are moved forward when there are enough segments
- * and more than half of their bytes is garbage: each moved byte then frees at least as many, and a group that wrote
- * long ago pins nothing.
+ * removals) always outlive them. Live entries in the oldest segment are moved forward, so that a group that wrote long
+ * ago pins nothing, but only when there are enough segments and more than half of their bytes is garbage.
+ *
+ * <p>Entries that are kept for an absent peer may be most of the log, and must not be written again and again. So entries move only
+ * if that frees seven times their size, unless the files exceed their limit.
  */
 final class LogReclaimer {
+  private static final int SPARSE_PART = 8;
+  /** Each entry may cost a read of the disk. */
+  private static final int STEP_ENTRIES_MAX = 1024;
+  private static final int STEP_SLOTS_MAX = 1 << 21;
+  private static final int STEP_DELETIONS_MAX = 16;
+
   private final RaftLogConfig config;
   private final SegmentTable segments;
   private final Map<Long, GroupLog> groups;
@@ -18,6 +26,7 @@ final class LogReclaimer {
   private long damagedFrom;
   /** The active segment when the last attempt could free nothing: the next one waits for another. */
   private long stalledAt;
+  private volatile long fileBytesMax = Long.MAX_VALUE;
 
   LogReclaimer(RaftLogConfig config, SegmentTable segments, Map<Long, GroupLog> groups, long damagedFrom) {
     this.config = config;
@@ -34,6 +43,8 @@ final class LogReclaimer {
     return segments.oldest().liveRefs == 0 || segments.active().sequence != stalledAt && wasteful();
   }
 
+  void rewriteAbove(long fileBytes) { fileBytesMax = fileBytes; }
+
   void stalled() { stalledAt = segments.active().sequence; }
 
   void settleDamage() {
@@ -47,48 +58,66 @@ final class LogReclaimer {
 
   void keepFrom(long sequence) { damagedFrom = Math.min(damagedFrom, sequence); }
 
-  /** The oldest segment that must stay. */
+  /** The oldest segment that stays in this step. */
   long firstNeeded() {
+    long limit = Math.min(damagedFrom, segments.oldest().sequence + STEP_DELETIONS_MAX);
     for (Segment segment : segments.all()) {
-      if (segment.liveRefs > 0 || segment == segments.active() || segment.sequence >= damagedFrom)
+      if (segment.liveRefs > 0 || segment == segments.active() || segment.sequence >= limit)
         return segment.sequence;
     }
     throw new IllegalStateException("the active segment is always needed");
   }
 
+  /** One step's moves. All writes of the store wait for the step, so its reads and its passes over indexes are bounded too. */
   List<Move> moves() {
     List<Move> moves = new ArrayList<>();
     Segment oldest = segments.oldest();
     if (!wasteful() || oldest.liveRefs == 0) return moves;
-    long bytesLeft = config.rewriteBytesMax();
+    Budget left = new Budget(config.rewriteBytesMax());
     for (GroupLog group : groups.values()) {
       // What is left of a quarantined group is evidence; moved forward, it would look sound.
       if (group.index().health() instanceof GroupHealth.Quarantined) continue;
-      bytesLeft = collect(group, oldest.sequence, bytesLeft, moves);
-      if (bytesLeft <= 0) return moves;
+      collect(group, oldest.sequence, left, moves);
+      if (left.isSpent()) return moves;
     }
     return moves;
   }
 
   private boolean wasteful() {
-    return segments.size() > config.rewriteAboveSegments() && segments.liveBytes() * 2 < segments.capacityBytes()
-        && segments.oldest().sequence < damagedFrom;
+    Segment oldest = segments.oldest();
+    long live = segments.liveBytes();
+    long files = segments.capacityBytes();
+    if (segments.size() <= config.rewriteAboveSegments() || live * 2 >= files || oldest.sequence >= damagedFrom)
+      return false;
+    return files > fileBytesMax || live * SPARSE_PART < files || oldest.liveBytes * SPARSE_PART < oldest.file.capacity();
   }
 
-  private static long collect(GroupLog group, long sequence, long bytesMax, List<Move> moves) {
+  private static void collect(GroupLog group, long sequence, Budget left, List<Move> moves) {
     GroupIndex index = group.index();
-    long bytesLeft = bytesMax;
-    long from = index.nextIn(sequence, index.first());
+    long from = index.firstIn(sequence);
     if (from > index.last() && index.statedIn(sequence)) {
       moves.add(new Move(group, index.first(), index.first()));
-      bytesLeft -= RecordKind.META_BYTES_MAX;
+      left.bytes -= RecordKind.META_BYTES_MAX;
     }
-    while (from <= index.last() && bytesLeft > 0) {
-      long to = index.view().endWithin(from, index.endIn(sequence, from), bytesLeft);
+    while (from <= index.last() && !left.isSpent()) {
+      IndexView view = index.view();
+      long to = view.endWithin(from, Math.min(index.endIn(sequence, from), from + left.entries), left.bytes);
       moves.add(new Move(group, from, to));
-      for (long at = from; at < to; at++) bytesLeft -= RecordKind.ENTRY_BYTES + index.length(at);
+      left.bytes -= view.bytes(from, to);
+      left.entries -= to - from;
+      left.slots -= index.slots();
       from = index.nextIn(sequence, to);
     }
-    return bytesLeft;
+  }
+
+  /** What one step may still do. */
+  private static final class Budget {
+    long bytes;
+    long entries = STEP_ENTRIES_MAX;
+    long slots = STEP_SLOTS_MAX;
+
+    Budget(long bytes) { this.bytes = bytes; }
+
+    boolean isSpent() { return bytes <= 0 || entries <= 0 || slots <= 0; }
   }
 }

@@ -8,16 +8,22 @@ import java.util.Arrays;
  */
 final class SegmentTable {
   private volatile Segment[] segments = {};
+  // Sums over all segments, because the writer asks after each batch. Other threads may read values that are a moment old.
+  private long capacityBytes;
+  private long liveBytes;
+  private long liveRefs;
 
   void add(Segment segment) {
     Segment[] next = Arrays.copyOf(segments, segments.length + 1);
     next[segments.length] = segment;
     segments = next;
+    capacityBytes += segment.file.capacity();
   }
 
   Segment removeOldest() {
     Segment[] all = segments;
     segments = Arrays.copyOfRange(all, 1, all.length);
+    capacityBytes -= all[0].file.capacity();
     return all[0];
   }
 
@@ -40,23 +46,21 @@ final class SegmentTable {
     Segment segment = at(place);
     segment.liveRefs++;
     segment.liveBytes += bytes;
+    liveRefs++;
+    liveBytes += bytes;
   }
 
   void release(long place, long bytes) {
     Segment segment = at(place);
     segment.liveRefs--;
     segment.liveBytes -= bytes;
+    liveRefs--;
+    liveBytes -= bytes;
   }
 
-  long liveBytes() {
-    long bytes = 0;
-    for (Segment segment : segments) bytes += segment.liveBytes;
-    return bytes;
-  }
+  long liveBytes() { return liveBytes; }
 
-  long capacityBytes() {
-    long bytes = 0;
-    for (Segment segment : segments) bytes += segment.file.capacity();
-    return bytes;
-  }
+  long liveRefs() { return liveRefs; }
+
+  long capacityBytes() { return capacityBytes; }
 }

@@ -51,6 +51,7 @@ public final class SegmentedLog implements AutoCloseable {
   private final List<GroupLog> changed = new ArrayList<>();
   private final LogReclaimer reclaimer;
   private long firstSegment;
+  private long appendedBytes;
   /** The active segment's bytes below this survive a power cut. */
   private long synced;
   /** The active segment when the next one's space was set aside. */
@@ -188,9 +189,18 @@ public final class SegmentedLog implements AutoCloseable {
     }
   }
 
-  /** Bytes in the segments that groups still need. This and the next are for metrics: any thread, roughly up to date. */
+  /** Bytes in the segments that groups still need. This and the next two are for metrics and limits: any thread, roughly up to date. */
   public long liveBytes() {
     return segments.liveBytes();
+  }
+
+  public LogUsage usage() {
+    return new LogUsage(segments.capacityBytes(), segments.liveBytes(), segments.liveRefs(), appendedBytes);
+  }
+
+  /** Above this size of its files, the log frees space even at the cost of rewriting many entries. Any thread. */
+  public void rewriteAbove(long fileBytes) {
+    reclaimer.rewriteAbove(fileBytes);
   }
 
   public int segmentCount() { return segments.size(); }
@@ -271,6 +281,7 @@ public final class SegmentedLog implements AutoCloseable {
     long first = entries.isEmpty() ? 0 : entries.get(0).index();
     long body = encoder.append(append.group(), index.nextOrdinal(), state, first, entries, continued);
     index.append(entries, Segment.place(segments.active().sequence, body));
+    appendedBytes += buffer.position() - body;
     if (state != null) index.state(state, place);
     for (int i = 0; i < entries.size(); i++) {
       if (append.cached()) cache.added(index, entries.get(i));

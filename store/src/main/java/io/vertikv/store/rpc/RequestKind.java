@@ -49,6 +49,8 @@ public enum RequestKind {
   OPERATION_BATCH(41),
   /** Keys of many regions that a store leads, read without the regions' queues. */
   QUIET_READ(54),
+  /** What the receiver lacks of the regions that the sender leads. */
+  CATCH_UP(55),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

@@ -67,7 +67,9 @@ public enum Feature {
   STORE_LEASES(23),
 
   /** A probe names the round trips that its sender has, and the answer leaves them out if they still hold. */
-  SHORT_PROBE_ANSWERS(23);
+  SHORT_PROBE_ANSWERS(23),
+  /** A leader tells its followers up to where all peers have the log, and tells a store that is behind what it lacks. */
+  LOG_RETENTION(24);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

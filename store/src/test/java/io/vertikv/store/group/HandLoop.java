@@ -2,13 +2,24 @@ package io.vertikv.store.group;
 
 import io.vertikv.store.loop.Loop;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A loop that the test turns. */
 public final class HandLoop implements Loop {
+  private record Timer(long dueNanos, Runnable task) {}
+
+  private final List<Timer> timers = new ArrayList<>();
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private long nanos;
 
-  void advance(long millis) { nanos += millis * 1_000_000; }
+  /** The timers that are due become tasks. */
+  void advance(long millis) {
+    nanos += millis * 1_000_000;
+    List<Timer> due = timers.stream().filter(timer -> timer.dueNanos <= nanos).toList();
+    timers.removeAll(due);
+    due.forEach(timer -> tasks.add(timer.task));
+  }
 
   public void run() {
     for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) task.run();
@@ -18,7 +29,11 @@ public final class HandLoop implements Loop {
   public void execute(Runnable task) { tasks.add(task); }
 
   @Override
-  public Cancellable schedule(long delayMillis, Runnable task) { throw new AssertionError("no timers here"); }
+  public Cancellable schedule(long delayMillis, Runnable task) {
+    Timer timer = new Timer(nanos + delayMillis * 1_000_000, task);
+    timers.add(timer);
+    return () -> timers.remove(timer);
+  }
 
   @Override
   public long nanoTime() { return nanos; }

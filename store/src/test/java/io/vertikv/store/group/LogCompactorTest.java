@@ -7,31 +7,44 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.raftlog.Logs;
+import io.vertikv.store.raftlog.SegmentedLog;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class LogCompactorTest {
   private static final byte[] KEY = {1};
   private static final byte[] VALUE = {2};
+  private static final LogBounds BOUNDS = new LogBounds(100, 1 << 20, 1000, 0, false);
+
+  private final SegmentedLog log = SegmentedLog.open(Logs.device(), Logs.ROOMY);
+
+  LogCompactorTest() throws IOException {}
 
   @Test
-  void theEngineFlushesForALogThatIsTooLargeUnlessTheDiskHasNoRoomForThat() {
+  void theEngineFlushesForALogThatHasGrownByMuchUnlessTheDiskHasNoRoomForThat() {
     AtomicBoolean room = new AtomicBoolean();
     try (MemoryEngine engine = new MemoryEngine()) {
-      LogCompactor keeper = new LogCompactor(engine, Runnable::run, () -> 11, () -> 10, room::get);
+      LogCompactor keeper = new LogCompactor(engine, Runnable::run, log, () -> BOUNDS, room::get);
+      Logs.writeEach(log, Logs.append(1, 1, 1, "x".repeat(200)));
       engine.write(new EngineBatch().put(Family.META, KEY, VALUE));
       keeper.check();
       assertEquals(null, engine.get(Family.META, KEY, ReadTier.FLUSHED));
       room.set(true);
       keeper.check();
       assertEquals(Bytes.of(VALUE), Bytes.of(engine.get(Family.META, KEY, ReadTier.FLUSHED)));
+      engine.write(new EngineBatch().delete(Family.META, KEY));
+      keeper.check();
+      assertEquals(Bytes.of(VALUE), Bytes.of(engine.get(Family.META, KEY, ReadTier.FLUSHED)),
+          "a log that is kept for peers stays large, and is no reason for another flush");
     }
   }
 
   @Test
   void newRegionsAreFlushedSoonAndOthersWait() {
     try (MemoryEngine engine = new MemoryEngine()) {
-      LogCompactor keeper = new LogCompactor(engine, Runnable::run, () -> 1, () -> 10, () -> true);
+      LogCompactor keeper = new LogCompactor(engine, Runnable::run, log, () -> BOUNDS, () -> true);
       engine.write(new EngineBatch().put(Family.META, KEY, VALUE));
       for (int i = 0; i < 100; i++) keeper.check();
       assertEquals(null, engine.get(Family.META, KEY, ReadTier.FLUSHED));

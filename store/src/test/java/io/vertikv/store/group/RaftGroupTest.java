@@ -17,6 +17,7 @@ import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.raft.message.AppendRequest;
+import io.vertikv.raft.message.Heartbeat;
 import io.vertikv.raft.message.HeartbeatReply;
 import io.vertikv.raft.message.InstallSnapshot;
 import io.vertikv.raft.message.PreVoteReply;
@@ -33,6 +34,8 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.LogRetention.StateSize;
+import io.vertikv.store.group.catchup.CatchUpBudget;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
@@ -44,6 +47,7 @@ import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;
 import io.vertikv.store.raftlog.writer.SyncMode;
 import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -55,7 +59,7 @@ import org.junit.jupiter.api.Test;
 
 class RaftGroupTest {
   private static final long GROUP = 4;
-  private static final GroupLimits SMALL = new GroupLimits(2, 1 << 20, 200, 1 << 20, 10, 0);
+  private static final GroupLimits SMALL = new GroupLimits(2, 1 << 20, 200, 1 << 20, 1000, 0);
   private static final Membership THREE = Membership.of(PeerSet.of(1, 2, 3));
 
   private final HandLoop loop = new HandLoop();
@@ -69,8 +73,11 @@ class RaftGroupTest {
   private final OtherStores stores = new OtherStores(_ -> true, supports);
   private GroupLimits limits = SMALL;
   private SnapshotPort snapshots = SnapshotPort.NONE;
+  private CatchUpBudget budget = new CatchUpBudget(0, 1 << 20);
+  private boolean announces = true;
   private boolean diskFull;
   private boolean refusesAll;
+  private ApplyWorker applyWorker;
   private RaftGroup group;
 
   RaftGroupTest() throws IOException {}
@@ -80,11 +87,13 @@ class RaftGroupTest {
         nanos -> {}, RaftGroupTest::fail);
     ApplyWorker apply = new ApplyWorker(lanes, engine, WriteBehind.NONE, RaftGroupTest::fail);
     apply.start("apply");
+    applyWorker = apply;
     Recorded machine = new Recorded(apply);
     LogSink sink = (operation, asker, target) -> refusesAll || diskFull && operation.payloadBytes() > 0
         ? LogAdmission.DISK_FULL
         : writer.append(operation, asker, target);
-    GroupHost host = new GroupHost(loop, sink, apply, engine, new GroupWire(loop, new Wire(), stores), Runnable::run,
+    GroupHost host = new GroupHost(loop, sink, apply, engine, new GroupWire(loop, new Wire(), stores, budget, () -> announces),
+        Runnable::run,
         RaftConfig.defaults(), limits);
     PeerAddresses homes = PeerAddresses.NONE;
     for (int i = 0; i < founders.voters().size(); i++)
@@ -146,8 +155,9 @@ class RaftGroupTest {
   @Test
   void whatWasAppliedIsFlushedInTimeThoughTheLogIsSmall() {
     open(Membership.of(PeerSet.of(1)));
-    LogCompactor keeper = new LogCompactor(engine, Runnable::run, () -> 1, () -> 10, () -> true);
-    keeper.add(new LogCompactor.Replica(group, loop, flushed -> 0, () -> 0));
+    LogCompactor keeper = new LogCompactor(engine, Runnable::run, log,
+        () -> new LogBounds(1 << 20, 1L << 40, 1000, 0, false), () -> true);
+    keeper.add(new LogCompactor.Replica(group, loop, flushed -> 0, _ -> StateSize.SMALL, () -> 0));
     byte[] key = {7};
     engine.write(new EngineBatch().put(Family.META, key, key));
     for (int i = 1; i < LogCompactor.CHECKS_PER_FLUSH; i++) keeper.check();
@@ -320,7 +330,8 @@ class RaftGroupTest {
   }
 
   @Test
-  void anIdleFollowerForgetsItsLogAfterAWhile() {
+  void anIdleFollowerForgetsItsLogAfterAWhileIfLeadersDoNotAnnounce() {
+    announces = false;
     open(THREE);
     step(12, new AppendRequest(2, 1, LogMark.ZERO, entries(1, 2, 3), 3, 5));
     disk();
@@ -363,6 +374,173 @@ class RaftGroupTest {
     group.tick();
     disk();
     assertEquals(List.of(mark), restored);
+  }
+
+  @Test
+  void aFollowerKeepsItsLogUntilTheLeaderSaysThatAllHaveIt() {
+    open(THREE);
+    step(12, new AppendRequest(2, 1, LogMark.ZERO, entries(1, 2, 3), 3, 5));
+    disk();
+    lanes.run("apply");
+    for (int i = 0; i < 3; i++) {
+      loop.advance(TimeUnit.NANOSECONDS.toMillis(LogRetention.FOLLOWER_NANOS));
+      assertEquals(1, firstAfterCut());
+    }
+    LoopGroups groups = new LoopGroups(new RequestDispatcher(), (_, _) -> null, stores);
+    groups.add(group);
+    groups.received(12, List.of(new GroupMessage(GROUP, 1, new Heartbeat(2, 1, 3, 0, 6), 2)));
+    assertEquals(3, firstAfterCut());
+  }
+
+  @Test
+  void aLeaderKeepsWhatAnAbsentPeerLacksWhileThatIsSmallerThanASnapshot() {
+    leadWithout3();
+    group.retention().estimated(new StateSize(5_000, 1));
+    commitWithout3(40);
+    assertEquals(2, firstAfterCut());
+    assertEquals(List.of(new RaftGroup.PeerLag(13, 4_000, false)), group.laggards());
+    assertEquals(1, announcedIndex());
+    commitWithout3(20);
+    assertEquals(62, firstAfterCut());
+    assertEquals(List.of(new RaftGroup.PeerLag(13, 0, true)), group.laggards());
+    commitWithout3(1);
+    assertEquals(63, firstAfterCut(), "nothing more is kept for a peer that needs a snapshot");
+    assertEquals(62, announcedIndex());
+    assertEquals(1, group.retention().abandonments());
+  }
+
+  @Test
+  void aSplitDoesNotMakeTheKeptLogTooLong() {
+    leadWithout3();
+    group.retention().estimated(new StateSize(5_000, 1));
+    commitWithout3(40);
+    group.retention().estimated(new StateSize(2_500, 2));
+    commitWithout3(20);
+    assertEquals(2, firstAfterCut());
+    commitWithout3(10);
+    assertEquals(72, firstAfterCut());
+  }
+
+  @Test
+  void aReturningPeerGetsEachEntryOnceAtTheRate() {
+    returnAfter(1_000, new CatchUpBudget(10_000, 4_000));
+    long millis = catchUp(0);
+    assertTrue(millis >= 9_500 && millis <= 10_500, "100,000 bytes took " + millis + " ms");
+    assertEquals(List.of(), group.laggards());
+  }
+
+  @Test
+  void aReturningPeerCatchesUpThoughNewWritesExceedTheRate() {
+    returnAfter(200, new CatchUpBudget(10_000, 4_000));
+    long millis = catchUp(5);
+    assertTrue(millis <= 2_500, "it took " + millis + " ms");
+  }
+
+  @Test
+  void aPeerIsNotPacedWhileACommitWaitsForIt() {
+    returnAfter(1_000, new CatchUpBudget(1_000, 4_000));
+    group.propose(bytes("which peer 2 never accepts"));
+    group.pump();
+    disk();
+    long millis = catchUp(0);
+    assertTrue(millis <= 1_000, "it took " + millis + " ms");
+  }
+
+  @Test
+  void aPeerThatAcceptsNothingIsSentNoMoreThanTheWindow() {
+    returnAfter(1_000, new CatchUpBudget(0, 4_000));
+    step(13, new AppendAccepted(3, 1, 1, loop.nanoTime()));
+    assertEquals(40, takeAppendsTo3().stream().mapToInt(each -> each.entries().size()).sum());
+  }
+
+  private void leadWithout3() {
+    open(THREE);
+    becomeLeader();
+    group.liveness().storeLost(13);
+  }
+
+  /** Each entry takes 100 bytes of the log. */
+  private void commitWithout3(int entries) {
+    for (int i = 0; i < entries; i++) {
+      assertInstanceOf(ProposeOutcome.Proposed.class, group.propose(bytes("x".repeat(83))));
+      group.pump();
+      disk();
+      step(12, new AppendAccepted(2, 1, group.status().lastIndex(), loop.nanoTime()));
+      lanes.run("apply");
+      loop.run();
+    }
+  }
+
+  private long firstAfterCut() {
+    loop.run();
+    group.compact(group.appliedIndex(), Long.MAX_VALUE, false);
+    disk();
+    return log.group(GROUP).firstIndex();
+  }
+
+  private long announcedIndex() {
+    sent.clear();
+    group.announceCommit();
+    group.pump();
+    return ((GroupMessage) sent.getFirst()).replicatedIndex();
+  }
+
+  private void returnAfter(int entries, CatchUpBudget rate) {
+    budget = rate;
+    limits = new GroupLimits(2, 1 << 20, 200, 830, 1 << 20, 0);
+    leadWithout3();
+    commitWithout3(entries);
+    sent.clear();
+  }
+
+  /** Plays peer 3, which answers each heartbeat before the appends. Returns the milliseconds until it has the whole log. */
+  private long catchUp(int writesEach10Millis) {
+    long has = 1;
+    for (long millis = 0; millis < 20_000; millis += 10) {
+      commitWithout3(writesEach10Millis);
+      step(12, new HeartbeatReply(2, 1, 0, loop.nanoTime()));
+      step(13, new HeartbeatReply(3, 1, 0, loop.nanoTime()));
+      step(13, new HeartbeatReply(3, 1, 0, loop.nanoTime()));
+      for (List<AppendRequest> appends = takeAppendsTo3(); !appends.isEmpty(); appends = takeAppendsTo3()) {
+        for (AppendRequest append : appends) {
+          assertEquals(has, append.previous().index(), "no entry is sent twice, or left out");
+          has += append.entries().size();
+          step(13, new AppendAccepted(3, 1, has, loop.nanoTime()));
+        }
+      }
+      if (has == group.status().lastIndex()) return millis;
+      loop.advance(10);
+      group.tick();
+    }
+    throw new AssertionError("peer 3 is still at " + has);
+  }
+
+  private List<AppendRequest> takeAppendsTo3() {
+    List<AppendRequest> appends = new ArrayList<>();
+    for (Object each : sent) {
+      if (each instanceof GroupMessage to && to.toPeer() == 3 && to.message() instanceof AppendRequest append)
+        appends.add(append);
+    }
+    sent.clear();
+    return appends;
+  }
+
+  @Test
+  void aFollowerLeavesCommittedEntriesToItsLogWhileMuchWaitsToBeApplied() {
+    limits = new GroupLimits(1024, 400, 1 << 20, 1 << 20, 1000, 0);
+    open(THREE);
+    for (int index = 1; index <= 8; index++) {
+      step(12, new AppendRequest(2, 1, new LogMark(index - 1, index == 1 ? 0 : 1), entries(index), 8, 5));
+      disk();
+    }
+    assertTrue(applyWorker.queuedBytes() < 150, "queued: " + applyWorker.queuedBytes());
+    assertEquals(8 * 18, group.unappliedBytes());
+    for (int i = 0; i < 8; i++) {
+      lanes.run("apply");
+      loop.run();
+    }
+    assertEquals(LongStream.rangeClosed(1, 8).boxed().toList(), applied);
+    assertEquals(0, group.unappliedBytes());
   }
 
   private static List<LogEntry> entries(long... indexes) {

@@ -155,6 +155,7 @@ class LogPowerCutTest {
         device.full(full);
         try {
           log = SegmentedLog.open(device, config);
+          if (random.nextBoolean()) log.rewriteAbove(0);
           device.cutAfter(Integer.MAX_VALUE);
           if (full) startsOnFullDisk++;
           device.full(false);

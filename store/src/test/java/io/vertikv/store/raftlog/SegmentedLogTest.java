@@ -151,6 +151,35 @@ class SegmentedLogTest {
   }
 
   @Test
+  void entriesThatAreKeptForLongAreNotWrittenAgainAndAgain() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
+    int moves = 0;
+    for (int i = 1; i <= 500; i++) {
+      writeEach(log, append(7, i, 1, "k".repeat(400)), append(1, i, 1, "x".repeat(400)), new LogOperation.Compact(1, i));
+      if (log.reclaimable()) moves++;
+    }
+    assertEquals(0, moves, "a third of the log is live");
+    long files = log.usage().fileBytes();
+    log.rewriteAbove(files * 3 / 4);
+    while (log.reclaimable()) log.reclaim();
+    assertTrue(log.usage().fileBytes() <= files * 3 / 4, "over their limit the files shrink: " + log.usage());
+    assertEquals(500 * 417, log.group(7).bytes(1, 501));
+    assertEquals(payloads(log.group(7)), payloads(reopened(device, SMALL).group(7)));
+  }
+
+  @Test
+  void aFewKeptEntriesInEachSegmentPinNothing() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, ROOMY);
+    for (int i = 1; i <= 2_000; i++) {
+      writeEach(log, append(7, i, 1, "k".repeat(30)), append(1, i, 1, "x".repeat(2_000)), new LogOperation.Compact(1, i));
+      if (log.reclaimable()) log.reclaim();
+    }
+    LogUsage usage = log.usage();
+    assertTrue(usage.fileBytes() <= 8 * usage.liveBytes() + ROOMY.segmentBytes(), usage.toString());
+    assertEquals(2_000, payloads(reopened(device, ROOMY).group(7)).size());
+  }
+
+  @Test
   void aFailedSyncPoisonsTheLogForEver() throws IOException {
     SegmentedLog log = SegmentedLog.open(device, ROOMY);
     writeEach(log, append(1, 1, 1, "kept"));

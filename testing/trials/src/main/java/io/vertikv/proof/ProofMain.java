@@ -48,6 +48,7 @@ import io.vertikv.proof.story.StoryCommand;
 import io.vertikv.proof.tidb.TidbCommand;
 import io.vertikv.proof.tikv.TikvBankCommand;
 import io.vertikv.proof.trial.TrialCommand;
+import io.vertikv.proof.volume.CatchUpCommand;
 import io.vertikv.proof.volume.VolumeCommand;
 import io.vertikv.server.NodeAssembly;
 import io.vertikv.tools.Main;
@@ -90,7 +91,7 @@ public final class ProofMain {
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
         new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(),
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
-        new NeighboursCommand(), new DistanceCommand(), new VolumeCommand());
+        new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand());
   }
 
   private static String alias(String trial) {

@@ -41,6 +41,10 @@ final class MembersCommand extends CtlSubcommand {
           yesOrNo(store.getBoolean("connected")), store.getLong("replicas"), store.getLong("leads"),
           store.getLong("lagging"),
           store.getLong("behindMax"));
+    for (JsonObject store : NodeQuestions.objects(status, "stores")) {
+      if (store.containsKey("catchUp"))
+        out.println("store " + store.getLong("store") + " lacks " + store.getString("catchUp"));
+    }
     NodeQuestions.objects(status, "groups").forEach(each -> printGroup(each, out));
     List<JsonObject> missing = NodeQuestions.objects(status, "missing");
     if (status.getBoolean("more", false) || !missing.isEmpty()) out.println();

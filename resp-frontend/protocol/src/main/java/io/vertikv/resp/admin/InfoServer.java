@@ -8,6 +8,7 @@ import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -118,6 +119,10 @@ final class InfoServer {
         .put("raft_term", raft.term()).put("raft_commit_index", raft.commitIndex())
         .put("raft_applied_index", raft.appliedIndex()).put("raft_quorum", raft.quorum())
         .put("raft_leader_age_ms", raft.leaderAgeMillis());
+    CatchUpProgress catchUp = findings.facts().catchUp();
+    if (!catchUp.isDone())
+      lines.put("raft_catch_up_regions", catchUp.lag().regions()).put("raft_catch_up_snapshots", catchUp.lag().snapshots())
+          .put("raft_catch_up_bytes", catchUp.lag().bytes()).put("raft_catch_up_seconds", catchUp.secondsLeft());
   }
 
   /** Standbys are not listed as replicas, which Sentinel would take for its own. */

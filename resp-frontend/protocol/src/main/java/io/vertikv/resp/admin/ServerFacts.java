@@ -3,6 +3,7 @@ package io.vertikv.resp.admin;
 import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.cluster.ClusterMap;
 import io.vertikv.store.engine.EngineStats;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,6 +30,11 @@ public interface ServerFacts {
   default Optional<EngineStats> engine() { return Optional.empty(); }
 
   Replication replication();
+
+  /** What this store lacks of its regions, as of a moment ago. */
+  default CatchUpProgress catchUp() {
+    return CatchUpProgress.DONE;
+  }
 
   ClusterMap cluster();
 

@@ -12,6 +12,7 @@ import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.GroupMembers.Progress;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
@@ -86,7 +87,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
   /** @param groups those that have a replica here, in the order in which an operator's goal is sought */
   private ClusterAdmin(Loop loop, Transport transport, Stores stores, PlacementClient placement,
-      Supplier<List<Member>> groups) {
+      Supplier<List<Member>> groups, Supplier<CatchUpProgress> catchUp) {
     this.placement = placement;
     this.loop = loop;
     this.transport = transport;
@@ -95,7 +96,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     questions = new NodeQuestions(loop, transport, new NodeQuestions.Peers(stores.self,
         () -> stores.addresses.get().keySet(), stores.canAsk));
     local = new LocalGroups(loop, groups);
-    replicas = new ReplicaProgress(questions, local);
+    replicas = new ReplicaProgress(questions, local, catchUp);
   }
 
   /** Creates the admin of a node, and registers it for the requests of other stores. */
@@ -105,7 +106,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     Stores stores = new Stores(member.cluster(), member.identity().cluster(), member.store(), member.addresses(),
         links::reaches, links::canAsk);
     ClusterAdmin admin = new ClusterAdmin(links.home(), links.transport(links.home()), stores,
-        core.placement().client(), () -> groupsOf(core));
+        core.placement().client(), () -> groupsOf(core), core::catchUp);
     core.store().handle(RequestKind.ADMIN, admin);
     return admin;
   }

@@ -3,6 +3,7 @@ package io.vertikv.server.admin;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -21,7 +23,7 @@ import java.util.stream.IntStream;
  *
  * <pre>
  * topic "lag"       {"limit": …}      {"replicas": …, "leads": …, "groups": [{"group": …, "rank": …}],
- *                                      "followers": [{"store": …, "lagging": …, "behindMax": …}]}
+ *                                      "followers": [{"store": …, "lagging": …, "behindMax": …}], "catchUp": …}
  * topic "replicas"  {"groups": […]}   {"groups": [as in GET /cluster]}
  * </pre>
  */
@@ -60,6 +62,7 @@ final class ReplicaProgress {
     private void sumUp(JsonObject store) {
       JsonObject own = lags.given().get(store.getLong("store"));
       if (own != null) store.put("replicas", own.getLong("replicas")).put("leads", own.getLong("leads"));
+      if (own != null && !own.getString("catchUp", "").isEmpty()) store.put("catchUp", own.getString("catchUp"));
       List<JsonObject> seen = lags.given().values().stream()
           .flatMap(answer -> NodeQuestions.objects(answer, "followers").stream())
           .filter(follower -> follower.getLong("store").equals(store.getLong("store"))).toList();
@@ -72,10 +75,11 @@ final class ReplicaProgress {
 
   private final NodeQuestions questions;
 
-  ReplicaProgress(NodeQuestions questions, LocalGroups local) {
+  ReplicaProgress(NodeQuestions questions, LocalGroups local, Supplier<CatchUpProgress> catchUp) {
     this.questions = questions;
     questions.serve("lag", (question, answer) -> local.inEach(ReplicaProgress::lag,
-        all -> answer.accept(lags(all, Math.clamp(question.getLong("limit", 0L), 0, GROUPS_MAX)))));
+        all -> answer.accept(lags(all, Math.clamp(question.getLong("limit", 0L), 0, GROUPS_MAX))
+            .put("catchUp", catchUp.get().text()))));
     questions.serve("replicas", (question, answer) -> {
       JsonArray ids = question.getJsonArray("groups", new JsonArray());
       Set<Long> wanted = IntStream.range(0, ids.size()).limit(GROUPS_MAX).mapToObj(ids::getLong)

@@ -22,11 +22,12 @@ import java.util.function.LongBinaryOperator;
  * @param registration what the store tells placement about itself
  * @param name the store's name; empty: it has none
  * @param diskStallSecondsMax a longer stall of the log stops the node; 0: none does
+ * @param catchUpBytesPerSecond by how much a store that is behind gains on the others' logs; 0: no limit
  * @param frontEnd empty only in simulations whose clients call the regions directly
  */
 public record CoreConfig(String build, int tickMillis, RaftConfig raft, GroupLimits limits, RegionConfig region,
     LongBinaryOperator foundingPeer, KeyUnits units, ChangeFormat changeFormat, ClusterCommand.PutStore registration,
-    String name, long diskStallSecondsMax,
+    String name, long diskStallSecondsMax, long catchUpBytesPerSecond,
     Optional<Front> frontEnd, CheckConfig check) {
 
   /** The settings of the front end and its routers. */

@@ -9,6 +9,7 @@ import io.vertikv.placement.operator.SplitBy;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.Region;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Collection;
 import java.util.HashSet;
@@ -87,6 +88,9 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
     term = placementTerm;
     reporter.everySecond(term);
   }
+
+  /** The estimated size of a region that is led here; 0 until it has been measured. */
+  long regionBytes(Region region) { return sizes.of(region).bytes(); }
 
   void obey(List<Order> orders) { reporter.obey(orders); }
 

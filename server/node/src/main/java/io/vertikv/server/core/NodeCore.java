@@ -5,6 +5,7 @@ import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.store.group.StoreHeartbeats;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import io.vertikv.store.health.ClockComparison;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.health.StoreCondition;
@@ -50,6 +51,8 @@ public final class NodeCore {
   private final StoreHealth health;
   private final StoreHeartbeats heartbeats;
   private final StorePlacement placement;
+  /** Null if the node has no placement. */
+  private final StoreCatchUp catchUp;
   private final StoreRouting routing;
   /** Null if the node has no use for routes of other stores. */
   private final StreamedRoutes streamedRoutes;
@@ -87,6 +90,7 @@ public final class NodeCore {
     checks = openChecks(quarantine);
     loops.openFound();
     placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes, this::progresses);
+    catchUp = placement == null ? null : new StoreCatchUp(store, loops, placement, probes);
     boolean streams = placement != null && routing != null && !ports.member().isAlone()
         && ports.probe().performs(CoreProbe.Duty.STREAM_ROUTES);
     streamedRoutes = streams ? routing.streamFrom(placement.client()) : null;
@@ -222,6 +226,7 @@ public final class NodeCore {
     damagedTables.everySecond();
     checks.everySecond();
     long placementTerm = placement == null ? 0 : placement.everySecond();
+    if (catchUp != null) catchUp.everySecond();
     if (routing != null) frontEnd.tick();
     if (streamedRoutes != null && ports.version().supports(Feature.STREAMED_ROUTES)) streamedRoutes.everySecond();
     if (history != null) history.everySecond();
@@ -288,6 +293,11 @@ public final class NodeCore {
   public PlacementPeer placementPeer() { return peer; }
 
   public StorePlacement placement() { return placement; }
+
+  /** What this store lacks, as of a second ago. The node must have placement. Any thread. */
+  public CatchUpProgress catchUp() {
+    return catchUp.progress();
+  }
 
   public StoreRouting routing() { return routing; }
 

@@ -18,6 +18,7 @@ import io.vertikv.store.group.GroupHost;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.LogCompactor;
+import io.vertikv.store.group.LogRetention.StateSize;
 import io.vertikv.store.group.LoopGroups;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
@@ -105,7 +106,7 @@ public final class PlacementPeer {
     group.onStir(() -> clock.wake(ticked));
     groups.add(group);
     storage.keep(new LogCompactor.Replica(group, loop, engine -> PlacementState.read(engine, ReadTier.FLUSHED).index(),
-        () -> snapshots.cutLimit(ID)));
+        _ -> StateSize.SMALL, () -> snapshots.cutLimit(ID)));
   }
 
   /** The store that leads this store's only region; 0: it has more, or knows no leader. */

@@ -5,6 +5,7 @@ import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.StoreSupports;
+import io.vertikv.store.group.catchup.CatchUpBudget;
 import io.vertikv.store.group.member.Tombstones;
 import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.health.StoreConditions;
@@ -37,6 +38,7 @@ public final class SharedStore {
   private final RegionHost host;
   private final RollbackCheck rollbackCheck;
   private final StoreSupports supports;
+  private final CatchUpBudget catchUpBudget;
   private final RequestDispatcher dispatcher = new RequestDispatcher();
   private final StoreConditions conditions = new StoreConditions();
 
@@ -48,6 +50,8 @@ public final class SharedStore {
     CoreConfig config = ports.config();
     rollbackCheck = openRollbackCheck();
     supports = new StoreSupports(ports.secureRandom().get().nextLong());
+    catchUpBudget = new CatchUpBudget(config.catchUpBytesPerSecond(),
+        config.raft().inflightBytesMax() / ports.links().loops().size());
     ReplicaAbsorber.removeCovered(engine);
     tombstones = Tombstones.read(engine);
     groups = new StoreGroups(ports, tombstones);
@@ -114,6 +118,8 @@ public final class SharedStore {
   RollbackCheck rollbackCheck() { return rollbackCheck; }
 
   StoreSupports supports() { return supports; }
+
+  CatchUpBudget catchUpBudget() { return catchUpBudget; }
 
   Tombstones tombstones() { return tombstones; }
 

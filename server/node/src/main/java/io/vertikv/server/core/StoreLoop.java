@@ -2,9 +2,12 @@ package io.vertikv.server.core;
 
 import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.tso.TimestampSource;
+import io.vertikv.store.engine.Engine;
+import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.LogCompactor;
+import io.vertikv.store.group.LogRetention.StateSize;
 import io.vertikv.store.group.LoopGroups;
 import io.vertikv.store.group.NewPeers;
 import io.vertikv.store.group.OtherStores;
@@ -19,6 +22,7 @@ import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.replica.EmptyReplicas;
 import io.vertikv.txn.region.replica.GarbagePasses;
 import io.vertikv.txn.region.replica.MergeQuestions;
@@ -166,7 +170,15 @@ public final class StoreLoop {
     });
     groups.add(hosted.group());
     ports.storage().keep(new LogCompactor.Replica(hosted.group(), loop,
-        engine -> RegionHost.flushedIndex(engine, hosted.id()), () -> snapshots.cutLimit(hosted.id())));
+        engine -> RegionHost.flushedIndex(engine, hosted.id()), engine -> stateSize(engine, hosted.region()),
+        () -> snapshots.cutLimit(hosted.id())));
+  }
+
+  /** Blocks. */
+  private static StateSize stateSize(Engine engine, Region region) {
+    long bytes = engine.approximateBytes(Family.WRITE, region.range())
+        + engine.approximateBytes(Family.HISTORY, region.range());
+    return new StateSize(bytes, region.epoch().version());
   }
 
   /** Adds and starts a replica while the store runs. */
@@ -327,7 +339,10 @@ public final class StoreLoop {
 
   public TimestampSource timestamps() { return timestamps; }
 
-  GroupWire newWire() { return new GroupWire(loop, raftTransport, otherStores); }
+  GroupWire newWire() {
+    return new GroupWire(loop, raftTransport, otherStores, store.catchUpBudget(),
+        () -> ports.version().supports(Feature.LOG_RETENTION));
+  }
 
   private final class Removal implements RemovalNotices.Retirement {
 

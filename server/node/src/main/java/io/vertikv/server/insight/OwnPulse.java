@@ -82,6 +82,7 @@ final class OwnPulse {
     StoreReadings readings = store.readings();
     StoreStorage storage = store.core().store().ports().storage();
     condition = new JsonObject().put("notReady", notReady()).put("leaderless", leaderless.size())
+        .put("catchUp", store.core().catchUp().text())
         .put("broken", readings.loop().broken()).put("stalled", readings.engine().stall().ordinal())
         .put("recentFailures", countRecentFailures()).put("engineErrors", readings.engine().backgroundErrors())
         .put("slowScripts", frontEnd.scripts().figures().slow())

@@ -31,6 +31,7 @@ final class StoresPage {
     Rates rates = heard.rates();
     return new JsonObject().put("ageMillis", TimeUnit.NANOSECONDS.toMillis(Math.max(0, nowNanos - heard.atNanos())))
         .put("ready", pulse.notReady().isEmpty()).put("notReady", new JsonArray(pulse.notReady()))
+        .put("catchUp", pulse.text("catchUp"))
         .put("startedAt", pulse.startedAt()).put("clients", pulse.number("clients"))
         .put("leaderless", pulse.number("leaderless")).put("commands", rates.shown(Rates.Counter.COMMANDS))
         .put("reads", rates.shown(Rates.Counter.READS)).put("writes", rates.shown(Rates.Counter.WRITES))

@@ -213,7 +213,22 @@ public final class ServerMetrics implements MultiCollector {
       histogram("vertikv_log_sync_seconds", "Syncs of the Raft log to the disk.", now -> now.store().syncs()),
       gauge("vertikv_log_queue_bytes", "Bytes queued for the Raft log and not yet acknowledged.",
           now -> now.store().logQueueBytes()),
-      gauge("vertikv_log_live_bytes", "Size of the Raft log on disk.", now -> now.store().logLiveBytes()));
+      gauge("vertikv_log_live_bytes", "Entries in the Raft log.", now -> now.store().logLiveBytes()),
+      gauge("vertikv_log_retained_bytes", "The part of them that is kept for replicas that are behind.",
+          now -> now.store().retention().retainedBytes()),
+      gauge("vertikv_log_file_bytes", "Size of the Raft log on disk.", now -> now.store().retention().fileBytes()),
+      gauge("vertikv_log_file_max_bytes", "The size at which nothing more is kept for such replicas.",
+          now -> now.store().retention().fileBytesMax()),
+      counter("vertikv_log_abandoned", "Logs of regions that were cut although a replica was behind.",
+          now -> now.store().retention().abandonments()),
+      gauge("vertikv_catch_up_regions", "Regions in which this store is behind.",
+          now -> now.store().retention().catchUp().lag().regions()),
+      gauge("vertikv_catch_up_snapshots", "Those among them that need a snapshot.",
+          now -> now.store().retention().catchUp().lag().snapshots()),
+      gauge("vertikv_catch_up_bytes", "What this store lacks of them.",
+          now -> now.store().retention().catchUp().lag().bytes()),
+      gauge("vertikv_catch_up_seconds", "Estimated time until it has caught up; -1: unknown.",
+          now -> now.store().retention().catchUp().secondsLeft()));
 
   private static final List<MetricFamily<?>> ENGINE = List.of(
       gauge("vertikv_engine_memtable_bytes", "RocksDB's memtables.", now -> now.store().engine().memtableBytes()),

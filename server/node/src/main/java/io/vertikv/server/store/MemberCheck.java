@@ -5,6 +5,7 @@ import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Readiness;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -15,6 +16,8 @@ final class MemberCheck implements Supplier<Readiness.Check> {
   private static final Logger LOG = LoggerFactory.getLogger(MemberCheck.class);
   /** Longer than name servers keep an old address. A store that still does not connect has a fault of its own. */
   private static final int CONNECT_SECONDS_MAX = 60;
+  /** Placement overlooks a lag of a few hundred entries in a region, which is much in thousands of regions. */
+  private static final long LAG_BYTES_MAX = 16 << 20;
 
   private final NodeContext context;
   private final StoreMembership member;
@@ -39,13 +42,19 @@ final class MemberCheck implements Supplier<Readiness.Check> {
     Readiness.Check next = switch (standing) {
       case StoreStanding.Removed _ -> removed();
       case StoreStanding.Waiting _, StoreStanding.Ready _ when core.isRemoved() -> removed();
-      case StoreStanding.Waiting(String reason) -> Readiness.Check.fail(reason);
-      case StoreStanding.Ready _ -> check.passes() ? check : connected();
+      case StoreStanding.Waiting(String reason) -> waiting(reason);
+      case StoreStanding.Ready _ when check.passes() -> check;
+      case StoreStanding.Ready _ -> core.catchUp().lag().logBytes() > LAG_BYTES_MAX ? waiting("catching up") : connected();
     };
     if (!next.equals(check) && (next.passes() || standing instanceof StoreStanding.Removed))
       LOG.info("{}", next.detail());
     check = next;
     if (standing.equals(new StoreStanding.Removed(true)) && rejoins()) context.lifetime().rejoin(member.store());
+  }
+
+  private Readiness.Check waiting(String reason) {
+    CatchUpProgress progress = core.catchUp();
+    return Readiness.Check.fail(progress.isDone() ? reason : reason + "; it lacks " + progress.text());
   }
 
   /** Without a way to find the cluster, the emptied node would start as a single node. */

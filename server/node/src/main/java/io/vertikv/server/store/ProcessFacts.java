@@ -10,6 +10,7 @@ import io.vertikv.server.node.LogLevels;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.ProductVersion;
 import io.vertikv.store.engine.EngineStats;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,17 +40,17 @@ public final class ProcessFacts implements ServerFacts {
   private final Identity identity;
   private final Supplier<EngineStats> engine;
   private final LongSupplier logBytes;
-  private final Supplier<Replication> replication;
+  private final StoreGauges gauges;
   private final Supplier<ClusterMap> cluster;
   private final boolean clustered;
   private final IntSupplier clusterVersion;
   private final PlacementCommands.Pages placement;
 
-  public ProcessFacts(NodeContext context, Supplier<EngineStats> engine, LongSupplier logBytes,
-      Supplier<Replication> replication, Supplier<ClusterMap> cluster, boolean clustered,
+  ProcessFacts(NodeContext context, Supplier<EngineStats> engine, LongSupplier logBytes,
+      StoreGauges gauges, Supplier<ClusterMap> cluster, boolean clustered,
       IntSupplier clusterVersion, PlacementCommands.Pages placement) {
     this.placement = placement;
-    this.replication = replication;
+    this.gauges = gauges;
     this.cluster = cluster;
     this.clustered = clustered;
     this.clusterVersion = clusterVersion;
@@ -127,7 +128,10 @@ public final class ProcessFacts implements ServerFacts {
   }
 
   @Override
-  public Replication replication() { return replication.get(); }
+  public Replication replication() { return gauges.replication(); }
+
+  @Override
+  public CatchUpProgress catchUp() { return gauges.catchUp(); }
 
   @Override
   public ClusterMap cluster() { return cluster.get(); }

@@ -5,8 +5,8 @@ import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.placement.version.VersionRecord;
 import io.vertikv.resp.node.DiskRoom;
-import io.vertikv.server.config.StorageConfig;
 import io.vertikv.server.core.StoreStorage;
+import io.vertikv.server.metrics.RetentionReadings;
 import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.DiskReserve;
@@ -27,9 +27,11 @@ import io.vertikv.store.engine.rocks.RocksNatives;
 import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.LogAdoption;
+import io.vertikv.store.group.LogBounds;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.WriteBehind;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.loop.Durations;
 import io.vertikv.store.loop.Loop;
@@ -134,7 +136,7 @@ public final class StoreDisk implements StoreStorage {
     this.pools = new StoreThreads(engine, threads, context.config().engine().readDepth(), context.fatal());
     this.workers = pools.shortJobs();
     this.scriptWorkers = new ScriptWorkers(threads, context.fatal());
-    this.keeper = new LogCompactor(engine, workers, log::liveBytes, this::logBytesMax, () -> roomToFlush);
+    this.keeper = new LogCompactor(engine, workers, log, this::logBounds, () -> roomToFlush);
   }
 
   /** Blocks. */
@@ -307,10 +309,15 @@ public final class StoreDisk implements StoreStorage {
     saveSpace();
   }
 
-  /** Where the disk has no room for another segment, old ones have to serve: a log that cannot go on never comes to the deletes. */
-  private long logBytesMax() {
-    StorageConfig storage = context.config().storage();
-    return writer.spaceLow() ? Math.min(storage.logSegmentBytes(), storage.logTotalBytes()) : storage.logTotalBytes();
+  private LogBounds logBounds() {
+    return new LogRoom(context.config().storage(), Runtime.getRuntime().maxMemory()).bounds(space.capacity(),
+        lastFreeBytes, log.usage().fileBytes(), writer.spaceLow());
+  }
+
+  /** Any thread. */
+  RetentionReadings retention(CatchUpProgress catchUp) {
+    return new RetentionReadings(log.usage().fileBytes(), logBounds().fileBytes(), keeper.retainedBytes(),
+        keeper.abandonments(), catchUp);
   }
 
   @Override

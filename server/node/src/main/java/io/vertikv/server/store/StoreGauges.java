@@ -13,6 +13,7 @@ import io.vertikv.server.metrics.PlacementReadings;
 import io.vertikv.server.metrics.StoreReadings;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.catchup.CatchUpProgress;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.execute.RegionStats;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -92,6 +93,8 @@ final class StoreGauges implements ReplicaObserver {
   Optional<PlacementReadings> placement() { return placement; }
 
   long forgottenVersions() { return sum().forgottenVersions; }
+
+  CatchUpProgress catchUp() { return core.catchUp(); }
 
   HealthReadings health() { return health; }
 

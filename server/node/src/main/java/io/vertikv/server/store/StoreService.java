@@ -182,6 +182,7 @@ public final class StoreService implements Service {
         new ClusterCommand.PutStore(member.store(), addresses(config), config.store().storeLabels(),
             config.cluster().gateway()),
         config.store().name(), Math.ceilDiv(config.storage().stallMillisMax(), SECOND_MILLIS),
+        config.storage().catchUpBytesPerSecond(),
         Optional.of(new CoreConfig.Front(ModuleConfigs.resp(config), route, config.cleaning(),
             config.storage().freeBytesMin())),
         new CheckConfig(config.check().intervalMillis(), config.check().bytesPerSecond()));
@@ -242,7 +243,7 @@ public final class StoreService implements Service {
 
   /** For INFO and similar commands. */
   public ServerFacts facts() {
-    return new ProcessFacts(context, disk::engineStats, disk::logBytes, gauges::replication, slots::map,
+    return new ProcessFacts(context, disk::engineStats, disk::logBytes, gauges, slots::map,
         !member.isAlone() && context.config().server().clusterMode().reportsCluster(), version::number,
         new PlacementPages(loop, core.placement().client())::reply);
   }
@@ -331,7 +332,8 @@ public final class StoreService implements Service {
   public StoreReadings readings() {
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
-        disk.writer().queueBytes(), disk.logBytes(), disk.syncs(), gauges.forgottenVersions(), host.mergeCounters(),
+        disk.writer().queueBytes(), disk.logBytes(), disk.retention(core.catchUp()), disk.syncs(),
+        gauges.forgottenVersions(), host.mergeCounters(),
         wire.counters(),
         core.routing().counters(), host.holds().lagMillis(loop.wallMillis()), core.history().readings(),
         version, member.store(),

@@ -53,7 +53,8 @@ class ReferenceConfigTest {
     NodeConfig config = NodeConfig.defaults(MACHINE);
     assertEquals(new ListenConfig(6379, "127.0.0.1", 9379, 16379), config.listen());
     assertEquals(
-        new StorageConfig(Path.of("./data"), SyncSetting.ALWAYS, 1000, 64 << 20, 1 << 30, 256 << 20, 0, 60_000),
+        new StorageConfig(Path.of("./data"), SyncSetting.ALWAYS, 1000, 64 << 20, 1 << 30, 0,
+            MACHINE.processors() * (8L << 20), 256 << 20, 0, 60_000),
         config.storage());
     assertEquals(
         new ServerConfig("", "", 16, 2, TransportChoice.AUTO, 1024, 0, 10_000, "", ClusterMode.AUTO, false, 300_000,

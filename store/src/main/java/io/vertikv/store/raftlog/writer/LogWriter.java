@@ -289,8 +289,11 @@ public final class LogWriter implements LogSink {
         return ENDED;
       }
       if (syncDelayNanos() <= 0) sync();
+      int segments = log.segmentCount();
       if (log.reclaimable()) log.reclaim();
       reserve();
+      // A long log that has become garbage takes many steps, and an idle store brings no batches for them.
+      if (log.segmentCount() < segments && log.reclaimable()) return 0;
       return Math.min(syncDelayNanos(), spaceLow ? retryNanos() : Long.MAX_VALUE);
     }
 

@@ -44,7 +44,8 @@ import io.vertikv.store.rpc.GroupMessage;
  *    8 Heartbeat         commit u64, read round u64, sent u64
  * </pre>
  *
- * <p>An epoch is a u64, and is left out if there is none. Fields may be added at the end of a message: readers skip what they do not know. Any other change is a new version,
+ * <p>An epoch is a u64, and is left out if there is none. So is the replicated index, which ends types 8 and 14.
+ * Fields may be added at the end of a message: readers skip what they do not know. Any other change is a new version,
  * which older readers refuse.
  */
 public final class MessageCodec {
@@ -56,8 +57,12 @@ public final class MessageCodec {
   private MessageCodec() {}
 
   /** All bytes of the message, its size included. */
-  public static int sizeBytes(RaftMessage message) {
-    return SIZE_BYTES + HEADER_BYTES + fieldBytes(message);
+  public static int sizeBytes(GroupMessage addressed) {
+    return SIZE_BYTES + HEADER_BYTES + fieldBytes(addressed.message()) + (hasIndex(addressed) ? Long.BYTES : 0);
+  }
+
+  private static boolean hasIndex(GroupMessage addressed) {
+    return addressed.replicatedIndex() != 0 && GroupMessage.carriesIndex(addressed.message());
   }
 
   private static int fieldBytes(RaftMessage message) {
@@ -110,6 +115,7 @@ public final class MessageCodec {
       case WakeUp _ -> {}
       case StaleTerm _ -> {}
     }
+    if (hasIndex(addressed)) out.writeLong(addressed.replicatedIndex());
   }
 
   public static GroupMessage read(WireReader in) {
@@ -117,9 +123,12 @@ public final class MessageCodec {
     int version = in.u8();
     if (version != VERSION) throw new MalformedBytes("a Raft message of version " + version);
     int type = in.u8();
-    GroupMessage message = new GroupMessage(in.u64(), in.u64(), fields(in, type, in.u64(), in.u64()));
+    long group = in.u64();
+    long toPeer = in.u64();
+    RaftMessage message = fields(in, type, in.u64(), in.u64());
+    long replicatedIndex = GroupMessage.carriesIndex(message) && in.remaining() >= Long.BYTES ? in.u64() : 0;
     in.leave(outer);
-    return message;
+    return new GroupMessage(group, toPeer, message, replicatedIndex);
   }
 
   private static RaftMessage fields(WireReader in, int type, long from, long term) {

@@ -133,7 +133,7 @@ final class OutgoingLink {
 
   boolean send(GroupMessage message) {
     if (state != State.OPEN) return false;
-    int bytes = MessageCodec.sizeBytes(message.message());
+    int bytes = MessageCodec.sizeBytes(message);
     if (bytes >= config.limits().frameBytesMax()) {
       LOG.error("a message of {} bytes in group {} exceeds the limit of frames, {}: it cannot be sent to store {}",
           bytes,

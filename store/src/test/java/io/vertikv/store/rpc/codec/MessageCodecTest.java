@@ -99,8 +99,19 @@ class MessageCodecTest {
     for (int i = 0; i < 20_000; i++) {
       GroupMessage message = messages.next();
       ByteBuf bytes = bytes(message);
-      assertEquals(MessageCodec.sizeBytes(message.message()), bytes.readableBytes(), message.toString());
+      assertEquals(MessageCodec.sizeBytes(message), bytes.readableBytes(), message.toString());
       assertEquals(message, read(bytes));
+    }
+  }
+
+  @Test
+  void aReplicatedIndexEndsAHeartbeatOrANoticeOfIdleness() {
+    for (RaftMessage message : List.of(new Heartbeat(1, 2, 3, 4, 5), new Quiesce(1, 2, new LogMark(3, 2)))) {
+      GroupMessage announcing = new GroupMessage(7, 8, message, 3);
+      ByteBuf bytes = bytes(announcing);
+      assertEquals(MessageCodec.sizeBytes(new GroupMessage(7, 8, message)) + Long.BYTES, bytes.readableBytes());
+      assertEquals(3, bytes.getLong(bytes.readableBytes() - Long.BYTES));
+      assertEquals(announcing, read(bytes));
     }
   }
 
@@ -212,7 +223,7 @@ class MessageCodecTest {
 
   private static ByteBuf bytes(GroupMessage message) {
     ByteBuf bytes = Unpooled.buffer();
-    MessageCodec.write(bytes, message, MessageCodec.sizeBytes(message.message()));
+    MessageCodec.write(bytes, message, MessageCodec.sizeBytes(message));
     return bytes;
   }
 

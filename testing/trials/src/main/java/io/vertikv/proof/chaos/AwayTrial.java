@@ -37,8 +37,11 @@ public final class AwayTrial {
   private static final int QUIET_MILLIS = 10_000;
   private static final long RETURN_SECONDS = 240;
   private static final String INSTALLED = "vertikv_snapshots_installed_total{group=\"data\"}";
-  private static final List<String> SHORT_LOG = List.of("--log-segment-size", "16MiB", "--log-total-size", "64MiB");
+  private static final List<String> SHORT_LOG = List.of("--log-segment-size", "16MiB", "--log-total-size", "32MiB",
+      "--log-retention-size", "1MiB");
   private static final int LOG_MEGABYTES_MIN = 1024;
+  /** Written before the absence, because a region's log is kept only while it is smaller than the region. Too little for a split. */
+  private static final int EARLIER_MEGABYTES = 128;
   /** Log, tables, tables being compacted, a snapshot. */
   private static final int COPIES = 4;
 
@@ -69,12 +72,13 @@ public final class AwayTrial {
 
   private static List<String> settings(Way way, int megabytes) {
     return switch (way) {
-      case LOG -> List.of("--log-total-size", Math.max(LOG_MEGABYTES_MIN, 2 * megabytes) + "MiB");
+      case LOG -> List.of("--log-retention-size", Math.max(LOG_MEGABYTES_MIN, 2 * megabytes) + "MiB");
       case SNAPSHOT -> SHORT_LOG;
     };
   }
 
   private void run() throws IOException, InterruptedException {
+    if (way == Way.LOG) new BulkData("earlier:", EARLIER_MEGABYTES).write(stage.cluster().node(0).redisPort());
     double before = perSecond(QUIET_MILLIS);
     int leader = stage.cluster().awaitLeader();
     ChaosNode away = stage.cluster().node((leader + 1) % stage.cluster().nodes().size());

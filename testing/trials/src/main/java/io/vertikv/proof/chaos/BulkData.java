@@ -17,9 +17,15 @@ public final class BulkData {
   private static final int ANSWER_MILLIS = 30_000;
   private static final long SEED = 1;
 
+  private final String prefix;
   private final int values;
 
-  public BulkData(int megabytes) { values = Math.toIntExact(((long) megabytes << 20) / VALUE_BYTES); }
+  public BulkData(int megabytes) { this("bulk:", megabytes); }
+
+  BulkData(String prefix, int megabytes) {
+    this.prefix = prefix;
+    values = Math.toIntExact(((long) megabytes << 20) / VALUE_BYTES);
+  }
 
   /** Every value was acknowledged when this returns. */
   public void write(int port) throws IOException {
@@ -52,7 +58,7 @@ public final class BulkData {
 
   int values() { return values; }
 
-  private static String key(int i) { return "bulk:" + i; }
+  private String key(int i) { return prefix + i; }
 
   /** Random, since what compresses to nothing is no data. */
   private static String value(SplittableRandom random) {

@@ -54,6 +54,7 @@ public final class SimNemesis {
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final FaultProfile profile;
+  private final LongAbsences absences;
   private final double loopMove;
   private long endedTerm;
   private boolean gone;
@@ -62,6 +63,7 @@ public final class SimNemesis {
     this.cluster = cluster;
     this.random = random;
     profile = cluster.profile();
+    absences = new LongAbsences(cluster);
     loopMove = profile.has(SimFeature.LOOP_MOVES) ? LOOP_MOVE : 0;
     later();
   }
@@ -69,6 +71,7 @@ public final class SimNemesis {
   /** No trouble any more. */
   public void leave() {
     gone = true;
+    cluster.retainedLogs().end();
   }
 
   private void later() {
@@ -80,8 +83,11 @@ public final class SimNemesis {
   }
 
   private void look() {
-    for (SimNode node : cluster.nodes())
-      if (!node.up() && !node.refuses() && !node.lost() && chance(profile.restart)) cluster.restart(node);
+    absences.look();
+    for (SimNode node : cluster.nodes()) {
+      boolean mayStart = !node.up() && !node.refuses() && !node.lost() && !absences.keepsDown(node);
+      if (mayStart && chance(profile.restart)) cluster.restart(node);
+    }
     boolean written = cluster.ledger().reference().appliedEntries() > 1;
     if (profile.has(SimFeature.RETENTION) && written) cluster.acts(SimFeature.RETENTION);
     if (!profile.hasShortTerms() && chance(profile.heal)) cluster.network().heal();
@@ -118,7 +124,8 @@ public final class SimNemesis {
   private void troubleDisks(SimNode one) {
     if (chance(profile.flush)) one.store().flush();
     if (chance(profile.chill)) one.store().engine().chill();
-    if (chance(profile.compact)) one.store().compact(chance(profile.pressed));
+    if (profile.has(SimFeature.LONG_ABSENCES)) one.store().checkLog();
+    else if (chance(profile.compact)) one.store().compact(chance(profile.pressed));
     if (chance(profile.fullDisk())) {
       cluster.acts(SimFeature.FULL_DISKS);
       one.diskFull(!one.diskFull());

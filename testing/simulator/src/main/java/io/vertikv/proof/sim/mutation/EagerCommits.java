@@ -19,7 +19,8 @@ record EagerCommits(Transport transport, long self, MutatedReplica.Finder cluste
     // The heartbeats of stores belong to no replica.
     MutatedReplica sender = cluster.replica(self, message.group());
     transport.send(store,
-        sender == null ? message : new GroupMessage(message.group(), message.toPeer(), rewrite(message, sender)));
+        sender == null ? message : new GroupMessage(message.group(), message.toPeer(), rewrite(message, sender),
+            message.replicatedIndex()));
   }
 
   private static RaftMessage rewrite(GroupMessage message, MutatedReplica leader) {

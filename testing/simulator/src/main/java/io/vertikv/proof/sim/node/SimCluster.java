@@ -62,6 +62,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final TimestampLedger timestamps;
   private final Ledger ledger;
   private final Votes votes = new Votes();
+  private final RetainedLogs retainedLogs = new RetainedLogs();
   private final NotifiedKeys toldKeys;
   private final SimTraces traces = new SimTraces();
   private final ServiceOrder serviceOrder;
@@ -243,6 +244,8 @@ public final class SimCluster implements MutatedReplica.Finder {
   boolean isCalm() { return calm; }
 
   public FaultPoints faultPoints() { return faultPoints; }
+
+  public RetainedLogs retainedLogs() { return retainedLogs; }
 
   public Votes votes() { return votes; }
 

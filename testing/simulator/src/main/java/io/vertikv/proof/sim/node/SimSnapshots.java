@@ -94,6 +94,7 @@ final class SimSnapshots implements SnapshotTransfer {
 
     @Override
     public void send(RaftGroup group, SnapshotNeed need, long toStore) {
+      store.cluster().retainedLogs().sendsSnapshot(store.cluster().profile(), store.id(), group.id());
       byte[] bytes = encode(group, need);
       store.trace("sends a snapshot to", toStore, need.atLeast());
       request(store, loop, group, need, toStore, bytes);

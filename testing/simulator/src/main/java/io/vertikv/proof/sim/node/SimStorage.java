@@ -51,6 +51,7 @@ final class SimStorage implements StoreStorage {
   private final SimEngine engine;
   private final SimLoop loop;
   private final SegmentedLog log;
+  private final SimLogKeeper keeper;
   private final Consumer<Throwable> failed;
   private final SimBlockingWorkers wideScripts;
   private final ClientWorkers clientWorkers;
@@ -69,6 +70,7 @@ final class SimStorage implements StoreStorage {
     this.failed = failed;
     log = open(cluster.mutation().device(node.device()), cluster.profile().log(), cluster.mutation());
     clientWorkers = new ClientWorkers(new ColdReads(engine, workers(), READ_DEPTH, loop::nanoTime), workers(), workers());
+    keeper = new SimLogKeeper(node.id(), cluster, engine, log, workers());
     wideScripts = new SimBlockingWorkers(cluster.time(), node.frontRandom(),
         what -> cluster.trace().note(node.id(), what, 0, 0));
   }
@@ -167,13 +169,14 @@ final class SimStorage implements StoreStorage {
   @Override
   public BlockingWorkers wideScriptWorkers() { return wideScripts; }
 
-  // The nemesis decides when the engine is flushed and logs are compacted; see SimReplicas.compact.
+  /** The nemesis decides when the engine is flushed and logs are compacted, by this or by {@link SimReplicas#compact}. */
+  SimLogKeeper keeper() { return keeper; }
 
   @Override
-  public void keep(LogCompactor.Replica replica) {}
+  public void keep(LogCompactor.Replica replica) { keeper.add(replica); }
 
   @Override
-  public void forget(RaftGroup group) {}
+  public void forget(RaftGroup group) { keeper.remove(group); }
 
   @Override
   public void newRegions() {}

@@ -157,6 +157,7 @@ public final class SimStore {
         new ClusterCommand.PutStore(id(), new StoreAddresses(node.name(), "", ""),
             profile.placement().labels(id()), cluster.isGateway(id())),
         node.name(), mutation == Mutation.STALLED_DISK_NEVER_EXITS ? 0 : DISK_STALL_SECONDS_MAX,
+        profile.catchUpBytesPerSecond(),
         profile.front()
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), profile.cleaning(), 0))
             : Optional.empty(),
@@ -382,6 +383,9 @@ public final class SimStore {
   public void flush() { engine.flush(); }
 
   public void compact(boolean pressed) { replicas.compact(pressed); }
+
+  /** As a server does once a second. */
+  public void checkLog() { storage.keeper().check(); }
 
   /** Nothing of this incarnation happens any more. */
   void die() {

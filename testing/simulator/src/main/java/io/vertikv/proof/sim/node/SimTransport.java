@@ -155,7 +155,7 @@ final class SimTransport implements Transport {
   private static ByteBuf encode(List<GroupMessage> messages) {
     ByteBuf frame = Unpooled.buffer();
     for (GroupMessage message : messages) {
-      MessageCodec.write(frame, message, MessageCodec.sizeBytes(message.message()));
+      MessageCodec.write(frame, message, MessageCodec.sizeBytes(message));
     }
     return frame;
   }

@@ -39,6 +39,7 @@ import io.vertikv.raft.RaftConfig;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.store.group.GroupLimits;
+import io.vertikv.store.group.LogBounds;
 import io.vertikv.store.group.WriteBehind;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;
@@ -83,6 +84,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   /** More operations than the clients of the service check have under way. */
   private static final int ROOM_FOR_SERVICE = 32;
   private static final int LOOPS_MAX = 4;
+  private static final int CATCH_UP_BYTES_PER_SECOND = 500_000;
   /** The timers of idle loops would be most events of a run with two clusters. */
   private static final int COPY_SITE_LOOPS_MAX = 2;
   private static final int SIZED_REST_MILLIS = 100;
@@ -158,7 +160,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     boolean splits = focus == Focus.CRASHED_SPLITS;
     electionMillis = 60
         + (storm || cuts || hasShortTerms() || focus == Focus.LONG_PAUSES ? 0 : random.of("election").nextInt(140));
-    crash = storm || splits ? 0.06 : sleep ? 0.002 : swarm.rate(CRASHES, 0.02);
+    // During a long absence each crash takes the majority, and then nothing is written that the absent store could miss.
+    crash = storm || splits ? 0.06 : sleep ? 0.002 : swarm.rate(CRASHES, has(SimFeature.LONG_ABSENCES) ? 0.005 : 0.02);
     restart = storm ? 0.5 : sleep ? 0.002 : between("restart", 0.02, 0.12);
     powerCut = swarm.rate(POWER_CUTS, 1);
     blackout = swarm.rate(BLACKOUTS, 0.3);
@@ -442,8 +445,19 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     RandomGenerator draw = random.of("limits");
     boolean sleeps = focus == Focus.ISOLATED_LEADERS || focus == Focus.SLEEP || oneIn("sleeps", 2);
     return new GroupLimits(1 + draw.nextInt(8), 200 + draw.nextInt(10_000), 200 + draw.nextInt(20_000),
-        100 + draw.nextInt(2_000), draw.nextInt(60), sleeps ? 30 : 0);
+        100 + draw.nextInt(2_000), draw.nextInt(60) * (has(SimFeature.LONG_ABSENCES) ? 1_000L : 100), sleeps ? 30 : 0);
   }
+
+  /** For {@link SimFeature#LONG_ABSENCES}. In about half of the runs an absence exceeds them. */
+  public LogBounds logBounds() {
+    RandomGenerator draw = random.of("log bounds");
+    long segment = log().segmentBytes();
+    long flushBytes = segment * (2 + draw.nextInt(3));
+    return new LogBounds(flushBytes, flushBytes + (segment << draw.nextInt(8)), 100L << draw.nextInt(8), segment / 4,
+        false);
+  }
+
+  public long catchUpBytesPerSecond() { return has(SimFeature.LONG_ABSENCES) ? CATCH_UP_BYTES_PER_SECOND : 0; }
 
   public RegionConfig region() { return region; }
 

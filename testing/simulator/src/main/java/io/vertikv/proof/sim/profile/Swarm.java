@@ -46,6 +46,7 @@ public final class Swarm {
     absent.addAll(without);
     absent.addAll(focus.without());
     if (focused) absent.addAll(SimFeature.SICKNESSES);
+    if (focused || copySite) absent.add(SimFeature.LONG_ABSENCES);
     if (!Collections.disjoint(forced, SimFeature.NEED_OTHERS)) absent.add(SimFeature.SINGLE_NODE);
     if (!Collections.disjoint(forced, SimFeature.NEED_FOUNDERS)) absent.add(SimFeature.GROWTH);
     if (!forced.isEmpty()) absent.add(SimFeature.SECOND_COPY);
