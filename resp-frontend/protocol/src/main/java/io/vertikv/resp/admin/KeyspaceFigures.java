@@ -4,6 +4,7 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.resp.admin.InfoCommand.Database;
@@ -34,7 +35,7 @@ final class KeyspaceFigures implements FanOut.Task<TaskRun, RegionFailure> {
   private final long[] keys;
   private final long[] expires;
   private final long[] ttlMillis;
-  /** The number of the settings that the first region had. */
+  /** The number of the settings that the first region with a place for keys had. */
   private long settings = UNKNOWN;
   /** The error with which a region has answered; null: none has. */
   private RespReply refusal;
@@ -104,8 +105,11 @@ final class KeyspaceFigures implements FanOut.Task<TaskRun, RegionFailure> {
     }
     PrimitiveIterator.OfLong figures = items.stream().mapToLong(item -> ((RespReply.Int) item).value()).iterator();
     long settingsThere = figures.nextLong();
-    if (settings == UNKNOWN) settings = settingsThere;
-    if (settingsThere != settings) return false;
+    if (settingsThere == KeyCounts.MERGED) return false;
+    if (!KeySpaces.UNITS.isLeftOutOfSettings(covered)) {
+      if (settings == UNKNOWN) settings = settingsThere;
+      if (settingsThere != settings) return false;
+    }
     while (figures.hasNext()) {
       int number = (int) figures.nextLong();
       keys[number] += figures.nextLong();
@@ -117,6 +121,10 @@ final class KeyspaceFigures implements FanOut.Task<TaskRun, RegionFailure> {
 
   @Override
   public void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) {
+    if (settings == UNKNOWN) {
+      gaps.accept(List.of(rest));
+      return;
+    }
     session.frontEnd().storeCounters(session.loop()).sum(rest, settings, sums -> {
       add(sums);
       gaps.accept(sums.gaps());

@@ -18,8 +18,8 @@ import java.util.List;
  * @param databases how many the asking node has
  */
 public record KeyCounts(int databases) implements RegionTask {
-  /** Of a region that has taken over keys which the walk has counted. No settings have this number, so the walk begins anew. */
-  private static final RespReply MERGED = RespReply.array(RespReply.integer(-1));
+  /** In place of the settings' number: the region has taken over keys which the walk has counted, so the walk begins anew. */
+  public static final long MERGED = -1;
 
   /** Where a walk begins: before all keys that anybody stores. */
   public static byte[] least() { return new byte[]{0}; }
@@ -29,7 +29,8 @@ public record KeyCounts(int databases) implements RegionTask {
 
   @Override
   public RespReply run(Tx tx, byte[] from) {
-    if (!Arrays.equals(from, least()) && !Arrays.equals(from, tx.region().range().start())) return MERGED;
+    if (!Arrays.equals(from, least()) && !Arrays.equals(from, tx.region().range().start()))
+      return RespReply.array(RespReply.integer(MERGED));
     return read(tx,
         tx.region().settings().number() == 0
             ? new Databases(databases)

@@ -134,6 +134,8 @@ public final class BoundCommand {
     IncompleteCopy copy = IncompleteCopy.of(tx.region().settings());
     boolean isFencedOff = isFencedOff(tx, args);
     if (!isFencedOff && (!isRefusedDuring(copy) || args.writes(copy))) return;
+    // Such a region keeps the role that it began with. The regions that can have keys decide.
+    if (KeySpaces.UNITS.isLeftOutOfSettings(tx.region().range())) return;
     if (scope == Scope.KEYSPACE && tx.region().settingsMayBeStale()) DatabaseNumbers.confirmSettings(tx);
     // In the order of Redis.
     throw isFencedOff ? Errors.REPLICA : Errors.loading(copy);

@@ -40,6 +40,8 @@ import io.vertikv.txn.route.remote.OperationBatchServer;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -66,6 +68,8 @@ public final class StoreRouting {
   private final List<OfLoop> ofLoops = new ArrayList<>();
   /** By loop. */
   private final List<LoopCounters> loopCounters = new ArrayList<>();
+  /** One for each loop. A loop of the front end adds its own, on its thread. */
+  private final Map<Loop, QuietReadServer> quietReadServers = new ConcurrentHashMap<>();
   private final CounterServer counterServer;
   private final OperationBatchServer batchServer;
   private final RemoteRoutes remote;
@@ -157,15 +161,16 @@ public final class StoreRouting {
     if (ports.member().isAlone()) coordinator.commitThrough(jointCommits);
     else
       coordinator.readQuietRegionsThrough(
-          new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at)),
+          new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at, router)),
           config.busyRegionNanos());
     coordinator.handOverUnless(this::leads);
     coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;
   }
 
-  private QuietReadServer quietReadServer(Loop at) {
-    return new QuietReadServer(at, ports.links().transport(at), replicas, ports.fastRandom().get());
+  private QuietReadServer quietReadServer(Loop at, RegionRouter router) {
+    return quietReadServers.computeIfAbsent(at,
+        _ -> new QuietReadServer(at, ports.links().transport(at), replicas, router.directReader()));
   }
 
   private boolean leads(byte[] key) {
@@ -194,7 +199,7 @@ public final class StoreRouting {
           ofLoops.get(each.index()).coordinator, () -> ports.version().supports(Feature.IDLE_ATTEMPTS_END));
       OperationReader reader = tikv.reader(readers.apply(at), this::lackingForTikv);
       each.handle(RequestKind.OPERATIONS, new OperationServer(environment, reader, KeySpaces.UNITS, config.limits()));
-      each.handle(RequestKind.QUIET_READ, quietReadServer(at));
+      each.handle(RequestKind.QUIET_READ, quietReadServer(at, ofLoops.get(each.index()).router));
       batchServer.readWith(at, reader);
     }
   }

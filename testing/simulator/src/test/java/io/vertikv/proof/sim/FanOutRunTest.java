@@ -1,35 +1,26 @@
 package io.vertikv.proof.sim;
 
+import static io.vertikv.proof.sim.QuietCluster.SETTLING_MILLIS;
+import static io.vertikv.proof.sim.QuietCluster.STORES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.sim.fault.SimNemesis;
-import io.vertikv.proof.sim.kernel.SimRandom;
+import io.vertikv.proof.sim.QuietCluster.Pipeline;
 import io.vertikv.proof.sim.kernel.SimScheduler;
-import io.vertikv.proof.sim.kernel.SimTrace;
-import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.TrafficKind;
 import io.vertikv.proof.sim.node.VisitKind;
-import io.vertikv.proof.sim.profile.ClusterSize;
-import io.vertikv.proof.sim.workload.ReplyParser;
-import io.vertikv.proof.sim.workload.RespClients;
 import io.vertikv.proof.wire.WireReply;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.ordered.OrderedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,73 +28,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands on many regions, in a simulated cluster that has no other clients. */
 class FanOutRunTest {
-  private static final int STORES = 3;
-  private static final long ELECTION_MILLIS = 5_000;
-  private static final long ANSWER_MILLIS_MAX = 30_000;
   private static final WireReply OK = new WireReply.Text("OK");
 
-  private SimScheduler time;
+  private QuietCluster quiet;
   private SimCluster cluster;
 
   private void start(int regions) {
-    SimPlan plan = LongStream.iterate(1, seed -> seed + 1)
-        .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(), Set.of(),
-            Optional.of(new ClusterSize(STORES, regions))))
-        .filter(each -> each.profile().requestIds).findFirst().orElseThrow();
-    SimRandom random = new SimRandom(plan.seed());
-    time = new SimScheduler(random.of("ties"));
-    cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE, plan.profile());
-    cluster.network().keepOrder();
-    pass(ELECTION_MILLIS);
+    quiet = new QuietCluster(regions);
+    cluster = quiet.cluster();
   }
 
   @AfterEach
-  void closeStores() { cluster.nodes().forEach(node -> node.store().close()); }
-
-  private void runUntil(BooleanSupplier done) {
-    long endNanos = time.nowNanos() + ANSWER_MILLIS_MAX * SimScheduler.MILLI;
-    while (!done.getAsBoolean()) {
-      assertTrue(time.nowNanos() < endNanos, "no answer");
-      if (time.step()) cluster.look();
-    }
-  }
-
-  private void pass(long millis) {
-    long endNanos = time.nowNanos() + millis * SimScheduler.MILLI;
-    runUntil(() -> time.nowNanos() >= endNanos);
-  }
-
-  /** A connection that sends one pipeline. */
-  private final class Pipeline implements SimConnection.Peer {
-    private final ReplyParser parser = new ReplyParser();
-    private final List<WireReply> replies = new ArrayList<>();
-    private final int length;
-
-    Pipeline(long store, List<String> commands) {
-      length = commands.size();
-      cluster.store(store).front().connect(this)
-          .ask(RespClients.encode(commands.stream().map(command -> List.of(command.split(" ", -1))).toList()));
-    }
-
-    boolean isAnswered() { return replies.size() == length; }
-
-    List<WireReply> await() {
-      runUntil(this::isAnswered);
-      return replies;
-    }
-
-    @Override
-    public void received(byte[] bytes) {
-      parser.append(bytes);
-      for (WireReply reply = parser.next(); reply != null; reply = parser.next()) replies.add(reply);
-    }
-
-    @Override
-    public void ended() { broken(); }
-
-    @Override
-    public void broken() { throw new AssertionError("the connection was closed"); }
-  }
+  void closeStores() { quiet.close(); }
 
   private static List<String> commands(String format, int count) {
     return IntStream.range(0, count).mapToObj(format::formatted).toList();
@@ -112,11 +48,8 @@ class FanOutRunTest {
   private static byte[] rawPlace(String key) { return OrderedKeys.RAW.place(key.getBytes(StandardCharsets.UTF_8)); }
 
   private void splitRawKeys(List<String> cuts) {
-    SimReplica leader = cluster.replicas().stream()
-        .filter(each -> each.executor().serving() && each.executor().region().range().contains(rawPlace("k")))
-        .findFirst().orElseThrow();
-    SimNemesis.split(cluster, leader, new TreeSet<>(cuts.stream().map(cut -> Bytes.of(rawPlace(cut))).toList()));
-    pass(ELECTION_MILLIS);
+    quiet.beginSplit(cuts.stream().map(FanOutRunTest::rawPlace).toList());
+    quiet.pass(SETTLING_MILLIS);
   }
 
   /** Asks at each store. Only the first region may take a request of its own in a tour. Returns the last reply. */
@@ -124,7 +57,7 @@ class FanOutRunTest {
     WireReply reply = null;
     for (long store = 1; store <= STORES; store++) {
       cluster.costs().take();
-      reply = new Pipeline(store, List.of(command.formatted(store))).await().getFirst();
+      reply = quiet.send(store, List.of(command.formatted(store))).await().getFirst();
       long requests = cluster.costs().take().messages().get(TrafficKind.OPERATIONS) / 2;
       assertFalse(reply instanceof WireReply.Failure, command + ": " + reply);
       assertTrue(requests <= (long) tours * STORES, command + " has taken " + requests + " requests at store " + store);
@@ -138,7 +71,7 @@ class FanOutRunTest {
     start(regions);
     splitRawKeys(commands("k%d", regions));
     for (String set : List.of("SET k%d v", "RAW.SET k%d v"))
-      assertEquals(Collections.nCopies(regions, OK), new Pipeline(1, commands(set, regions)).await());
+      assertEquals(Collections.nCopies(regions, OK), quiet.send(1, commands(set, regions)).await());
 
     assertEquals(regions, WireReply.items(assertOneRequestForEachStore(1, "KEYS *")).size());
     assertEquals(regions,
@@ -158,10 +91,10 @@ class FanOutRunTest {
 
   /** Writes the keys k0, k1 and so on, and returns an MGET of these and of one absent key, whose rows are all in memory. */
   private String mgetOfQuietKeys(int keys, String value) {
-    new Pipeline(1, commands("SET k%d " + value, keys)).await();
-    pass(ELECTION_MILLIS);
+    quiet.send(1, commands("SET k%d " + value, keys)).await();
+    quiet.pass(SETTLING_MILLIS);
     String mget = "MGET " + String.join(" ", commands("k%d", keys + 1));
-    new Pipeline(1, List.of(mget)).await();
+    quiet.send(1, List.of(mget)).await();
     return mget;
   }
 
@@ -179,8 +112,8 @@ class FanOutRunTest {
     writesAndRead.add(mget);
     expected = values(regions, "w");
     expected.add(new WireReply.Nil());
-    assertEquals(expected, WireReply.items(new Pipeline(2, writesAndRead).await().getLast()));
-    pass(ELECTION_MILLIS);
+    assertEquals(expected, WireReply.items(quiet.send(2, writesAndRead).await().getLast()));
+    quiet.pass(SETTLING_MILLIS);
     assertEquals(expected, WireReply.items(assertOneRequestForEachStore(1, mget)));
   }
 
@@ -191,7 +124,7 @@ class FanOutRunTest {
     start(12);
     List<WireReply> expected = values(keys, value);
     expected.add(new WireReply.Nil());
-    assertEquals(expected, WireReply.items(new Pipeline(2, List.of(mgetOfQuietKeys(keys, value))).await().getFirst()));
+    assertEquals(expected, WireReply.items(quiet.send(2, List.of(mgetOfQuietKeys(keys, value))).await().getFirst()));
   }
 
   /** The keys of each store exceed one request, but not three. */
@@ -200,11 +133,11 @@ class FanOutRunTest {
     int keys = 90;
     start(48);
     List<String> names = commands("%d" + "k".repeat(50_000), keys);
-    new Pipeline(1, names.stream().map(name -> "SET " + name + " v").toList()).await();
-    pass(ELECTION_MILLIS);
+    quiet.send(1, names.stream().map(name -> "SET " + name + " v").toList()).await();
+    quiet.pass(SETTLING_MILLIS);
     List<String> mget = List.of("MGET " + String.join(" ", names));
     cluster.costs().take();
-    assertEquals(values(keys, "v"), WireReply.items(new Pipeline(2, mget).await().getFirst()));
+    assertEquals(values(keys, "v"), WireReply.items(quiet.send(2, mget).await().getFirst()));
     long requests = cluster.costs().take().messages().get(TrafficKind.OPERATIONS) / 2;
     assertTrue(requests > STORES - 1 && requests <= 3 * (STORES - 1), requests + " requests");
   }
@@ -214,13 +147,13 @@ class FanOutRunTest {
     int regions = 300;
     start(regions);
     mgetOfQuietKeys(regions, "v");
-    pass(ELECTION_MILLIS);
+    quiet.pass(SETTLING_MILLIS);
     cluster.costs().take();
-    pass(ELECTION_MILLIS);
+    quiet.pass(SETTLING_MILLIS);
     long idle = cluster.costs().take().visits().get(VisitKind.VISITED_REPLICAS);
 
-    assertEquals(values(regions, "v"), new Pipeline(1, commands("GET k%d", regions)).await());
-    pass(ELECTION_MILLIS);
+    assertEquals(values(regions, "v"), quiet.send(1, commands("GET k%d", regions)).await());
+    quiet.pass(SETTLING_MILLIS);
     long afterReads = cluster.costs().take().visits().get(VisitKind.VISITED_REPLICAS);
     // The reads take a moment, so each loop may have had one more of its five turns.
     assertTrue(afterReads <= idle * 6 / 5, afterReads + " visits, and " + idle + " without reads");
@@ -228,25 +161,25 @@ class FanOutRunTest {
 
   /** Runs the transactions, each with its own number, while a flush has emptied some regions and waits for the others. */
   private void runDuringAFlush(String transaction) {
-    Pipeline flush = new Pipeline(1, List.of("FLUSHDB"));
+    Pipeline flush = quiet.send(1, List.of("FLUSHDB"));
     cluster.network().cut(1, 2);
-    time.after(500 * SimScheduler.MILLI, cluster.network()::heal);
+    cluster.time().after(500 * SimScheduler.MILLI, cluster.network()::heal);
     for (int i = 0; !flush.isAnswered(); i++) runNumbered(transaction, i);
     assertEquals(List.of(OK), flush.await());
-    pass(ELECTION_MILLIS);
+    quiet.pass(SETTLING_MILLIS);
   }
 
   private void runNumbered(String transaction, int number) {
-    List<WireReply> replies = new Pipeline(3, List.of(transaction.replace("#", Integer.toString(number)).split("; ")))
+    List<WireReply> replies = quiet.send(3, List.of(transaction.replace("#", Integer.toString(number)).split("; ")))
         .await();
     assertFalse(replies.getLast() instanceof WireReply.Failure, transaction + ": " + replies);
   }
 
   private void assertCountersEqualKeys() {
-    List<WireReply> keys = WireReply.items(new Pipeline(3, List.of("KEYS *")).await().getFirst());
+    List<WireReply> keys = WireReply.items(quiet.send(3, List.of("KEYS *")).await().getFirst());
     List<String> questions = new ArrayList<>(List.of("DBSIZE", "INFO keyspace"));
     for (WireReply key : keys) questions.add("TTL " + ((WireReply.Text) key).value());
-    List<WireReply> replies = new Pipeline(3, questions).await();
+    List<WireReply> replies = quiet.send(3, questions).await();
     long expiring = replies.stream().skip(2).filter(ttl -> WireReply.number(ttl) > 0).count();
     assertEquals(keys.size(), WireReply.number(replies.getFirst()));
     String info = ((WireReply.Text) replies.get(1)).value();
@@ -270,7 +203,7 @@ class FanOutRunTest {
     start(24);
     runNumbered("MULTI; MSETNX a v b v c v d v; FLUSHDB; MSETNX e v f v g v; EXEC", 0);
     assertCountersEqualKeys();
-    pass(ELECTION_MILLIS);
+    quiet.pass(SETTLING_MILLIS);
     long magnitudes = 0;
     for (SimReplica replica : cluster.replicas()) {
       if (!replica.executor().serving()) continue;
@@ -287,20 +220,57 @@ class FanOutRunTest {
     int keys = 40;
     start(24);
     List<String> sets = commands("SET k%d v NX", keys);
-    new Pipeline(3, sets).await();
+    quiet.send(3, sets).await();
 
-    Pipeline flush = new Pipeline(1, List.of("FLUSHDB"));
-    runUntil(() -> cluster.trace().counts().containsKey("gets a request of kind OPERATION_BATCH"));
+    Pipeline flush = quiet.send(1, List.of("FLUSHDB"));
+    quiet.runUntil(() -> cluster.trace().counts().containsKey("gets a request of kind OPERATION_BATCH"));
     cluster.network().cut(2, 1);
     cluster.network().delay(1, 100 * SimScheduler.MILLI);
-    time.after(500 * SimScheduler.MILLI, cluster.network()::heal);
+    cluster.time().after(500 * SimScheduler.MILLI, cluster.network()::heal);
     int deletions = 0;
     for (boolean isLast = false; !isLast;) {
       isLast = flush.isAnswered();
-      deletions += Collections.frequency(new Pipeline(3, sets).await(), OK);
+      deletions += Collections.frequency(quiet.send(3, sets).await(), OK);
     }
 
     assertEquals(List.of(OK), flush.await());
     assertEquals(keys, deletions);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FLUSHDB; RPUSH list e; LPOP list", "FLUSHALL; RPUSH list e; LPOP list",
+      "MULTI; FLUSHDB; RPUSH list e; EXEC; LPOP list"})
+  void aBlockedClientKeepsItsPlaceDuringAFlush(String pipeline) {
+    start(1);
+    long leader = quiet.leaderOf(rawPlace("k")).store().id();
+    Pipeline blocked = quiet.send(leader % STORES + 1, List.of("BLPOP list 0"));
+    quiet.pass(1_000);
+    assertEquals(new WireReply.Nil(), quiet.send(leader, List.of(pipeline.split("; "))).await().getLast());
+    assertEquals(new WireReply.Text("e"), WireReply.items(blocked.await().getFirst()).getLast());
+  }
+
+  @Test
+  void aFlushEndsTheWaitOfAGroupsReader() {
+    start(1);
+    quiet.ask(1, "XGROUP CREATE stream group $ MKSTREAM");
+    Pipeline blocked = quiet.send(2, List.of("XREADGROUP GROUP group reader BLOCK 0 STREAMS stream >"));
+    quiet.pass(1_000);
+    quiet.ask(1, "FLUSHDB");
+    assertTrue(blocked.await().getFirst() instanceof WireReply.Failure);
+  }
+
+  /** A placement rule for a key space makes such regions. */
+  @Test
+  void regionsThatSettingsLeaveOutDoNotStopCommandsOnAllKeys() {
+    start(1);
+    quiet.beginSplit(Stream.of('d', 'e', 'r', 'u').map(tag -> new byte[]{(byte) tag.charValue()}).toList());
+    quiet.pass(SETTLING_MILLIS);
+    quiet.send(1, List.of("SET kept v", "SELECT 1", "MSET a v b v", "SWAPDB 0 1")).await();
+
+    // Store 2 has served no command since the swap.
+    assertEquals(List.of(OK, OK, new WireReply.Number(0)), quiet.send(2, List.of("SELECT 1", "FLUSHDB", "DBSIZE")).await());
+    assertEquals(2, WireReply.number(quiet.ask(3, "DBSIZE")));
+    String info = ((WireReply.Text) quiet.ask(3, "INFO keyspace")).value();
+    assertTrue(info.contains("db0:keys=2,") && !info.contains("estimated:1"), info);
   }
 }

@@ -10,11 +10,9 @@ import io.vertikv.txn.coordinate.step.ReadMarks;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.action.QuietRows;
-import io.vertikv.txn.route.quiet.QuietReadRequest;
 import io.vertikv.txn.route.quiet.QuietReadResponse;
 import io.vertikv.txn.route.quiet.QuietReadServer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -145,19 +143,19 @@ final class ReadPhase {
       if (marked) askFirst(reader, part, byStore);
       else askRegion(part, new ReadUnits(reader, tx.clock().asOf(), part), _ -> false);
     }
-    byStore.values().forEach(StoreReading::ask);
+    for (StoreReading reading : byStore.values()) askStore(reader, reading);
   }
 
   /** A region that is probably quiet is read together with the others of its leader's store. */
-  private void askFirst(TransactionId reader, List<ReadUnits.Wanted> part, Map<Long, StoreReading> byStore) {
-    RegionRoute route = home.routeOf(part.getFirst().unit());
+  private void askFirst(TransactionId reader, List<ReadUnits.Wanted> units, Map<Long, StoreReading> byStore) {
+    RegionRoute route = home.routeOf(units.getFirst().unit());
     long region = route == null ? 0 : route.region();
-    boolean probablyQuiet = route != null && home.quietReads() != null
-        && QuietReadRequest.fits(part.size(), keyBytesOf(part))
+    StoreReading.Part part = StoreReading.Part.of(region, units, home.marks().of(region));
+    boolean probablyQuiet = route != null && home.quietReads() != null && part.fitsOneRequest()
         && !home.marks().wasBusyAfter(region, beganNanos - home.busyRegionNanos()) && !home.answers().isSilent(region);
     long store = probablyQuiet ? home.quietReads().leaderOf(route) : 0;
     if (store == 0) {
-      askWithMark(reader, part, region, home.marks().of(region));
+      askWithMark(reader, units, region, part.mark());
       return;
     }
     StoreReading reading = byStore.get(store);
@@ -165,11 +163,11 @@ final class ReadPhase {
       // The parts of one store end together.
       open--;
     } else {
-      if (reading != null) reading.ask();
-      reading = new StoreReading(reader, store);
+      if (reading != null) askStore(reader, reading);
+      reading = new StoreReading(store);
       byStore.put(store, reading);
     }
-    reading.add(region, part);
+    reading.add(part);
   }
 
   private void askWithMark(TransactionId reader, List<ReadUnits.Wanted> part, long region, ReadMark mark) {
@@ -199,69 +197,33 @@ final class ReadPhase {
     });
   }
 
-  /** One request for the parts whose regions one store leads. A part that the store leaves out, or that is not quiet, takes a step. */
-  private final class StoreReading {
-    private final TransactionId reader;
-    private final long store;
-    private final List<List<ReadUnits.Wanted>> wanted = new ArrayList<>();
-    private final List<QuietReadRequest.Part> asked = new ArrayList<>();
-    /** As the phase began: a mark that is learned later proves nothing about that moment. */
-    private final List<ReadMark> marks = new ArrayList<>();
-    private int keys;
-    private long keyBytes;
-
-    StoreReading(TransactionId reader, long store) {
-      this.reader = reader;
-      this.store = store;
-    }
-
-    boolean hasRoomFor(List<ReadUnits.Wanted> part) {
-      return QuietReadRequest.fits(keys + part.size(), keyBytes + keyBytesOf(part));
-    }
-
-    void add(long region, List<ReadUnits.Wanted> part) {
-      List<byte[]> units = new ArrayList<>(part.size());
-      for (ReadUnits.Wanted unit : part) units.add(unit.unit());
-      wanted.add(part);
-      asked.add(new QuietReadRequest.Part(region, units));
-      marks.add(home.marks().of(region));
-      keys += part.size();
-      keyBytes += keyBytesOf(part);
-    }
-
-    void ask() {
-      long bytes = Math.min((long) keys * FIRST_KEY_BYTES, QuietReadServer.BYTES_MAX);
-      askInTurn(bytes, () -> {
-        unanswered.addAll(wanted);
-        long waitNanos = TimeUnit.MILLISECONDS.toNanos(home.answers().stuckMillis());
-        home.quietReads().send(store, new QuietReadRequest(tx.settingsNumber(), asked), waitNanos, response -> {
-          take(response);
-          answered(bytes);
-        });
+  private void askStore(TransactionId reader, StoreReading reading) {
+    long bytes = Math.min((long) reading.keys() * FIRST_KEY_BYTES, QuietReadServer.BYTES_MAX);
+    askInTurn(bytes, () -> {
+      for (StoreReading.Part part : reading.parts()) unanswered.add(part.units());
+      long waitNanos = TimeUnit.MILLISECONDS.toNanos(home.answers().stuckMillis());
+      home.quietReads().send(reading.store(), reading.request(tx.settingsNumber()), waitNanos, response -> {
+        take(reader, reading.parts(), response);
+        answered(bytes);
       });
-    }
-
-    private void take(QuietReadResponse response) {
-      long agoNanos = home.loop().nanoTime() - beganNanos;
-      QuietRows[] found = new QuietRows[wanted.size()];
-      for (QuietReadResponse.Part part : response.parts()) found[part.index()] = part.found();
-      for (int i = 0; i < found.length; i++) {
-        List<ReadUnits.Wanted> part = wanted.get(i);
-        unanswered.remove(part);
-        if (found[i] != null && ReadUnits.isQuietSince(found[i].quietNanos(), agoNanos)) {
-          read(ReadUnits.ofQuietRows(reader, part, found[i]), part, true);
-        } else if (refusal == null) {
-          open++;
-          askWithMark(reader, part, asked.get(i).region(), marks.get(i));
-        }
-      }
-    }
+    });
   }
 
-  private static long keyBytesOf(List<ReadUnits.Wanted> part) {
-    long bytes = 0;
-    for (ReadUnits.Wanted unit : part) bytes += unit.unit().length;
-    return bytes;
+  /** A part that the store has left out, or that is not quiet, takes a step. */
+  private void take(TransactionId reader, List<StoreReading.Part> asked, QuietReadResponse response) {
+    long agoNanos = home.loop().nanoTime() - beganNanos;
+    QuietRows[] found = new QuietRows[asked.size()];
+    for (QuietReadResponse.Part part : response.parts()) found[part.index()] = part.found();
+    for (int i = 0; i < found.length; i++) {
+      StoreReading.Part part = asked.get(i);
+      unanswered.remove(part.units());
+      if (found[i] != null && ReadUnits.isQuietSince(found[i].quietNanos(), agoNanos)) {
+        read(ReadUnits.ofQuietRows(reader, part.units(), found[i]), part.units(), true);
+      } else if (refusal == null) {
+        open++;
+        askWithMark(reader, part.units(), part.region(), part.mark());
+      }
+    }
   }
 
   private static long answerBytesMax(List<ReadUnits.Wanted> part) {

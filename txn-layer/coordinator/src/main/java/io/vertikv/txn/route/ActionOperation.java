@@ -95,13 +95,10 @@ public final class ActionOperation implements PortableOperation {
     action.run(tx);
   }
 
-  /**
-   * A region in which no client's key can lie has no place for a transaction's record, so changes of the settings leave it out. Such a
-   * region never catches up, and a refusal would be repeated for ever. The settings place none of its keys, so it may be read.
-   */
+  /** A region that is left out never catches up, so a refusal would be repeated for ever. The settings place none of its keys. */
   private void checkSettings(RegionAccess region) {
     SharedSettings there = region.settings();
-    boolean leftOut = there.number() < settings && !action.writes() && units.possibleIn(region.range()) == null;
+    boolean leftOut = there.number() < settings && !action.writes() && units.isLeftOutOfSettings(region.range());
     if (!leftOut) there.expect(settings);
   }
 

@@ -511,6 +511,9 @@ public final class RegionRouter implements RegionGateway {
     channel.leave();
   }
 
+  /** Of this router's loop. */
+  public DirectReader directReader() { return directReader; }
+
   /** How often a channel was visited because routes had changed. */
   long channelsUpdated() { return channelsUpdated; }
 

@@ -16,6 +16,14 @@ public interface KeyUnits extends UnitLayout {
     return new KeyRange(new byte[]{0}, new byte[]{0});
   }
 
+  /**
+   * True if no client's key can lie in the region. It has no place for a transaction's record, so changes of the shared settings leave
+   * it out, and its settings say nothing about the cluster.
+   */
+  default boolean isLeftOutOfSettings(KeyRange region) {
+    return possibleIn(region) == null;
+  }
+
   /** What whoever goes through units wants to see of the value under a first key. */
   byte[] outline(byte[] value);
 

@@ -2,6 +2,7 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
@@ -41,6 +42,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   /** The walk has ended, so a late answer is not kept. */
   private boolean released;
   private boolean sharesAreLong;
+  /** A region that can have keys has answered, and so has confirmed the settings. Until then one region is asked at a time. */
   private boolean someDone;
   /** What has ended the walk before its reply was complete; null: nothing. */
   private RespReply refusal;
@@ -78,7 +80,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   @Override
   public LoopPromise<FanOut.Answer<ShareRun>, RegionFailure> visitAhead(KeyRange part) {
-    return send(shareAhead(part));
+    return someDone ? send(shareAhead(part)) : visit(part);
   }
 
   private ShareRun shareAhead(KeyRange part) {
@@ -153,20 +155,23 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   /** An answer takes its memory before it can be refused, so long ones come one at a time. */
   @Override
-  public int window(int taken) { return sharesAreLong ? 1 : shares.window(taken); }
+  public int window(int taken) { return !someDone || sharesAreLong ? 1 : shares.window(taken); }
 
   @Override
   public boolean writes() { return command.mode() != Mode.READ; }
 
   @Override
-  public void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) { shares.askStores(rest, gaps); }
+  public void askStores(KeyRange rest, Consumer<List<KeyRange>> gaps) {
+    if (someDone) shares.askStores(rest, gaps);
+    else gaps.accept(List.of(rest));
+  }
 
   @Override
   public boolean take(ShareRun run, KeyRange covered) {
     releaseBefore(covered.end());
     nanos += run.command().nanos();
     refusal = refusalOf(run);
-    someDone = true;
+    someDone = someDone || !KeySpaces.UNITS.isLeftOutOfSettings(covered);
     return refusal == null && shares.take(run.reply(), covered.end());
   }
 

@@ -2,6 +2,7 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.command.generic.KeyspaceCommands;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
@@ -90,7 +91,8 @@ final class ShareRun extends RegionVisit {
 
   @Override
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
-    if (database > AS_STORED) tx.region().settings().expect(database - 1);
+    if (database > AS_STORED && !KeySpaces.UNITS.isLeftOutOfSettings(tx.region().range()))
+      tx.region().settings().expect(database - 1);
     Databases databases = database == AS_SAID ? maps.at(tx) : maps.asStored();
     enter(tx);
     if (command.route().mode == Mode.EXCLUSIVE && tx.region().leases().keep(RetentionLease.Kind.CHANGES))

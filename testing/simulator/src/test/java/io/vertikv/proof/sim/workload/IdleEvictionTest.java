@@ -1,28 +1,18 @@
 package io.vertikv.proof.sim.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
-import io.vertikv.proof.sim.kernel.SimRandom;
-import io.vertikv.proof.sim.kernel.SimScheduler;
-import io.vertikv.proof.sim.kernel.SimTrace;
-import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.QuietCluster;
 import io.vertikv.proof.sim.node.CostCounts;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.VisitKind;
-import io.vertikv.proof.sim.profile.ClusterSize;
-import io.vertikv.proof.sim.profile.SizedProfile;
-import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +54,7 @@ class IdleEvictionTest {
           "FLUSHALL")) {
         cache.pass(IDLE_MILLIS);
         long before = cache.reportedBytes();
-        cache.ask(command.split(" ", -1));
+        cache.ask(command);
         cache.pass(1_000);
         assertTrue(cache.reportedBytes() < before, command);
         assertEquals(cache.usedBytes(), cache.reportedBytes(), command);
@@ -107,39 +97,25 @@ class IdleEvictionTest {
     return cache;
   }
 
-  /** Three stores without faults, and one client. */
-  private static final class Cache extends ConnectedClient implements AutoCloseable {
-    private final SimScheduler time;
+  /** A quiet cluster with a limit on its size. */
+  private static final class Cache implements AutoCloseable {
+    private final QuietCluster quiet;
     private final SimCluster cluster;
-    private final List<WireReply> replies = new ArrayList<>();
 
     Cache(int regions) {
-      SimRandom random = new SimRandom(1);
-      time = new SimScheduler(random.of("ties"));
-      cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE,
-          new SizedProfile(random, new ClusterSize(3, regions)));
-      pass(2 * IDLE_MILLIS);
-      connectTo(cluster, cluster.nodes().getFirst().store());
+      quiet = new QuietCluster(regions);
+      cluster = quiet.cluster();
+      pass(IDLE_MILLIS);
     }
 
     void limit(long bytes, EvictionPolicy policy) { cluster.limitSize(new SizeLimit(bytes, policy)); }
 
     CostCounts pass(long millis) {
-      long endNanos = time.nowNanos() + millis * SimScheduler.MILLI;
-      while (time.nowNanos() < endNanos) step();
+      quiet.pass(millis);
       return cluster.costs().take();
     }
 
-    private void step() { if (time.step()) cluster.look(); }
-
-    void ask(String... command) {
-      send(List.of(List.of(command)));
-      long endNanos = time.nowNanos() + 30_000 * SimScheduler.MILLI;
-      while (replies.isEmpty() && time.nowNanos() < endNanos) step();
-      assertEquals(1, replies.size(), command[0]);
-      WireReply reply = replies.removeFirst();
-      assertFalse(reply instanceof WireReply.Failure, reply::toString);
-    }
+    void ask(String... command) { quiet.ask(1, String.join(" ", command)); }
 
     /** The committed rows, all of which are strings. */
     long usedBytes() {
@@ -154,12 +130,6 @@ class IdleEvictionTest {
     long reportedBytes() { return cluster.nodes().getLast().store().front().eviction().storedBytes(); }
 
     @Override
-    void heard(WireReply reply) { replies.add(reply); }
-
-    @Override
-    void lost() { fail("the connection has ended"); }
-
-    @Override
-    public void close() { for (SimNode node : cluster.nodes()) node.store().close(); }
+    public void close() { quiet.close(); }
   }
 }

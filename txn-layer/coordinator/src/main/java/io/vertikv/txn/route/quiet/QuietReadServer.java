@@ -5,13 +5,11 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.direct.DirectReader;
-import io.vertikv.txn.action.QuietRows;
 import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.Replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class QuietReadServer implements RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(QuietReadServer.class);
-  /** The values of one answer. It ends before the part that would exceed them. */
+  /** The values of one answer. A part that would exceed them is left out. */
   public static final int BYTES_MAX = 1 << 20;
 
   private final Loop loop;
@@ -29,12 +27,12 @@ public final class QuietReadServer implements RequestDispatcher.RequestHandler {
   private final Replicas replicas;
   private final DirectReader reader;
 
-  /** @param transport of the loop */
-  public QuietReadServer(Loop loop, Transport transport, Replicas replicas, RandomGenerator random) {
+  /** @param transport of the loop, as is the reader */
+  public QuietReadServer(Loop loop, Transport transport, Replicas replicas, DirectReader reader) {
     this.loop = loop;
     this.transport = transport;
     this.replicas = replicas;
-    reader = new DirectReader(loop, _ -> null, random);
+    this.reader = reader;
   }
 
   /** Any loop could answer. The loop of the first region spreads the work over all of them. */
@@ -61,10 +59,10 @@ public final class QuietReadServer implements RequestDispatcher.RequestHandler {
       QuietReadRequest.Part part = request.parts().get(i);
       LocalReplica replica = replicas.find(part.region());
       if (replica == null || replica.rows() == null) continue;
-      QuietRows found = reader.readRows(replica.rows(), part.keys(), request.settings(), beganNanos, bytesLeft);
-      if (found == null) continue;
-      for (QuietRows.Row row : found.rows()) if (row.value() != null) bytesLeft -= row.value().length;
-      parts.add(new QuietReadResponse.Part(i, found));
+      DirectReader.Copy copy = reader.readRows(replica.rows(), part.keys(), request.settings(), beganNanos, bytesLeft);
+      if (copy == null) continue;
+      bytesLeft -= copy.valueBytes();
+      parts.add(new QuietReadResponse.Part(i, copy.rows()));
     }
     return new QuietReadResponse(parts);
   }

@@ -26,6 +26,9 @@ public final class DirectReader {
   private static final int FURTHER_ROWS_MAX = 32;
   private static final int BYTES_PER_ROW = 1024;
 
+  /** The result of {@link #readRows}. */
+  public record Copy(QuietRows rows, long valueBytes) {}
+
   private final Loop loop;
   private final Function<byte[], SharedRows> tables;
   private final RandomGenerator random;
@@ -67,7 +70,7 @@ public final class DirectReader {
    * @param beganNanos a reading of the loop's clock in the present task
    * @param bytesMax of all values
    */
-  public QuietRows readRows(SharedRows table, List<byte[]> keys, long settings, long beganNanos, long bytesMax) {
+  public Copy readRows(SharedRows table, List<byte[]> keys, long settings, long beganNanos, long bytesMax) {
     try {
       for (byte[] key : keys) add(table, key);
       named = count;
@@ -82,7 +85,7 @@ public final class DirectReader {
       }
       if (rows[0].region.settings().number() != settings || !confirm(loop.nanoTime())) return null;
       for (int i = 0; i < count; i++) if (rows[i].value != null) rows[i].region.usage().used(rows[i].key);
-      return new QuietRows(nowMillis, Math.max(0, beganNanos - table.changedNanos()), found);
+      return new Copy(new QuietRows(nowMillis, Math.max(0, beganNanos - table.changedNanos()), found), bytes);
     } finally {
       forgetFrom(0);
     }

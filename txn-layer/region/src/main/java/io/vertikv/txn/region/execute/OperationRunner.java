@@ -707,11 +707,12 @@ public final class OperationRunner implements MergeIntake {
   /** Who waits for what the operation has written runs next. */
   private void feed(RegionOperation operation) {
     Batch open = batches.open();
-    // Names may stand for other keys from here on, and ranges be gone.
-    if (tx.settled() || !open.deletedRanges.isEmpty() || operation.mode() == RegionOperation.Mode.EXCLUSIVE) {
+    // Names may stand for other keys from here on.
+    if (tx.settled()) {
       waiters.sendBack((_, _) -> true);
       return;
     }
+    open.deletedRanges.forEach(waiters::deleted);
     tx.undo().eachWritten(row -> waiters.written(row.key, row.value == null));
     // Bulk values have no rows in the table. Nothing runs until the engine has them, and then the waiters run first.
     open.bulk.rows().forEach(row -> waiters.written(row.key(), false));

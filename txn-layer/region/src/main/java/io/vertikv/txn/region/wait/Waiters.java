@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.wait;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -144,6 +145,11 @@ public final class Waiters implements Waiter.Owner {
     if (line.written) return;
     line.written = true;
     written.add(line);
+  }
+
+  /** An operation has deleted the range. The waiters keep their places, or a later command could take an element before they are back. */
+  public void deleted(KeyRange range) {
+    for (Bytes key : lines.keySet()) if (range.contains(key.array())) written(key.array(), true);
   }
 
   public boolean isAwaited(byte[] key) { return !isEmpty() && lines.containsKey(Bytes.of(key)); }
