@@ -17,6 +17,7 @@ import io.vertikv.placement.scheduler.RuleProgress;
 import io.vertikv.placement.scheduler.SchedulerCounts;
 import io.vertikv.placement.topology.InFlight;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
@@ -255,6 +256,13 @@ public final class PlacementQueries {
   /** The size of all regions, each counted once. */
   public RegionSize totalSize() {
     return view.regions().total();
+  }
+
+  /** False: {@link #totalSize} may be a fraction, because regions are not reported or not measured yet. */
+  public boolean isTotalSizeKnown() {
+    RegionTable regions = view.regions();
+    // While reports come in, one gap may be most regions.
+    return !(collecting && regions.gaps() > 0) && RegionSize.isSumKnown(regions.size(), regions.unmeasured() + regions.gaps());
   }
 
   public Collection<Operator> operators() { return view.operators().running(); }

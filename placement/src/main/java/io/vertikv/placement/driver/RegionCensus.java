@@ -163,7 +163,7 @@ final class RegionCensus {
       case JOINT -> region.peers().isJoint();
       case OVERSIZED -> region.bytes() > view.get(PlacementSetting.SPLIT_REGION_BYTES)
           || region.keys() > view.get(PlacementSetting.SPLIT_REGION_KEYS);
-      case EMPTY -> region.keys() == 0;
+      case EMPTY -> region.isMeasured() && region.keys() == 0;
       case SILENT -> view.lostLongAgo(view.store(region.leader().store())) || rollCalls.isMissing(region);
     };
   }

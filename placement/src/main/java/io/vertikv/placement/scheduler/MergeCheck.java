@@ -73,9 +73,8 @@ public final class MergeCheck implements RegionCheck {
     return Math.max(left.rangeSinceMillis(), right.rangeSinceMillis()) + view.get(PlacementSetting.MERGE_AFTER_MILLIS);
   }
 
-  /** A leader reports a size of 0 until it has measured the region. */
   private static boolean isCold(RegionEntry region, ClusterView view) {
-    return region.bytes() > 0 && region.load() < view.get(PlacementSetting.HOT_LOAD_MIN);
+    return region.hasFreshSize() && region.load() < view.get(PlacementSetting.HOT_LOAD_MIN);
   }
 
   private static boolean isReady(RegionEntry region, ClusterView view) {

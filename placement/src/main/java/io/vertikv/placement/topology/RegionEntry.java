@@ -7,6 +7,7 @@ import io.vertikv.placement.report.RegionFlow;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.report.RegionReport;
+import io.vertikv.placement.report.RegionSize;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.List;
 
@@ -25,6 +26,7 @@ public final class RegionEntry {
   long term;
   long bytes;
   long keys;
+  private boolean sizeIsOld;
   long readLoad;
   long writeLoad;
   int busyPermille;
@@ -49,8 +51,12 @@ public final class RegionEntry {
   void take(RegionReport report, long now) {
     leaderPosition = region.peers().positionOf(report.leader().peer());
     term = report.leader().term();
-    bytes = report.size().bytes();
-    keys = report.size().keys();
+    // A new leader reports before it has measured the region.
+    sizeIsOld = report.size().equals(RegionSize.EMPTY);
+    if (!sizeIsOld) {
+      bytes = report.size().bytes();
+      keys = report.size().keys();
+    }
     health = report.health().good() ? PeerHealth.GOOD : report.health();
     buckets = report.flow().buckets();
     heardMillis = now;
@@ -63,6 +69,12 @@ public final class RegionEntry {
   void wasSplit(long now) {
     rangeSinceMillis = now;
     watchedMillis = 0;
+  }
+
+  /** The size was that of another range. */
+  void forgetSize() {
+    bytes = 0;
+    keys = 0;
   }
 
   /** A merge does not count as a change of the range, or each of many merges in a row would have to wait. */
@@ -102,6 +114,12 @@ public final class RegionEntry {
   public long bytes() { return bytes; }
 
   public long keys() { return keys; }
+
+  /** False: no leader has reported a size for this range, so the region may be large. */
+  public boolean isMeasured() { return bytes > 0; }
+
+  /** The size comes from the last report, and not from an earlier leader. */
+  public boolean hasFreshSize() { return isMeasured() && !sizeIsOld; }
 
   /** Bytes a second, a command counting as some; smoothed. */
   public long readLoad() {

@@ -42,6 +42,7 @@ public final class RegionTable {
   private int adjacentPairs;
   private long bytes;
   private long keys;
+  private int unmeasured;
   private long visits;
 
   public RegionTable(StoreTable stores, RegionSlots slots) {
@@ -84,7 +85,7 @@ public final class RegionTable {
   private ReportOutcome refresh(RegionEntry known, RegionReport report, long queryCostBytes, long now) {
     boolean changed = known.leader().id() != report.leader().peer();
     if (changed || known.term != report.leader().term()) routeLog.changed(known);
-    boolean recount = changed || !known.health.good() || !report.health().good();
+    boolean recount = changed || !known.health.good() || !report.health().good() || !known.isMeasured();
     if (recount) count(known, -1, now);
     long bytesBefore = known.bytes;
     long keysBefore = known.keys;
@@ -120,6 +121,7 @@ public final class RegionTable {
   private RegionEntry replace(RegionEntry known, RegionReport report, long now) {
     count(known, -1, now);
     if (!report.region().covers(known.region)) known.wasSplit(now);
+    if (!sameRange(known.region, report.region())) known.forgetSize();
     unlink(known);
     known.region = report.region();
     known.slots = new int[known.region.peers().size()];
@@ -159,6 +161,7 @@ public final class RegionTable {
   private void count(RegionEntry entry, int sign, long now) {
     bytes += sign * entry.bytes;
     keys += sign * entry.keys;
+    if (!entry.isMeasured()) unmeasured += sign;
     List<RegionPeer> peers = entry.region.peers().list();
     for (int i = 0; i < peers.size(); i++) {
       StoreEntry store = stores.named(peers.get(i).store(), now);
@@ -193,6 +196,9 @@ public final class RegionTable {
   public RegionSize total() {
     return new RegionSize(bytes, keys);
   }
+
+  /** The regions that {@link #total} lacks. */
+  public int unmeasured() { return unmeasured; }
 
   /** How often a region has been looked up here or in a store's bag. Work that grows with the cluster shows in this number. */
   public long visits() {

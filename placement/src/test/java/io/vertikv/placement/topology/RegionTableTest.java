@@ -66,6 +66,26 @@ class RegionTableTest {
     assertEquals(2, table.at(Bytes.utf8("a")).id());
   }
 
+  private static RegionReport unmeasured(RegionReport report) {
+    return new RegionReport(report.region(), report.leader(), RegionSize.EMPTY, report.flow(), report.health());
+  }
+
+  @Test
+  void aSizeOutlastsItsLeaderButNotItsRange() {
+    believed(unmeasured(report(1, "-", 1, 1)));
+    assertEquals(1, table.unmeasured());
+    believed(report(1, "-", 1, 1));
+    believed(unmeasured(report(1, "-", new RegionEpoch(1, 1), 2, 1, 0)));
+    believed(unmeasured(report(1, "-", new RegionEpoch(1, 2), 2, 1, 0)));
+    assertEquals(new RegionSize(100, 1), table.total());
+    assertEquals(0, table.unmeasured());
+
+    believed(unmeasured(report(1, "-m", new RegionEpoch(2, 2), 2, 1, 0)));
+    believed(report(2, "m-", 2, 1));
+    assertEquals(new RegionSize(100, 1), table.total());
+    assertEquals(1, table.unmeasured());
+  }
+
   @Test
   void theTargetOfAMergeTakesThePlaceOfBoth() {
     believed(report(1, "-m", 4, 1));

@@ -102,7 +102,8 @@ public final class PlacementJson {
   private static JsonObject sum(PlacementQuestion question, PlacementQueries overview) {
     int most = RegionSum.REGIONS_MAX;
     List<RegionEntry> found = overview.regionsWithin(key(question, "from"), key(question, "to"), most + 1);
-    JsonObject page = JsonObject.of("sum", RegionSum.of(found.subList(0, Math.min(most, found.size()))).json());
+    JsonObject page = JsonObject.of("sum", RegionSum.of(found.subList(0, Math.min(most, found.size()))).json(), "collecting",
+        overview.collecting(), "gaps", overview.gaps());
     return found.size() > most ? page.put("next", hex(found.getLast().region().start())) : page;
   }
 
@@ -112,8 +113,8 @@ public final class PlacementJson {
     overview.regionCounts().forEach((condition, count) -> states.put(word(condition), count));
     JsonObject health = new JsonObject();
     for (RegionHealth each : RegionHealth.values()) health.put(word(each), overview.count(each));
-    return JsonObject.of("bytes", overview.totalSize().bytes(), "keys", overview.totalSize().keys(), "states", states,
-        "health", health);
+    return JsonObject.of("bytes", overview.totalSize().bytes(), "keys", overview.totalSize().keys(), "measured",
+        overview.isTotalSizeKnown(), "states", states, "health", health);
   }
 
   /** The parameter that selects the regions of a store; null if there is none. */

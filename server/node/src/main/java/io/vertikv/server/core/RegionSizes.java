@@ -37,7 +37,7 @@ final class RegionSizes {
   private static final int IDLE_REGIONS_MAX = 128;
   /** Of many that are due at once, some now and some the next time. */
   private static final int REGIONS_MAX = 1024;
-  /** Each estimate lists all tables of the store. So a loop pauses between two estimates, a second for so many of its regions. */
+  /** Once all its regions have an estimate, a loop pauses between two rounds, a second for so many of its regions. */
   private static final int REGIONS_PER_PAUSE_SECOND = 256;
   private static final int PAUSE_SECONDS_MAX = 4;
 
@@ -106,7 +106,8 @@ final class RegionSizes {
       if (!hasEstimate(region) || nowNanos - measured.get(region.id()).nanos >= MEASURE_NANOS) due.add(region);
     }
     addIdle(due, nowNanos);
-    pauseSeconds = due.isEmpty() ? 0 : Math.min(PAUSE_SECONDS_MAX, led.size() / REGIONS_PER_PAUSE_SECOND);
+    boolean someLackEstimates = measured.size() + due.size() < led.size();
+    pauseSeconds = due.isEmpty() || someLackEstimates ? 0 : Math.min(PAUSE_SECONDS_MAX, led.size() / REGIONS_PER_PAUSE_SECOND);
     if (!due.isEmpty()) measure(due);
   }
 

@@ -2,19 +2,19 @@ package io.vertikv.server.insight;
 
 import io.vertikv.placement.driver.RegionCondition;
 import io.vertikv.placement.driver.RegionHealth;
+import io.vertikv.placement.report.RegionSize;
 import io.vertikv.server.admin.PageQuery;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * The sums over all regions of the cluster.
  *
- * @param bytes null if no region's size is known, and the same for the keys
+ * @param bytes null while too many regions have no size, and the same for the keys
  * @param underReplicated the regions that have fewer replicas than are asked for
  */
 record RegionTotals(int regions, Long bytes, Long keys, Map<RegionHealth, Long> byHealth, long underReplicated) {
@@ -22,7 +22,8 @@ record RegionTotals(int regions, Long bytes, Long keys, Map<RegionHealth, Long> 
   static RegionTotals of(JsonObject page) {
     JsonObject totals = page.getJsonObject("totals");
     if (totals == null) return null;
-    return new RegionTotals(page.getInteger("known"), totals.getLong("bytes"), totals.getLong("keys"),
+    boolean measured = totals.getBoolean("measured", true);
+    return new RegionTotals(page.getInteger("known"), measured ? totals.getLong("bytes") : null, measured ? totals.getLong("keys") : null,
         byHealth(health -> totals.getJsonObject("health").getLong(PageQuery.word(health))),
         totals.getJsonObject("states").getLong(PageQuery.word(RegionCondition.MISSING_PEER)));
   }
@@ -51,7 +52,8 @@ record RegionTotals(int regions, Long bytes, Long keys, Map<RegionHealth, Long> 
   }
 
   private static Long sum(List<RegionRow> rows, ToLongFunction<RegionRow> figure) {
-    long[] known = rows.stream().mapToLong(figure).filter(each -> each != RegionRow.UNKNOWN).toArray();
-    return known.length == 0 ? null : LongStream.of(known).sum();
+    List<RegionRow> measured = rows.stream().filter(row -> row.bytes() > 0).toList();
+    boolean known = !measured.isEmpty() && RegionSize.isSumKnown(rows.size(), rows.size() - measured.size());
+    return known ? measured.stream().mapToLong(figure).sum() : null;
   }
 }

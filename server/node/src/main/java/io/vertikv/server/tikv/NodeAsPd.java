@@ -168,6 +168,7 @@ final class NodeAsPd implements PdCluster {
   @Override
   public Future<RangeFigures> rangeFigures(KeyRange rows, int count) {
     return RegionSum.fetch(rows, count, parameters -> page("regions", parameters))
+        .map(sum -> sum.isKnown() ? sum : RegionSum.NONE)
         .map(sum -> new RangeFigures(sum.regions(), sum.withKeys(), sum.bytes(), sum.keys()));
   }
 

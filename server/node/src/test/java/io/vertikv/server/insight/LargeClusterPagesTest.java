@@ -1,6 +1,7 @@
 package io.vertikv.server.insight;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -116,7 +117,7 @@ class LargeClusterPagesTest {
   void placementAddsUpARangeWithoutListingIt(int regions, int answers) {
     start(regions);
     KeyRange inner = new KeyRange(edge(5, regions).array(), edge(regions - 5, regions).array());
-    RegionSum expected = new RegionSum(regions - 10, regions - 10, 100L * (regions - 10), 2L * (regions - 10));
+    RegionSum expected = new RegionSum(regions - 10, 0, regions - 10, 100L * (regions - 10), 2L * (regions - 10));
     List<JsonObject> pages = new ArrayList<>();
     assertEquals(expected, RegionSum.fetch(inner, regions - 10, parameters -> {
       pages.add(PlacementJson.regions(new PlacementQuestion(false, "regions", parameters), driver.overview(now))
@@ -142,10 +143,20 @@ class LargeClusterPagesTest {
   }
 
   @Test
+  void aSumWithoutSomeRegionsIsNotKnown() {
+    assertEquals(List.of(true, false, false),
+        Stream.of(new RegionSum(100, 1, 99, 99, 99), new RegionSum(100, 2, 98, 98, 98), RegionSum.NONE)
+            .map(RegionSum::isKnown).toList());
+    start(2_000);
+    driver = new PlacementDriver(driver.overview(now).record(), RegionSlots.NONE, new SplittableRandom(1), now);
+    assertNull(RegionTotals.of(list(Map.of())).keys());
+  }
+
+  @Test
   void theListOfAnOlderLeaderIsAddedUpAndAMissingAnswerGivesNoSum() {
     start(2_000);
     KeyRange range = new KeyRange(edge(5, 2_000).array(), edge(1_505, 2_000).array());
-    assertEquals(new RegionSum(1_500, 1_500, 150_000, 3_000), RegionSum.fetch(range, 1_500,
+    assertEquals(new RegionSum(1_500, 0, 1_500, 150_000, 3_000), RegionSum.fetch(range, 1_500,
         asked -> Future.succeededFuture(list(Map.of("from", asked.get("from"), "limit", asked.get("limit")))))
         .result());
     rowsSent = 0;

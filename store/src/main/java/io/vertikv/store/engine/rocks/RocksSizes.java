@@ -3,6 +3,8 @@ package io.vertikv.store.engine.rocks;
 import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
@@ -15,9 +17,13 @@ final class RocksSizes {
   /** Stands for "the end of the key space" where RocksDB wants a key to estimate by. */
   private static final byte[] VERY_HIGH_KEY = filled(64);
 
+  /** What all levels have within the bounds of a table, by its number. It is kept because a table of level 0 spans all others. */
+  private record Spans(TableList tables, Map<Long, Long> bytes) {}
+
   private final RocksDB db;
   private final ColumnFamilyHandle family;
   private final TableCatalog catalog;
+  private volatile Spans spans = new Spans(TableList.EMPTY, new ConcurrentHashMap<>());
 
   RocksSizes(RocksDB db, ColumnFamilyHandle family, TableCatalog catalog) {
     this.db = db;
@@ -34,14 +40,39 @@ final class RocksSizes {
     }
   }
 
-  /** By what the range's tables hold on average, and what the memtables do. */
+  /**
+   * The range's bytes in tables, times the keys that those tables have for a byte, and the entries of the memtables. A tombstone cancels
+   * one other entry, as in RocksDB's own estimate. Overwritten versions count until they are compacted.
+   */
   long keys(KeyRange range) throws RocksDBException {
-    TableList.Sums met = TableList.sums(catalog.recent().meeting(range));
+    TableList tables = catalog.recent();
+    List<LiveTable> met = tables.meeting(range);
+    double keys = 0;
+    double bytes = 0;
+    for (LiveTable table : met) {
+      // Tables with blobs have far more keys for a byte than others, so each weighs only as much as it has of the range.
+      double share = shareOf(table, range, tables);
+      keys += share * (table.numEntries() - 2 * table.numDeletions());
+      bytes += share * table.size();
+    }
+    double inTables = bytes == 0 ? 0 : keys / bytes * Math.min(tableBytes(range), LiveTable.size(met));
     try (Slice start = new Slice(range.start()); Slice end = new Slice(end(range))) {
-      Range place = new Range(start, end);
-      long here = db.getApproximateSizes(family, List.of(place), SizeApproximationFlag.INCLUDE_FILES)[0];
-      double share = met.tableBytes() == 0 ? 0 : Math.min(1, (double) here / met.tableBytes());
-      return (long) (met.entries() * share) + db.getApproximateMemTableStats(family, place).count;
+      return (long) Math.max(0, inTables) + db.getApproximateMemTableStats(family, new Range(start, end)).count;
+    }
+  }
+
+  /** RocksDB has no estimate for one table, so the table's keys are taken to be spread as the bytes of all levels are. */
+  private double shareOf(LiveTable table, KeyRange range, TableList tables) {
+    if (range.contains(table.range())) return 1;
+    Spans known = spans;
+    if (known.tables != tables) spans = known = new Spans(tables, new ConcurrentHashMap<>());
+    long whole = known.bytes.computeIfAbsent(table.number(), _ -> tableBytes(table.range()));
+    return Math.min(1, (double) tableBytes(range.intersect(table.range())) / Math.max(1, whole));
+  }
+
+  private long tableBytes(KeyRange range) {
+    try (Slice start = new Slice(range.start()); Slice end = new Slice(end(range))) {
+      return db.getApproximateSizes(family, List.of(new Range(start, end)), SizeApproximationFlag.INCLUDE_FILES)[0];
     }
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +35,33 @@ class TableCatalogTest {
       assertEquals(rows, engine.approximateKeys(Family.WRITE, KeyRange.ALL), rows / 50.0);
       for (int from = 0; from < rows; from += rows / 10)
         assertEquals(rows / 10.0, engine.approximateKeys(Family.WRITE, range(from, from + rows / 10)), rows / 100.0);
+    }
+  }
+
+  @Test
+  void tombstonesAreNoKeysAndCancelOthers(@TempDir Path folder) {
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES)) {
+      put(engine, RandomRows.shuffled(20_000), 0, 120);
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      EngineBatch deletions = new EngineBatch();
+      for (int row = 0; row < 20_000; row++) if (row % 4 != 0) deletions.delete(Family.WRITE, RandomRows.key(row));
+      engine.write(deletions);
+      engine.flush();
+      for (int from = 0; from < 20_000; from += 4_000)
+        assertEquals(1_000, engine.approximateKeys(Family.WRITE, range(from, from + 4_000)), 200);
+    }
+  }
+
+  /** One table of short entries, as references to blobs are, spans many tables of long ones. */
+  @Test
+  void aDenseTableAddsOnlyItsShareToARange(@TempDir Path folder) {
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES)) {
+      put(engine, IntStream.range(0, 20_000).map(i -> 2 * i), 0, 700);
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      put(engine, IntStream.range(0, 20_000).map(i -> 2 * i + 1), 0, 4);
+      engine.flush();
+      for (int from = 0; from < 40_000; from += 2_000)
+        assertEquals(2_000, engine.approximateKeys(Family.WRITE, range(from, from + 2_000)), 300);
     }
   }
 
