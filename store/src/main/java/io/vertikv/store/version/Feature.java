@@ -68,8 +68,12 @@ public enum Feature {
 
   /** A probe names the round trips that its sender has, and the answer leaves them out if they still hold. */
   SHORT_PROBE_ANSWERS(23),
+
   /** A leader tells its followers up to where all peers have the log, and tells a store that is behind what it lacks. */
-  LOG_RETENTION(24);
+  LOG_RETENTION(24),
+
+  /** A split's entry carries the counters of its children, and DEBUG RECOUNT corrects those of earlier splits. */
+  DIVIDED_COUNTERS(24);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

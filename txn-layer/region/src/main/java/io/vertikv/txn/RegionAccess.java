@@ -37,7 +37,7 @@ public interface RegionAccess {
    */
   Optional<List<byte[]>> overdue(long nowMillis, int keysMax);
 
-  /** The sum of what was {@linkplain Tx#count counted}. */
+  /** The sum of what was {@linkplain Tx#count counted}. A split divides it by {@link io.vertikv.txn.split.KeyCounting}. */
   long counter(int counter);
 
   /** Sets the counter to 0. */

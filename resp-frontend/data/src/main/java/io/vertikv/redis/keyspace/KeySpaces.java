@@ -1,6 +1,7 @@
 package io.vertikv.redis.keyspace;
 
 import io.vertikv.redis.type.DatabaseNumbers;
+import io.vertikv.redis.type.RedisCounting;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.redis.type.WriteCommand;
@@ -8,6 +9,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.ordered.EtcdUnit;
+import io.vertikv.txn.split.KeyCounting;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertikv.txn.split.UnitLayout;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,6 +89,9 @@ public final class KeySpaces {
 
     @Override
     public KeyRange ordered() { return RAW.units().all(); }
+
+    @Override
+    public Optional<KeyCounting> counting() { return Optional.of(RedisCounting.INSTANCE); }
 
     @Override
     public byte[] outline(byte[] value) { return RedisUnits.outline(value); }

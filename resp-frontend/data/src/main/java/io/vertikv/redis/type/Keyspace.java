@@ -38,7 +38,10 @@ public final class Keyspace {
     return size;
   }
 
-  /** True if the counter shows that no key is stored, which saves a walk over deleted ones. Of several regions only the sum of the counters is true. */
+  /**
+   * True if the counter shows that no key is stored, which saves a walk over deleted ones. After a split below cluster version 24 only the
+   * sum of all regions is true.
+   */
   public static boolean isKnownEmpty(Tx tx, int db) {
     return tx.region().range().equals(KeyRange.ALL) && tx.region().counter(KeyEntry.keysCounter(db)) == 0;
   }
@@ -86,15 +89,20 @@ public final class Keyspace {
     spared.forEach(tx::count);
   }
 
+  /** Reads all keys of the region, and returns what each wrong counter lacks. There are {@code count} databases. */
+  public static Map<Integer, Long> counterErrors(Tx tx, int count) {
+    Map<Integer, Long> errors = new TreeMap<>();
+    for (int counter = 0; counter < KeyEntry.keysCounter(count); counter++) errors.put(counter, -tx.region().counter(counter));
+    count(tx, RedisKeys.chosenDatabases(), count, errors);
+    errors.values().removeIf(error -> error == 0);
+    return errors;
+  }
+
   /** Adds what the region's stored keys in the range contribute to each counter. */
   private static void count(Tx tx, KeyRange range, int endDb, Map<Integer, Long> counters) {
     try (KeyScan keys = KeyScan.within(tx, range)) {
-      while (keys.next() && keys.db() < endDb) {
-        counters.merge(KeyEntry.keysCounter(keys.db()), 1L, Long::sum);
-        if (keys.expireAtMillis() == 0) continue;
-        counters.merge(KeyEntry.expiresCounter(keys.db()), 1L, Long::sum);
-        counters.merge(KeyEntry.dueCounter(keys.db()), keys.expireAtMillis(), Long::sum);
-      }
+      while (keys.next() && keys.db() < endDb)
+        RedisCounting.count(keys.db(), keys.expireAtMillis(), (counter, share) -> counters.merge(counter, share, Long::sum));
     }
   }
 

@@ -8,6 +8,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.Numbers;
+import io.vertikv.resp.admin.copy.Recount;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
@@ -15,7 +16,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
 
-/** DEBUG, as far as clients' tests need it. It never stops the server, as Redis' does: SLEEP makes only its caller wait. */
+/** DEBUG, as far as clients' tests need it, and a repair. It never stops the server, as Redis' does: SLEEP makes only its caller wait. */
 final class DebugCommand {
   private static final double SLEEP_SECONDS_MAX = 3600;
   private static final long SAMPLES = 5;
@@ -29,6 +30,8 @@ final class DebugCommand {
       "    Reply with a test value of the specified type. <type> can be: string,",
       "    integer, double, bignum, null, array, set, map, attrib, push, verbatim,",
       "    true, false.",
+      "RECOUNT",
+      "    Read all keys, and correct the counts on which DBSIZE and INFO rest.",
       "SET-ACTIVE-EXPIRE <0|1>",
       "    Accepted; expired keys are invisible in either case.",
       "SLEEP <seconds>",
@@ -42,6 +45,7 @@ final class DebugCommand {
     if (args.is(1, "SLEEP") && args.count() == 3) return sleep(session, args);
     if (args.is(1, "PROTOCOL") && args.count() == 3) return ProtocolSamples.of(args.text(2), session.protocol());
     if (args.is(1, "OBJECT") && args.count() == 3) return object(session, args);
+    if (args.is(1, "RECOUNT") && args.count() == 2) return Recount.run(session);
     if (args.is(1, "JMAP") || args.is(1, "SET-ACTIVE-EXPIRE") && args.count() == 3) return RespReply.OK;
     if (args.is(1, "HELP")) return RespReply.array(HELP.stream().map(RespReply::simple).toList());
     throw new CommandError("ERR unknown subcommand or wrong number of arguments for '" + args.text(1)

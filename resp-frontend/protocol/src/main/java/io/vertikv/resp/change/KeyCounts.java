@@ -55,7 +55,7 @@ public record KeyCounts(int databases) implements RegionTask {
       int stored = map.stored(number);
       long expires = tx.region().counter(KeyEntry.expiresCounter(stored));
       long dueMillis = tx.region().counter(KeyEntry.dueCounter(stored));
-      // A transaction over several regions counts in one of them, so a region may count TTLs and no keys.
+      // After a split below cluster version 24, a region may count TTLs and no keys.
       if (tx.region().counter(KeyEntry.keysCounter(stored)) == 0 && expires == 0 && dueMillis == 0) continue;
       long ttlMillis = dueMillis - expires * tx.nowMillis();
       counts.add(new Count(number, Keyspace.size(tx, stored), expires, ttlMillis));

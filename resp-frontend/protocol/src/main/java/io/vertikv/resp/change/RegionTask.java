@@ -37,10 +37,12 @@ import java.util.stream.IntStream;
  * 10 page    {@link CommitCursor} | bytes varint
  * 11 map
  * 12 kept    {@link SnapshotCursor} | lease sized | count varint | stored database u16*
+ * 13 verify  databases u16 ({@link CounterTask})
+ * 14 correct count varint | (counter varint | delta i64)*
  * </pre>
  */
 public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
-    RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask {
+    RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask, CounterTask {
   int LEASES_MAX = 64;
   CommandError NO_LEASE = new CommandError(ErrorKind.NO_LEASE,
       "there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
@@ -74,6 +76,8 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
       case 10 -> new CommitTask.Page(CommitCursor.readFrom(in), in.varint());
       case 11 -> new ReadDatabases();
       case 12 -> ScanKept.readFrom(in);
+      case 13 -> new CounterTask.Verify(in.u16());
+      case 14 -> CounterTask.Correct.readFrom(in);
       default -> throw new MalformedBytes("a task of unknown kind " + kind);
     };
   }

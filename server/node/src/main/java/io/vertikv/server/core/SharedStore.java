@@ -70,7 +70,7 @@ public final class SharedStore {
         new RegionHost.Shared(engine, storage.log(), storage.writer(), storage::apply, storage.workers(),
             storage.longWorkers(), storage.clientWorkers(), config.raft(), config.limits(), config.region(), ports.probe()::machine,
             ports.probe().breakdown(quarantine), ports.version()),
-        config.changeFormat());
+        config.changeFormat(), config.units().counting());
   }
 
   private RollbackCheck openRollbackCheck() {

@@ -3,6 +3,7 @@ package io.vertikv.txn.split;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.SharedSettings;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /** The units of all key spaces together. Any thread. */
 public interface KeyUnits extends UnitLayout {
@@ -22,6 +23,11 @@ public interface KeyUnits extends UnitLayout {
    */
   default boolean isLeftOutOfSettings(KeyRange region) {
     return possibleIn(region) == null;
+  }
+
+  /** Empty: the counters do not belong to rows, so a split leaves them with the parent. */
+  default Optional<KeyCounting> counting() {
+    return Optional.empty();
   }
 
   /** What whoever goes through units wants to see of the value under a first key. */

@@ -104,7 +104,7 @@ abstract class Shares {
     gaps.accept(List.of(rest));
   }
 
-  /** Regions count what they have written, and a part that splits off begins at zero: only the sum means something. */
+  /** After a split below cluster version 24 a share may be negative, and only the sum is true. */
   private static class Sum extends Shares {
     long sum;
 

@@ -49,6 +49,9 @@ import java.util.TreeMap;
  * and never takes a snapshot: what the others hold must be what it held when it was where they are.
  */
 public final class ReferenceStore {
+  /** A check of the counters reads the region, so it follows only one in so many entries, and each split and merge. */
+  private static final int ENTRIES_PER_COUNT = 32;
+
   private final MemoryEngine engine = new MemoryEngine();
   private final Loop idle;
   private final TimestampSource timestamps;
@@ -59,6 +62,7 @@ public final class ReferenceStore {
   private final Set<SharedSettings> settings = new HashSet<>(Set.of(SharedSettings.NONE));
 
   private long appliedEntries;
+  private boolean checksCounters;
 
   private final class Copy {
     final long region;
@@ -81,7 +85,7 @@ public final class ReferenceStore {
               RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),
               new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()),
-              ClusterVersion.newest(), new CommittedChanges(), format),
+              ClusterVersion.newest(), new CommittedChanges(), format, Optional.empty()),
           config, (target, entries) -> {});
       base = RegionHost.appliedIndex(engine, region);
       look();
@@ -124,8 +128,17 @@ public final class ReferenceStore {
     AppliedState state = AppliedState.read(engine, region, ReadTier.DISK);
     settings.add(state.settings);
     format.applied(state.commitTs);
-    return before.range().equals(copy.record.range()) ? List.of() : born();
+    boolean sameRange = before.range().equals(copy.record.range());
+    List<Long> born = sameRange ? List.of() : born();
+    if (checksCounters && (!sameRange || entry.index() % ENTRIES_PER_COUNT == 0)) {
+      RegionCounters.check(engine, region, copy.record.range());
+      for (long child : born) RegionCounters.check(engine, child, copies.get(child).record.range());
+    }
+    return born;
   }
+
+  /** @param applies the run's keys are Redis', and all its splits divide the counters */
+  public void checkCounters(boolean applies) { checksCounters = applies; }
 
   /** A region may thaw only when its merge cannot be committed any more, because the left region has left the epoch of the freeze. */
   private void checkThaw(Copy right) {

@@ -13,6 +13,7 @@ import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.merge.MergeEntry;
+import io.vertikv.txn.region.split.RegionSplit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,6 @@ import java.util.TreeMap;
  */
 public final class RegionLedger {
   /** As {@code RegionSplit}, {@code DueDivision} and {@code RegionWrite} have them. */
-  private static final int SPLIT = 0x40;
   private static final int DIVISION = 0x41;
   private static final int WEIGHED_DIVISION = 0x42;
   private static final int WITH_REGION_VERSION = 3;
@@ -143,7 +143,7 @@ public final class RegionLedger {
   private void mustBeLater(LogEntry entry, boolean timeFell) {
     ByteReader in = new ByteReader(bytes(entry).array());
     int version = in.u8();
-    if (version == SPLIT || version == DIVISION || version == WEIGHED_DIVISION) return;
+    if (RegionSplit.isSplit(bytes(entry).array()) || version == DIVISION || version == WEIGHED_DIVISION) return;
     if (MergeEntry.isOne(bytes(entry).array()) || CheckEntry.isOne(entry)) return;
     if (version == WITH_REGION_VERSION) in.varint();
     long commitTs = in.u64();

@@ -127,6 +127,7 @@ public final class SimCluster implements MutatedReplica.Finder {
         new ReferenceStore(idle, oracle.seenFrom(idle), profile.region(), mutation.format(changeFormat(profile)),
             regions));
     programs = new SimPrograms(this, random.of("programs"));
+    ledger.reference().checkCounters(profile.front() && !programs.present());
     rule = has(SimFeature.PLACEMENT_RULE)
         ? Optional.of(profile.placement().rule(random.of("rule"), profile.stores, profile.front()))
         : Optional.empty();

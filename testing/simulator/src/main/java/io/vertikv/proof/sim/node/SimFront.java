@@ -202,7 +202,8 @@ public final class SimFront {
       if (cluster.has(SimFeature.WRITE_FENCE)) all.putAll(StandbyCommands.code(() -> {
         throw new IllegalStateException("no workload sends STANDBY NODES");
       }));
-      all.put("INFO", AdminCommands.all(new SimFacts(store, "node")).get("INFO"));
+      Map<String, SessionCommand> admin = AdminCommands.all(new SimFacts(store, "node"));
+      for (String name : List.of("INFO", "DEBUG")) all.put(name, admin.get(name));
       // As with sync = interval, so that the other stores are asked to sync.
       all.put("WAITAOF", (session, args) -> ReplicaWait.of(session,
           new ReplicaWait.Requirement(ReplicaWait.Where.DISKS, 1 + args.integer(2), 0, RespReply::integer),

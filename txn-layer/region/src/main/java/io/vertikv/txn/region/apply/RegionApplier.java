@@ -83,6 +83,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Transactions over several regions that are under way here. */
   private volatile int transactions;
   private final EndedTransactions ended;
+  /** Null unless this replica leads and prepares a split. */
+  private volatile CounterDivision division;
   /** The keys whose versions the entry that is being applied keeps. */
   private HistoryScope history = HistoryScope.NONE;
   private boolean keepsDeletedRanges;
@@ -229,10 +231,12 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (state.leases.outlastDeletions()) recorder.dropUpTo(state.commitTs, record.range(), out);
   }
 
-  private void divide(DueDivision division) {
-    if (division.regionVersion() == record.epoch().version() && !merge.isFrozen())
-      dues.divide(division.at(), division.most(), out);
+  private void divide(DueDivision entry) {
+    if (entry.regionVersion() == record.epoch().version() && !merge.isFrozen()) dues.divide(entry.at(), entry.most(), out);
   }
+
+  /** Any thread: the division hears of the writes of all entries that are handed over from here on; null: none does. */
+  public void reportWritesTo(CounterDivision next) { division = next; }
 
   /** Any thread: where reminders lie once the last entry is in the engine. */
   public DuePartitions partitions() {
@@ -437,13 +441,22 @@ public final class RegionApplier implements RegionWrite.Visitor {
   @Override
   public void put(Span key, Span value) {
     if (history.has(key)) keepReplaced(key.toByteArray());
+    reportWrite(key, value);
     out.put(Family.WRITE, key, head, value);
   }
 
   @Override
   public void delete(Span key) {
     if (history.has(key)) keepReplaced(key.toByteArray());
+    reportWrite(key, null);
     out.delete(Family.WRITE, key);
+  }
+
+  private void reportWrite(Span key, Span value) {
+    CounterDivision listener = division;
+    if (listener == null) return;
+    byte[] row = key.toByteArray();
+    if (listener.follows(row)) listener.replaced(index, row, unwritten.get(row), value == null ? null : value.toByteArray());
   }
 
   private void keepReplaced(byte[] key) {
@@ -494,6 +507,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public void deleteRange(KeyRange range) {
     boolean kept = keepsDeletedRanges && (history == HistoryScope.ALL || HistoryScope.RAW_KEYS.contains(range));
     Map<Bytes, byte[]> versions = kept ? unwritten.recordsIn(range, DELETED_ROWS_MAX, DELETED_BYTES_MAX) : null;
+    CounterDivision listener = division;
+    if (listener != null) listener.deleted(range);
     out.vacate(range);
     if (versions != null) {
       versions.forEach((key, version) -> keep(key.array(), version));

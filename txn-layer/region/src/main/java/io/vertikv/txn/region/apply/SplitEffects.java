@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * What a split writes beside the parent's own records, on the apply thread of every replica. A child begins as if it had
  * applied all that its parent has: its log goes on behind the split's
  * own index, at term 0, as one in which nobody has promised anything yet. So what it remembers
- * of requests keeps its place before all that it will do itself. Versions and reminders stay where they are; counters begin at 0, since only
- * their sum over all regions means anything.
+ * of requests keeps its place before all that it will do itself. Versions and reminders stay where they are; each child takes the counters
+ * that the entry names for it from the parent's ({@link CounterDivision}).
  */
 final class SplitEffects {
   private SplitEffects() {}
@@ -44,6 +44,10 @@ final class SplitEffects {
       GroupRecord.put(child.region(), new MembershipPayload(child.members(), child.homes().attachment()), out);
       InheritedLogs its = logs.within(record.range());
       AppliedState applied = state.ofChild();
+      child.counters().forEach((counter, value) -> {
+        applied.count(counter, value);
+        state.count(counter, -value);
+      });
       applied.lastChangeTs = its.greatestTs();
       if (applied.lastChangeTs != 0) its.put(child.region(), out);
       out.put(Family.META, RegionKeys.appliedState(child.region()), applied.encode());

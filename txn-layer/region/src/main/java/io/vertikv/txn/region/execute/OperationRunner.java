@@ -49,6 +49,7 @@ import io.vertikv.txn.region.wait.ReplicationWaiters;
 import io.vertikv.txn.region.wait.Waiters;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.slf4j.Logger;
@@ -722,6 +723,11 @@ public final class OperationRunner implements MergeIntake {
   void parted() {
     waiters.sendBack((waiter, _) -> isOutside(waiter));
     replicationWaiters.refuse(this::isOutside, withoutUncommitted(bounds.elsewhere(tx.state().agreed())));
+  }
+
+  /** A child has taken these counters. A replica that does not serve reads the applied ones when it begins to. */
+  void giveUpCounters(Map<Integer, Long> ofChild) {
+    if (active) ofChild.forEach(tx.state()::giveUp);
   }
 
   private boolean isOutside(Waiter waiter) {

@@ -56,8 +56,7 @@ public final class Reconfiguration implements ApplyGate {
     this.role = role;
     this.replica = replica;
     this.handover = new TransferFence(loop, runner);
-    this.splitting = new SplitFence(loop, runner, bounds, () -> replica.applier().partitions(),
-        this::remindersPerEntry);
+    this.splitting = new SplitFence(parts, runner, bounds, replica, this::remindersPerEntry);
     this.gathering = new ReminderGathering(loop, this::remindersToGather, this::gatherReminders);
     this.merges = new ReplicaMerges(parts, bounds, runner, role, replica, this::mergeRefusal, loseLeadership);
   }
@@ -219,6 +218,7 @@ public final class Reconfiguration implements ApplyGate {
       runner.forgetRows();
       runner.takeRows(replica.appliedTs());
       runner.parted();
+      for (RegionChange.NewRegion born : change.children()) runner.giveUpCounters(born.child().counters());
     }
     splitting.applied(change);
   }

@@ -39,7 +39,9 @@ import io.vertikv.txn.region.execute.tx.OpenRun;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.once.RequestMemory;
+import io.vertikv.txn.split.KeyCounting;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
@@ -108,7 +110,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers,
       WorkBudget work,
       HistoryHolds holds,
-      ClusterVersion version, CommittedChanges changes, ChangeFormat format) {
+      ClusterVersion version, CommittedChanges changes, ChangeFormat format, Optional<KeyCounting> counting) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
   }
 

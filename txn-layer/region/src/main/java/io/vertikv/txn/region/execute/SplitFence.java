@@ -7,10 +7,11 @@ import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.apply.CounterDivision;
 import io.vertikv.txn.region.apply.DueDivision;
-import io.vertikv.txn.region.apply.DuePartitions;
 import io.vertikv.txn.region.apply.RegionChange;
 import io.vertikv.txn.region.split.RegionSplit;
 import io.vertikv.txn.region.split.SplitChild;
@@ -22,21 +23,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A split at the leader. First reminders move to where the children will need them, while all goes on ({@code DueIndex}). The split itself is a
- * fence (R8): the intake stops, what was run is proposed, and behind it the split. What waits runs
+ * A split at the leader. First reminders move to where the children will need them, while all goes on ({@code DueIndex}), and then
+ * the children's keys are counted ({@link SplitCount}). The split itself is a fence (R8): the intake stops, what was run is proposed and,
+ * if keys were counted, applied, and behind it the split is proposed. What waits runs
  * again when the split is applied here, in a region that may not have its keys any more. Belongs to the region's loop.
  *
  * <pre>
- *   begin ── reminders have moved ─► closing ── no transactions, nothing is run ─► proposed ─┬─ applied ─────────► open again
+ *   begin ── moved, and counted ───► closing ── no transactions, nothing is run ─► proposed ─┬─ applied ─────────► open again
  *                                       └───────────────── too late ─────────────────────────│───────────────────► open again
  *                                                                                            └─ leadership lost ─► unknown: over
  * </pre>
  */
 final class SplitFence {
+  private final RegionExecutor.Parts parts;
   private final Loop loop;
   private final OperationRunner runner;
   private final RegionBounds bounds;
-  private final Supplier<DuePartitions> partitions;
+  private final AppliedReplica replica;
   private final Supplier<DueDivision.Portion> perEntry;
   private RaftGroup group;
   /** Null: none is under way. */
@@ -47,6 +50,8 @@ final class SplitFence {
   private long movesAt;
   /** The other replicas have as much to do, and writes besides: whoever falls behind would be missed by the children. */
   private long restsUntilNanos;
+  /** Null: the children's keys are not being counted. */
+  private SplitCount count;
   /** Nobody is to begin anything any more that the split would have to wait for. */
   private boolean closing;
   /** When it began to close, or before that, when the last of these entries was proposed. */
@@ -55,16 +60,14 @@ final class SplitFence {
   private long index;
   private boolean spread;
 
-  /**
-   * @param partitions where reminders lie, as far as entries are applied
-   * @param perEntry   so much of them is looked at in one go, and writes wait no longer
-   */
-  SplitFence(Loop loop, OperationRunner runner, RegionBounds bounds, Supplier<DuePartitions> partitions,
+  /** @param perEntry so much of the reminders is looked at in one go, and writes wait no longer */
+  SplitFence(RegionExecutor.Parts parts, OperationRunner runner, RegionBounds bounds, AppliedReplica replica,
       Supplier<DueDivision.Portion> perEntry) {
-    this.loop = loop;
+    this.parts = parts;
+    this.loop = parts.loop();
     this.runner = runner;
     this.bounds = bounds;
-    this.partitions = partitions;
+    this.replica = replica;
     this.perEntry = perEntry;
   }
 
@@ -102,7 +105,15 @@ final class SplitFence {
 
   void advance() {
     if (asker == null || index != 0) return;
-    if (!closing && !haveRemindersMoved()) return;
+    if (count != null && count.division().failure() != null) {
+      end(count.division().failure());
+      return;
+    }
+    if (!closing) {
+      closing = count != null ? count.advance() : haveRemindersMoved() && !beginsToCount();
+      if (!closing) return;
+      sinceNanos = loop.nanoTime();
+    }
     if (loop.nanoTime() - sinceNanos >= RegionConfig.HANDOVER_NANOS_MAX) {
       end("it could not be proposed in time");
       return;
@@ -110,7 +121,26 @@ final class SplitFence {
     // What transactions over several regions hold lies with one region: they end before the fence stops them.
     if (!runner.admitTransactions(false)) return;
     runner.fence(true);
-    if (runner.nothingRuns()) proposeSplit();
+    if (!runner.nothingRuns()) return;
+    // The split's entry would wait for the same writes to be applied, so this wait does not count against the limit.
+    if (count != null && !runner.settled()) sinceNanos = loop.nanoTime();
+    else proposeSplit();
+  }
+
+  /** False: the children begin without counters. */
+  private boolean beginsToCount() {
+    if (parts.counting().isEmpty() || !parts.version().supports(Feature.DIVIDED_COUNTERS)) return false;
+    CounterDivision division = new CounterDivision(parts.counting().get(), bounds.region(),
+        children.stream().map(SplitChild::start).toList());
+    if (!division.isNeeded()) return false;
+    count = new SplitCount(parts, replica.applier(), group, division, runner::flush);
+    count.advance();
+    return true;
+  }
+
+  private void stopCounting() {
+    if (count != null) count.stop();
+    count = null;
   }
 
   private boolean haveRemindersMoved() {
@@ -122,9 +152,8 @@ final class SplitFence {
     }
     NavigableSet<Bytes> starts = new TreeSet<>();
     for (SplitChild child : children) starts.add(Bytes.of(child.start()));
-    closing = partitions.get().beginAt(starts);
+    if (replica.applier().partitions().beginAt(starts)) return true;
     sinceNanos = loop.nanoTime();
-    if (closing) return true;
     movesAt = propose(new DueDivision(epoch.version(), perEntry.get(), starts).encode());
     group.pump();
     return false;
@@ -153,6 +182,8 @@ final class SplitFence {
       return;
     }
     RegionSplit split = RegionSplit.of(epoch, children, group.membership(), group.addresses());
+    // Nothing is being applied, so the division has not failed since it was last asked.
+    if (count != null) split = split.dividing(count.division().result());
     index = propose(split.encode());
     group.pump();
   }
@@ -173,6 +204,7 @@ final class SplitFence {
   private void end(String failure) {
     SplitListener told = asker;
     asker = null;
+    stopCounting();
     runner.fence(false);
     runner.admitTransactions(true);
     runner.flush();
@@ -185,6 +217,7 @@ final class SplitFence {
     if (asker == null) return;
     SplitListener told = asker;
     asker = null;
+    stopCounting();
     if (index == 0) told.notSplit("leadership was lost");
     else told.unknown();
   }

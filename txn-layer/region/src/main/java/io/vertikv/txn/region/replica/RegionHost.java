@@ -39,9 +39,11 @@ import io.vertikv.txn.region.execute.SplitHandler;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.merge.MergeCounters;
 import io.vertikv.txn.region.merge.MergeHost;
+import io.vertikv.txn.split.KeyCounting;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -110,6 +112,7 @@ public final class RegionHost {
   private final WorkBudget work;
   private final HistoryHolds holds;
   private final ChangeFormat format;
+  private final Optional<KeyCounting> counting;
   private final CommittedChanges changes = new CommittedChanges();
   private final RegionIndex index = new RegionIndex();
   private final MergeCounters mergeCounters = new MergeCounters();
@@ -117,8 +120,12 @@ public final class RegionHost {
   private Function<Hosted, MergeHost> mergeHosts = replica -> MergeHost.NONE;
   private ObjLongConsumer<Hosted> beforeCheck = (replica, index) -> {};
 
-  public RegionHost(Shared shared, ChangeFormat format) {
+  public RegionHost(Shared shared, ChangeFormat format) { this(shared, format, Optional.empty()); }
+
+  /** @param counting see {@link io.vertikv.txn.split.KeyUnits#counting} */
+  public RegionHost(Shared shared, ChangeFormat format, Optional<KeyCounting> counting) {
     this.format = format;
+    this.counting = counting;
     this.shared = shared;
     this.cache = new CacheBudget(shared.config().versionCacheBytesMax());
     this.work = new WorkBudget(shared.config().workBytesMax());
@@ -235,7 +242,7 @@ public final class RegionHost {
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
         place.timestamps(), workers, coldReader(place.loop()), guard.workers(shared.clients().commands()),
         guard.workers(shared.clients().scripts()), timings, random, cache(place.loop()),
-        handovers, work, holds, shared.version(), changes, format),
+        handovers, work, holds, shared.version(), changes, format, counting),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.applied().through(machine);

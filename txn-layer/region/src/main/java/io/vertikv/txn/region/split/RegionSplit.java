@@ -15,9 +15,11 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -28,14 +30,17 @@ import java.util.TreeSet;
  *
  * <pre>
  * version u8 = 0x40 | parent's version u64 | parent's conf version u64 | children varint, (region u64 | start sized | members sized)*
+ * version u8 = 0x4C: the same, and behind each child's members: counters varint, (counter varint | value i64)*
  * members: membership with addresses ({@link MembershipCodec})
  * </pre>
  */
 public record RegionSplit(RegionEpoch epoch, List<Child> children) {
   private static final int VERSION = 0x40;
+  /** Written only if a child has counters. */
+  private static final int WITH_COUNTERS = 0x4C;
 
-  /** A child as it begins. */
-  public record Child(long region, byte[] start, Membership members, PeerAddresses homes) {
+  /** A child as it begins. @param counters it takes these from its parent's */
+  public record Child(long region, byte[] start, Membership members, PeerAddresses homes, SortedMap<Integer, Long> counters) {
     /** The peer on this store; 0: none. */
     public long peerOn(long store) {
       for (Map.Entry<Long, Long> home : homes.storeOfPeer().entrySet()) {
@@ -57,9 +62,19 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
         if (parents.contains(parent)) childsHomes.put(peer, homes.storeOf(parent));
       });
       Membership members = Membership.of(mapped(parents.voters(), child), mapped(parents.learners(), child));
-      made.add(new Child(child.region(), child.start(), members, PeerAddresses.of(childsHomes)));
+      made.add(new Child(child.region(), child.start(), members, PeerAddresses.of(childsHomes), Collections.emptySortedMap()));
     }
     return new RegionSplit(epoch, made);
+  }
+
+  /** @param counters of each child */
+  public RegionSplit dividing(List<SortedMap<Integer, Long>> counters) {
+    List<Child> counted = new ArrayList<>();
+    for (int i = 0; i < children.size(); i++) {
+      Child child = children.get(i);
+      counted.add(new Child(child.region, child.start, child.members, child.homes, counters.get(i)));
+    }
+    return new RegionSplit(epoch, counted);
   }
 
   private static PeerSet mapped(PeerSet parents, SplitChild child) {
@@ -116,15 +131,18 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
   // ---- bytes
 
   public static boolean isSplit(byte[] command) {
-    return command.length > 0 && command[0] == VERSION;
+    return command.length > 0 && (command[0] == VERSION || command[0] == WITH_COUNTERS);
   }
 
   public byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(VERSION).u64(epoch.version()).u64(epoch.confVersion());
+    boolean withCounters = children.stream().anyMatch(child -> !child.counters.isEmpty());
+    ByteWriter out = new ByteWriter().u8(withCounters ? WITH_COUNTERS : VERSION).u64(epoch.version()).u64(epoch.confVersion());
     out.varint(children.size());
     for (Child child : children) {
       MembershipPayload members = new MembershipPayload(child.members(), child.homes().attachment());
       out.u64(child.region()).sized(child.start()).sized(MembershipCodec.encode(members));
+      if (withCounters) out.varint(child.counters.size());
+      child.counters.forEach((counter, value) -> out.varint(counter).u64(value));
     }
     return out.toByteArray();
   }
@@ -132,7 +150,7 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
   public static RegionSplit decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("region split of version " + version);
+    if (version != VERSION && version != WITH_COUNTERS) throw new MalformedBytes("region split of version " + version);
     RegionEpoch epoch = new RegionEpoch(in.u64(), in.u64());
     List<Child> children = new ArrayList<>();
     for (long n = in.varint(); n > 0; n--) {
@@ -140,7 +158,9 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
       byte[] start = in.sized();
       MembershipPayload members = MembershipCodec.decode(in.sized());
       PeerAddresses homes = PeerAddresses.decode(members.attachment().toByteArray());
-      children.add(new Child(region, start, members.membership(), homes));
+      SortedMap<Integer, Long> counters = new TreeMap<>();
+      for (int left = version == WITH_COUNTERS ? in.count() : 0; left > 0; left--) counters.put((int) in.varint(), in.u64());
+      children.add(new Child(region, start, members.membership(), homes, counters));
     }
     in.expectEnd();
     return new RegionSplit(epoch, children);

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The entry that splits a region. */
@@ -41,6 +42,16 @@ class RegionSplitTest {
       byte[] cut = Arrays.copyOf(bytes, length);
       assertThrows(MalformedBytes.class, () -> RegionSplit.decode(cut));
     }
+  }
+
+  @Test
+  void countersFollowEachChildsMembersIfAnyChildHasSome() {
+    assertArrayEquals(SPLIT.encode(), SPLIT.dividing(List.of(new TreeMap<>(), new TreeMap<>())).encode());
+    byte[] bytes = SPLIT.dividing(List.of(new TreeMap<>(), new TreeMap<>(Map.of(3, 7L, 5, -1L)))).encode();
+    String secondChild = "000000000000000a0170";
+    assertEquals("4c" + BYTES.substring(2).replace(secondChild, "00" + secondChild) + "02" + "030000000000000007" + "05ffffffffffffffff",
+        HexFormat.of().formatHex(bytes));
+    assertEquals(Map.of(3, 7L, 5, -1L), RegionSplit.decode(bytes).children().get(1).counters());
   }
 
   @Test

@@ -78,9 +78,16 @@ public final class LeaderState {
   }
 
   private void addToCounter(int counter, long delta) {
+    change(counter, delta);
+    run.batch().count(counter, delta);
+  }
+
+  /** A split that is applied has moved so much of the counter to a child. */
+  public void giveUp(int counter, long value) { change(counter, -value); }
+
+  private void change(int counter, long delta) {
     if (counter >= counters.length) counters = Arrays.copyOf(counters, counter + 8);
     counters[counter] += delta;
-    run.batch().count(counter, delta);
   }
 
   long counter(int counter) {
