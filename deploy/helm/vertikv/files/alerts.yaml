@@ -243,6 +243,21 @@ groups:
         annotations:
           summary: "A replica of {{ $labels.vertikv_cluster }} ({{ $labels.group }}) is {{ $value }} entries behind."
           action: Find it with `vertikv ctl members`, and check that node's disk and network.
+      - alert: VertikvCatchUpStuck
+        # A new node gets one snapshot after the other, so only regions that catch up from the log count.
+        expr: vertikv_catch_up_regions > vertikv_catch_up_snapshots and vertikv_catch_up_seconds < 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is behind in {{ $value }} regions, and does not gain on the other nodes."
+          action: Check its disk and network, and whether its writers are slowed. Do not restart another node meanwhile.
+      - alert: VertikvLogRetentionFull
+        expr: vertikv_log_retained_bytes > vertikv_log_file_bytes / 2 and vertikv_log_file_bytes > 0.75 * vertikv_log_file_max_bytes
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The Raft log of {{ $labels.instance }} can keep little more for an absent node, which will then copy whole regions."
+          action: Bring that node back soon. For longer absences, raise log.retention-size or enlarge the disk (docs/operate/failures.md).
       - alert: VertikvReplicaBroken
         expr: vertikv_replicas_broken > 0
         for: 1m
@@ -334,6 +349,13 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} does not keep up even with slowed writers, and RocksDB stalls writes."
           action: Check the disk, and engine.write-rate if you have set it. Write less until compactions have caught up.
+      - alert: VertikvReadsWait
+        expr: avg_over_time(vertikv_cold_reads_waiting[5m]) > 10
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "On {{ $labels.instance }}, {{ $value | humanize }} keys on average wait to be read from the disk."
+          action: Add memory, a faster disk or nodes. If the disk can serve more reads at once, raise engine.read-depth.
       - alert: VertikvIndexMisses
         # Compactions load the indexes of their new tables, so misses of indexes matter only beside many reads of data.
         expr: |

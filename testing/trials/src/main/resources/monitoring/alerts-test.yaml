@@ -311,6 +311,47 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'vertikv_cold_reads_waiting{vertikv_cluster="sick"}', values: 40+0x20}
+      - {series: 'vertikv_cold_reads_waiting{vertikv_cluster="well"}', values: 0 900 0 5+0x17}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="VertikvReadsWait",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_catch_up_regions{vertikv_cluster="sick"}', values: 9+0x20}
+      - {series: 'vertikv_catch_up_snapshots{vertikv_cluster="sick"}', values: 1+0x20}
+      - {series: 'vertikv_catch_up_seconds{vertikv_cluster="sick"}', values: -1+0x20}
+      - {series: 'vertikv_catch_up_regions{vertikv_cluster="well",instance="gains"}', values: 9+0x20}
+      - {series: 'vertikv_catch_up_snapshots{vertikv_cluster="well",instance="gains"}', values: 1+0x20}
+      - {series: 'vertikv_catch_up_seconds{vertikv_cluster="well",instance="gains"}', values: 600+0x20}
+      - {series: 'vertikv_catch_up_regions{vertikv_cluster="well",instance="new"}', values: 2+0x20}
+      - {series: 'vertikv_catch_up_snapshots{vertikv_cluster="well",instance="new"}', values: 2+0x20}
+      - {series: 'vertikv_catch_up_seconds{vertikv_cluster="well",instance="new"}', values: -1+0x20}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 16m
+        exp_samples: [{labels: '{alertname="VertikvCatchUpStuck",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_log_retained_bytes{vertikv_cluster="sick"}', values: 70+0x15}
+      - {series: 'vertikv_log_file_bytes{vertikv_cluster="sick"}', values: 80+0x15}
+      - {series: 'vertikv_log_file_max_bytes{vertikv_cluster="sick"}', values: 100+0x15}
+      - {series: 'vertikv_log_retained_bytes{vertikv_cluster="well",instance="roomy"}', values: 60+0x15}
+      - {series: 'vertikv_log_file_bytes{vertikv_cluster="well",instance="roomy"}', values: 70+0x15}
+      - {series: 'vertikv_log_file_max_bytes{vertikv_cluster="well",instance="roomy"}', values: 100+0x15}
+      - {series: 'vertikv_log_retained_bytes{vertikv_cluster="well",instance="small"}', values: 0+0x15}
+      - {series: 'vertikv_log_file_bytes{vertikv_cluster="well",instance="small"}', values: 90+0x15}
+      - {series: 'vertikv_log_file_max_bytes{vertikv_cluster="well",instance="small"}', values: 100+0x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvLogRetentionFull",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
       - {series: 'vertikv_engine_write_stall{vertikv_cluster="sick"}', values: 1+0x9}
       - {series: 'vertikv_engine_write_stall{vertikv_cluster="well"}', values: 0 1 1 0 1 1 1}
     promql_expr_test:

@@ -10,7 +10,7 @@ final class RedactedPage {
   private static final Set<String> PLAIN = Set.of("address", "adminAddress", "barrier", "clientAddress", "cluster",
       "health", "id", "keySpaces", "kind", "labelLevels", "leader", "meaning", "name", "on", "page", "role", "rule",
       "scheduler", "setting", "severity", "slots", "state", "status", "summary", "time", "until", "version", "purpose",
-      "reason");
+      "reason", "catchUp");
   /** The text of other findings may quote an error, a rule's range or a key. */
   private static final Set<String> PLAIN_FINDINGS = Set.of("backup-old", "certificate", "clock-offset", "commands-fail",
       "disk-full", "disk-low", "disk-slow", "disk-stalled", "engine-errors", "far-from-placement",
@@ -19,7 +19,7 @@ final class RedactedPage {
       "no-timestamps", "placement-unavailable", "regions-degraded", "regions-leaderless", "regions-pending",
       "replicas-broken", "replicas-missing", "scheduler-paused", "single-store", "slow", "slow-script", "store-drained",
       "store-removing", "store-unreachable", "write-stall", "writes-late", "writes-stuck", "writers-slowed",
-      "compaction-debt", "index-misses", "few-open-files", "blob-garbage");
+      "compaction-debt", "index-misses", "few-open-files", "blob-garbage", "reads-wait");
 
   private RedactedPage() {}
 

@@ -14,6 +14,7 @@ final class EngineDiagnosis {
   private static final long DEBT_BYTES_MAX = 32 * GIB;
   /** Compactions load the indexes of their new tables, so misses of indexes matter only beside many reads of data. */
   private static final long DATA_MISSES_MIN = 500;
+  private static final long WAITING_READS_MAX = 10;
   /** A collection starts at a quarter, and its copies raise the share to two fifths at most. */
   private static final double GARBAGE_SHARE_MAX = 0.5;
 
@@ -45,6 +46,10 @@ final class EngineDiagnosis {
   }
 
   private void checkReads(EngineReport engine) {
+    if (engine.waitingReads() > WAITING_READS_MAX)
+      add("reads-wait", WARNING,
+          "On store " + store + ", " + engine.waitingReads() + " keys on average wait to be read from the disk.",
+          "Add memory, a faster disk or a node. If the disk can serve more reads at once, raise `engine.read-depth`.");
     long dataMisses = engine.misses() - engine.indexMisses();
     if (dataMisses > DATA_MISSES_MIN && engine.indexMisses() > dataMisses)
       add("index-misses", INFO,

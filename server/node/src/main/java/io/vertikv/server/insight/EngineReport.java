@@ -12,9 +12,10 @@ import java.util.Optional;
  * @param hits of the block cache, per second in the last minute; likewise the misses
  * @param indexMisses the part of the misses that is for indexes and filters
  * @param filesMax how many of the files the engine may keep open
+ * @param waitingReads keys that waited for their read from the disk, on average in the last minute
  */
 record EngineReport(long debtBytes, double slowedShare, long hits, long misses, long indexMisses, long blobBytes,
-    long garbageBytes, long files, long filesMax) {
+    long garbageBytes, long files, long filesMax, long waitingReads) {
   static final String FIELD = "engine";
 
   static Optional<EngineReport> of(NodePulse pulse) {
@@ -22,12 +23,12 @@ record EngineReport(long debtBytes, double slowedShare, long hits, long misses, 
         .map(json -> new EngineReport(json.getLong("debtBytes", 0L), json.getDouble("slowedShare", 0.0),
             json.getLong("hits", 0L), json.getLong("misses", 0L), json.getLong("indexMisses", 0L),
             json.getLong("blobBytes", 0L), json.getLong("garbageBytes", 0L), json.getLong("files", 0L),
-            json.getLong("filesMax", Long.MAX_VALUE)));
+            json.getLong("filesMax", Long.MAX_VALUE), json.getLong("waitingReads", 0L)));
   }
 
   JsonObject json() {
     return JsonObject.of("debtBytes", debtBytes, "slowedShare", Rates.shown(slowedShare), "hits", hits, "misses", misses,
         "indexMisses", indexMisses, "blobBytes", blobBytes, "garbageBytes", garbageBytes, "files", files, "filesMax",
-        filesMax);
+        filesMax).put("waitingReads", waitingReads);
   }
 }

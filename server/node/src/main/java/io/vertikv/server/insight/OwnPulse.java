@@ -91,8 +91,8 @@ final class OwnPulse {
         .put("diskFull", Objects.requireNonNullElse(storage.room().lacking(), ""))
         .put("slowScore", store.core().health().slowScore())
         .put("certificateExpiresAt", context.certificates().map(OwnPulse::firstExpiryMillis).orElse(0L));
-    condition.put(EngineReport.FIELD,
-        engine.add(store.loop().nanoTime(), readings.engine(), readings.disk().engineFilesMax()).json());
+    condition.put(EngineReport.FIELD, engine.add(store.loop().nanoTime(), readings.engine(),
+        readings.disk().engineFilesMax(), readings.disk().coldReads().waiting()).json());
     putCopies(store.leases(), frontEnd.replication());
   }
 

@@ -17,6 +17,7 @@ function State({ store }) {
 
 const live = store => (store.answers && store.node) || {};
 const lastHeard = store => (store.node ? `last heard ${duration(store.node.ageMillis)} ago` : 'not heard since this node started');
+const lack = store => live(store).catchUp && `catching up: ${live(store).catchUp}`;
 const title = store => store.name || store.clientAddress || store.address;
 
 export const StoreSummary = ({ store }) => html`
@@ -26,7 +27,8 @@ export const StoreSummary = ({ store }) => html`
       ${store.answers ? html`
         ${store.gateway ? html`<span>gateway</span>` : html`<span>leads <strong>${count(store.leaders)}</strong> of ${count(store.regions)}</span>`}
         <span><strong>${short(live(store).commands)}</strong> commands/s</span>
-        <span><strong>${bytes(store.disk?.available)}</strong> free</span>` : lastHeard(store)}
+        <span><strong>${bytes(store.disk?.available)}</strong> free</span>
+        ${lack(store) && html`<span>${lack(store)}</span>`}` : lastHeard(store)}
     </div>
   </a>`;
 
@@ -53,7 +55,8 @@ function drain({ store, draining }) {
 function columns(session, page) {
   const labels = store => Object.entries(store.labels ?? {}).map(([name, value]) => `${name}=${value}`);
   const notes = store => [store.gateway && 'gateway', store.name, store.clientAddress && `clients ${store.clientAddress}`,
-    page.stores.length > 1 && `nodes ${store.address}`, ...labels(store), store.store === page.placementLeader && 'leads placement'].filter(Boolean);
+    page.stores.length > 1 && `nodes ${store.address}`, ...labels(store), store.store === page.placementLeader && 'leads placement',
+    live(store).ready && lack(store)].filter(Boolean);
   const age = store => (store.answers ? store.node && `up ${duration(page.now - store.node.startedAt)}` : lastHeard(store));
   const link = (filter, store, number) => html`<a href="#/regions?${filter}=${store.store}">${count(number)}</a>`;
   return [
@@ -84,6 +87,7 @@ const ENGINE_COLUMNS = [
   { title: 'Writers slowed', class: 'number', cell: ofEngine(engine => percent(engine.slowedShare)) },
   { title: 'Cache misses/s', class: 'number', cell: ofEngine(engine => withHint(short(engine.misses), `${short(engine.hits)} hits`)) },
   { title: 'Of indexes and filters', class: 'number', cell: ofEngine(engine => short(engine.indexMisses)) },
+  { title: 'Waiting reads', class: 'number', cell: ofEngine(engine => count(engine.waitingReads)) },
   { title: 'Blob files', class: 'number', cell: ofEngine(engine => withHint(bytes(engine.blobBytes), `${bytes(engine.garbageBytes)} garbage`)) },
   { title: 'Files', class: 'number', cell: ofEngine(engine => withHint(count(engine.files), `${count(engine.filesMax)} may be open`)) },
 ];

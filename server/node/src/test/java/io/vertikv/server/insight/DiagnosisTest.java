@@ -62,6 +62,7 @@ class DiagnosisTest {
           warning write-stall        | {"stalled": 1, "engine": {"slowedShare": 1, "debtBytes": 300000000000}}
           warning writers-slowed     | {"engine": {"slowedShare": 0.11, "debtBytes": 70000000000}}
           info compaction-debt       | {"engine": {"debtBytes": 35000000000}}
+          warning reads-wait         | {"engine": {"waitingReads": 11}}
           info index-misses          | {"engine": {"misses": 1100, "indexMisses": 551}}
           info blob-garbage          | {"engine": {"blobBytes": 4000000000, "garbageBytes": 2000000001}}
           warning few-open-files     | {"engine": {"files": 257, "filesMax": 256}}
@@ -97,7 +98,8 @@ class DiagnosisTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{}", "{'slowedShare': 0.1, 'debtBytes': 34000000000, 'files': 256, 'filesMax': 256}",
+  @ValueSource(strings = {"{}", "{'waitingReads': 10}",
+      "{'slowedShare': 0.1, 'debtBytes': 34000000000, 'files': 256, 'filesMax': 256}",
       "{'misses': 9000, 'indexMisses': 4500}", "{'misses': 9000, 'indexMisses': 8500}",
       "{'blobBytes': 9000000000, 'garbageBytes': 4500000000}", "{'blobBytes': 1000000000, 'garbageBytes': 1000000000}"})
   void anEngineWithinItsLimitsIsNoFinding(String engine) {
