@@ -163,6 +163,7 @@ final class RegionCensus {
       case JOINT -> region.peers().isJoint();
       case OVERSIZED -> region.bytes() > view.get(PlacementSetting.SPLIT_REGION_BYTES)
           || region.keys() > view.get(PlacementSetting.SPLIT_REGION_KEYS);
+      case LARGE_KEY -> region.holdsOneKey() && is(region, RegionCondition.OVERSIZED, demanded);
       case EMPTY -> region.isMeasured() && region.keys() == 0;
       case SILENT -> view.lostLongAgo(view.store(region.leader().store())) || rollCalls.isMissing(region);
     };

@@ -20,6 +20,8 @@ public enum RegionCondition {
   JOINT,
   /** Too big. */
   OVERSIZED,
+  /** Too big, and all of it is one key. */
+  LARGE_KEY,
   /** Nothing in it. */
   EMPTY,
   /** The store of the region's leader is down or has stopped leading the region, and no other leader has reported the region. */

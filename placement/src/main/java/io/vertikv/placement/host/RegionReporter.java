@@ -55,7 +55,7 @@ public final class RegionReporter {
     boolean same(RegionReport now) {
       return report.region().equals(now.region()) && report.leader().equals(now.leader())
           && report.health().equals(now.health()) && near(report.size().bytes(), now.size().bytes())
-          && near(report.size().keys(), now.size().keys());
+          && near(report.size().keys(), now.size().keys()) && report.size().oneKey() == now.size().oneKey();
     }
 
     /** A region that grows is to be split soon. */

@@ -150,7 +150,7 @@ public final class Operator {
       case Step.TransferLeader transfer -> region.health().good(transfer.peer()) ? step : null;
       case Step.ChangePeers change -> leavesAQuorum(change, region) ? step : null;
       case Step.AcceptMerge nothingToDo -> null;
-      case Step.Split split -> step;
+      case Step.Split split -> splitsOneKey(region) ? null : step;
       case Step.MergeInto merge -> region.health().good() && !waitsForPartner() ? step : null;
     };
   }
@@ -172,6 +172,11 @@ public final class Operator {
 
   boolean isDueForSending(long resendMillis, long now) {
     return sentMillis == Long.MIN_VALUE || now - sentMillis >= resendMillis;
+  }
+
+  /** Whether the leader is to choose the keys of a split, in a region that has only one. */
+  boolean splitsOneKey(RegionEntry region) {
+    return steps.get(index) instanceof Step.Split split && split.keys().isEmpty() && region.holdsOneKey();
   }
 
   boolean overdue(PlacementConfig config, long now) {

@@ -13,6 +13,8 @@ public enum OperatorStatus {
   REGION_GONE,
   /** A step would have removed the peer that leads. */
   UNSAFE,
+  /** The region that was to be split holds one key. */
+  ONE_KEY,
   /** By hand. */
   CANCELLED
 }

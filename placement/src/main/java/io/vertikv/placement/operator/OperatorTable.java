@@ -242,6 +242,9 @@ public final class OperatorTable {
       } else if (targetLost(operator, config, now)) {
         operator.end(OperatorStatus.TARGET_LOST, now);
         forget(operator);
+      } else if (operator.splitsOneKey(regions.get(operator.region()))) {
+        operator.end(OperatorStatus.ONE_KEY, now);
+        forget(operator);
       } else if (operator.isDueForSending(config.get(PlacementSetting.RESEND_MILLIS), now)) {
         Order order = order(operator, regions.get(operator.region()), now);
         if (order != null) orders.add(order);

@@ -40,6 +40,8 @@ public enum Reason {
   NO_SUCH_REGION,
   /** The load is on one key or a few: no split would part it. */
   ONE_HOT_KEY,
+  /** The region holds one key, which is never divided. */
+  ONE_KEY,
   /** Regions that could be merged otherwise: another rule holds, one is hot, has just been split, or both would be too big. */
   NOT_MERGEABLE,
   /** An administrator has split the region from its neighbour. */

@@ -1,7 +1,12 @@
 package io.vertikv.placement.report;
 
-/** About how much a region holds. */
-public record RegionSize(long bytes, long keys) {
+/**
+ * About how much a region holds.
+ *
+ * @param keys   each element of a collection counts
+ * @param oneKey the leader has looked for a split, and found that all rows belong to one key
+ */
+public record RegionSize(long bytes, long keys, boolean oneKey) {
   /** What a leader reports until it has measured its region. A measured region has at least a byte. */
   public static final RegionSize EMPTY = new RegionSize(0, 0);
 
@@ -14,4 +19,6 @@ public record RegionSize(long bytes, long keys) {
   public RegionSize {
     if (bytes < 0 || keys < 0) throw new IllegalArgumentException("negative size");
   }
+
+  public RegionSize(long bytes, long keys) { this(bytes, keys, false); }
 }

@@ -14,6 +14,7 @@ import java.util.List;
  * <pre>
  * region report   version u8 = 1 | descriptor | leader u64 | term u64 | bytes | keys | traffic read | traffic write | interval ms
  *                   | count u8 (key, load)* | count u8 down u64* | count u8 pending u64* | busy ms, unless 0
+ *                 version u8 = 2: the same, of a region that holds one key
  * descriptor      id u64 | start | end | version u64 | conf version u64 | count u8 (peer u64, store u64, role u8)*
  * traffic         queries | bytes
  * store report    version u8 = 1 | store u64 | capacity | used | available | regions | leaders | slow score u8 | busy snapshots
@@ -22,11 +23,12 @@ import java.util.List;
  */
 public final class ReportCodec {
   private static final int VERSION = 1;
+  private static final int OF_ONE_KEY = 2;
 
   private ReportCodec() {}
 
   public static byte[] encode(RegionReport report) {
-    ByteWriter out = new ByteWriter(192).u8(VERSION);
+    ByteWriter out = new ByteWriter(192).u8(report.size().oneKey() ? OF_ONE_KEY : VERSION);
     write(report.region(), out);
     out.u64(report.leader().peer()).u64(report.leader().term());
     out.varint(report.size().bytes()).varint(report.size().keys());
@@ -56,10 +58,11 @@ public final class ReportCodec {
 
   public static RegionReport regionReport(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    in.expectVersion(VERSION, "region report");
+    boolean oneKey = bytes.length > 0 && bytes[0] == OF_ONE_KEY;
+    in.expectVersion(oneKey ? OF_ONE_KEY : VERSION, "region report");
     try {
       RegionReport report = new RegionReport(descriptor(in), new Leadership(in.u64(), in.u64()),
-          new RegionSize(in.varint(), in.varint()),
+          new RegionSize(in.varint(), in.varint(), oneKey),
           new RegionFlow(traffic(in), traffic(in), in.varint(), buckets(in)), new PeerHealth(peers(in), peers(in)));
       if (in.remaining() > 0) report = report.with(busy(report.flow(), in.varint()));
       in.expectEnd();

@@ -55,7 +55,7 @@ record FailingOperators(ClusterView view) {
         case TIMED_OUT, UNSAFE, REGION_CHANGED -> all.merge(Aim.of(operator), new Failures(operator, operator),
             (before, _) -> new Failures(before.first(), operator));
         case SUCCEEDED -> all.remove(Aim.of(operator));
-        case RUNNING, TARGET_LOST, REGION_GONE, CANCELLED -> {}
+        case RUNNING, TARGET_LOST, REGION_GONE, ONE_KEY, CANCELLED -> {}
       }
     }
     return all;

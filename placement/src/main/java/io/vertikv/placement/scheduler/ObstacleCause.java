@@ -25,7 +25,10 @@ public enum ObstacleCause {
   /** Surplus replicas are kept while a lower number can be undone. */
   REPLICAS_HELD,
   OPERATORS_FAIL,
-  /** Splits keep timing out, as they do for a region of one large key. That may be intended, so it is only a hint. */
+  /**
+   * Splits keep timing out, as they do for a damaged region, and for one large key before cluster version 24. That may be intended, so it
+   * is only a hint.
+   */
   NO_SPLIT_KEY,
   /** No leader has reported some ranges of keys. */
   REGIONS_UNREPORTED,

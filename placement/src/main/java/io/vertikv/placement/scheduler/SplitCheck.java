@@ -26,10 +26,13 @@ public final class SplitCheck implements RegionCheck {
     Bytes edge = view.hasRules()
         ? view.record().rules().edgeWithin(region.region().start(), region.region().end())
         : null;
-    OperatorGoal wish = edge != null ? OperatorGoal.SplitRegion.at(SplitBy.RULE, List.of(edge)) : bySize(region, view);
+    OperatorGoal.SplitRegion wish = edge != null
+        ? OperatorGoal.SplitRegion.at(SplitBy.RULE, List.of(edge))
+        : bySize(region, view);
     if (wish == null && region.loadKnown() && (keepsALoopBusy(region, view) || hasMuchTraffic(region, view)))
       wish = byLoad(region, view, tally);
     if (wish == null) return null;
+    if (region.holdsOneKey() && wish.keys().isEmpty()) return tally.none(name(), Reason.ONE_KEY);
     if (view.busy(region)) return tally.none(name(), Reason.REGION_BUSY);
     if (!region.health().good() || region.peers().isJoint()) return tally.none(name(), Reason.REGION_UNHEALTHY);
     return new Proposal(region.id(), OperatorKind.SPLIT, wish, reason(region, edge));
@@ -37,7 +40,7 @@ public final class SplitCheck implements RegionCheck {
 
   /** Whether {@link #check} finds a reason for a split, which may not be possible at the moment. */
   static boolean isWanted(RegionEntry region, ClusterView view) {
-    return view.spansRules(region) || bySize(region, view) != null
+    return view.spansRules(region) || !region.holdsOneKey() && bySize(region, view) != null
         || region.loadKnown() && (keepsALoopBusy(region, view) || hasMuchTraffic(region, view));
   }
 
@@ -65,7 +68,7 @@ public final class SplitCheck implements RegionCheck {
   }
 
   /** Pieces are of half the size that a region may have, so that they have room to grow. */
-  private static OperatorGoal bySize(RegionEntry region, ClusterView view) {
+  private static OperatorGoal.SplitRegion bySize(RegionEntry region, ClusterView view) {
     long bytesMax = view.get(PlacementSetting.SPLIT_REGION_BYTES);
     long keysMax = view.get(PlacementSetting.SPLIT_REGION_KEYS);
     if (region.bytes() > bytesMax)
@@ -79,7 +82,7 @@ public final class SplitCheck implements RegionCheck {
     return Math.clamp(size / Math.max(1, most / 2), 2, OperatorGoal.SplitRegion.PIECES_MAX);
   }
 
-  private static OperatorGoal byLoad(RegionEntry region, ClusterView view, SchedulerCounts tally) {
+  private static OperatorGoal.SplitRegion byLoad(RegionEntry region, ClusterView view, SchedulerCounts tally) {
     if (!splitHelps(region, view)) {
       tally.count(SchedulerName.SPLIT, Reason.NO_GAIN);
       return null;

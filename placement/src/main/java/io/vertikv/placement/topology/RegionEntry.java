@@ -26,6 +26,7 @@ public final class RegionEntry {
   long term;
   long bytes;
   long keys;
+  private boolean oneKey;
   private boolean sizeIsOld;
   long readLoad;
   long writeLoad;
@@ -56,6 +57,7 @@ public final class RegionEntry {
     if (!sizeIsOld) {
       bytes = report.size().bytes();
       keys = report.size().keys();
+      oneKey = report.size().oneKey();
     }
     health = report.health().good() ? PeerHealth.GOOD : report.health();
     buckets = report.flow().buckets();
@@ -120,6 +122,11 @@ public final class RegionEntry {
 
   /** The size comes from the last report, and not from an earlier leader. */
   public boolean hasFreshSize() { return isMeasured() && !sizeIsOld; }
+
+  /** Whether the region's leader has found that all rows belong to one key, which no split divides. */
+  public boolean holdsOneKey() {
+    return oneKey && isMeasured();
+  }
 
   /** Bytes a second, a command counting as some; smoothed. */
   public long readLoad() {

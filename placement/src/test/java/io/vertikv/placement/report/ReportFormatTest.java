@@ -44,6 +44,10 @@ class ReportFormatTest {
         () -> HexFormat.of().formatHex(ReportCodec.encode(report)));
     assertEquals(report, ReportCodec.regionReport(hex(text)));
     refusesOtherLengths(hex(text), ReportCodec::regionReport);
+    RegionReport ofOneKey = new RegionReport(REGION, report.leader(), new RegionSize(300, 2, true), report.flow(),
+        report.health());
+    assertArrayEquals(hex("02" + text.substring(2)), ReportCodec.encode(ofOneKey));
+    assertEquals(ofOneKey, ReportCodec.regionReport(ReportCodec.encode(ofOneKey)));
     RegionFlow flow = report.flow();
     RegionReport busy = report.with(new RegionFlow(flow.read(), flow.write(), 1000, flow.buckets(), 600));
     assertArrayEquals(hex(text + "d804"), ReportCodec.encode(busy));

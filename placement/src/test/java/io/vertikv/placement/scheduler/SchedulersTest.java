@@ -14,8 +14,10 @@ import io.vertikv.placement.SmallCluster;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.operator.Operator;
 import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
+import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.operator.SplitBy;
@@ -258,6 +260,18 @@ class SchedulersTest {
     assertEquals(OperatorGoal.SplitRegion.at(SplitBy.RULE, List.of(Bytes.utf8("fm"))), wish(split, many));
     cluster.add(5, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(2));
     nothing(Reason.REGION_BUSY, split, many);
+  }
+
+  @Test
+  void aRegionOfOneKeyIsNotSplitUntilItHasAnother() {
+    RegionEntry region = sized(1, 100 * GIB, 5);
+    cluster.add(1, OperatorKind.SPLIT, wish(new SplitCheck(), region));
+    Operator operator = cluster.operators.of(1);
+    cluster.report(1, region.epoch(), 101, PeerHealth.GOOD, new RegionSize(100 * GIB, 5, true), peers(region));
+    cluster.operators.tick(cluster.state.config(), cluster.now);
+    assertEquals(OperatorStatus.ONE_KEY, operator.status());
+    nothing(Reason.ONE_KEY, new SplitCheck(), region);
+    assertInstanceOf(OperatorGoal.SplitRegion.class, wish(new SplitCheck(), sized(1, 100 * GIB, 6)));
   }
 
   @Test

@@ -62,6 +62,18 @@ public interface Engine extends EngineReader, AutoCloseable {
    */
   default Optional<String> damageIn(EngineTable table) { return Optional.empty(); }
 
+  /** The files that hold large values of {@link Family#WRITE} apart from their keys. The place of each is the whole family. Blocks. */
+  default List<EngineTable> blobFiles() {
+    return List.of();
+  }
+
+  /**
+   * Reads the whole file, bypassing the engine's cache. The damage may be in values that were replaced or deleted. Blocks.
+   *
+   * @return a range with the keys of all damaged values; empty: there are none, or the engine does not have the file any more
+   */
+  default Optional<KeyRange> damagedKeysIn(EngineTable blobFile) { return Optional.empty(); }
+
   /**
    * Removes a table without reading it. Its keys are lost and older versions of them may reappear, so its place must
    * not be read until it has been deleted. Blocks, and other calls wait meanwhile.

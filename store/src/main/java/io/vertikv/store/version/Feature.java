@@ -73,7 +73,12 @@ public enum Feature {
   LOG_RETENTION(24),
 
   /** A split's entry carries the counters of its children, and DEBUG RECOUNT corrects those of earlier splits. */
-  DIVIDED_COUNTERS(24);
+  DIVIDED_COUNTERS(24),
+
+  /** A region's report says that it holds one key, and so cannot be split. */
+  ONE_KEY_REGIONS(24),
+  /** Stores record which state of a region was compared, and a background comparison reads no table files. */
+  CHECKS_OF_CHANGES(24);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

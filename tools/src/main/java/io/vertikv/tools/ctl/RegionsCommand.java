@@ -29,7 +29,7 @@ final class RegionsCommand extends CtlSubcommand {
     private Long store;
     @Option(names = "--state",
         description = "down-peer, pending-peer, missing-peer, extra-peer, few-replicas, single-copy, lost-store, "
-            + "joint, oversized, empty or silent.")
+            + "joint, oversized, large-key, empty or silent.")
     private String state;
     @Option(names = "--hot", description = "The busiest first: read or write.")
     private String hot;
@@ -57,7 +57,8 @@ final class RegionsCommand extends CtlSubcommand {
         region.getLong("region"), edge(region.getString("slots")), edge(region.getString("start")),
         edge(region.getString("end")),
         region.getLong("version") + "." + region.getLong("confVersion"), "store " + region.getLong("leaderStore"),
-        Report.size(region.getLong("bytes")), region.getLong("keys"), Table.rate(region.getLong("load")),
+        Report.size(region.getLong("bytes")) + (region.getBoolean("oneKey", false) ? " in one key" : ""),
+        region.getLong("keys"), Table.rate(region.getLong("load")),
         peers(region.getJsonArray("peers"))));
     table.print(out);
     if (one) {

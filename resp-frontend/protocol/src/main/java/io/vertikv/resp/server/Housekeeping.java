@@ -14,6 +14,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.role.OperationTrait;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * What is done behind the commands: expired keys are removed and the parts of deleted collections are collected. Ordinary
  * operations of bounded size, submitted at the region's gateway like any client's; each round is a read that finds work and
  * a write that does it, so that a cold disk delays nobody. One round of each kind at a time; the next one follows at once
- * while there is more to do.
+ * while there is more to do, as far as the loop's {@link SweepTurns} allow.
  *
  * <p>A round goes on behind the last one: from the start it would step over all that those before it have deleted, until the engine compacts. What turns
  * up before that place is found by a look from the start: when nothing is left behind it, and after every {@value #PAUSES_PER_PASS} pauses.
@@ -57,6 +58,7 @@ public final class Housekeeping {
   public record Pace(long expiryMillis, int expiredPerRound) {}
 
   private final Loop loop;
+  private final SweepTurns turns;
   private final RegionGateway gateway;
   private final LongSupplier writes;
   private final ExpiredKeys expired;
@@ -71,7 +73,9 @@ public final class Housekeeping {
   /**
    * @param writes       rises when reminders are written in the region; negative while they cannot all be found yet; on the loop
    */
-  public Housekeeping(Loop loop, RegionGateway gateway, LongSupplier writes, Pace pace, ExpiredKeys expired) {
+  public Housekeeping(Loop loop, SweepTurns turns, RegionGateway gateway, LongSupplier writes, Pace pace,
+      ExpiredKeys expired) {
+    this.turns = turns;
     this.loop = loop;
     this.gateway = gateway;
     this.writes = writes;
@@ -100,6 +104,7 @@ public final class Housekeeping {
   public void stop() {
     stopped = true;
     expiry.cancelAlarm();
+    List.of(expiry, collection, removals).forEach(Job::endTurn);
   }
 
   /** Ends a rest if there may be work. Call it on the loop after writes, and now and then in case the wall clock has jumped. */
@@ -139,6 +144,8 @@ public final class Housekeeping {
     private boolean resting;
     /** Ends a rest when the next key is due; null: none is set. */
     private Loop.Cancellable alarm;
+    /** Null: no round is under way. */
+    private SweepTurns.Turn turn;
 
     Job(String name, long pauseMillis, int perRound, Kind<W> kind) {
       this.name = name;
@@ -148,7 +155,13 @@ public final class Housekeeping {
       this.pause = pauseMillis;
     }
 
+    void endTurn() {
+      if (turn != null) turn.end();
+      turn = null;
+    }
+
     void later() {
+      endTurn();
       if (++pauses % PAUSES_PER_PASS == 0) behind = null;
       if (!stopped) loop.schedule(pause, this::look);
     }
@@ -196,7 +209,13 @@ public final class Housekeeping {
       idleLooks = 0;
       nothing = false;
       writesSeen = written;
-      submit(RegionOperation.Mode.READ, each -> {}, this::find, this::found, this::later);
+      turns.take(this::begin);
+    }
+
+    private void begin(SweepTurns.Turn given) {
+      turn = given;
+      if (stopped) endTurn();
+      else submit(RegionOperation.Mode.READ, each -> {}, this::find, this::found, this::later);
     }
 
     private void find(Tx tx) {
@@ -206,11 +225,13 @@ public final class Housekeeping {
     }
 
     private void found() {
+      if (turn != null) turn.found(work.isFull() ? perRound : work.items().size(), perRound);
       if (this == collection && removalsDue && !removalsRun) {
         removalsRun = true;
         removals.look();
       }
       if (this == removals && work.isEmpty()) {
+        endTurn();
         removalsRun = false;
         // The collection may have seen a new task while this look was under way.
         collection.nothing = false;
@@ -259,6 +280,7 @@ public final class Housekeeping {
     private void settled() {
       expired.removed(removed);
       behind = work.reached();
+      endTurn();
       if (more) look();
       else later();
     }

@@ -1,6 +1,7 @@
 package io.vertikv.resp.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.memory.MemoryTx;
@@ -20,19 +21,25 @@ import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HousekeepingTest implements RegionGateway {
   private static final long SECOND = 1_000;
   private static final long HOUR = 3_600 * SECOND;
 
   private final VirtualRegionLoop loop = new VirtualRegionLoop();
+  private final SweepTurns turns = new SweepTurns(loop);
   private final MemoryTx tx = new MemoryTx();
   private final ExpiredKeys expired = new ExpiredKeys(new KeyspaceEvents(new Channels()),
       new NodeDatabases(new Databases(1), RouteCache::new));
-  private final Housekeeping housekeeping = new Housekeeping(loop, this, this::look, new Housekeeping.Pace(100, 10),
-      expired);
+  private final Housekeeping housekeeping = new Housekeeping(loop, turns, this, this::look,
+      new Housekeeping.Pace(100, 10), expired);
   private long writes;
   private int looks;
+  private int operations;
+  private int underWay;
+  private int underWayMax;
 
   private long look() {
     looks++;
@@ -50,7 +57,9 @@ class HousekeepingTest implements RegionGateway {
   @Override
   public void flush() {}
 
-  private void set(String name, long ttlMillis) {
+  private void set(String name, long ttlMillis) { set(tx, name, ttlMillis); }
+
+  private void set(MemoryTx tx, String name, long ttlMillis) {
     tx.clock(loop.wallMillis());
     RedisString.of(tx, new Key(0, name.getBytes(StandardCharsets.US_ASCII))).set(new byte[1],
         tx.nowMillis() + ttlMillis);
@@ -121,6 +130,59 @@ class HousekeepingTest implements RegionGateway {
     assertEquals(0, expired.count());
     setWriter(WriteFence.CLIENTS);
     loop.elapse(SECOND);
+    assertEquals(1, expired.count());
+  }
+
+  /** Another region of the loop, with keys that expire in a minute. Its operations take so long. */
+  private void startRegion(int keys, long operationMillis) {
+    MemoryTx own = new MemoryTx();
+    for (int i = 0; i < keys; i++) set(own, "k" + i, 60 * SECOND);
+    RegionGateway slow = new RegionGateway() {
+      @Override
+      public void submit(RegionOperation operation) {
+        operations++;
+        underWayMax = Math.max(underWayMax, ++underWay);
+        own.clock(loop.wallMillis());
+        operation.run(own);
+        own.commit();
+        loop.schedule(operationMillis, () -> {
+          underWay--;
+          operation.completed();
+        });
+      }
+
+      @Override
+      public void flush() {}
+    };
+    new Housekeeping(loop, turns, slow, () -> 0, new Housekeeping.Pace(100, 10), expired).start();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 200, 2_000})
+  void keysThatExpireInManyRegionsAtOnceGoInBoundedRoundsAndThenCostNothing(int regions) {
+    for (int i = 0; i < regions; i++) startRegion(30, 1);
+    loop.elapse(59 * SECOND);
+    operations = 0;
+    loop.elapse(SECOND + 10 + 3L * regions);
+    assertEquals(30L * regions, expired.count());
+    assertEquals(regions == 2 ? SweepTurns.ROUNDS_MIN : SweepTurns.ROUNDS_MAX, underWayMax);
+    loop.elapse(10 * SECOND);
+    assertTrue(operations <= 9 * regions, operations + " operations");
+    operations = 0;
+    loop.elapse(HOUR);
+    assertEquals(0, operations);
+  }
+
+  @Test
+  void regionsThatDoNotAnswerHoldUpTheOthersOnlyBriefly() {
+    for (int i = 0; i < SweepTurns.ROUNDS_MIN; i++) startRegion(1, HOUR);
+    loop.elapse(200);
+    set("soon", 1);
+    housekeeping.start();
+    loop.elapse(SECOND);
+    assertEquals(0, expired.count());
+    // Each of the regions has two jobs that hang, one after the other.
+    loop.elapse(2 * SweepTurns.TURN_MILLIS_MAX);
     assertEquals(1, expired.count());
   }
 }

@@ -190,7 +190,7 @@ public final class PlacementJson {
         .put("confVersion", region.epoch().confVersion()).put("leaderStore", region.leader().store())
         .put("term", region.term()).put("bytes", region.bytes()).put("keys", region.keys())
         .put("load", region.load()).put("pinned", overview.record().pins().contains(region.region().start()))
-        .put("peers", peers);
+        .put("oneKey", region.holdsOneKey()).put("peers", peers);
   }
 
   /** Those of database 0 that begin there; empty: the region lies within a slot, or is of other databases. */

@@ -10,6 +10,7 @@ import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Collection;
 import java.util.HashSet;
@@ -58,8 +59,9 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
     this.progresses = progresses;
     loop = ports.links().background(owner.loop());
     StoreStorage storage = ports.storage();
-    sizes = new RegionSizes(loop, storage.workers(), storage::sizes, this::measured);
-    splits = new SplitRunner(loop, storage.longWorkers(), storage.engine(), ports.config().units(), searching);
+    splits = new SplitRunner(loop, storage.longWorkers(), storage.engine(), ports.config().units(), searching,
+        this::reportOneKey);
+    sizes = new RegionSizes(loop, storage.workers(), storage::sizes, splits::holdsOneKey, this::measured);
     reporter = new RegionReporter(loop, this, ports.version(), sender);
     owner.observeWith(this);
     changed(owner.regions());
@@ -111,6 +113,13 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
 
   private void measured(long region) {
     look(led.get(region).hosted);
+  }
+
+  /** False: placement does not know such reports. */
+  private boolean reportOneKey(RegionHost.Hosted region) {
+    if (!ports.version().supports(Feature.ONE_KEY_REGIONS)) return false;
+    sizes.foundOneKey(region);
+    return true;
   }
 
   private void notLed(long region) {

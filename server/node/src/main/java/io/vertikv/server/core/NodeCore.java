@@ -138,7 +138,7 @@ public final class NodeCore {
         new ConsistencyChecks.Environment(ports.store(), home, ports.links().transport(home), ports.storage().engine(),
             ports.storage().longWorkers(), store.host(), ports.config().check(),
             region -> routing != null && routing.replicas().leaderOf(region) == ports.store(),
-            damagedTables::awaitsEngine),
+            damagedTables::awaitsEngine, ports.version()),
         quarantine, store.conditions());
     store.handle(RequestKind.CHECK, opened);
     return opened;

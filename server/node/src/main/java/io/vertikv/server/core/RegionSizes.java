@@ -17,11 +17,12 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * The sizes of the regions that one loop leads, as the engine estimates them on a worker. A region is measured when it is led
- * anew or has a new range, and every ten seconds while it is written to. An element of a collection counts as a key. Used only on
- * that loop.
+ * anew or has a new range, and every ten seconds while it is written to. An element of a collection counts as a key. A region that was
+ * found to hold one key is tested for a second one with each estimate. Used only on that loop.
  */
 final class RegionSizes {
   /** Estimates how much ranges hold; blocks. */
@@ -37,9 +38,6 @@ final class RegionSizes {
   private static final int IDLE_REGIONS_MAX = 128;
   /** Of many that are due at once, some now and some the next time. */
   private static final int REGIONS_MAX = 1024;
-  /** Once all its regions have an estimate, a loop pauses between two rounds, a second for so many of its regions. */
-  private static final int REGIONS_PER_PAUSE_SECOND = 256;
-  private static final int PAUSE_SECONDS_MAX = 4;
 
   /** @param applied up to which entry, when it was measured */
   private record Measured(RegionSize size, KeyRange range, long applied, long nanos) {}
@@ -47,6 +45,7 @@ final class RegionSizes {
   private final Loop loop;
   private final Executor workers;
   private final Estimator scales;
+  private final Predicate<KeyRange> holdsOneKey;
   private final LongConsumer listener;
   /** The regions that are led here, the one with the oldest estimate first. */
   private final SequencedMap<Long, RegionHost.Hosted> led = new LinkedHashMap<>();
@@ -54,15 +53,18 @@ final class RegionSizes {
   /** The regions that have changed since their estimate, or have none. */
   private final Set<Long> outdated = new LinkedHashSet<>();
   private boolean measuring;
-  private int pauseSeconds;
   private int idleRegionsLeft = IDLE_REGIONS_MAX;
   private long idleSinceNanos;
 
-  /** @param listener gets the id of each region that has a new estimate and is still led here */
-  RegionSizes(Loop loop, Executor workers, Estimator scales, LongConsumer listener) {
+  /**
+   * @param holdsOneKey blocks
+   * @param listener    gets the id of each region that has a new estimate and is still led here
+   */
+  RegionSizes(Loop loop, Executor workers, Estimator scales, Predicate<KeyRange> holdsOneKey, LongConsumer listener) {
     this.loop = loop;
     this.workers = workers;
     this.scales = scales;
+    this.holdsOneKey = holdsOneKey;
     this.listener = listener;
     idleSinceNanos = loop.nanoTime();
   }
@@ -74,8 +76,18 @@ final class RegionSizes {
   }
 
   /** Even an empty region has a byte, which tells placement that it was measured. */
-  private static RegionSize asMeasured(RegionSize size) {
-    return new RegionSize(Math.max(1, size.bytes()), size.keys());
+  private static RegionSize asMeasured(RegionSize size, boolean oneKey) {
+    return new RegionSize(Math.max(1, size.bytes()), size.keys(), oneKey);
+  }
+
+  /** A search for a split has found only one key in the region. */
+  void foundOneKey(RegionHost.Hosted region) {
+    if (!hasEstimate(region)) return;
+    Measured known = measured.get(region.id());
+    measured.put(region.id(), new Measured(asMeasured(known.size, true), known.range, known.applied, known.nanos));
+    // A second key may have been written since the search.
+    outdated.add(region.id());
+    listener.accept(region.id());
   }
 
   /** Something may have changed in a region that is led here. */
@@ -98,7 +110,7 @@ final class RegionSizes {
   }
 
   void everySecond() {
-    if (measuring || pauseSeconds-- > 0) return;
+    if (measuring) return;
     long nowNanos = loop.nanoTime();
     List<RegionHost.Hosted> due = new ArrayList<>();
     for (Iterator<Long> each = outdated.iterator(); each.hasNext() && due.size() < REGIONS_MAX;) {
@@ -106,8 +118,6 @@ final class RegionSizes {
       if (!hasEstimate(region) || nowNanos - measured.get(region.id()).nanos >= MEASURE_NANOS) due.add(region);
     }
     addIdle(due, nowNanos);
-    boolean someLackEstimates = measured.size() + due.size() < led.size();
-    pauseSeconds = due.isEmpty() || someLackEstimates ? 0 : Math.min(PAUSE_SECONDS_MAX, led.size() / REGIONS_PER_PAUSE_SECOND);
     if (!due.isEmpty()) measure(due);
   }
 
@@ -128,12 +138,15 @@ final class RegionSizes {
     measuring = true;
     List<KeyRange> ranges = due.stream().map(each -> each.region().range()).toList();
     List<Long> applied = due.stream().map(each -> each.group().appliedIndex()).toList();
+    List<Boolean> hadOneKey = due.stream().map(each -> of(each.region()).oneKey()).toList();
     workers.execute(() -> {
-      List<RegionSize> sizes = scales.weigh(ranges);
+      List<RegionSize> sizes = new ArrayList<>(scales.weigh(ranges));
+      for (int i = 0; i < sizes.size(); i++)
+        sizes.set(i, asMeasured(sizes.get(i), hadOneKey.get(i) && holdsOneKey.test(ranges.get(i))));
       loop.execute(() -> {
         measuring = false;
         for (int i = 0; i < sizes.size(); i++)
-          take(due.get(i).id(), new Measured(asMeasured(sizes.get(i)), ranges.get(i), applied.get(i), loop.nanoTime()));
+          take(due.get(i).id(), new Measured(sizes.get(i), ranges.get(i), applied.get(i), loop.nanoTime()));
       });
     });
   }

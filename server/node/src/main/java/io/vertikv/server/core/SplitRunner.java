@@ -6,8 +6,10 @@ import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.Family;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,10 +35,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class SplitRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SplitRunner.class);
-  /** Placement orders a split again and again as long as the region is large, and a search reads all of it. */
+  /** Placement orders a split again and again as long as the region is large, and a search may read all of it. */
   private static final long WHOLE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  /** A region that was found to be a single unit, or could not be read. */
+  /** A region in which no cut was found, for a reason that placement is not told. */
   private record Whole(RegionEpoch epoch, long foundNanos) {}
 
   /** An order, and what the region was when it came. */
@@ -46,20 +49,23 @@ public final class SplitRunner {
   private final Engine engine;
   private final KeyUnits units;
   private final AtomicBoolean searching;
+  private final Predicate<RegionHost.Hosted> reportOneKey;
   private final Map<Long, Whole> whole = new HashMap<>();
 
   /**
    * @param workers read all of a region
    * @param units   what stays together
    * @param searching set while a worker searches split keys for any loop of the store
+   * @param reportOneKey tells placement that a region holds one key, so that it orders no split; false: it cannot be told
    */
   public SplitRunner(Loop loop, Executor workers, Engine engine, KeyUnits units,
-      AtomicBoolean searching) {
+      AtomicBoolean searching, Predicate<RegionHost.Hosted> reportOneKey) {
     this.loop = loop;
     this.workers = workers;
     this.engine = engine;
     this.units = units;
     this.searching = searching;
+    this.reportOneKey = reportOneKey;
   }
 
   public RegionSplitter of(RegionHost.Hosted region) {
@@ -79,6 +85,12 @@ public final class SplitRunner {
     CutSearch.Weight weight = order.by() == SplitBy.KEYS ? CutSearch.Weight.UNITS : CutSearch.Weight.BYTES;
     workers.execute(() -> {
       try {
+        byte[] only = CutEstimate.onlyUnit(engine, range, units).orElse(null);
+        if (only != null) {
+          long bytes = engine.approximateBytes(Family.WRITE, range);
+          loop.execute(() -> foundOneKey(region, range, units.nameOf(only), bytes));
+          return;
+        }
         int pieces = order.parts().size() + 1;
         List<byte[]> keys = CutEstimate.find(engine, range, units, pieces)
             .orElseGet(() -> CutSearch.find(engine, range, units, weight, pieces));
@@ -88,6 +100,23 @@ public final class SplitRunner {
       }
     });
     return "the split keys are being searched";
+  }
+
+  private void foundOneKey(RegionHost.Hosted region, KeyRange range, String name, long bytes) {
+    searching.set(false);
+    if (!region.region().range().equals(range)) return;
+    LOG.info("region {} is not split: its {} MiB are one key, {}", region.id(), bytes >> 20, name);
+    if (!reportOneKey.test(region)) leave(region);
+  }
+
+  /** Blocks; any thread. */
+  boolean holdsOneKey(KeyRange range) {
+    try {
+      return CutEstimate.onlyUnit(engine, range, units).isPresent();
+    } catch (EngineFailure | MalformedBytes unreadable) {
+      // Placement then orders a split, and its search reports the damage.
+      return false;
+    }
   }
 
   /** Other copies can replace one that is damaged; the only one goes on with what can be read of it. */

@@ -2,6 +2,7 @@ package io.vertikv.server.core;
 
 import io.vertikv.resp.events.ExpiredKeys;
 import io.vertikv.resp.server.Housekeeping;
+import io.vertikv.resp.server.SweepTurns;
 import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionGateway;
@@ -19,6 +20,7 @@ final class StoreHousekeeping {
   private final ExpiredKeys expired;
   /** By region. */
   private final Map<Long, Running> regions = new ConcurrentHashMap<>();
+  private final Map<Loop, SweepTurns> turns = new ConcurrentHashMap<>();
   private volatile boolean stopped;
 
   /** @param gateways to a region, where it is led here only */
@@ -31,8 +33,8 @@ final class StoreHousekeeping {
   void begins(RegionHost.Hosted region) {
     ends(region);
     Housekeeping.Pace pace = new Housekeeping.Pace(config.expiryIntervalMillis(), config.expiryBatchKeys());
-    Housekeeping housekeeping = new Housekeeping(region.loop(), gateways.apply(region),
-        region.executor()::remindersApplied, pace, expired);
+    Housekeeping housekeeping = new Housekeeping(region.loop(), turns.computeIfAbsent(region.loop(), SweepTurns::new),
+        gateways.apply(region), region.executor()::remindersApplied, pace, expired);
     regions.put(region.id(), new Running(region.loop(), housekeeping));
     // Checked afterwards, so that a concurrent stop cannot miss it.
     if (!stopped) housekeeping.start();

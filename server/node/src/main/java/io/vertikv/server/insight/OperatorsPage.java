@@ -108,6 +108,7 @@ final class OperatorsPage {
       case NO_IDS -> "Ids are being reserved.";
       case NO_SUCH_REGION -> "The region is not known.";
       case ONE_HOT_KEY -> "The load is on one key or a few, which a split would not divide.";
+      case ONE_KEY -> "The region holds one key, which is never divided.";
       case NOT_MERGEABLE -> "The neighbours are too large, too busy or too new to be merged.";
       case PINNED -> "An administrator has split the region from its neighbour.";
       case ANOTHER_SLOW_STORE -> "Most stores are slow, so the cluster is overloaded.";

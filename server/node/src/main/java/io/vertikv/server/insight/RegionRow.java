@@ -20,7 +20,7 @@ import java.util.Set;
  * @param wanted replicas, by its rule or the settings; may be {@link #UNKNOWN} too
  */
 record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, long load, List<Replica> replicas,
-    long wanted) {
+    long wanted, boolean oneKey) {
   static final long UNKNOWN = -1;
 
   /** Role and health are the words of /placement/regions. */
@@ -39,12 +39,13 @@ record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, lo
     KeyRange range = new KeyRange(HexFormat.of().parseHex(json.getString("start")),
         HexFormat.of().parseHex(json.getString("end")));
     return new RegionRow(json.getLong("region"), range, json.getLong("leaderStore"), json.getLong("bytes"),
-        json.getLong("keys"), json.getLong("load"), replicas, json.getLong("replicas", UNKNOWN));
+        json.getLong("keys"), json.getLong("load"), replicas, json.getLong("replicas", UNKNOWN),
+        json.getBoolean("oneKey", false));
   }
 
   static RegionRow of(RegionRoute route) {
     return new RegionRow(route.region(), route.range(), route.leaderStore(), UNKNOWN, UNKNOWN, UNKNOWN,
-        route.stores().stream().map(store -> new Replica(store, "voter", "good")).toList(), UNKNOWN);
+        route.stores().stream().map(store -> new Replica(store, "voter", "good")).toList(), UNKNOWN, false);
   }
 
   /**
@@ -64,7 +65,7 @@ record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, lo
     boolean ledElsewhere = localLeader != 0 && !down.contains(localLeader) && lost < voters - 1;
     boolean none = leaderless || voters > 0 && 2 * lost >= voters && !ledElsewhere;
     return new RegionRow(id, range, none ? 0 : localLeader != 0 ? localLeader : leader, bytes, keys, load, now,
-        wanted);
+        wanted, oneKey);
   }
 
   /** @param standard the setting {@code replicas} */
@@ -85,6 +86,7 @@ record RegionRow(long id, KeyRange range, long leader, long bytes, long keys, lo
     return JsonObject.of("region", id, "slots", slots, "leaderStore", leader, "bytes", known(bytes), "keys",
         known(keys),
         "load", known(load), "health", PageQuery.word(health()), "peers", new JsonArray(peers))
+        .put("oneKey", oneKey)
         .put("keySpaces", new JsonArray(KeySpaces.ALL.stream().filter(space -> space.units().possibleIn(range) != null)
             .map(KeySpace::title).toList()));
   }

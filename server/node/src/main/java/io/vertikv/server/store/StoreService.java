@@ -185,7 +185,7 @@ public final class StoreService implements Service {
         config.storage().catchUpBytesPerSecond(),
         Optional.of(new CoreConfig.Front(ModuleConfigs.resp(config), route, config.cleaning(),
             config.storage().freeBytesMin())),
-        new CheckConfig(config.check().intervalMillis(), config.check().bytesPerSecond()));
+        CheckConfig.of(config.check().intervalMillis(), config.check().bytesPerSecond()));
   }
 
   /** A port that is chosen at the start (0) is not reported. */

@@ -33,6 +33,7 @@ final class RocksDatabase {
   final VacatedRanges vacated;
   final Map<Family, TableCatalog> catalogs = new EnumMap<>(Family.class);
   final RocksReclaimer reclaimer;
+  final BlobFiles blobFiles;
   final Map<Family, RocksTombstones> tombstones = new EnumMap<>(Family.class);
   private final Path folder;
   private final RocksOptions options;
@@ -56,6 +57,7 @@ final class RocksDatabase {
     pacer = new WritePacer(db, families, config, options.background());
     vacated = new VacatedRanges(db, handle(Family.WRITE), catalogs.get(Family.WRITE));
     reclaimer = new RocksReclaimer(db, families, List.copyOf(catalogs.values()), tuning, freeBytes);
+    blobFiles = new BlobFiles(db, folder);
     pool = new IteratorPool(db, families);
     reads = RocksReads.ofNewest(db, families, pool, tombstones);
     reads.warmUp();

@@ -184,6 +184,14 @@ public final class RocksEngine implements Engine {
   }
 
   @Override
+  public List<EngineTable> blobFiles() { return query("list blob files", () -> open.blobFiles.all()); }
+
+  @Override
+  public Optional<KeyRange> damagedKeysIn(EngineTable blobFile) {
+    return query("reading " + blobFile.name(), () -> open.blobFiles.damagedKeysIn(blobFile));
+  }
+
+  @Override
   public boolean discard(EngineTable table) {
     // Other threads then wait only for the flush of what they write from here on.
     flush();

@@ -57,8 +57,12 @@ final class RocksManifest {
     CRC32C crc = new CRC32C();
     crc.update(type);
     crc.update(payload);
-    int masked = Integer.rotateRight((int) crc.getValue(), MASK_ROTATION) + MASK_DELTA;
-    return ByteBuffer.allocate(HEADER_BYTES + payload.length).order(ByteOrder.LITTLE_ENDIAN).putInt(masked)
+    return ByteBuffer.allocate(HEADER_BYTES + payload.length).order(ByteOrder.LITTLE_ENDIAN).putInt(masked(crc))
         .putShort((short) payload.length).put((byte) type).put(payload).array();
+  }
+
+  /** A checksum as RocksDB stores it. */
+  static int masked(CRC32C crc) {
+    return Integer.rotateRight((int) crc.getValue(), MASK_ROTATION) + MASK_DELTA;
   }
 }

@@ -53,7 +53,7 @@ class ConsistencyCheckTest {
   @Test
   @Timeout(600)
   void inAClusterItIsFoundAndRepairedInTheBackground() throws Exception {
-    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, 3, Main.class, folder, List.of("--check-interval", "3s"))) {
+    try (ChaosCluster cluster = ChaosCluster.of(SHAPE, 3, Main.class, folder, List.of("--check-interval", "2s"))) {
       cluster.start();
       ChaosNode victim = cluster.node(2);
       write(cluster.node(0));

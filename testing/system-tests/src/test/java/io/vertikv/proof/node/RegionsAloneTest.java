@@ -145,6 +145,29 @@ class RegionsAloneTest {
     }
   }
 
+  @Test
+  void aLargeKeyIsCutFreeAndShownAsSuch() {
+    byte[] value = new byte[1024];
+    SplittableRandom random = new SplittableRandom(1);
+    try (TestNode node = start(); Jedis client = client(node)) {
+      Pipeline pipeline = client.pipelined();
+      for (int i = 0; i < 50; i++) pipeline.set("k" + i, "v");
+      for (int i = 0; i < 4_000; i++) {
+        random.nextBytes(value);
+        pipeline.hset("large".getBytes(StandardCharsets.UTF_8), ("f" + i).getBytes(StandardCharsets.UTF_8), value);
+      }
+      pipeline.sync();
+    }
+    try (TestNode node = start(); Jedis client = client(node)) {
+      ctl(node, "config", "set", "merge-region-bytes", "0");
+      ctl(node, "config", "set", "split-region-bytes", Integer.toString(1 << 20));
+      await("the key is shown", () -> ctl(node, "regions", "--state", "large-key").contains("MiB in one key"));
+      awaitRegions(3, node);
+      assertTrue(ctl(node, "regions", "--key", "large").contains("split: one-key"));
+      assertEquals(51, client.dbSize());
+    }
+  }
+
   /** Whoever looks for the place of a split reads all of a region, and there is no other copy to go to. */
   @Test
   void aNodeWhoseDataIsDamagedDoesNotEndWhereItWouldSplit() throws IOException {

@@ -47,6 +47,8 @@ public final class TxnCollector {
   private boolean stopped;
   private boolean leftToTidb;
   private long targetTs;
+  /** The safe point up to which a round of this node has deleted everything; -1: none has. */
+  private long sweptTs = -1;
 
   /** @param lifeMillis so long a snapshot stays readable */
   public TxnCollector(RegionSender sender, long lifeMillis) {
@@ -85,7 +87,11 @@ public final class TxnCollector {
     LoopPromise<Long, CallResult> now = (succeeded, failed) -> sender.timestamp(failed, succeeded::accept);
     return now.then(this::chooseSafePoint)
         .then(ts -> ask(SafePointMethods.ADVANCE, ts))
-        .then(advanced -> collect(advanced.number(SafePointMethods.VALUE)));
+        .then(advanced -> {
+          long ts = advanced.number(SafePointMethods.VALUE);
+          // While a barrier or TiDB holds the safe point, a round would only read again what is retained.
+          return ts == sweptTs ? LoopPromise.of(advanced) : collect(ts);
+        });
   }
 
   /**
@@ -116,6 +122,9 @@ public final class TxnCollector {
         .then(_ -> {
           safePoint = ts;
           return walk(bounds -> sweep(bounds, ts, new byte[0]));
+        }).map(swept -> {
+          sweptTs = ts;
+          return swept;
         });
   }
 

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TxnCollectorTest {
   private static final long LIFE_MILLIS = 3_600_000;
@@ -106,6 +108,17 @@ class TxnCollectorTest {
     passLifeTime();
     assertOnlyHeadsStay(1);
     assertEquals(collector.safePoint(), pd("UpdateServiceGCSafePoint", hold).message().number(4));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 3_000})
+  void whileTheSafePointIsHeldARoundReadsNothingThatIsRetained(int keys) {
+    for (long i = 0; i < 2L * keys; i++) region.write("Put", "k" + i / 2, base + 10 + 2 * i);
+    pd("UpdateServiceGCSafePoint", new ProtoWriter().text(2, "export").number(3, LIFE_MILLIS).number(4, base));
+    passLifeTime();
+    long before = region.operations;
+    region.loop.elapse(LIFE_MILLIS / 2);
+    assertEquals(5, region.operations - before, "those that choose the safe point, and no page of garbage");
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.vertikv.txn.split;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineCursor;
-import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import java.util.ArrayList;
@@ -11,7 +11,9 @@ import java.util.List;
 
 /**
  * Finds where to cut a region so that its pieces weigh about the same: goes through its newest versions once and keeps a bounded
- * number of places, evenly apart in weight, with what lies before them. When there are too many it drops every other one. Blocks, for as long as reading a region takes: workers only.
+ * number of places, evenly apart in weight, with what lies before them. When there are too many it drops every other one.
+ * Of a large unit it reads only the beginning, and takes the engine's estimate for the rest.
+ * Blocks, for as long as reading a region takes: workers only.
  */
 public final class CutSearch {
   /** What pieces shall have the same of. */
@@ -24,6 +26,8 @@ public final class CutSearch {
   /** Of their keys, which may be long: then there are fewer keys in a region, and fewer places suffice. */
   private static final long PLACES_BYTES_MAX = 8 << 20;
   private static final int PLACES_MIN = 4;
+  /** The rest of a unit is skipped after so many bytes, because estimates of less are too rough. */
+  static final long UNIT_BYTES_READ = 1 << 20;
   /** A border that is so near, in the weight of one piece, is better than the exact place. */
   private static final double NEAR = 0.1;
 
@@ -42,29 +46,45 @@ public final class CutSearch {
   }
 
   /** In ascending order, all of them behind the start of the range; fewer than wanted where there are not so many units. */
-  public static List<byte[]> find(EngineReader engine, KeyRange range, KeyUnits units, Weight weight, int pieces) {
+  public static List<byte[]> find(Engine engine, KeyRange range, KeyUnits units, Weight weight, int pieces) {
     return new CutSearch(units, weight).run(engine, range, pieces);
   }
 
-  List<byte[]> run(EngineReader engine, KeyRange range, int pieces) {
+  List<byte[]> run(Engine engine, KeyRange range, int pieces) {
     walk(engine, range);
     return choose(range, pieces);
   }
 
   long placesBytes() { return placesBytes; }
 
-  private void walk(EngineReader engine, KeyRange range) {
+  private void walk(Engine engine, KeyRange range) {
     byte[] unit = null;
+    long unitBytes = 0;
     try (EngineCursor cursor = engine.cursor(Family.WRITE, range, ReadTier.DISK)) {
-      while (cursor.next()) {
+      for (boolean found = cursor.next(); found;) {
         byte[] key = cursor.key();
         byte[] start = units.startOf(key);
         if (unit == null || !Arrays.equals(unit, start)) {
           if (unit != null) add(unit, start);
           unit = start;
+          unitBytes = 0;
           if (weight == Weight.UNITS) total++;
         }
-        if (weight == Weight.BYTES) total += key.length + cursor.value().length;
+        if (unitBytes >= UNIT_BYTES_READ) {
+          byte[] end = units.endOf(unit);
+          long restBytes = engine.approximateBytes(Family.WRITE, range.intersect(new KeyRange(key, end)));
+          unitBytes = 0;
+          // An estimate of 0 means that little is left, or that the engine does not estimate.
+          if (restBytes > 0) {
+            if (weight == Weight.BYTES) total += restBytes;
+            found = range.contains(end) && cursor.seek(end);
+            continue;
+          }
+        }
+        long rowBytes = key.length + cursor.value().length;
+        unitBytes += rowBytes;
+        if (weight == Weight.BYTES) total += rowBytes;
+        found = cursor.next();
       }
     }
   }
@@ -98,10 +118,14 @@ public final class CutSearch {
   private List<byte[]> choose(KeyRange range, int pieces) {
     List<byte[]> cuts = new ArrayList<>();
     byte[] least = range.start();
+    long near = Math.max(1, Math.round(total * NEAR / pieces));
+    long lastBefore = -near;
     for (int i = 1; i < pieces; i++) {
-      Place best = nearest(total * i / pieces, Math.max(1, Math.round(total * NEAR / pieces)), least);
-      if (best == null) continue;
+      Place best = nearest(total * i / pieces, near, least);
+      // Several targets may lie in one large unit, and must not each cut off a small unit behind it.
+      if (best == null || best.before - lastBefore < near) continue;
       cuts.add(best.key);
+      lastBefore = best.before;
       least = best.key;
     }
     return cuts;

@@ -25,9 +25,9 @@ public interface UnitLayout {
   byte[] possibleIn(KeyRange region);
 
   /**
-   * A better place than the start of a unit, with nothing between the two; null: there is none.
+   * A better place than the start of a unit: the last border up to that start, if it lies behind an earlier unit. Null: there is none.
    *
-   * @param before any key of the unit before it
+   * @param before any key of the earlier unit
    * @param start  of the unit
    */
   byte[] borderBetween(byte[] before, byte[] start);

@@ -2,13 +2,16 @@ package io.vertikv.txn.split;
 
 import static io.vertikv.txn.split.CutSearchTest.UNITS;
 import static io.vertikv.txn.split.CutSearchTest.unit;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
+import io.vertikv.txn.region.CountedReads;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +30,7 @@ class CutEstimateTest {
 
   private final SplittableRandom random = new SplittableRandom(1);
   private RocksEngine engine;
+  private final CountedReads reads = new CountedReads();
 
   @BeforeEach
   void open(@TempDir Path folder) { engine = RocksEngine.open(folder, RocksConfig.defaults(256 << 20)); }
@@ -49,7 +53,7 @@ class CutEstimateTest {
   }
 
   private Optional<List<byte[]>> find(KeyRange range, int pieces) {
-    return CutEstimate.find(engine, range, UNITS, pieces);
+    return CutEstimate.find(reads.of(engine), range, UNITS, pieces);
   }
 
   @Test
@@ -63,6 +67,7 @@ class CutEstimateTest {
     assertEquals(piece, unit(cuts.get(0)), piece / 10.0);
     assertEquals(2 * piece - ROWS / 4, unit(cuts.get(1)) - far, piece / 10.0);
     for (byte[] cut : cuts) assertEquals(3, cut.length, "a border");
+    assertTrue(reads.rows < 100, reads.rows + " rows");
   }
 
   @Test
@@ -83,13 +88,35 @@ class CutEstimateTest {
     assertEquals(100, unit(cut), 10);
   }
 
+  private List<Integer> unitsAtCuts(KeyRange range, int pieces) {
+    return find(range, pieces).orElseThrow().stream().map(CutSearchTest::unit).toList();
+  }
+
   @Test
-  @Tag("slow")
-  void thereIsNoEstimateWithinALargeUnit() {
+  void aLargeUnitIsCutFreeAndNotReadWhateverItsSize() {
     put(0, 100, 1);
-    put(100, 1, ROWS);
     put(101, 100, 1);
-    assertEquals(Optional.empty(), find(KeyRange.ALL, 2));
+    KeyRange fromIt = new KeyRange(key(100), new byte[0]);
+    KeyRange upToIt = new KeyRange(new byte[0], key(101));
+    for (int rows : List.of(ROWS, 2 * ROWS)) {
+      put(100, 1, rows);
+      reads.rows = 0;
+      assertEquals(List.of(100, 101), unitsAtCuts(KeyRange.ALL, 10));
+      assertTrue(reads.rows < 100, reads.rows + " rows");
+      assertEquals(List.of(101), unitsAtCuts(fromIt, 2));
+      assertEquals(List.of(100), unitsAtCuts(upToIt, 2));
+
+      reads.rows = 0;
+      assertArrayEquals(key(100), CutEstimate.onlyUnit(reads.of(engine), fromIt.intersect(upToIt), UNITS).orElseThrow());
+      assertEquals(1, reads.rows);
+      assertEquals(Optional.empty(), CutEstimate.onlyUnit(engine, fromIt, UNITS));
+      assertEquals(Optional.empty(), CutEstimate.onlyUnit(engine, upToIt, UNITS));
+
+      reads.rows = 0;
+      List<byte[]> cuts = CutSearch.find(reads.of(engine), KeyRange.ALL, UNITS, CutSearch.Weight.BYTES, 10);
+      assertEquals(List.of(100, 101), cuts.stream().map(CutSearchTest::unit).toList());
+      assertEquals(200 + CutSearch.UNIT_BYTES_READ / ROW_BYTES, reads.rows, 20.0);
+    }
   }
 
   @Test

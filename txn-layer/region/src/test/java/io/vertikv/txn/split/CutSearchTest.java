@@ -12,30 +12,30 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Keys are four bytes of unit and one of part; a border is where the third byte of the unit changes. */
+/** Keys are four bytes of unit and one of part; a border is where the first three bytes of the unit change. */
 class CutSearchTest {
   static final KeyUnits UNITS = new KeyUnits() {
     @Override
     public byte[] startOf(byte[] key) { return Arrays.copyOf(key, Integer.BYTES); }
 
     @Override
-    public byte[] endOf(byte[] start) { throw new AssertionError("nobody needs it to cut"); }
+    public byte[] endOf(byte[] start) { return KeyRange.successorOfPrefix(start); }
 
     @Override
-    public byte[] record(byte[] start, byte[] name) { return endOf(start); }
+    public byte[] record(byte[] start, byte[] name) { throw new AssertionError("nobody needs it to cut"); }
 
     @Override
     public KeyRange walkable() { return KeyRange.ALL; }
 
     @Override
-    public byte[] outline(byte[] value) { return endOf(value); }
+    public byte[] outline(byte[] value) { return record(value, value); }
 
     @Override
-    public byte[] possibleIn(KeyRange region) { return endOf(region.start()); }
+    public byte[] possibleIn(KeyRange region) { return outline(region.start()); }
 
     @Override
     public byte[] borderBetween(byte[] before, byte[] start) {
-      return before[2] == start[2] ? null : Arrays.copyOf(start, 3);
+      return Arrays.equals(before, 0, 3, start, 0, 3) ? null : Arrays.copyOf(start, 3);
     }
   };
 

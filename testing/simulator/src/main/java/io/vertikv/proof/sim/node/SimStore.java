@@ -63,6 +63,7 @@ public final class SimStore {
   public static final int DISK_STALL_SECONDS_MAX = 60;
 
   private static final long CHECK_INTERVAL_MILLIS = 400;
+  private static final long UNCHANGED_CHECK_MILLIS = 3 * CHECK_INTERVAL_MILLIS;
   private static final long CHECK_BYTES_PER_SECOND = 32 << 10;
   private static final int SECOND_MILLIS = 1000;
   /** A store of a sized run has hundreds of replicas, and the trace describes a few of those that are awake. */
@@ -162,7 +163,7 @@ public final class SimStore {
             ? Optional.of(new CoreConfig.Front(resp, mutation.route(profile.route()), profile.cleaning(), 0))
             : Optional.empty(),
         new CheckConfig(cluster.has(SimFeature.CONSISTENCY_CHECKS) ? CHECK_INTERVAL_MILLIS : 0,
-            CHECK_BYTES_PER_SECOND));
+            UNCHANGED_CHECK_MILLIS, UNCHANGED_CHECK_MILLIS, CHECK_BYTES_PER_SECOND));
   }
 
   /** Ends the running task; its loop then reports the failure. */

@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
         + "the longest gap in service, the verdict on the clients' history, and how soon the cluster reacted.")
 public final class SickCommand extends ClusterTrialCommand {
   private static final Duration REACTION_MAX = Duration.ofSeconds(30);
-  /** By default the background check takes a day for all regions. */
-  private static final List<String> QUICK_CHECKS = List.of("--check-interval", "15s");
+  /** By default the background check takes a week for all files. */
+  private static final List<String> QUICK_CHECKS = List.of("--check-interval", "5s");
 
   @Option(names = "--only", paramLabel = "CASES", split = ",",
       description = "Some of hanging-disk, clock-step, cut-link, one-way-link, far-node, starved, stopped, "

@@ -25,7 +25,7 @@ final class HistoryGarbage {
   private long bytes;
   private volatile boolean moreDue;
   private long forgotten;
-  private volatile boolean empty = true;
+  private volatile long oldestTs = Long.MAX_VALUE;
 
   HistoryGarbage(int entriesMax, LongSupplier bytesMax) {
     this.entriesMax = entriesMax;
@@ -41,7 +41,7 @@ final class HistoryGarbage {
     }
     queue.add(new Replaced(untilTs, historyKey));
     bytes += historyKey.length;
-    if (empty) empty = false;
+    noteOldest();
   }
 
   /** True when anything was dropped. */
@@ -52,7 +52,7 @@ final class HistoryGarbage {
       batch.delete(Family.HISTORY, poll());
       drops++;
     }
-    if (drops > 0) empty = queue.isEmpty();
+    noteOldest();
     if (moreDue || drops > 0) moreDue = isDue(safePoint);
     return drops > 0;
   }
@@ -74,11 +74,21 @@ final class HistoryGarbage {
   void confine(KeyRange history) {
     queue.removeIf(replaced -> !history.contains(replaced.historyKey()));
     bytes = queue.stream().mapToLong(replaced -> replaced.historyKey().length).sum();
-    empty = queue.isEmpty();
+    noteOldest();
+  }
+
+  private void noteOldest() {
+    long ts = queue.isEmpty() ? Long.MAX_VALUE : queue.peek().untilTs();
+    if (ts != oldestTs) oldestTs = ts;
+  }
+
+  /** Any thread, a moment's view: when the oldest version was replaced; the largest number if there is none. */
+  long oldestTs() {
+    return oldestTs;
   }
 
   /** Any thread, a moment's view. */
-  boolean isEmpty() { return empty; }
+  boolean isEmpty() { return oldestTs == Long.MAX_VALUE; }
 
   long forgotten() { return forgotten; }
 }

@@ -92,6 +92,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private long keptBytes;
   /** Of what is written now. */
   private long writtenTs;
+  private long rowsTs;
   private boolean floorsChanged;
   private long index;
   private EngineBatch out;
@@ -101,6 +102,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.region = region;
     this.stateKey = RegionKeys.appliedState(region);
     this.state = memory.applied();
+    this.rowsTs = state.commitTs;
     this.requests = memory.appliers();
     this.engine = engine;
     this.limits = config.requests();
@@ -119,11 +121,11 @@ public final class RegionApplier implements RegionWrite.Visitor {
     publish();
   }
 
-  private record Kept(RetentionLeases leases, long commitTs, long changesFloor, long lastChangeTs, long forgotten,
-      SharedSettings settings) {}
+  private record Kept(RetentionLeases leases, long commitTs, long rowsTs, long changesFloor, long lastChangeTs,
+      long forgotten, SharedSettings settings) {}
 
   private void publish() {
-    kept = new Kept(state.leases, state.commitTs, state.changesFloor, state.lastChangeTs, garbage.forgotten(),
+    kept = new Kept(state.leases, state.commitTs, rowsTs, state.changesFloor, state.lastChangeTs, garbage.forgotten(),
         state.settings);
   }
 
@@ -140,6 +142,11 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Any thread: of the last write that was applied. */
   public long appliedTs() { return kept.commitTs; }
 
+  /** Any thread: no later entry has changed a row. The renewal of a lease does not raise it, but opening the replica after one does. */
+  public long rowsTs() {
+    return kept.rowsTs;
+  }
+
   /** Any thread: whether any transactions over several regions are under way here. */
   public boolean hasTransactions() {
     return transactions > 0;
@@ -149,8 +156,17 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** Any thread: false, nothing that was replaced waits for its time, and no logged change has lost its lease. */
   public boolean hasGarbage(long nowMillis) {
+    return !garbage.isEmpty() || hasUnleasedChanges(nowMillis);
+  }
+
+  /** Any thread: whether a collection at this time would drop anything. */
+  public boolean hasCollectable(long nowTs, long nowMillis) {
+    return garbage.oldestTs() <= safePoint(nowTs) || hasUnleasedChanges(nowMillis);
+  }
+
+  private boolean hasUnleasedChanges(long nowMillis) {
     Kept now = kept;
-    return !garbage.isEmpty() || now.lastChangeTs > now.changesFloor
+    return now.lastChangeTs > now.changesFloor
         && now.leases.at(nowMillis).keptFrom(RetentionLease.Kind.CHANGES) > now.changesFloor;
   }
 
@@ -442,6 +458,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public void put(Span key, Span value) {
     if (history.has(key)) keepReplaced(key.toByteArray());
     reportWrite(key, value);
+    rowsTs = state.commitTs;
     out.put(Family.WRITE, key, head, value);
   }
 
@@ -449,6 +466,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public void delete(Span key) {
     if (history.has(key)) keepReplaced(key.toByteArray());
     reportWrite(key, null);
+    rowsTs = state.commitTs;
     out.delete(Family.WRITE, key);
   }
 
@@ -509,6 +527,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     Map<Bytes, byte[]> versions = kept ? unwritten.recordsIn(range, DELETED_ROWS_MAX, DELETED_BYTES_MAX) : null;
     CounterDivision listener = division;
     if (listener != null) listener.deleted(range);
+    rowsTs = state.commitTs;
     out.vacate(range);
     if (versions != null) {
       versions.forEach((key, version) -> keep(key.array(), version));

@@ -18,6 +18,7 @@ record CheckAnswer(Kind kind, String text) {
   static final CheckAnswer BEHIND = new CheckAnswer(Kind.BEHIND, "has no snapshot at the index of the check");
   static final CheckAnswer READING = new CheckAnswer(Kind.READING, "has stopped answering");
   static final CheckAnswer QUARANTINED = new CheckAnswer(Kind.QUARANTINED, "has quarantined its replica");
+  static final CheckAnswer NOTED = new CheckAnswer(Kind.NOTED, "has noted the result");
   static final CheckAnswer ABSENT = failed("has no replica in service");
   static final CheckAnswer KEPT = failed("keeps its replica, because the region needs it or has changed");
   private static final int VERSION = 1;
@@ -34,7 +35,9 @@ record CheckAnswer(Kind kind, String text) {
     STORE_DAMAGED,
     QUARANTINED,
     /** It says nothing about the data. */
-    FAILED
+    FAILED,
+    /** The reply to {@link CheckRequest.Equal}. */
+    NOTED
   }
 
   static CheckAnswer failed(String why) { return new CheckAnswer(Kind.FAILED, why); }

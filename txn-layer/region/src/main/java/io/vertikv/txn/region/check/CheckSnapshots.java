@@ -2,6 +2,7 @@ package io.vertikv.txn.region.check;
 
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.region.Region;
+import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * The snapshots that a store's replicas have taken at a {@link CheckEntry}. One is read only after the leader has asked
- * for its checksum, so an entry that is replayed costs nothing. They are read one at a time, at the configured rate.
+ * for its checksum, so an entry that is replayed costs nothing. They are read one at a time, at the {@link CheckRate}.
  * Used only on the home loop, except {@link #take}.
  */
 final class CheckSnapshots {
@@ -19,8 +20,8 @@ final class CheckSnapshots {
   private static final int UNASKED_SECONDS_MAX = 30;
   private static final long SLICE_BYTES_MAX = 4 << 20;
   private static final int SLICES_PER_SECOND = 4;
-  private static final long MILLIS_PER_SECOND = 1000;
   private final ConsistencyChecks.Environment place;
+  private final CheckRate rate;
   private final LongConsumer wasRead;
   /** In the order in which they were taken. */
   private final List<Held> held = new ArrayList<>();
@@ -36,6 +37,7 @@ final class CheckSnapshots {
     final ReplicaChecksum checksum;
     CheckAnswer answer = CheckAnswer.BEHIND;
     int unaskedSeconds;
+    boolean withTables;
 
     Held(RegionHost.Hosted replica, long index, EngineSnapshot snapshot, ReplicaChecksum checksum) {
       this.replica = replica;
@@ -46,7 +48,8 @@ final class CheckSnapshots {
   }
 
   /** @param wasRead is told the region whenever a replica has been read */
-  CheckSnapshots(ConsistencyChecks.Environment place, LongConsumer wasRead) {
+  CheckSnapshots(ConsistencyChecks.Environment place, CheckRate rate, LongConsumer wasRead) {
+    this.rate = rate;
     this.place = place;
     this.wasRead = wasRead;
   }
@@ -67,10 +70,11 @@ final class CheckSnapshots {
     });
   }
 
-  CheckAnswer answer(RegionHost.Hosted replica, long index) {
+  CheckAnswer answer(RegionHost.Hosted replica, long index, boolean withTables) {
     Held found = held.stream().filter(each -> each.replica == replica && each.index == index).findAny().orElse(null);
     if (found == null) return CheckAnswer.BEHIND;
     found.unaskedSeconds = 0;
+    found.withTables = withTables;
     if (found.answer.isFinal()) drop(found);
     else found.answer = CheckAnswer.READING;
     readNext();
@@ -82,21 +86,24 @@ final class CheckSnapshots {
     Held next = held.stream().filter(each -> each.answer.kind() == CheckAnswer.Kind.READING).findFirst().orElse(null);
     if (next == null) return;
     reading = next;
-    long sliceBytes = Math.min(SLICE_BYTES_MAX, place.config().bytesPerSecond() / SLICES_PER_SECOND);
+    long sliceBytes = Math.min(SLICE_BYTES_MAX, rate.ofComparisons() / SLICES_PER_SECOND);
+    boolean withTables = next.withTables;
+    long beganNanos = place.home().nanoTime();
     place.workers().execute(() -> {
-      long bytes = next.checksum.advance(sliceBytes);
-      place.home().execute(() -> sliceRead(next, bytes));
+      long bytes = next.checksum.advance(sliceBytes, withTables);
+      place.home().execute(() -> sliceRead(next, bytes, beganNanos));
     });
   }
 
-  private void sliceRead(Held of, long bytes) {
+  private void sliceRead(Held of, long bytes, long beganNanos) {
     reading = null;
     of.answer = of.checksum.answer();
     if (of.answer.isFinal() || !held.contains(of)) of.snapshot.close();
     if (stopped) return;
     if (of.answer.isFinal()) wasRead.accept(of.replica.id());
+    of.checksum.inform(rate);
     pausing = true;
-    place.home().schedule(bytes * MILLIS_PER_SECOND / place.config().bytesPerSecond(), () -> {
+    place.home().schedule(CheckRate.pauseMillis(bytes, place.home().nanoTime() - beganNanos, rate.ofComparisons()), () -> {
       pausing = false;
       readNext();
     });

@@ -5,13 +5,17 @@ import io.vertikv.store.engine.Engine;
 import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.region.Region;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.SafeQuarantine;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -26,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A store's part in the consistency check, which follows CockroachDB's. The store checks the regions that it leads, one
  * at a time ({@link RegionComparison}), on request or by its {@link CheckSchedule}, and reads its replicas for any
- * leader ({@link CheckSnapshots}). Used only on the home loop.
+ * leader ({@link CheckSnapshots}). In the background, it compares the rows of the regions that have changed
+ * ({@link ComparedRegions}), and reads its files apart from that ({@link FileScrub}). Used only on the home loop.
  */
 public final class ConsistencyChecks implements RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ConsistencyChecks.class);
@@ -42,7 +47,7 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
    */
   public record Environment(long store, Loop home, Transport transport, Engine engine, Executor workers,
       RegionHost host, CheckConfig config, LongPredicate leads,
-      BooleanSupplier engineWanted) {}
+      BooleanSupplier engineWanted, ClusterVersion version) {}
 
   /** @param then null: the schedule has chosen the region */
   private record Job(long region, Consumer<CheckResult> then) {}
@@ -51,7 +56,9 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
   private final SafeQuarantine quarantine;
   private final StoreConditions conditions;
   private final CheckSnapshots snapshots;
+  private final ComparedRegions compared;
   private final CheckSchedule schedule;
+  private final FileScrub scrub;
   private final Queue<Job> requested = new ArrayDeque<>();
   /** By region: what its last check here found and could not repair. */
   private final SortedMap<Long, String> faults = new TreeMap<>();
@@ -65,8 +72,12 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
     this.place = place;
     this.quarantine = quarantine;
     this.conditions = conditions;
-    snapshots = new CheckSnapshots(place, this::wasRead);
-    schedule = new CheckSchedule(place.engine, place.workers, place.config.intervalMillis());
+    CheckRate rate = new CheckRate(place.config);
+    CheckRecords records = new CheckRecords(place.engine, place.workers);
+    snapshots = new CheckSnapshots(place, rate, this::wasRead);
+    compared = new ComparedRegions(records, place.config.unchangedMillis());
+    schedule = new CheckSchedule(records, place.config.intervalMillis(), this::need);
+    scrub = new FileScrub(place, rate, quarantine::tryFor, this::report);
     place.host.beforeCheck(snapshots::take);
   }
 
@@ -94,10 +105,30 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
   public void everySecond() {
     snapshots.everySecond();
     if (faults.keySet().removeIf(region -> place.host.region(region) == null)) report();
-    if (running != null || stopped || place.config.intervalMillis() == 0) return;
-    long due = schedule.next(place.home.wallMillis(),
-        () -> place.host.all().stream().map(RegionHost.Hosted::id).collect(Collectors.toSet()), place.leads);
+    if (stopped || place.config.intervalMillis() == 0) return;
+    if (checksChanges()) scrub.everySecond();
+    if (running != null) return;
+    long due = schedule.next(place.home.wallMillis(), this::listRegions, place.leads);
     if (due != 0) start(new Job(due, null));
+  }
+
+  /** False: every region is compared in each interval, and its tables are read with it. */
+  private boolean checksChanges() {
+    return place.version.supports(Feature.CHECKS_OF_CHANGES);
+  }
+
+  private Set<Long> listRegions() {
+    Set<Long> regions = place.host.all().stream().map(RegionHost.Hosted::id).collect(Collectors.toSet());
+    compared.keepOnly(regions);
+    return regions;
+  }
+
+  private ComparedRegions.Need need(long id) {
+    RegionHost.Hosted replica = place.host.region(id);
+    if (replica == null || !checksChanges()) return ComparedRegions.Need.CHANGED;
+    Region region = replica.region();
+    if (region.membership().peers().size() == 1) return ComparedRegions.Need.NONE;
+    return compared.need(id, region.epoch(), replica.executor().applied().rowsTs(), place.home.wallMillis());
   }
 
   private void startNext() {
@@ -107,8 +138,10 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
   private void start(Job job) {
     running = job;
     RegionHost.Hosted leader = place.host.region(job.region);
+    // A fault may lie in a table's replaced rows, and must not seem to be gone.
+    boolean withTables = job.then != null || faults.containsKey(job.region) || !checksChanges();
     if (leader == null) finish(CheckResult.notChecked("it has left store " + place.store));
-    else new RegionComparison(place.home, this::ask, leader, () -> suspicions++, this::finish).start();
+    else new RegionComparison(place.home, this::ask, leader, withTables, () -> suspicions++, this::finish).start();
   }
 
   private void finish(CheckResult result) {
@@ -136,17 +169,19 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
 
   private void report() {
     conditions.set(StoreCondition.REPLICAS_DIFFER, Optional.ofNullable(faults.firstEntry()).map(first -> "in region "
-        + first.getKey() + (faults.size() > 1 ? " (one of " + faults.size() + ")" : "") + ", " + first.getValue()));
+        + first.getKey() + (faults.size() > 1 ? " (one of " + faults.size() + ")" : "") + ", " + first.getValue())
+        .or(scrub::fault));
   }
 
   /** Releases the snapshots, so that the engine can close. */
   public void stop() {
     stopped = true;
     snapshots.stop();
+    scrub.stop();
   }
 
   private void ask(long store, CheckRequest request, Consumer<CheckAnswer> then) {
-    if (stopped) return;
+    if (stopped || request instanceof CheckRequest.Equal && !checksChanges()) return;
     if (store == place.store) {
       place.home.execute(() -> answer(request, then));
       return;
@@ -192,7 +227,11 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
       return;
     }
     switch (request) {
-      case CheckRequest.Read read -> then.accept(snapshots.answer(replica, read.index()));
+      case CheckRequest.Read read -> then.accept(snapshots.answer(replica, read.index(), read.withTables()));
+      case CheckRequest.Equal equal -> {
+        compared.wasEqual(replica.id(), equal.epoch(), equal.commitTs(), place.home.wallMillis());
+        then.accept(CheckAnswer.NOTED);
+      }
       case CheckRequest.Replace replace -> replica.loop().execute(() -> {
         boolean done = replica.region().epoch().equals(replace.epoch())
             && quarantine.tryFor(replica, "a consistency check found that " + replace.reason());

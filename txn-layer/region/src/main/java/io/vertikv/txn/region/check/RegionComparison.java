@@ -30,12 +30,17 @@ final class RegionComparison {
 
   /** Sends requests to stores, this one included. */
   interface Stores {
-    /** Calls {@code then} once, later. */
+    /** Calls {@code then} once, later. Drops a request that the cluster's version does not have. */
     void ask(long store, CheckRequest request, Consumer<CheckAnswer> then);
   }
 
-  /** The region when its leader proposed the entry. @param index of the entry; 0: the leader could not propose it */
-  private record Round(long index, RegionEpoch epoch, Membership members, PeerAddresses addresses) {
+  /**
+   * The region when its leader proposed the entry.
+   *
+   * @param index    of the entry; 0: the leader could not propose it
+   * @param commitTs of the last write that the leader had applied
+   */
+  private record Round(long index, long commitTs, RegionEpoch epoch, Membership members, PeerAddresses addresses) {
     long peerOn(long store) { return addresses.peerOn(store, members); }
   }
 
@@ -44,9 +49,12 @@ final class RegionComparison {
   private final RegionHost.Hosted leader;
   private final Consumer<CheckResult> done;
   private final Runnable suspected;
+  private final boolean withTables;
 
   /** @param suspected runs if the first round finds a fault */
-  RegionComparison(Loop home, Stores stores, RegionHost.Hosted leader, Runnable suspected, Consumer<CheckResult> done) {
+  RegionComparison(Loop home, Stores stores, RegionHost.Hosted leader, boolean withTables, Runnable suspected,
+      Consumer<CheckResult> done) {
+    this.withTables = withTables;
     this.home = home;
     this.stores = stores;
     this.leader = leader;
@@ -57,14 +65,18 @@ final class RegionComparison {
   void start() {
     runRound((round, verdict) -> {
       if (verdict.showsFault()) confirm(round, verdict);
-      else if (verdict.isComplete()) done.accept(new CheckResult(CheckResult.Outcome.EQUAL, equal(round, verdict)));
+      else if (verdict.isComplete()) foundEqual(round, verdict);
       else done.accept(CheckResult.notChecked(verdict.describe()));
     });
   }
 
-  private static String equal(Round round, CheckVerdict verdict) {
+  /** A store that misses the result only compares the region once more, should it lead it. */
+  private void foundEqual(Round round, CheckVerdict verdict) {
+    for (long store : verdict.answers().keySet())
+      stores.ask(store, new CheckRequest.Equal(leader.id(), round.peerOn(store), round.epoch, round.commitTs), _ -> {});
     int count = verdict.answers().size();
-    return (count == 1 ? "the only replica" : count + " replicas") + " read at index " + round.index;
+    done.accept(new CheckResult(CheckResult.Outcome.EQUAL,
+        (count == 1 ? "the only replica" : count + " replicas") + " read at index " + round.index));
   }
 
   private void confirm(Round first, CheckVerdict suspicion) {
@@ -93,8 +105,8 @@ final class RegionComparison {
       try {
         index = leader.executor().reconfiguration().proposeCheck();
       } finally {
-        Round round = new Round(index, leader.region().epoch(), leader.group().membership(),
-            leader.group().addresses());
+        Round round = new Round(index, leader.executor().applied().appliedTs(), leader.region().epoch(),
+            leader.group().membership(), leader.group().addresses());
         home.execute(() -> collect(round, then));
       }
     }));
@@ -110,7 +122,7 @@ final class RegionComparison {
         .collect(Collectors.toSet());
     SortedMap<Long, CheckAnswer> answers = new TreeMap<>();
     for (long store : all) {
-      CheckRequest read = new CheckRequest.Read(leader.id(), round.peerOn(store), round.index);
+      CheckRequest read = new CheckRequest.Read(leader.id(), round.peerOn(store), round.index, withTables);
       poll(store, read, new Backoff(POLL_MILLIS_MIN, POLL_MILLIS_MAX), home.nanoTime(), answer -> {
         answers.put(store, answer);
         if (answers.size() == all.size()) then.accept(round, new CheckVerdict(answers, voters));

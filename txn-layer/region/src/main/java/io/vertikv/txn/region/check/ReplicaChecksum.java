@@ -22,7 +22,7 @@ import java.util.Deque;
 import java.util.HexFormat;
 
 /**
- * Reads one replica in slices: first its tables, for damaged blocks, and then a snapshot, for the checksum. Blocks;
+ * Reads one replica in slices: first its tables if that is asked for, for damaged blocks, and then a snapshot, for the checksum. Blocks;
  * used by one thread at a time.
  *
  * <p>The checksum covers only what the log determines: range, newest versions, reminders, settings and counters. Each
@@ -39,6 +39,9 @@ final class ReplicaChecksum {
   private final Deque<EngineTable> tables = new ArrayDeque<>();
   private final Deque<FamilyRange> rows = new ArrayDeque<>();
   private boolean begun;
+  private long storeBytes;
+  private long diskBytes;
+  private long rowBytes;
   private CheckAnswer answer = CheckAnswer.READING;
 
   /** @param previous the store's replica before this one in key order; null: there is none */
@@ -51,13 +54,20 @@ final class ReplicaChecksum {
 
   CheckAnswer answer() { return answer; }
 
+  /** Between two slices: tells the rate what has been learned about the sizes. */
+  void inform(CheckRate rate) {
+    rate.storeHas(storeBytes);
+    if (answer.kind() == CheckAnswer.Kind.CHECKSUM) rate.replicaRead(diskBytes, rowBytes);
+  }
+
   /** Reads one table, or rows of about so many bytes. Returns the bytes read. */
-  long advance(long bytesMax) {
+  long advance(long bytesMax, boolean withTables) {
     try {
-      if (!begun) begin();
+      if (!begun) begin(withTables);
       if (!tables.isEmpty()) return verify(tables.remove());
       long bytes = 0;
       while (!rows.isEmpty() && bytes < bytesMax) bytes += hashRows(rows.remove(), bytesMax - bytes);
+      rowBytes += bytes;
       if (rows.isEmpty()) finish();
       return bytes;
     } catch (EngineFailure failure) {
@@ -70,9 +80,12 @@ final class ReplicaChecksum {
     return 0;
   }
 
-  private void begin() {
+  private void begin(boolean withTables) {
     begun = true;
-    for (Family family : Family.values()) engine.tables(family).stream().filter(this::owns).forEach(tables::add);
+    storeBytes = engine.approximateBytes(Family.WRITE, KeyRange.ALL);
+    diskBytes = engine.approximateBytes(Family.WRITE, region.range());
+    if (withTables)
+      for (Family family : Family.values()) engine.tables(family).stream().filter(this::owns).forEach(tables::add);
     rows.add(new FamilyRange(Family.WRITE, region.range()));
     rows.add(new FamilyRange(Family.TTL, RegionKeys.reminders(region.range())));
   }

@@ -87,6 +87,11 @@ public final class AppliedReplica {
     return applier.appliedTs();
   }
 
+  /** See {@link RegionApplier#rowsTs}. Any thread. */
+  public long rowsTs() {
+    return applier.rowsTs();
+  }
+
   /** As this replica has applied them, those that have lapsed since included. */
   public RetentionLeases leases() {
     return applier.leases();

@@ -32,9 +32,9 @@ public final class VersionCollector {
     this.applyThread = applyThread;
   }
 
-  /** Of the versions that the applier remembers; {@link #collected} follows. */
+  /** Of the versions that the applier remembers; {@link #collected} follows. Versions that must stay cost the apply thread nothing. */
   void collect(ApplyTarget machine) {
-    if (suspended || !applier.get().hasGarbage(parts.loop().wallMillis())) return;
+    if (suspended || !applier.get().hasCollectable(nowTs(), parts.loop().wallMillis())) return;
     applier.get().clock(nowTs());
     collecting++;
     applyThread.accept(machine);

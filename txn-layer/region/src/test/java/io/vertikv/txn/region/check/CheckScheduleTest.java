@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.region.RegionEpoch;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckScheduleTest {
   private static final long MINUTE = 60_000;
@@ -23,7 +27,9 @@ class CheckScheduleTest {
   private static final Set<Long> REGIONS = Set.copyOf(LongStream.rangeClosed(1, 48).boxed().toList());
   private final MemoryEngine engine = new MemoryEngine();
 
-  private CheckSchedule restarted() { return new CheckSchedule(engine, Runnable::run, DAY); }
+  private final CheckRecords records = new CheckRecords(engine, Runnable::run);
+
+  private CheckSchedule restarted() { return new CheckSchedule(records, DAY, _ -> ComparedRegions.Need.CHANGED); }
 
   /** Returns the regions that it checks, at most one in a minute. */
   private static List<Long> run(CheckSchedule schedule, long from, long millis, boolean leads) {
@@ -92,5 +98,61 @@ class CheckScheduleTest {
   void aClockThatWasAheadDoesNotStopTheChecks() {
     run(restarted(), START + 365 * DAY, HOUR, true);
     assertEquals(REGIONS, Set.copyOf(run(restarted(), START, DAY + 2 * HOUR, true)));
+  }
+
+  /** Returns the regions that a newly started store compares in a day, if those up to {@code written} are written each day. */
+  private List<Long> day(int day, Set<Long> regions, long written) {
+    long start = START + day * DAY;
+    LongFunction<Long> rowsTs = region -> region <= written ? day : 0L;
+    ComparedRegions compared = new ComparedRegions(records, 28 * DAY);
+    CheckSchedule schedule = new CheckSchedule(records, DAY,
+        region -> compared.need(region, RegionEpoch.FIRST, rowsTs.apply(region), start));
+    List<Long> checked = new ArrayList<>();
+    for (long region; (region = schedule.next(start, () -> regions, _ -> true)) != 0;) {
+      schedule.wasRead(region, true);
+      compared.wasEqual(region, RegionEpoch.FIRST, rowsTs.apply(region), start);
+      checked.add(region);
+    }
+    return checked;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 5_000})
+  void unchangedRegionsAreComparedOnceInFourWeeksAndAfterTheChangedOnes(int count) {
+    Set<Long> regions = Set.copyOf(LongStream.rangeClosed(1, count).boxed().toList());
+    Set<Long> written = Set.of(1L, 2L, 3L);
+    day(0, regions, 3);
+    assertEquals(regions, Set.copyOf(day(2, regions, 3)));
+    for (int day = 4; day < 30; day += 5) assertEquals(written, Set.copyOf(day(day, regions, 3)));
+    List<Long> all = day(31, regions, 3);
+    assertEquals(regions, Set.copyOf(all));
+    assertEquals(written, Set.copyOf(all.subList(0, 3)));
+  }
+
+  @Test
+  void aNewEpochIsAChangeAndARegionThatLeftIsForgotten() {
+    ComparedRegions compared = new ComparedRegions(records, DAY);
+    compared.wasEqual(7, new RegionEpoch(1, 2), 3, 4);
+    assertEquals("01" + "%016x".repeat(4).formatted(1, 2, 3, 4), HexFormat.of()
+        .formatHex(engine.get(Family.META, HexFormat.of().parseHex("6b72" + "%016x".formatted(7)), ReadTier.DISK)));
+    assertEquals(ComparedRegions.Need.NONE, compared.need(7, new RegionEpoch(1, 2), 3, 4));
+    assertEquals(ComparedRegions.Need.CHANGED, compared.need(7, new RegionEpoch(1, 3), 3, 4));
+    compared.keepOnly(Set.of(8L));
+    assertEquals(ComparedRegions.Need.CHANGED, new ComparedRegions(records, DAY).need(7, new RegionEpoch(1, 2), 3, 4));
+  }
+
+  @Test
+  void theRateFollowsTheDataUnlessItIsConfigured() {
+    long terabytes = 2L << 40;
+    CheckRate auto = new CheckRate(CheckConfig.of(DAY, 0));
+    assertEquals(16 << 20, auto.ofComparisons());
+    auto.storeHas(terabytes);
+    assertEquals(DAY / 2, CheckRate.pauseMillis(terabytes, 0, auto.ofComparisons()), 10.0);
+    assertEquals(7 * DAY / 2, CheckRate.pauseMillis(terabytes, 0, auto.ofScrub(terabytes)), 100.0);
+    auto.replicaRead(100L << 30, 300L << 30);
+    assertEquals(DAY / 2, CheckRate.pauseMillis(3 * terabytes, 0, auto.ofComparisons()), DAY / 200.0, "compressed");
+    CheckRate configured = new CheckRate(CheckConfig.of(DAY, 1 << 20));
+    configured.storeHas(terabytes);
+    assertEquals(1 << 20, configured.ofComparisons() + configured.ofScrub(terabytes));
   }
 }

@@ -55,18 +55,24 @@ class CheckVerdictTest {
 
   @Test
   void theBytesOfRequestsAnswersAndTheEntryStay() {
-    CheckRequest read = new CheckRequest.Read(1, 2, 3);
+    CheckRequest rows = new CheckRequest.Read(1, 2, 3, false);
+    assertEquals("1703" + "%016x".repeat(3).formatted(1, 2, 3), HexFormat.of().formatHex(rows.encode()));
+    assertEquals(rows, CheckRequest.decode(rows.encode()));
+    CheckRequest equal = new CheckRequest.Equal(1, 2, new RegionEpoch(3, 4), 5);
+    assertEquals("1704" + "%016x".repeat(5).formatted(1, 2, 3, 4, 5), HexFormat.of().formatHex(equal.encode()));
+    assertEquals(equal, CheckRequest.decode(equal.encode()));
+    CheckRequest read = new CheckRequest.Read(1, 2, 3, true);
     CheckRequest replace = new CheckRequest.Replace(1, 2, new RegionEpoch(3, 4), "x");
     String ids = "0000000000000001" + "0000000000000002" + "0000000000000003";
     assertEquals("1701" + ids, HexFormat.of().formatHex(read.encode()));
     assertEquals("1702" + ids + "0000000000000004" + "0178", HexFormat.of().formatHex(replace.encode()));
     assertEquals(read, CheckRequest.decode(read.encode()));
     assertEquals(replace, CheckRequest.decode(replace.encode()));
-    assertEquals("[BEHIND, READING, CHECKSUM, DAMAGED, STORE_DAMAGED, QUARANTINED, FAILED]",
+    assertEquals("[BEHIND, READING, CHECKSUM, DAMAGED, STORE_DAMAGED, QUARANTINED, FAILED, NOTED]",
         Arrays.toString(CheckAnswer.Kind.values()));
     assertEquals("01060178", HexFormat.of().formatHex(CheckAnswer.failed("x").encode()));
     assertEquals(CheckAnswer.ABSENT, CheckAnswer.decode(CheckAnswer.ABSENT.encode()));
-    assertThrows(MalformedBytes.class, () -> CheckAnswer.decode(new byte[]{1, 7, 0}));
+    assertThrows(MalformedBytes.class, () -> CheckAnswer.decode(new byte[]{1, 8, 0}));
     assertThrows(MalformedBytes.class, () -> CheckRequest.decode(Arrays.copyOf(read.encode(), 27)));
     assertEquals("47", HexFormat.of().formatHex(CheckEntry.payload().bytes().array()));
   }

@@ -34,7 +34,7 @@ class ReplicaChecksumTest {
     engine.write(batch);
     ReplicaChecksum checksum = new ReplicaChecksum(engine, engine.snapshot(), REGION, null);
     engine.write(new EngineBatch().put(Family.WRITE, bytes("c"), bytes("after " + sliceBytes)));
-    for (slices = 0; !checksum.answer().isFinal(); slices++) checksum.advance(sliceBytes);
+    for (slices = 0; !checksum.answer().isFinal(); slices++) checksum.advance(sliceBytes, true);
     return checksum.answer();
   }
 

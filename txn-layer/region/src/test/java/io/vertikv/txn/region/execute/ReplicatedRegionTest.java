@@ -642,7 +642,7 @@ class ReplicatedRegionTest {
     leader = replicas.leader();
     leader.run(put("a", "older"));
     leader.run(put("a", "old"));
-    replicas.loop.elapse(EVERYBODY_KNOWS_MILLIS);
+    replicas.loop.elapse(60_000 + EVERYBODY_KNOWS_MILLIS);
     TestReplica idle = follower();
     boolean[] quiet = new boolean[1];
     idle.disksPaused = true;

@@ -10,10 +10,14 @@ import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a restart has made the replicas forget does not stay on their disks. */
 class GarbagePassesTest {
@@ -50,5 +54,27 @@ class GarbagePassesTest {
     assertEquals(List.of(2, 2, 2), replaced(replicas));
     pass(replicas, passes, 2);
     assertEquals(List.of(0, 0, 0), replaced(replicas));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 200})
+  void versionsThatMustStayCostNeitherAWorkerNorTheApplyThread(int versions, @TempDir Path folder) throws IOException {
+    TestReplicas replicas = new TestReplicas(folder, RETENTION_MINUTES * MINUTE_MILLIS);
+    TestReplica leader = replicas.leader();
+    for (int i = 0; i <= versions; i++) leader.run(put("a", "v" + i));
+    replicas.loop.elapse(1000);
+    List<GarbagePasses> passes = replicas.all().stream().map(each -> new GarbagePasses(replicas.loop, each.host))
+        .toList();
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    pass(replicas, passes, RETENTION_MINUTES / 2 + 2);
+    assertEquals(List.of(), jobs);
+    leader.disksPaused = true;
+    leader.region.applied().collectGarbage();
+    AtomicInteger quiet = new AtomicInteger();
+    leader.region.suspend(quiet::incrementAndGet);
+    replicas.loop.elapse(10);
+    assertEquals(1, quiet.get(), "nothing waits for the paused disk");
+    assertEquals(List.of(versions, versions, versions), replaced(replicas));
   }
 }
