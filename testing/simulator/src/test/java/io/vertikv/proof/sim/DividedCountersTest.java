@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Each region's counters are true for its own keys, so a flush may stop anywhere. */
 class DividedCountersTest {
   private static final int KEYS = 200;
+  private static final int ROUNDS = 80;
 
   private final QuietCluster quiet = new QuietCluster(1);
   private final SimCluster cluster = quiet.cluster();
@@ -59,15 +60,16 @@ class DividedCountersTest {
   @Test
   void aSplitDividesTheCountersWhileKeysComeAndGo() {
     fill();
-    quiet.beginSplit(slots(4_000, 9_000));
-    int round = 0;
-    for (; regions().size() < 3; round++) {
-      assertTrue(round < KEYS, "no split");
-      quiet.send(1, List.of("SET new# v, DEL plain#, PERSIST expiring#, SET due# v EX 500"
-          .replace("#", Integer.toString(round)).split(", "))).await();
+    // No write is awaited, so some are under way when the keys are counted.
+    for (int round = 0; round < ROUNDS; round++) {
+      if (round == ROUNDS / 4) quiet.beginSplit(slots(4_000, 9_000));
+      String writes = "SET new# v, DEL plain#, PERSIST expiring#, SET due# v EX 500";
+      quiet.send(1, List.of(writes.replace("#", Integer.toString(round)).split(", ")));
+      quiet.pass(1);
     }
     quiet.pass(SETTLING_MILLIS);
-    assertEquals(2 * KEYS + 1 + round, assertDbsizeEqualsKeys());
+    assertEquals(3, regions().size());
+    assertEquals(2 * KEYS + 1 + ROUNDS, assertDbsizeEqualsKeys());
   }
 
   @Test
