@@ -35,6 +35,8 @@ import java.util.function.Supplier;
  */
 public final class RaftRegion implements RegionReplica {
   static final long LAG_MAX = 512;
+  /** A few entries may be large, and a peer that catches up at a limited rate should not be given the leadership. */
+  private static final long BACKLOG_BYTES_MAX = 128 << 10;
   private static final String NOT_LEADER = "refused: this store does not lead the region";
 
   private final Supplier<Region> region;
@@ -100,7 +102,7 @@ public final class RaftRegion implements RegionReplica {
     List<Long> pending = new ArrayList<>();
     for (RaftStatus.PeerStatus peer : status.peers()) {
       boolean follows = peer.active() && peer.state() == ProgressState.REPLICATING
-          && status.commitIndex() - peer.matched() <= LAG_MAX;
+          && status.commitIndex() - peer.matched() <= LAG_MAX && group.backlogBytes(peer) <= BACKLOG_BYTES_MAX;
       if (peer.peer() != group.peer() && !follows && !broken.contains(peer.peer())) pending.add(peer.peer());
     }
     return pending.isEmpty() && broken.isEmpty() ? PeerHealth.GOOD : new PeerHealth(List.copyOf(broken), pending);

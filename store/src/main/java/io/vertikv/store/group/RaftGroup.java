@@ -561,6 +561,11 @@ public final class RaftGroup implements AckTarget {
     return found;
   }
 
+  /** What a peer lacks that is being served from the log on disk; 0 for any other peer. */
+  public long backlogBytes(RaftStatus.PeerStatus peer) {
+    return backlogs.has(peer.peer()) ? log.bytes(peer.matched() + 1, node.commitIndex() + 1) : 0;
+  }
+
   /** The committed entries that this replica has yet to apply; 0 while the state machine keeps up. */
   public long unappliedBytes() {
     return retired || !applyFeed.isBehind() ? 0 : log.bytes(applyFeed.applied() + 1, node.commitIndex() + 1);

@@ -450,6 +450,7 @@ class RaftGroupTest {
   void aPeerThatAcceptsNothingIsSentNoMoreThanTheWindow() {
     returnAfter(1_000, new CatchUpBudget(0, 4_000));
     step(13, new AppendAccepted(3, 1, 1, loop.nanoTime()));
+    assertEquals(100_000, group.backlogBytes(group.status().peers().getLast()));
     assertEquals(40, takeAppendsTo3().stream().mapToInt(each -> each.entries().size()).sum());
   }
 

@@ -16,7 +16,7 @@ final class MemberCheck implements Supplier<Readiness.Check> {
   private static final Logger LOG = LoggerFactory.getLogger(MemberCheck.class);
   /** Longer than name servers keep an old address. A store that still does not connect has a fault of its own. */
   private static final int CONNECT_SECONDS_MAX = 60;
-  /** Placement overlooks a lag of a few hundred entries in a region, which is much in thousands of regions. */
+  /** Placement overlooks a small lag in each region, which is much in thousands of regions. */
   private static final long LAG_BYTES_MAX = 16 << 20;
 
   private final NodeContext context;

@@ -112,7 +112,7 @@ final class CatchUpTrial {
       cluster.startSpares();
       long writtenBefore = writtenBy(added);
       double receivedBefore = admin.figure(RECEIVED);
-      founder.change("config?region-operators-max=256&store-adds-per-minute=120&store-removes-per-minute=120");
+      founder.change("config?region-operators-max=256");
       sets.restart();
       long beganNanos = System.nanoTime();
       await(added, () -> view().filter(PlacementView::whole).map(PlacementView::regions).orElse(Integer.MAX_VALUE)
