@@ -16,9 +16,9 @@ public enum PlacementSetting {
   HOT_OPERATORS_MAX(9, 16, 0, 100_000, "concurrent moves and leader transfers of hot regions"), //
   SPLIT_OPERATORS_MAX(10, 32, 0, 100_000, "concurrent splits"), //
   MERGE_OPERATORS_MAX(11, 8, 0, 100_000, "concurrent merges, including the moves that prepare them"), //
-  STORE_ADDS_PER_MINUTE(12, 30, 0, 100_000, "replicas added to a store per minute"), //
-  STORE_REMOVES_PER_MINUTE(13, 30, 0, 100_000, "replicas removed from a store per minute for balancing"), //
-  STORE_ADDING_MAX(14, 8, 1, 10_000, "replicas being added to one store at a time"), //
+  STORE_ADDS_PER_MINUTE(12, 600, 0, 100_000, "replicas added to a store per minute"), //
+  STORE_REMOVES_PER_MINUTE(13, 600, 0, 100_000, "replicas removed from a store per minute for balancing"), //
+  STORE_ADDING_MAX(14, 8, 1, 10_000, "replicas being added to one store at a time; unless set, at least two for each event loop"), //
   STORE_PENDING_PEERS_MAX(15, 64, 1, 100_000, "lagging replicas above which a store receives no more"), //
   LEADER_TOLERANCE_PERMILLE(16, 20, 0, 1_000, "tolerated difference in leaders, relative to the mean"), //
   REGION_TOLERANCE_PERMILLE(17, 20, 0, 1_000, "tolerated difference in size, relative to the mean"), //
@@ -38,7 +38,8 @@ public enum PlacementSetting {
   SLOW_STORE_SCORE(29, 80, 2, 100, "slow score at which a store's leaders are evicted"), //
   SLOW_STORE_RECOVERED_SCORE(30, 10, 1, 99, "slow score at which a store receives leaders again"), //
   PATROL_MILLIS(31, 60_000, 1_000, 3_600_000, "interval in which every region that needs work is checked again"), //
-  MOVE_STEP_MILLIS_MAX(32, 600_000, 1_000, 86_400_000, "how long a new replica may take to catch up"), //
+  MOVE_STEP_MILLIS_MAX(32, 600_000, 1_000, 86_400_000,
+      "how long a new replica may take to catch up, besides the transfer of its snapshot"), //
   QUICK_STEP_MILLIS_MAX(33, 30_000, 1_000, 3_600_000, "how long any other step of an operator may take"), //
   RESEND_MILLIS(34, 10_000, 500, 600_000, "time until an unconfirmed step is resent"), //
   OPERATORS_PER_TICK_MAX(35, 128, 1, 100_000, "operators that one scheduling round may start"), //

@@ -19,6 +19,8 @@ import java.util.List;
  * the second it ends.
  */
 public final class Operator {
+  private static final long TRANSFER_BYTES_PER_MILLI_MIN = 1 << 10;
+
   private final long id;
   private final Proposal proposal;
   private final List<Step> steps;
@@ -26,6 +28,7 @@ public final class Operator {
   private final long createdMillis;
   private int index;
   private long stepMillis;
+  private long transferMillis;
   private long sentMillis = Long.MIN_VALUE;
   /** What the region was when its leader was told of a new peer; null: it has not been told. */
   private RegionEpoch offered;
@@ -179,11 +182,16 @@ public final class Operator {
     return steps.get(index) instanceof Step.Split split && split.keys().isEmpty() && region.holdsOneKey();
   }
 
+  /** The new replica's snapshot may be under way. Stores do not tell whose they transfer, so the region's size bounds the time. */
+  void transfers(long now) { transferMillis = Math.min(now - stepMillis, weight.bytes() / TRANSFER_BYTES_PER_MILLI_MIN); }
+
+  /** How long it has run, without the transfer of a snapshot. */
+  public long waitedMillis(long now) { return now - createdMillis - transferMillis; }
+
   boolean overdue(PlacementConfig config, long now) {
     if (waitsForPartner()) return false;
-    boolean slow = steps.get(index) instanceof Step.AddLearner;
-    return now - stepMillis > config
-        .get(slow ? PlacementSetting.MOVE_STEP_MILLIS_MAX : PlacementSetting.QUICK_STEP_MILLIS_MAX);
+    if (addsNow() == 0) return now - stepMillis > config.get(PlacementSetting.QUICK_STEP_MILLIS_MAX);
+    return now - stepMillis - transferMillis > config.get(PlacementSetting.MOVE_STEP_MILLIS_MAX);
   }
 
   /** What is yet to change, seen from what the region is now: what has happened is in the sums of the stores already. */

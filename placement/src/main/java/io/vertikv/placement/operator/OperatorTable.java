@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * The operators under way, at most one for each region, within the limits of their kinds and of the stores that they load; and the
@@ -23,6 +24,7 @@ import java.util.function.LongToDoubleFunction;
  */
 public final class OperatorTable {
   public static final int HISTORY_MAX = 1024;
+  private static final int ADDING_PER_LOOP = 2;
 
   private final StoreTable stores;
   private final RegionTable regions;
@@ -75,10 +77,16 @@ public final class OperatorTable {
 
   /** Why the store takes no new replica at the moment, or null. */
   public Reason takesNone(StoreEntry store, PlacementConfig config, long now) {
-    if (store.inFlight().adding() >= config.get(PlacementSetting.STORE_ADDING_MAX)) return Reason.ADDING_LIMIT;
+    if (store.inFlight().adding() >= addingMax(store, config)) return Reason.ADDING_LIMIT;
     return store.inFlight().adds().has(config.get(PlacementSetting.STORE_ADDS_PER_MINUTE), now)
         ? null
         : Reason.ADD_RATE;
+  }
+
+  private static long addingMax(StoreEntry store, PlacementConfig config) {
+    long most = config.get(PlacementSetting.STORE_ADDING_MAX);
+    if (store.report() == null || config.set().containsKey(PlacementSetting.STORE_ADDING_MAX)) return most;
+    return Math.max(most, (long) ADDING_PER_LOOP * store.report().condition().loops());
   }
 
   public boolean mayGive(StoreEntry store, PlacementConfig config, long now) {
@@ -223,6 +231,13 @@ public final class OperatorTable {
     forget(operator.partner);
   }
 
+  /** Whether the leader's store or the new replica's has a snapshot under way. A store ends a transfer that makes no progress. */
+  private boolean mayTransfer(Operator operator, PlacementConfig config, long now) {
+    return operator.addsNow() != 0
+        && Stream.of(operator.addsNow(), regions.get(operator.region()).leader().store()).map(stores::get).anyMatch(
+            store -> store != null && store.alive(config, now) && store.report() != null && store.report().condition().busySnapshots() > 0);
+  }
+
   private boolean targetLost(Operator operator, PlacementConfig config, long now) {
     long store = operator.addsNow();
     return store != 0 && switch (stores.get(store).state(config, now)) {
@@ -236,6 +251,7 @@ public final class OperatorTable {
     List<Order> orders = new ArrayList<>();
     for (Operator operator : List.copyOf(byRegion.values())) {
       if (!operator.runs()) continue;
+      if (mayTransfer(operator, config, now)) operator.transfers(now);
       if (operator.overdue(config, now)) {
         operator.end(OperatorStatus.TIMED_OUT, now);
         forget(operator);

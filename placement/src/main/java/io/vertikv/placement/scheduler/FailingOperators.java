@@ -45,7 +45,7 @@ record FailingOperators(ClusterView view) {
         add(last, last.status().name().toLowerCase(Locale.ROOT).replace('_', '-'), tally);
     });
     for (Operator operator : view.operators().running())
-      if (view.now() - operator.createdMillis() > RUNNING_MILLIS_MAX) add(operator, "running for minutes", tally);
+      if (operator.waitedMillis(view.now()) > RUNNING_MILLIS_MAX) add(operator, "running for minutes", tally);
   }
 
   private Map<Aim, Failures> failures() {

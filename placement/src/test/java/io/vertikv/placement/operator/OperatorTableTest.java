@@ -20,6 +20,7 @@ import io.vertikv.placement.report.RegionFlow;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
+import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.topology.InFlight;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.store.bytes.Bytes;
@@ -243,6 +244,41 @@ class OperatorTableTest {
     cluster.pass(downAfter + 1, 3);
     operators.tick(cluster.state.config(), cluster.now);
     assertEquals(OperatorStatus.RUNNING, elsewhere.status(), "another store's loss");
+  }
+
+  @Test
+  void aVeryLargeRegionMayMoveForAsLongAsItsSnapshotIsUnderWay() {
+    RegionEntry small = cluster.region(1, 1, 2, 3);
+    cluster.report(1, small.epoch(), 101, GOOD, new RegionSize(100 * SmallCluster.GIB, 1), peers(small));
+    cluster.region(2, 1, 2, 3);
+    Operator large = added(OperatorKind.REGION, new OperatorGoal.ReplaceReplica(2, 4, false));
+    Operator stuck = assertInstanceOf(AddOutcome.Added.class,
+        cluster.add(2, OperatorKind.REGION, new OperatorGoal.ReplaceReplica(2, 4, false))).operator();
+    passMinutes(120, 1);
+    assertEquals(OperatorStatus.RUNNING, large.status());
+    assertEquals(0, large.waitedMillis(cluster.now));
+    assertEquals(OperatorStatus.TIMED_OUT, stuck.status(), "the snapshots of other regions do not keep it");
+    passMinutes(11, 0);
+    assertEquals(OperatorStatus.TIMED_OUT, large.status());
+  }
+
+  private void passMinutes(int minutes, int snapshotsOfStore4) {
+    for (int i = 0; i < minutes; i++) {
+      cluster.pass(60_000);
+      cluster.stores.heard(new StoreReport(4, cluster.stores.get(4).report().disk(), 0, 0, new StoreReport.Condition(1, snapshotsOfStore4)),
+          cluster.now);
+      operators.tick(cluster.state.config(), cluster.now);
+    }
+  }
+
+  @Test
+  void aStoreWithManyLoopsTakesMoreReplicasAtATimeUnlessTheLimitIsSet() {
+    cluster.stores.get(4).inFlight().adding(8);
+    assertEquals(Reason.ADDING_LIMIT, operators.takesNone(cluster.stores.get(4), cluster.state.config(), cluster.now));
+    cluster.hasLoops(4, 16);
+    assertNull(operators.takesNone(cluster.stores.get(4), cluster.state.config(), cluster.now));
+    cluster.set(PlacementSetting.STORE_ADDING_MAX, 8);
+    assertEquals(Reason.ADDING_LIMIT, operators.takesNone(cluster.stores.get(4), cluster.state.config(), cluster.now));
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -39,6 +40,13 @@ class SchedulerQualityTest {
   private static final long MIB = SimulatedCluster.MIB;
 
   private final SimulatedCluster cluster = new SimulatedCluster(SEED);
+
+  /** The model's stores copy any number of replicas at full speed, so these rates stand for their disks. */
+  @BeforeEach
+  void limitRates() {
+    set(PlacementSetting.STORE_ADDS_PER_MINUTE, 30);
+    set(PlacementSetting.STORE_REMOVES_PER_MINUTE, 30);
+  }
 
   private void only(SchedulerName... running) {
     for (SchedulerName name : SchedulerName.values()) {
