@@ -22,12 +22,18 @@ public final class GrowCommand extends ClusterTrialCommand {
           + REGIONS_MAX + ". Default: ${DEFAULT-VALUE}.")
   private int regions;
 
+  @Option(names = "--kills", paramLabel = "N", defaultValue = "0",
+      description = "Instead, move replicas all the time, and kill nodes so often while they transfer or ingest snapshots.")
+  private int kills;
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--megabytes", megabytes, 1, MEGABYTES_MAX);
     checkRange("--regions", regions, 2, REGIONS_MAX);
+    checkAtLeast("--kills", kills, 0);
     TrialPlan plan = plan(WorkloadKind.BASIC,
-        "grow --megabytes " + megabytes + " --regions " + regions);
+        "grow --megabytes " + megabytes + " --regions " + regions + (kills == 0 ? "" : " --kills " + kills));
+    if (kills > 0) return finish(plan, SnapshotKills.run(plan.in(plan.shape().withRegions(regions)), megabytes, kills, out));
     // The data must split the first region.
     return finish(plan, GrowTrial.run(plan.in(plan.shape().withRegions(1)), megabytes, regions, out));
   }
