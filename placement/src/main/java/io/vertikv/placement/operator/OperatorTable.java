@@ -234,8 +234,9 @@ public final class OperatorTable {
   /** Whether the leader's store or the new replica's has a snapshot under way. A store ends a transfer that makes no progress. */
   private boolean mayTransfer(Operator operator, PlacementConfig config, long now) {
     return operator.addsNow() != 0
-        && Stream.of(operator.addsNow(), regions.get(operator.region()).leader().store()).map(stores::get).anyMatch(
-            store -> store != null && store.alive(config, now) && store.report() != null && store.report().condition().busySnapshots() > 0);
+        && Stream.of(operator.addsNow(), regions.get(operator.region()).leader().store()).map(stores::get)
+            .filter(store -> store != null && store.alive(config, now) && store.report() != null)
+            .anyMatch(store -> store.report().condition().busySnapshots() > 0);
   }
 
   private boolean targetLost(Operator operator, PlacementConfig config, long now) {

@@ -265,7 +265,8 @@ class OperatorTableTest {
   private void passMinutes(int minutes, int snapshotsOfStore4) {
     for (int i = 0; i < minutes; i++) {
       cluster.pass(60_000);
-      cluster.stores.heard(new StoreReport(4, cluster.stores.get(4).report().disk(), 0, 0, new StoreReport.Condition(1, snapshotsOfStore4)),
+      StoreReport.Disk disk = cluster.stores.get(4).report().disk();
+      cluster.stores.heard(new StoreReport(4, disk, 0, 0, new StoreReport.Condition(1, snapshotsOfStore4)),
           cluster.now);
       operators.tick(cluster.state.config(), cluster.now);
     }

@@ -18,6 +18,15 @@ public interface Engine extends EngineReader, AutoCloseable {
    */
   void write(EngineBatch batch);
 
+  /**
+   * Writes a small batch that survives a crash when this returns, without the cost of a flush. The batch has no place in the order of
+   * the others: a crash may keep it and lose earlier ones, so flush first if it depends on them. Blocks.
+   */
+  default void writeDurably(EngineBatch batch) {
+    write(batch);
+    flush();
+  }
+
   /** The rate that each writer should keep so that the engine does not stall; 0: any rate. */
   default long writeBytesPerSecond() { return 0; }
 
@@ -36,13 +45,17 @@ public interface Engine extends EngineReader, AutoCloseable {
   void examine(FamilyRange place, TableFolder from, List<String> tables);
 
   /**
-   * Adds the entries of exported files to a range that is empty for readers and that nobody else writes. Everything
-   * written before is flushed first; what was added survives a crash when this returns. A crash meanwhile leaves all of
-   * it or nothing. It has no place in the order of batches: what others write meanwhile may be lost in a crash that
-   * keeps it. The files were {@linkplain #examine examined}; they are not changed and may be
-   * deleted afterwards. Blocks, for long.
+   * Adds the entries of exported files to a range that is empty for readers and that nobody else writes. What was added survives a crash
+   * when this returns, but like {@link #writeDurably} it has no place in the order of batches. A snapshot that was taken since the last
+   * {@link #flush} may see the entries. The files were {@linkplain #examine examined}; they are not changed and may be deleted afterwards.
+   * Blocks.
+   *
+   * @return how many of the tables were added, from the first one on; 0: compactions are behind, so try again later
    */
-  void ingest(FamilyRange place, TableFolder from, List<String> tables);
+  int ingest(FamilyRange place, TableFolder from, List<String> tables);
+
+  /** Blocks until the compactions that are running have ended. */
+  default void awaitCompactions() {}
 
   /**
    * Takes tables away, unread, that hold nothing but keys of this place: with them goes what is damaged there. What else is in the

@@ -1,8 +1,10 @@
 package io.vertikv.store.engine;
 
+import io.vertikv.store.bytes.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -37,6 +39,8 @@ public final class SlicedExport implements TableExport {
   private String name;
   private long tableBytes;
   private long tableEntries;
+  /** Of the range that is being copied; null before its first entry. */
+  private byte[] lastKey;
 
   /** @param tableBytesMax keys and values of one file, before compression, but for its last entry */
   public SlicedExport(List<FamilyRange> ranges, Function<FamilyRange, EngineCursor> cursors, Tables tables,
@@ -55,6 +59,13 @@ public final class SlicedExport implements TableExport {
       else endRange();
     }
     return true;
+  }
+
+  /** What the next slice begins with: the rest of a range, from its last copied key on. Empty at the end. */
+  public Optional<FamilyRange> ahead() {
+    if (cursor == null) return nextRange == ranges.size() ? Optional.empty() : Optional.of(ranges.get(nextRange));
+    FamilyRange part = ranges.get(nextRange - 1);
+    return Optional.of(lastKey == null ? part : new FamilyRange(part.family(), new KeyRange(lastKey, part.range().end())));
   }
 
   @Override
@@ -78,6 +89,7 @@ public final class SlicedExport implements TableExport {
   private long copyEntry() {
     byte[] key = cursor.key();
     byte[] value = cursor.value();
+    lastKey = key;
     if (writer == null) openTable();
     writer.put(key, value);
     tableBytes += key.length + value.length;
@@ -89,6 +101,7 @@ public final class SlicedExport implements TableExport {
   private void endRange() {
     cursor.close();
     cursor = null;
+    lastKey = null;
     if (writer != null) finishTable();
   }
 

@@ -93,12 +93,32 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
    * A snapshot that has arrived and is being installed. Until its peer says that it goes on from there, the log must not be
    * cut beyond it: or else the peer would need the next one at once, and so on for ever under load.
    */
-  private record PendingInstall(RaftGroup group, long peer, long index, long sinceNanos) {
+  private static final class PendingInstall {
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
+    /** A peer that answers may take so many times as long to install a snapshot as it took to make and send it. */
+    private static final int SEND_TIMES = 10;
+
+    final RaftGroup group;
+    final long index;
+    private final long peer;
+    private final long deadlineNanos;
+    private long heardNanos;
+
+    PendingInstall(RaftGroup group, long peer, long index, long beganNanos, long nowNanos) {
+      this.group = group;
+      this.peer = peer;
+      this.index = index;
+      heardNanos = nowNanos;
+      deadlineNanos = nowNanos + PATIENCE_NANOS + SEND_TIMES * (nowNanos - beganNanos);
+    }
 
     boolean isOver(long nowNanos) {
-      if (!group.leads() || nowNanos - sinceNanos > PATIENCE_NANOS) return true;
-      for (RaftStatus.PeerStatus each : group.status().peers()) if (each.peer() == peer) return each.matched() >= index;
+      if (!group.leads() || nowNanos - deadlineNanos > 0) return true;
+      for (RaftStatus.PeerStatus each : group.status().peers()) {
+        if (each.peer() != peer) continue;
+        if (each.active()) heardNanos = nowNanos;
+        return each.matched() >= index || nowNanos - heardNanos > PATIENCE_NANOS;
+      }
       return true;
     }
   }
@@ -165,12 +185,14 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
   /** Now and then: who does not lead any more need not send. */
   public void tick() {
     if (!landings.isEmpty()) landings.removeIf(landing -> landing.isOver(place.loop().nanoTime()));
-    if (sender.underWay() == 0) return;
-    for (RaftGroup group : groups.all()) if (!group.leads()) sender.cancelRegion(group.id());
+    if (sender.underWay() > 0) sender.cancelRegions(id -> groups.group(id) != null && !groups.group(id).leads());
   }
 
   /** Before the store stops. */
-  public void stop() { sender.cancelAll(); }
+  public void stop() {
+    sender.cancelAll();
+    receiver.stop();
+  }
 
   /** Snapshots that are being sent or received, or wait for that. */
   public int underWay() {
@@ -257,6 +279,7 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
           need.atLeast());
       SnapshotTask task = new SnapshotTask(group.id(), need.term(), group.peer(), store, need.peer(), need.atLeast(),
           source);
+      long beganNanos = place.loop().nanoTime();
       sender.send(task, outcome -> {
         LOG.info("group {}: snapshot for peer {}: {}", group.id(), need.peer(), outcome.text());
         count(group.id(), switch (outcome) {
@@ -266,7 +289,7 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
         });
         if (outcome instanceof SendOutcome.Damaged(EngineFailure evidence)) groups.broke(group, evidence);
         if (outcome instanceof SendOutcome.Sent(SnapshotId snapshot))
-          arrived(group, need.peer(), snapshot.last().index());
+          arrived(group, need.peer(), snapshot.last().index(), beganNanos);
         else group.snapshotSent(need.peer(), false);
       });
     }
@@ -275,8 +298,10 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
     public void restore(RaftGroup group, SnapshotMark mark, RestoreListener done) {
       sender.cancelRegion(group.id());
       SnapshotId id = new SnapshotId(group.id(), mark.last());
-      Runnable restore = () -> replica.suspend(() -> receiver.restore(id, outcome -> ended(id, outcome, done)));
       Optional<RegionPoint> point = receiver.point(id);
+      Region own = bounds.of(group.id());
+      boolean isNew = group.isEmpty() && own != null && point.isPresent() && own.range().contains(point.get().range());
+      Runnable restore = () -> replica.suspend(() -> receiver.restore(id, isNew, outcome -> ended(id, outcome, done)));
       if (point.isEmpty()) {
         restore.run();
         return;
@@ -292,8 +317,8 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
       ended(id, new RestoreOutcome.Unchanged("other replicas of this store have some of its range"), done);
     }
 
-    private void arrived(RaftGroup group, long peer, long index) {
-      landings.add(new PendingInstall(group, peer, index, place.loop().nanoTime()));
+    private void arrived(RaftGroup group, long peer, long index, long beganNanos) {
+      landings.add(new PendingInstall(group, peer, index, beganNanos, place.loop().nanoTime()));
       group.snapshotArrived(peer, index);
     }
 

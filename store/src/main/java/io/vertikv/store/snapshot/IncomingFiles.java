@@ -13,32 +13,41 @@ import java.util.zip.CRC32C;
  * is right. Used by one worker at a time; {@link #discard} ends it at any point.
  */
 final class IncomingFiles {
+  /** A whole file that reaches the disk at once would delay the syncs of the Raft log. */
+  private static final long SYNCED_BYTES = 4 << 20;
+
   private final SnapshotStore store;
   private final SnapshotManifest manifest;
   private final Bytes manifestBytes;
+  private final long freeBytesMin;
   private final CRC32C crc = new CRC32C();
   private SnapshotFolder folder;
   private SnapshotFile file;
   private Position position = new Position(0, 0);
+  private long missingBytes;
   private boolean ready;
 
   /** Where the next byte belongs: a file by its place in the manifest, or behind the last one, and an offset. */
   record Position(int file, long offset) {}
 
-  IncomingFiles(SnapshotStore store, SnapshotManifest manifest, Bytes manifestBytes) {
+  IncomingFiles(SnapshotStore store, SnapshotManifest manifest, Bytes manifestBytes, long freeBytesMin) {
+    this.freeBytesMin = freeBytesMin;
+    missingBytes = manifest.bytes();
     this.store = store;
     this.manifest = manifest;
     this.manifestBytes = manifestBytes;
   }
 
   /** False when the disk has no room for it. */
-  boolean open(long freeBytesMin) throws IOException {
-    if (store.freeBytes() - manifest.bytes() < freeBytesMin) return false;
+  boolean open() throws IOException {
+    if (!hasRoom()) return false;
     store.dropIncoming(manifest.id());
     store.dropReady(manifest.id());
     folder = store.newIncoming(manifest.id());
     return true;
   }
+
+  private boolean hasRoom() throws IOException { return store.freeBytes() - missingBytes >= freeBytesMin; }
 
   Position position() { return position; }
 
@@ -48,11 +57,15 @@ final class IncomingFiles {
   boolean append(byte[] data) throws IOException {
     DataFile expected = manifest.files().get(position.file());
     if (file == null) {
+      // Clients and other transfers take room too.
+      if (!hasRoom()) throw new IOException("no room for the remaining " + missingBytes + " bytes");
       file = folder.create(expected.name());
       crc.reset();
     }
     file.write(ByteBuffer.wrap(data), position.offset());
     crc.update(data);
+    missingBytes -= data.length;
+    if (position.offset() / SYNCED_BYTES != (position.offset() + data.length) / SYNCED_BYTES) file.sync();
     position = new Position(position.file(), position.offset() + data.length);
     return position.offset() < expected.length() || close(expected);
   }

@@ -8,6 +8,8 @@ import io.vertikv.store.snapshot.SnapshotRequest.Chunk;
 import io.vertikv.store.snapshot.SnapshotRequest.Finish;
 import io.vertikv.store.snapshot.SnapshotRequest.Offer;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,12 +41,14 @@ final class IncomingSnapshot {
   private boolean working;
   private boolean dropped;
   private long heardNanos;
+  /** Used by one worker at a time; null until the restoration begins. */
+  private RegionRestore restore;
 
   IncomingSnapshot(SnapshotReceiver owner, Offer offer, SnapshotArrival arrival) {
     this.owner = owner;
     transfer = offer.transfer();
     this.arrival = arrival;
-    incoming = new IncomingFiles(owner.place.store(), arrival.manifest(), offer.manifest());
+    incoming = new IncomingFiles(owner.place.store(), arrival.manifest(), offer.manifest(), owner.config.freeBytesMin());
   }
 
   TransferId transfer() { return transfer; }
@@ -60,7 +64,7 @@ final class IncomingSnapshot {
   void open(Consumer<SnapshotAnswer> reply) {
     heard();
     watch();
-    work(reply, () -> incoming.open(owner.config.freeBytesMin()), room -> {
+    work(reply, () -> incoming.open(), room -> {
       if (room) {
         state = State.TAKING;
         reply.accept(next());
@@ -95,13 +99,25 @@ final class IncomingSnapshot {
     if (state == State.READY && !dropped) owner.place.host().arrived(arrival);
   }
 
-  void restore(Consumer<RestoreOutcome> done) {
+  /** @param isNew see {@link RegionRestore#begin} */
+  void restore(boolean isNew, Consumer<RestoreOutcome> done) {
     state = State.RESTORING;
     working = true;
-    owner.offLoop.run(this::restored, outcome -> {
-      if (outcome instanceof RestoreOutcome.Restored) owner.finished(transfer);
+    restoreWith(() -> beginRestore(isNew), done);
+  }
+
+  /** No worker is held while the engine's compactions catch up. If the store stops meanwhile, its next start does the rest. */
+  private void restoreWith(OffLoop.Job<Optional<RestoreOutcome>> step, Consumer<RestoreOutcome> done) {
+    owner.offLoop.run(step, outcome -> {
+      if (outcome.isEmpty()) {
+        owner.place.loop().schedule(owner.config.retryMillis(), () -> {
+          if (!owner.isStopped()) restoreWith(this::advanceRestore, done);
+        });
+        return;
+      }
+      if (outcome.get() instanceof RestoreOutcome.Restored) owner.finished(transfer);
       leave();
-      done.accept(outcome);
+      done.accept(outcome.get());
     }, failure -> {
       leave();
       done.accept(new RestoreOutcome.Halfway(failure.toString()));
@@ -140,9 +156,17 @@ final class IncomingSnapshot {
       return;
     }
     work(reply, () -> append(chunk), good -> {
-      if (good) reply.accept(next());
+      if (good) answerWithinRate(chunk.data().length(), reply);
       else refuse("checksum of " + arrival.manifest().files().get(chunk.file()).name(), reply);
     });
+  }
+
+  /** A sender has one chunk under way, so a late answer slows it. */
+  private void answerWithinRate(int bytes, Consumer<SnapshotAnswer> reply) {
+    SnapshotAnswer answer = next();
+    long waitMillis = TimeUnit.NANOSECONDS.toMillis(owner.budget.receiveRate.takeNanos(bytes, owner.nowNanos()));
+    if (waitMillis == 0) reply.accept(answer);
+    else owner.place.loop().schedule(waitMillis, () -> reply.accept(answer));
   }
 
   /** A damaged chunk is not taken, and the unchanged position asks for it again. */
@@ -162,17 +186,22 @@ final class IncomingSnapshot {
     });
   }
 
-  private RestoreOutcome restored() {
-    RegionRestore restore;
+  private Optional<RestoreOutcome> beginRestore(boolean isNew) {
     try {
       restore = RegionRestore.prepare(owner.place.engine(), owner.place.store(), transfer.snapshot());
     } catch (IOException | EngineFailure | MalformedBytes e) {
       deleteFiles();
-      return new RestoreOutcome.Unchanged(e.toString());
+      return Optional.of(new RestoreOutcome.Unchanged(e.toString()));
     }
-    restore.run();
+    restore.begin(isNew);
+    return advanceRestore();
+  }
+
+  /** Empty: the restoration has not ended. */
+  private Optional<RestoreOutcome> advanceRestore() {
+    if (!restore.advance()) return Optional.empty();
     deleteFiles();
-    return new RestoreOutcome.Restored(restore.manifest());
+    return Optional.of(new RestoreOutcome.Restored(restore.manifest()));
   }
 
   private SnapshotAnswer next() {

@@ -31,6 +31,9 @@ final class OutgoingFiles {
   private TableExport export;
   private RegionPoint point;
   private List<StateRecord> records;
+  /** The tables that the export has finished. */
+  private final List<DataFile> files = new ArrayList<>();
+  private long fileBytes;
   private SnapshotFile reading;
   private String readingName;
 
@@ -44,6 +47,9 @@ final class OutgoingFiles {
     state = engine.snapshot();
     point = source.describe(state);
     records = records();
+    long bytes = 0;
+    for (FamilyRange part : SnapshotManifest.inFiles(point)) bytes += engine.approximateBytes(part.family(), part.range());
+    requireRoom(bytes, store.freeBytes() - bytes);
     folderName = store.newOutgoing(point.id());
     folder = store.open(folderName);
     export = state.export(SnapshotManifest.inFiles(point), folder, config.tableBytesMax());
@@ -51,18 +57,28 @@ final class OutgoingFiles {
   }
 
   /** False when everything is in files. */
-  boolean advance() { return export.advance(config.sliceBytes()); }
-
-  /** Lets the engine's state go, and measures the files. */
-  SnapshotManifest seal() throws IOException {
+  boolean advance() throws IOException {
+    boolean more = export.advance(config.sliceBytes());
     List<TableFile> tables = export.tables();
-    release();
-    List<DataFile> files = new ArrayList<>();
-    for (TableFile table : tables) {
+    for (TableFile table : tables.subList(files.size(), tables.size())) {
       try (SnapshotFile file = folder.open(table.name())) {
         files.add(new DataFile(table.name(), table.family(), table.entries(), file.length(), FileChecksum.of(file)));
+        fileBytes += file.length();
       }
     }
+    if (more) requireRoom(fileBytes, store.freeBytes());
+    return more;
+  }
+
+  /** A store whose disk is nearly full must still send its regions away, so an export may always take half of the free space. */
+  private void requireRoom(long exportBytes, long bytesLeft) throws IOException {
+    if (bytesLeft < Math.min(exportBytes, config.freeBytesMin()))
+      throw new IOException("no room on this store's disk for an export of " + exportBytes + " bytes or more");
+  }
+
+  /** Lets the engine's state go. */
+  SnapshotManifest seal() {
+    release();
     return new SnapshotManifest(point, engine.tableFormat(), records, files);
   }
 

@@ -32,6 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 final class OutgoingSnapshot implements SnapshotSender.Handle {
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshot.class);
+  /** A busy receiver is waited for so many times as long as the export took, which would otherwise have to be repeated. */
+  private static final int BUSY_PATIENCE_FACTOR = 10;
 
   private final SnapshotSender owner;
   private final SnapshotTask task;
@@ -46,7 +48,11 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   private boolean working;
   private boolean offered;
   private SendOutcome outcome;
+  private long startedNanos;
+  private long exportNanos;
   private long progressNanos;
+  /** The receiver's last position. */
+  private SnapshotAnswer.Expect expected;
 
   OutgoingSnapshot(SnapshotSender owner, SnapshotTask task, Consumer<SendOutcome> done) {
     this.owner = owner;
@@ -64,6 +70,7 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
 
   void start() {
     started = true;
+    startedNanos = now();
     work(() -> outgoing.open(task.source()), this::opened);
   }
 
@@ -103,6 +110,7 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     manifestBytes = SnapshotManifestCodec.encode(made);
     transfer = new TransferId(made.id(), Crc.of(manifestBytes.array()));
     progressNanos = now();
+    exportNanos = progressNanos - startedNanos;
     offer();
   }
 
@@ -131,7 +139,7 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     switch (answer) {
       case SnapshotAnswer.Expect expect -> expected(expect, request);
       case SnapshotAnswer.Complete() -> end(new SendOutcome.Sent(manifest.id()));
-      case SnapshotAnswer.Busy() -> again("store " + task.toStore() + " is busy");
+      case SnapshotAnswer.Busy() -> again("store " + task.toStore() + " is busy", BUSY_PATIENCE_FACTOR * exportNanos);
       case SnapshotAnswer.Unknown() -> again("store " + task.toStore() + " has forgotten the transfer");
       case SnapshotAnswer.Refused refused -> failed("refused: " + refused.reason());
     }
@@ -144,7 +152,9 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
       again("a chunk arrived damaged");
       return;
     }
-    if (!(request instanceof SnapshotRequest.Offer)) progressNanos = now();
+    // The answer to a chunk may have been too late, and then the next offer shows the progress.
+    if (!(request instanceof SnapshotRequest.Offer) || expected == null || isBeyond(expect, expected)) progressNanos = now();
+    expected = expect;
     if (expect.file() == manifest.files().size()) {
       ask(new SnapshotRequest.Finish(transfer));
     } else if (isInside(expect)) {
@@ -152,6 +162,10 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     } else {
       failed("store " + task.toStore() + " expects byte " + expect.offset() + " of file " + expect.file());
     }
+  }
+
+  private static boolean isBeyond(SnapshotAnswer.Expect one, SnapshotAnswer.Expect other) {
+    return one.file() > other.file() || one.file() == other.file() && one.offset() > other.offset();
   }
 
   private boolean isInside(SnapshotAnswer.Expect expect) {
@@ -171,8 +185,10 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     return new SnapshotRequest.Chunk(transfer, number, offset, Crc.of(data), Bytes.of(data));
   }
 
-  private void again(String reason) {
-    if (now() - progressNanos > TimeUnit.MILLISECONDS.toNanos(owner.config.stallMillis())) failed(reason);
+  private void again(String reason) { again(reason, 0); }
+
+  private void again(String reason, long patienceNanos) {
+    if (now() - progressNanos > Math.max(patienceNanos, TimeUnit.MILLISECONDS.toNanos(owner.config.stallMillis()))) failed(reason);
     else timer = owner.place.loop().schedule(owner.config.retryMillis(), this::offer);
   }
 

@@ -1,49 +1,48 @@
 package io.vertikv.store.snapshot;
 
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
-import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
-import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.snapshot.SnapshotManifest.DataFile;
 import io.vertikv.store.snapshot.SnapshotManifest.StateRecord;
 import io.vertikv.store.snapshot.device.SnapshotFile;
 import io.vertikv.store.snapshot.device.SnapshotFolder;
 import java.io.IOException;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Replaces a region's data by that of a received snapshot. An engine ingests files into one family at a time, and without a
- * write-ahead log a batch is durable only when it was flushed; so the change is made of steps that can be done again:
+ * Replaces a region's data by that of a received snapshot. An engine ingests a few files of one family at a time, so the change is made of
+ * steps that can be done again:
  *
  * <pre>
  *   1 read all files back and compare checksums         nothing has changed
- *   2 one batch: marker in META, old data deleted       with the flush that begins the first ingestion the old state
- *                                                        is gone and the marker there, both or neither
- *   3 ingest family by family                           each durable at once
- *   4 one batch: the region's records, no marker; flush the new state is there, all of it
+ *   2 one batch: marker in META, old state deleted      durable: the old state is gone and the marker there, both or neither
+ *   3 ingest the files                                  each durable at once
+ *   4 one batch: the region's records, no marker        durable: the new state is there, all of it
  *   5 the caller deletes the files
  * </pre>
  *
- * A crash before the flush of step 2 leaves the old state, since a crash keeps a prefix of the batches. From there to the end
- * of step 4 it leaves the marker, and {@link SnapshotRecovery} begins again at step 1 before anybody looks at the
- * region: the files stay until step 5 and were synced before step 1. After step 4 only files are left over.
+ * A crash before the end of step 2 leaves the old state. From there to the end of step 4 it leaves the marker, and {@link SnapshotRecovery}
+ * begins again at step 1 before anybody looks at the region: the files stay until step 5 and were synced before step 1.
+ *
+ * <p>Step 2 flushes the engine if the replica had a state, since a crash must not keep the new state and lose what led to the old one,
+ * such as the split that made the region. A new replica needs no flush: its creation is durable, and {@link RegionErasure} has flushed
+ * after its range was last in use.
  *
  * <p>While this runs nobody may write or read the region: its entries that were committed before have been applied, its
- * exports are cancelled. Blocks.
+ * exports are cancelled. Blocks. After an {@link EngineFailure} from step 2 on the marker may be there, and the store must stop.
  */
 final class RegionRestore {
-  /** Higher than most keys, for finding the last one. */
-  static final byte[] HIGH_KEY = highKey();
-
   private final Engine engine;
   private final SnapshotFolder folder;
   private final SnapshotManifest manifest;
+  /** How many tables of each family are in the engine. */
+  private final Map<Family, Integer> ingested = new EnumMap<>(Family.class);
 
   private RegionRestore(Engine engine, SnapshotFolder folder, SnapshotManifest manifest) {
     this.engine = engine;
@@ -68,24 +67,32 @@ final class RegionRestore {
 
   SnapshotManifest manifest() { return manifest; }
 
-  /** Steps 2 to 4. When it throws an {@link EngineFailure} the marker may be there: the store must stop. */
-  void run() {
-    begin();
-    for (FamilyRange place : SnapshotManifest.inFiles(manifest.point())) {
-      List<String> tables = manifest.tables(place.family());
-      if (!tables.isEmpty()) engine.ingest(place, folder, tables);
+  /** Step 2. @param isNew the replica has never had a state, and no other replica has had keys of the snapshot's range since it was made */
+  void begin(boolean isNew) {
+    boolean flushes = !isNew || !RegionErasure.isEmpty(engine, SnapshotManifest.inFiles(manifest.point()));
+    EngineBatch batch = RegionErasure.deletion(engine, manifest.point().owned());
+    batch.put(Family.META, RestoreMarker.key(manifest.point().region()), RestoreMarker.value(manifest.point().last()));
+    if (flushes) {
+      engine.write(batch);
+      engine.flush();
+    } else {
+      engine.writeDurably(batch);
     }
-    finish();
   }
 
-  private void begin() {
-    EngineBatch batch = new EngineBatch();
-    batch.put(Family.META, RestoreMarker.key(manifest.point().region()), RestoreMarker.value(manifest.point().last()));
-    for (FamilyRange part : manifest.point().owned()) {
-      KeyRange held = held(engine, part);
-      if (held != null) batch.deleteRange(part.family(), held);
+  /** Steps 3 and 4. False: the engine takes no more files at the moment, so call again later. */
+  boolean advance() {
+    for (FamilyRange place : SnapshotManifest.inFiles(manifest.point())) {
+      List<String> tables = manifest.tables(place.family());
+      for (int done = ingested.getOrDefault(place.family(), 0); done < tables.size();) {
+        int taken = engine.ingest(place, folder, tables.subList(done, tables.size()));
+        if (taken == 0) return false;
+        done += taken;
+        ingested.put(place.family(), done);
+      }
     }
-    engine.write(batch);
+    finish();
+    return true;
   }
 
   private void finish() {
@@ -94,21 +101,7 @@ final class RegionRestore {
       batch.put(Family.META, record.key().array(), record.value().array());
     }
     batch.delete(Family.META, RestoreMarker.key(manifest.point().region()));
-    engine.write(batch);
-    engine.flush();
-  }
-
-  /** The range from its first key to just behind its last one; null when it is empty and nothing needs deleting. */
-  static KeyRange held(Engine engine, FamilyRange part) {
-    try (EngineCursor cursor = engine.cursor(part.family(), part.range(), ReadTier.DISK)) {
-      if (!cursor.next()) return null;
-      if (!part.range().unbounded()) return part.range();
-      byte[] last = cursor.key();
-      if (cursor.seekBack(HIGH_KEY)) last = cursor.key();
-      else cursor.seek(last);
-      while (cursor.next()) last = cursor.key();
-      return new KeyRange(part.range().start(), Arrays.copyOf(last, last.length + 1));
-    }
+    engine.writeDurably(batch);
   }
 
   private static void requireWhole(SnapshotFolder folder, DataFile expected) throws IOException {
@@ -118,11 +111,5 @@ final class RegionRestore {
       }
       if (FileChecksum.of(file) != expected.crc()) throw new MalformedBytes("checksum of " + expected.name());
     }
-  }
-
-  private static byte[] highKey() {
-    byte[] key = new byte[64];
-    Arrays.fill(key, (byte) 0xFF);
-    return key;
   }
 }

@@ -7,6 +7,7 @@ public final class SnapshotBudget {
   final SnapshotConfig config;
   final ByteRate exportRate;
   final ByteRate sendRate;
+  final ByteRate receiveRate;
   /** One entry for each snapshot that waits to be sent. */
   private final ArrayDeque<Runnable> waitingSends = new ArrayDeque<>();
   private int sends;
@@ -15,7 +16,8 @@ public final class SnapshotBudget {
   public SnapshotBudget(SnapshotConfig config) {
     this.config = config;
     exportRate = new ByteRate(config.exportBytesPerSecond());
-    sendRate = new ByteRate(config.sendBytesPerSecond());
+    sendRate = new ByteRate(config.transferBytesPerSecond());
+    receiveRate = new ByteRate(config.transferBytesPerSecond());
   }
 
   /** @param granted runs on any thread, in the order of the requests, and must not block; {@link #releaseSend} must follow */

@@ -29,10 +29,11 @@ public final class SnapshotReceiver {
   final Environment place;
   final SnapshotConfig config;
   final OffLoop offLoop;
-  private final SnapshotBudget budget;
+  final SnapshotBudget budget;
   private final Map<Long, IncomingSnapshot> byRegion = new LinkedHashMap<>();
   /** The last one that each region was restored from: its sender may not have heard of it. */
   private final Map<Long, TransferId> finished = new LinkedHashMap<>();
+  private boolean stopped;
 
   /** After {@link SnapshotRecovery}: nothing of earlier transfers is left. */
   public SnapshotReceiver(Environment place, SnapshotBudget budget) {
@@ -77,11 +78,12 @@ public final class SnapshotReceiver {
    * Replaces the region's data in the engine. Everything that was committed before must have been applied, nobody may
    * use the region meanwhile.
    *
+   * @param isNew the replica has never had a state, and its range contains the snapshot's
    * @param done hears the outcome exactly once, never within this call
    */
-  public void restore(SnapshotId snapshot, Consumer<RestoreOutcome> done) {
+  public void restore(SnapshotId snapshot, boolean isNew, Consumer<RestoreOutcome> done) {
     IncomingSnapshot known = byRegion.get(snapshot.region());
-    if (known != null && known.isReady(snapshot)) known.restore(done);
+    if (known != null && known.isReady(snapshot)) known.restore(isNew, done);
     else place.loop().execute(() -> done.accept(new RestoreOutcome.Unchanged("there is no " + snapshot)));
   }
 
@@ -96,6 +98,11 @@ public final class SnapshotReceiver {
     IncomingSnapshot known = byRegion.get(snapshot.region());
     if (known != null && known.transfer().snapshot().equals(snapshot)) known.drop();
   }
+
+  /** Before the store stops: a restoration that waits for the engine is left to the next start. */
+  public void stop() { stopped = true; }
+
+  boolean isStopped() { return stopped; }
 
   /** Transfers under way and snapshots that wait to be restored. */
   public int underWay() { return byRegion.size(); }

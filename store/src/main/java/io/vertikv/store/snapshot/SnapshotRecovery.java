@@ -29,7 +29,8 @@ public record SnapshotRecovery(List<SnapshotId> restored, List<Broken> broken) {
         broken.add(new Broken(id, e.toString()));
         continue;
       }
-      again.run();
+      again.begin(false);
+      while (!again.advance()) engine.awaitCompactions();
       restored.add(id);
     }
     store.sweep();

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * Makes snapshots of regions and sends them to other stores: a few at once, the others wait in line, all of them within the
@@ -48,9 +49,12 @@ public final class SnapshotSender {
   }
 
   /** Cancels whatever is being sent of the region: leadership was lost, or its data is about to be replaced. */
-  public void cancelRegion(long region) {
-    for (OutgoingSnapshot sending : new ArrayList<>(running)) if (sending.task().region() == region) sending.cancel();
-    for (OutgoingSnapshot sending : new ArrayList<>(waiting)) if (sending.task().region() == region) sending.cancel();
+  public void cancelRegion(long region) { cancelRegions(each -> each == region); }
+
+  /** The same for all regions that pass the test. */
+  public void cancelRegions(LongPredicate test) {
+    for (OutgoingSnapshot sending : new ArrayList<>(running)) if (test.test(sending.task().region())) sending.cancel();
+    for (OutgoingSnapshot sending : new ArrayList<>(waiting)) if (test.test(sending.task().region())) sending.cancel();
   }
 
   /**
@@ -72,10 +76,7 @@ public final class SnapshotSender {
   }
 
   /** Before the store stops; outcomes follow. */
-  public void cancelAll() {
-    for (OutgoingSnapshot sending : new ArrayList<>(running)) sending.cancel();
-    for (OutgoingSnapshot sending : new ArrayList<>(waiting)) sending.cancel();
-  }
+  public void cancelAll() { cancelRegions(_ -> true); }
 
   /** It was cancelled before its turn. */
   void leftWaiting(OutgoingSnapshot sending) { waiting.remove(sending); }

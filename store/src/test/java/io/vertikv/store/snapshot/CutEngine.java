@@ -1,5 +1,6 @@
 package io.vertikv.store.snapshot;
 
+import io.vertikv.proof.doubles.snapshot.PowerSwitch;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
@@ -44,11 +45,16 @@ record CutEngine(Engine engine, PowerSwitch power) implements Engine {
   public void examine(FamilyRange place, TableFolder from, List<String> tables) { engine.examine(place, from, tables); }
 
   @Override
-  public void ingest(FamilyRange place, TableFolder from, List<String> tables) {
+  public int ingest(FamilyRange place, TableFolder from, List<String> tables) {
     power.step();
-    engine.flush();
+    // As an engine whose compactions are behind.
+    return power.steps() % 3 == 0 ? 0 : engine.ingest(place, from, tables.subList(0, 1));
+  }
+
+  @Override
+  public void writeDurably(EngineBatch batch) {
     power.step();
-    engine.ingest(place, from, tables);
+    engine.writeDurably(batch);
   }
 
   @Override

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SnapshotBudgetTest {
-  private final SnapshotBudget twoAtOnce = new SnapshotBudget(SnapshotConfig.defaults());
+  private final SnapshotBudget twoAtOnce = new SnapshotBudget(SnapshotConfig.of(0, 2, 0));
 
   @Test
   void sendsOfAllLoopsTakeTurnsInTheOrderOfTheirRequests() {

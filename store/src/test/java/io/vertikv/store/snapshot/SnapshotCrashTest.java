@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.proof.doubles.snapshot.MemorySnapshots;
+import io.vertikv.proof.doubles.snapshot.PowerSwitch;
+import io.vertikv.proof.doubles.snapshot.PowerSwitch.PowerCut;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
-import io.vertikv.store.snapshot.PowerSwitch.PowerCut;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,6 +33,7 @@ class SnapshotCrashTest {
   @TempDir
   Path folder;
 
+  private boolean isNew;
   private MemoryEngine to;
   private MemorySnapshots toDisk;
   private Map<String, Bytes> oldRegion;
@@ -43,13 +46,15 @@ class SnapshotCrashTest {
     to = new MemoryEngine();
     toDisk = new MemorySnapshots(power, random);
     Regions.write(from, random, NEW, 60);
-    Regions.write(to, random, OLD, 30);
+    if (isNew) to.write(Regions.changes(random, 30, false));
+    else Regions.write(to, random, OLD, 30);
     to.flush();
     oldRegion = Regions.content(to, true);
     newRegion = Regions.content(from, true);
     neighbours = Regions.content(to, false);
     SnapshotPair pair = new SnapshotPair(SnapshotPair.small(), from, new MemorySnapshots(new PowerSwitch(), random),
         new CutEngine(to, power), toDisk);
+    pair.isNew = isNew;
     power.cutAfter(steps);
     pair.send(1);
     pair.loop.until(() -> !pair.outcomes.isEmpty());
@@ -58,8 +63,9 @@ class SnapshotCrashTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {1, 2, 3, 4})
   void aCrashAtAnyStepLeavesTheOldRegionOrTheNewOne(long seed) throws IOException {
+    isNew = seed % 2 == 0;
     boolean sawOld = false;
     boolean sawRedone = false;
     boolean died = true;
@@ -125,19 +131,21 @@ class SnapshotCrashTest {
     assertTrue(sawBroken);
   }
 
-  /** The same on RocksDB, whose crash is a close without a flush; every second step, since each costs a dozen syncs. */
-  @Test
+  /** The same on RocksDB, whose crash is a close without a flush; each step costs a dozen syncs. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("slow")
-  void theEngineOnDiskSurvivesACrashAtAnyStepOfARestoration() throws IOException {
+  void theEngineOnDiskSurvivesACrashAtAnyStepOfARestoration(boolean newReplica) throws IOException {
     Random random = new Random(9);
     DiskSnapshots toFiles = DiskSnapshots.open(folder.resolve("to"));
     RocksEngine engine = open();
     try (RocksEngine from = RocksEngine.open(folder.resolve("from"), config())) {
       int redone = 0;
       boolean died = true;
-      for (int steps = 0; died; steps += 2) {
+      for (int steps = 0; died; steps++) {
         Regions.write(engine, random, NEW + 2 * steps, 40);
         engine.flush();
+        if (newReplica) RegionErasure.run(engine, Regions.point(Regions.RANGE, 0).owned());
         Regions.write(from, random, NEW + 2 * steps + 1, 40);
         oldRegion = Regions.content(engine, true);
         newRegion = Regions.content(from, true);
@@ -145,6 +153,7 @@ class SnapshotCrashTest {
         PowerSwitch power = new PowerSwitch();
         SnapshotPair pair = new SnapshotPair(large(), from, DiskSnapshots.open(folder.resolve("out")),
             new CutEngine(engine, power), toFiles);
+        pair.isNew = newReplica;
         SnapshotId id = pair.sendWell();
         power.cutAfter(steps);
         died = !(pair.restore(id) instanceof RestoreOutcome.Restored);
@@ -167,7 +176,7 @@ class SnapshotCrashTest {
   private RocksEngine open() { return RocksEngine.open(folder.resolve("engine"), config()); }
 
   private static RocksConfig config() {
-    return new RocksConfig(8 << 20, 1 << 20, 256 << 10, 1024, 10, 1 << 20, 2, 64);
+    return new RocksConfig(8 << 20, 1 << 20, 256 << 10, 1024, 10, 1 << 20, 2, 64).withBlobs();
   }
 
   private static SnapshotConfig large() {

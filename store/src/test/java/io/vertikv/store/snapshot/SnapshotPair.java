@@ -25,6 +25,8 @@ final class SnapshotPair implements SnapshotHost, Transport {
   final List<SendOutcome> outcomes = new ArrayList<>();
   Wire wire = new Wire() {};
   String refusal;
+  /** The receiving replica has never had a state. */
+  boolean isNew;
 
   /** What happens to each message; the payload may be changed in place. */
   interface Wire {
@@ -38,6 +40,10 @@ final class SnapshotPair implements SnapshotHost, Transport {
   }
 
   SnapshotPair(SnapshotConfig config, Engine from, SnapshotDevice fromDisk, Engine to, SnapshotDevice toDisk) {
+    this(config, config, from, fromDisk, to, toDisk);
+  }
+
+  SnapshotPair(SnapshotConfig config, SnapshotConfig receiving, Engine from, SnapshotDevice fromDisk, Engine to, SnapshotDevice toDisk) {
     this.config = config;
     var workers = loop.workers(JOB_MILLIS);
     sender = new SnapshotSender(
@@ -45,7 +51,7 @@ final class SnapshotPair implements SnapshotHost, Transport {
         new SnapshotBudget(config));
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(loop, workers, to, new SnapshotStore(toDisk), this),
-        new SnapshotBudget(config));
+        new SnapshotBudget(receiving));
   }
 
   static SnapshotConfig small() {
@@ -70,7 +76,7 @@ final class SnapshotPair implements SnapshotHost, Transport {
 
   RestoreOutcome restore(SnapshotId id) {
     List<RestoreOutcome> done = new ArrayList<>();
-    receiver.restore(id, done::add);
+    receiver.restore(id, isNew, done::add);
     loop.until(() -> !done.isEmpty());
     return done.getFirst();
   }

@@ -2,11 +2,16 @@ package io.vertikv.store.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.proof.doubles.snapshot.MemorySnapshots;
+import io.vertikv.proof.doubles.snapshot.PowerSwitch;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.snapshot.SnapshotPair.Fate;
 import io.vertikv.store.snapshot.SnapshotPair.Wire;
 import java.util.ArrayList;
@@ -172,6 +177,74 @@ class SnapshotTransferTest {
     assertTrue(pair.outcomes.getFirst().toString().contains("no room for"), pair.outcomes.toString());
     pair.loop.runForMillis(100);
     assertNothingIsLeft(pair);
+  }
+
+  @Test
+  void aDiskThatFillsDuringTheTransferEndsIt() {
+    SnapshotPair pair = pair();
+    pair.wire = new Wire() {
+      @Override
+      public Fate request(SnapshotRequest request, byte[] payload) {
+        if (request instanceof SnapshotRequest.Chunk chunk && chunk.file() == 1) toDisk.freeBytes = 100;
+        return Fate.ARRIVES;
+      }
+    };
+    pair.send(1);
+    pair.loop.until(() -> !pair.outcomes.isEmpty());
+    assertTrue(pair.outcomes.getFirst().text().contains("no room for the remaining"), pair.outcomes.toString());
+    pair.loop.runForMillis(100);
+    assertNothingIsLeft(pair);
+  }
+
+  @Test
+  void anExportTakesAtMostHalfOfANearlyFullDisk() {
+    SnapshotPair pair = pair(new SnapshotConfig(700, 300, 100, 0, 0, 2, 2, 50, 10, 500, 2_000, 1 << 20));
+    fromDisk.freeBytes = 1 << 19;
+    pair.restore(pair.sendWell());
+    fromDisk.freeBytes = 1000;
+    pair.send(1);
+    pair.loop.until(() -> pair.outcomes.size() == 2);
+    assertTrue(pair.outcomes.getLast().text().contains("no room on this store's disk"), pair.outcomes.toString());
+    assertNothingIsLeft(pair);
+  }
+
+  /** In the second transfer no chunk is answered, and all of it takes many times the sender's patience. */
+  @Test
+  void aSlowReceiverKeepsItsRateAndTheSenderGoesOnWhileThereIsProgress() {
+    Regions.write(from, random, INDEX, 150);
+    SnapshotConfig slow = new SnapshotConfig(700, 300, 100, 0, 2_500, 2, 2, 50, 10, 500, 2_000, 0);
+    SnapshotPair pair = new SnapshotPair(SnapshotPair.small(), slow, from, fromDisk, to, toDisk);
+    pair.sendWell();
+    long millis = pair.loop.nanoTime() / 1_000_000;
+    assertTrue(millis > 0.8 * pair.arrivals.getFirst().manifest().bytes() / 2.5, millis + " ms");
+    pair.restore(pair.arrivals.getFirst().manifest().id());
+
+    from.write(Regions.applied(new EngineBatch(), INDEX + 1));
+    pair.wire = new Wire() {
+      private boolean chunk;
+
+      @Override
+      public Fate request(SnapshotRequest request, byte[] payload) {
+        chunk = request instanceof SnapshotRequest.Chunk;
+        return Fate.ARRIVES;
+      }
+
+      @Override
+      public Fate answer(SnapshotAnswer answer) { return chunk ? Fate.NOT_SENT : Fate.ARRIVES; }
+    };
+    assertEquals(INDEX + 1, pair.sendWell().last().index());
+  }
+
+  @Test
+  void aNewReplicaIsFilledWithoutAFlushAndKeepsItsStateInACrash() {
+    Regions.write(from, random, INDEX, 150);
+    byte[] unflushed = {'x'};
+    to.write(new EngineBatch().put(Family.WRITE, unflushed, unflushed));
+    SnapshotPair pair = new SnapshotPair(SnapshotPair.small(), from, fromDisk, to, toDisk);
+    pair.isNew = true;
+    pair.restore(pair.sendWell());
+    assertNull(to.get(Family.WRITE, unflushed, ReadTier.FLUSHED));
+    assertEquals(Regions.content(from, true), Regions.content(to.crash(random), true));
   }
 
   @Test

@@ -20,7 +20,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     DiagnosticsConfig watch,
     TlsConfig tls, StoreConfig store, AclConfig acl, ReplicationConfig replication, TracingConfig tracing,
     ConsoleConfig console, SqlConfig sql, SentinelConfig sentinel, UnixSocketConfig unixSocket,
-    EvictionConfig eviction, CheckSettings check, TikvConfig tikv, EngineConfig engine) {
+    EvictionConfig eviction, CheckSettings check, TikvConfig tikv, EngineConfig engine, SnapshotSettings snapshot) {
   /** Every setting there is, in the order of the reference file. */
   static final List<ConfigSection> ROOMS = List.of(
       new ConfigSection("", "The most common settings.", topLevel()),
@@ -41,6 +41,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
       new ConfigSection("disk", "Limits on disk space.", StorageConfig.DISK),
       new ConfigSection("log", "The Raft log, which is also the write-ahead log.", StorageConfig.LOG),
       new ConfigSection("engine", "RocksDB. The defaults follow the machine and the data.", EngineConfig.SETTINGS),
+      new ConfigSection("snapshot", "Copies of regions for new replicas, and for those that the log cannot catch up.",
+          SnapshotSettings.SETTINGS),
       new ConfigSection("region", "Backpressure and timeouts of regions.", RegionLimitsConfig.SETTINGS),
       new ConfigSection("check", "The consistency check of replicas.", CheckSettings.SETTINGS),
       new ConfigSection("gc", "Old versions.", CleaningConfig.GC),
@@ -140,7 +142,8 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
         CleaningConfig.from(values), DiagnosticsConfig.from(values), TlsConfig.from(values), StoreConfig.from(values),
         AclConfig.from(values), ReplicationConfig.from(values), TracingConfig.from(values), ConsoleConfig.from(values),
         SqlConfig.from(values), SentinelConfig.from(values), UnixSocketConfig.from(values),
-        EvictionConfig.from(values), CheckSettings.from(values), TikvConfig.from(values), EngineConfig.from(values));
+        EvictionConfig.from(values), CheckSettings.from(values), TikvConfig.from(values), EngineConfig.from(values),
+        SnapshotSettings.from(values));
   }
 
   private static List<Setting<?>> topLevel() {

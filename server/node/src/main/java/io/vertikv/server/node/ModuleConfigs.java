@@ -12,6 +12,7 @@ import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;
 import io.vertikv.store.raftlog.writer.SyncMode;
+import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.route.RouteConfig;
 import java.lang.management.ManagementFactory;
@@ -76,6 +77,11 @@ public final class ModuleConfigs {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         ? system.getMaxFileDescriptorCount()
         : RocksConfig.OPEN_FILES_MAX;
+  }
+
+  /** A snapshot must not take the disk to where writes are refused. */
+  public static SnapshotConfig snapshots(NodeConfig node) {
+    return SnapshotConfig.of(node.snapshot().bytesPerSecond(), node.snapshot().transfers(), 2 * node.storage().freeBytesMin());
   }
 
   public static RaftLogConfig log(NodeConfig node) {

@@ -19,6 +19,7 @@ import io.vertikv.server.config.ListenConfig;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.core.CoreConfig;
 import io.vertikv.server.core.CoreProbe;
+import io.vertikv.server.core.FileSnapshots;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
 import io.vertikv.server.core.SnapshotTransfer;
@@ -41,7 +42,6 @@ import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.snapshot.SnapshotBudget;
-import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.check.CheckConfig;
@@ -96,7 +96,7 @@ public final class StoreService implements Service {
   /** By loop; both are filled while the core is built. */
   private final Map<Loop, RegionMeters> regionMeters = new HashMap<>();
   private final Map<Loop, GroupSnapshots> snapshots = new HashMap<>();
-  private final SnapshotBudget snapshotBudget = new SnapshotBudget(SnapshotConfig.defaults());
+  private final SnapshotBudget snapshotBudget;
   private final NodeCore core;
   private final RegionHost host;
   private final StoreLeases leases;
@@ -118,6 +118,7 @@ public final class StoreService implements Service {
     this.context = context;
     this.member = member;
     this.disk = disk;
+    snapshotBudget = new SnapshotBudget(ModuleConfigs.snapshots(config));
     version = disk.clusterVersion(member.startsAlone(), isNew);
     wire = StoreWire.open(context, member, version, random.nextLong());
     loop = wire.home();

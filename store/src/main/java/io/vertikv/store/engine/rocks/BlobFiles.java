@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -25,9 +26,10 @@ import org.rocksdb.RocksDBException;
  * for its key. The records of a file are in the order of their keys. Any thread; calls block.
  *
  * <pre>
- * file     magic u32 | version u32 = 1 | 22 bytes | record* | footer                      little-endian; checksums are masked CRC-32C
+ * file     magic u32 | version u32 = 1 | family u32 | flags u8 | compression u8 | 16 zeros | record* | footer
  * record   key length u64 | value length u64 | 8 bytes | checksum of these u32 | checksum of key and value u32 | key | value
  * footer   28 bytes | checksum of these u32
+ *          little-endian; checksums are masked CRC-32C
  * </pre>
  */
 final class BlobFiles {
@@ -73,8 +75,7 @@ final class BlobFiles {
 
   /** The key of a damaged record may be damaged too, so the range reaches from the sound record before to the sound one after. */
   private static Optional<KeyRange> damagedKeys(DataInputStream in, long fileBytes) throws IOException {
-    ByteBuffer first = read(in, FILE_HEADER_BYTES);
-    if (first.getInt() != MAGIC || first.getInt() != VERSION) return Optional.of(KeyRange.ALL);
+    if (!isSound(read(in, FILE_HEADER_BYTES))) return Optional.of(KeyRange.ALL);
     byte[] buffer = new byte[BUFFER_BYTES];
     byte[] lastSound = OPEN_END;
     KeyRange damaged = null;
@@ -99,6 +100,15 @@ final class BlobFiles {
     return hasChecksumAt(read(in, FOOTER_BYTES), FOOTER_BYTES - Integer.BYTES)
         ? Optional.ofNullable(damaged)
         : Optional.of(KeyRange.ALL);
+  }
+
+  /** A file's header has no checksum, and RocksDB reads no value if one of these fields is wrong. */
+  private static boolean isSound(ByteBuffer header) {
+    if (header.getInt() != MAGIC || header.getInt() != VERSION || header.getInt() != Family.WRITE.id()) return false;
+    if ((header.get() & 1) != 0) return false;
+    byte compression = header.get();
+    return (compression == CompressionType.LZ4_COMPRESSION.getValue() || compression == CompressionType.NO_COMPRESSION.getValue())
+        && header.getLong() == 0 && header.getLong() == 0;
   }
 
   private static ByteBuffer read(DataInputStream in, int count) throws IOException {

@@ -37,7 +37,8 @@ final class BlobFolder {
   long size(long number) {
     if (number < oldest()) return 0;
     if (sizes.size() == REMEMBERED_MAX) sizes.clear();
-    return sizes.computeIfAbsent(number,
-        _ -> folder.resolve(String.format(Locale.ROOT, "%06d.blob", number)).toFile().length());
+    return sizes.computeIfAbsent(number, _ -> path(number).toFile().length());
   }
+
+  Path path(long number) { return folder.resolve(String.format(Locale.ROOT, "%06d.blob", number)); }
 }

@@ -5,9 +5,11 @@ import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineStats;
 import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReclaimOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,10 @@ import org.rocksdb.RocksDBException;
  * One opening of the database, with everything that holds its handles. Its user stands in the engine's {@link Gate}.
  */
 final class RocksDatabase {
+  /** The readahead of all exports must fit into the operating system's cache, whose size is about that of the engine's. */
+  private static final int CACHE_PER_READAHEAD = 16;
+  private static final long READAHEAD_BYTES_MAX = 256 << 20;
+
   final RocksDB db;
   /** By {@link Family#ordinal}. */
   final List<ColumnFamilyHandle> families;
@@ -31,6 +37,9 @@ final class RocksDatabase {
   final RocksProperties properties;
   final WritePacer pacer;
   final VacatedRanges vacated;
+  final RocksIngestion ingestion;
+  final BlobRepair blobRepair;
+  final BlobReadahead readahead;
   final Map<Family, TableCatalog> catalogs = new EnumMap<>(Family.class);
   final RocksReclaimer reclaimer;
   final BlobFiles blobFiles;
@@ -53,11 +62,15 @@ final class RocksDatabase {
     RocksConfig config = options.config();
     for (Family family : Family.values())
       catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling()));
-    tuning = new RocksTuning(db, handle(Family.WRITE), config, options.blobs(), options::limitMemtables);
+    ingestion = new RocksIngestion(db, this::flush);
+    blobFiles = new BlobFiles(db, folder);
+    blobRepair = new BlobRepair(db, handle(Family.WRITE), folder, blobFiles);
+    readahead = new BlobReadahead(folder, options.sampling(), catalogs.get(Family.WRITE),
+        Math.min(config.cacheBytes() / CACHE_PER_READAHEAD, READAHEAD_BYTES_MAX));
+    tuning = new RocksTuning(db, handle(Family.WRITE), config, options.blobs(), options::limitMemtables, blobRepair::mayCollect);
     pacer = new WritePacer(db, families, config, options.background());
     vacated = new VacatedRanges(db, handle(Family.WRITE), catalogs.get(Family.WRITE));
     reclaimer = new RocksReclaimer(db, families, List.copyOf(catalogs.values()), tuning, freeBytes);
-    blobFiles = new BlobFiles(db, folder);
     pool = new IteratorPool(db, families);
     reads = RocksReads.ofNewest(db, families, pool, tombstones);
     reads.warmUp();
@@ -113,7 +126,10 @@ final class RocksDatabase {
     synchronized (reclaimer) {
       tuning.look(catalogs.get(Family.WRITE).recent(), freeBytes.getAsLong());
     }
-    if (!damagedAtTop.containsKey(Family.WRITE)) clearVacated();
+    if (!damagedAtTop.containsKey(Family.WRITE)) {
+      clearVacated();
+      blobRepair.look(this::compactWithoutBlobs);
+    }
     for (Map.Entry<Family, RocksTombstones> each : tombstones.entrySet()) {
       if (damagedAtTop.containsKey(each.getKey())) continue;
       boolean calm = each.getValue().isCalm();
@@ -146,6 +162,21 @@ final class RocksDatabase {
 
   void compact(Family family, KeyRange range) throws RocksDBException {
     db.compactRange(handle(family), range.start(), range.unbounded() ? null : range.end(), options.compaction());
+  }
+
+  /** The collection may have been suspended since the options were last fitted. */
+  private void compactWithoutBlobs(KeyRange range) throws RocksDBException {
+    synchronized (reclaimer) {
+      tuning.collectBlobs(0);
+    }
+    compact(Family.WRITE, range);
+  }
+
+  /** See {@link RocksEngine#dropTables}. RocksDB leaves level 0 alone. The damage may be in a blob file, which stays. */
+  void dropTables(FamilyRange place) throws RocksDBException {
+    if (db.getLongProperty(handle(place.family()), "rocksdb.num-blob-files") > 0) blobRepair.suspect();
+    KeyRange range = place.range();
+    db.deleteFilesInRanges(handle(place.family()), Arrays.asList(range.start(), range.unbounded() ? null : range.end()), false);
   }
 
   /** See {@link RocksEngine#damageIn}. */

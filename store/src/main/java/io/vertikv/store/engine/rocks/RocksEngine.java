@@ -22,15 +22,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
 
 /**
  * One RocksDB with all families of a store.
  *
- * <p>Durability: nothing is logged here. Memtables of all families are flushed atomically, so what a crash leaves is the
+ * <p>Durability: nothing is logged here but what {@link #writeDurably} gets.
+ * Memtables of all families are flushed atomically, so what a crash leaves is the
  * state at some batch boundary, and {@link ReadTier#FLUSHED} reads of META tell which.
  *
  * <p>Ownership: every native object has one owner and is freed in order: cursors and snapshots by their users, then
@@ -86,7 +89,7 @@ public final class RocksEngine implements Engine {
       throws RocksDBException {
     this.options = options;
     open = new RocksDatabase(folder, options, freeBytes);
-    health = new RocksHealth(listener, () -> open.db.write(options.probe(), options.nothing()));
+    health = new RocksHealth(listener, () -> open.db.write(options.probe(), options.nothing()), () -> open.blobRepair.suspect());
     if (!room) open.reclaimer.pick(true);
   }
 
@@ -113,16 +116,21 @@ public final class RocksEngine implements Engine {
   @Override
   public EngineSnapshot snapshot() {
     gate.enter();
-    return new RocksSnapshot(open.db, open.families, options, gate, open.tombstones);
+    return new RocksSnapshot(open.db, open.families, options, gate, open.tombstones, open.readahead);
   }
 
   @Override
-  public void write(EngineBatch batch) {
+  public void write(EngineBatch batch) { write(batch, options.write()); }
+
+  @Override
+  public void writeDurably(EngineBatch batch) { write(batch, options.durable()); }
+
+  private void write(EngineBatch batch, WriteOptions how) {
     if (batch.isEmpty()) return;
     insideOrStop("write", () -> {
       long newestTable = open.catalogs.get(Family.WRITE).newestTable();
       try (WriteBatch serialized = new WriteBatch(batch.serialized())) {
-        open.db.write(options.write(), serialized);
+        open.db.write(how, serialized);
       }
       open.properties.wrote(batch.count());
       for (KeyRange range : batch.vacated()) open.vacated.add(range, newestTable);
@@ -135,7 +143,10 @@ public final class RocksEngine implements Engine {
 
   @Override
   public void flush() {
-    insideOrStop("flush", () -> open.flush());
+    insideOrStop("flush", () -> {
+      open.ingestion.flushes();
+      open.flush();
+    });
   }
 
   @Override
@@ -151,13 +162,21 @@ public final class RocksEngine implements Engine {
   }
 
   @Override
-  public void ingest(FamilyRange place, TableFolder from, List<String> tables) {
-    flush();
+  public int ingest(FamilyRange place, TableFolder from, List<String> tables) {
+    AtomicInteger taken = new AtomicInteger();
     insideOrStop("ingest", () -> {
-      open.pool.dropIdle();
       synchronized (open.reclaimer) {
-        place(place.family(), place.range()).ingest(from, tables);
+        taken.set(open.ingestion.ingest(open.handle(place.family()), from, tables));
       }
+    });
+    return taken.get();
+  }
+
+  @Override
+  public void awaitCompactions() {
+    inside("await compactions", () -> {
+      open.db.pauseBackgroundWork();
+      open.db.continueBackgroundWork();
     });
   }
 
@@ -165,7 +184,7 @@ public final class RocksEngine implements Engine {
   public void dropTables(FamilyRange place) {
     inside("drop tables", () -> {
       open.pool.dropIdle();
-      place(place.family(), place.range()).dropTables();
+      open.dropTables(place);
     });
   }
 
@@ -188,7 +207,11 @@ public final class RocksEngine implements Engine {
 
   @Override
   public Optional<KeyRange> damagedKeysIn(EngineTable blobFile) {
-    return query("reading " + blobFile.name(), () -> open.blobFiles.damagedKeysIn(blobFile));
+    return query("reading " + blobFile.name(), () -> {
+      Optional<KeyRange> keys = open.blobFiles.damagedKeysIn(blobFile);
+      if (keys.isPresent()) open.blobRepair.suspect();
+      return keys;
+    });
   }
 
   @Override
@@ -202,17 +225,6 @@ public final class RocksEngine implements Engine {
         gate.close();
         throw health.failed(new EngineFailure(EngineFailure.Kind.IO, table.name() + " was not discarded", failure));
       }
-    });
-  }
-
-  /**
-   * Gives back the disk space of a range that has been deleted: drops the files that lie inside it and compacts the
-   * rest. While a snapshot is held, files are only compacted. Blocks, for long: workers only.
-   */
-  public void reclaim(Family family, KeyRange range) {
-    inside("reclaim", () -> {
-      open.pool.dropIdle();
-      place(family, range).clear();
     });
   }
 
@@ -310,10 +322,6 @@ public final class RocksEngine implements Engine {
     if (!freed.compareAndSet(false, true)) return;
     open.close();
     options.close();
-  }
-
-  private RocksPlace place(Family family, KeyRange range) {
-    return new RocksPlace(open.db, open.handle(family), options, range);
   }
 
   /** What fails here leaves the engine unable to go on, unless it is for want of room. */

@@ -34,6 +34,7 @@ final class RocksHealth {
 
   private final HealthListener listener;
   private final RocksCall probe;
+  private final Runnable damaged;
   /** Background errors that are known. */
   private final AtomicLong errors = new AtomicLong();
   /** Since the last failure for want of room. */
@@ -42,14 +43,19 @@ final class RocksHealth {
   private final AtomicLong lastVersion = new AtomicLong();
   private final AtomicReference<WriteStall> lastStall = new AtomicReference<>(WriteStall.NONE);
 
-  /** @param probe fails as any write would, and may not block */
-  RocksHealth(HealthListener listener, RocksCall probe) {
+  /**
+   * @param probe fails as any write would, and may not block
+   * @param damaged runs before the listener hears of a failure for damaged data
+   */
+  RocksHealth(HealthListener listener, RocksCall probe, Runnable damaged) {
+    this.damaged = damaged;
     this.listener = listener;
     this.probe = probe;
   }
 
   /** The first failure is told; what follows from it is not news. Returns the failure, to be thrown. */
   EngineFailure failed(EngineFailure failure) {
+    if (failure.kind() == EngineFailure.Kind.CORRUPTION) damaged.run();
     if (failed.compareAndSet(false, true)) listener.failed(failure);
     return failure;
   }

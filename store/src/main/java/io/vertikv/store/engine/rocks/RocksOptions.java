@@ -68,6 +68,7 @@ final class RocksOptions implements AutoCloseable {
   private final Options sampling;
   private final DBOptions database;
   private final WriteOptions write;
+  private final WriteOptions durable;
   private final List<ColumnFamilyDescriptor> families = new ArrayList<>();
   private final WriteOptions probe;
   private final WriteBatch nothing;
@@ -88,9 +89,10 @@ final class RocksOptions implements AutoCloseable {
     sampling = own(new Options().setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true)));
     files = own(files());
     database = databaseOptions();
-    // No write-ahead log: the Raft log is the log, and replay starts at the applied index of the last flush.
+    // Rows bypass the write-ahead log: the Raft log is the log, and replay starts at the applied index of the last flush.
     // Not setMemtableInsertHintPerBatch: RocksDB then shares one hint between rows and deleted ranges, which corrupts the memtable.
     write = own(new WriteOptions().setDisableWAL(true));
+    durable = own(new WriteOptions().setSync(true));
     for (Family family : Family.values()) {
       ColumnFamilyOptions settings = settings(family).setDisableAutoCompactions(!compacting);
       families.add(new ColumnFamilyDescriptor(family.label().getBytes(StandardCharsets.UTF_8), settings));
@@ -107,6 +109,9 @@ final class RocksOptions implements AutoCloseable {
   DBOptions database() { return database; }
 
   WriteOptions write() { return write; }
+
+  /** The only writes that go to RocksDB's own log. */
+  WriteOptions durable() { return durable; }
 
   /** Does not wait where writes are held back. */
   WriteOptions probe() { return probe; }
@@ -193,6 +198,8 @@ final class RocksOptions implements AutoCloseable {
     DBOptions options = own(new DBOptions()).setCreateIfMissing(true);
     // All families stand at one batch on disk: data and applied index never part.
     options.setAtomicFlush(true);
+    // Few batches are logged, and RocksDB would reserve a memtable's size on the disk for them.
+    options.setMaxTotalWalSize(4 * MIB);
     // A clean stop calls flush(); close alone must be quick and must not pretend.
     options.setAvoidFlushDuringShutdown(true);
     // For one writer, the plain insert into the memtable is cheaper than the concurrent one.

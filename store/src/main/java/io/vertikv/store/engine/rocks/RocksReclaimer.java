@@ -197,6 +197,7 @@ final class RocksReclaimer {
 
   /** If there is garbage, rewrites a table that refers to the oldest blob file. */
   private ReclaimOutcome blobStep(long roomBytes) throws RocksDBException {
+    if (!tuning.mayCollect()) return ReclaimOutcome.NOTHING;
     TableCatalog catalog = catalogs.get(Family.WRITE.ordinal());
     TableList tables = catalog.current();
     long garbageMin = Math.max(MIB, (long) (tables.blobFileBytes() * BlobCollection.STOP_SHARE_IF_SHORT));

@@ -22,13 +22,15 @@ final class RocksSnapshot implements EngineSnapshot {
   private final Snapshot snapshot;
   private final RocksReads reads;
   private final Gate engineGate;
+  private final BlobReadahead readahead;
   private final Gate gate = new Gate("snapshot");
   /** Null until the first {@link #scan}. */
   private RocksReads scans;
 
   /** Takes the caller's place in the engine's gate over. */
   RocksSnapshot(RocksDB db, List<ColumnFamilyHandle> families, RocksOptions options, Gate engineGate,
-      Map<Family, RocksTombstones> tombstones) {
+      Map<Family, RocksTombstones> tombstones, BlobReadahead readahead) {
+    this.readahead = readahead;
     this.db = db;
     this.families = families;
     this.options = options;
@@ -75,7 +77,7 @@ final class RocksSnapshot implements EngineSnapshot {
     try {
       engineGate.enter();
       RocksReads scan = RocksReads.ofScan(db, families, snapshot);
-      return new RocksExport(scan, engineGate, ranges, new RocksTables(options, into), tableBytesMax);
+      return new RocksExport(scan, engineGate, ranges, new RocksTables(options, into), tableBytesMax, readahead);
     } finally {
       gate.leave();
     }

@@ -17,6 +17,9 @@ import org.rocksdb.SstFileWriter;
 
 /** Writes sorted string tables of a family with the family's own settings, so that an ingested one is read like any other. */
 final class RocksTables implements SlicedExport.Tables {
+  /** A whole table that reaches the disk at once would delay the syncs of the Raft log. */
+  private static final long SYNCED_BYTES = 1 << 20;
+
   private final RocksOptions options;
   private final TableFolder folder;
 
@@ -72,7 +75,7 @@ final class RocksTables implements SlicedExport.Tables {
   }
 
   private static final class Table implements SlicedExport.Writer {
-    private final EnvOptions files = new EnvOptions();
+    private final EnvOptions files = new EnvOptions().setBytesPerSync(SYNCED_BYTES);
     private final SstFileWriter writer;
 
     Table(RocksOptions options, Family family) { writer = new SstFileWriter(files, options.table(family)); }

@@ -1,5 +1,6 @@
 package io.vertikv.store.engine.rocks;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.MutableColumnFamilyOptions;
@@ -31,13 +32,16 @@ final class RocksTuning {
   private final RocksConfig config;
   private final LongConsumer memtablesBytes;
   private final BlobCollection collection;
+  private final BooleanSupplier mayCollect;
   private Choice choice;
 
   /**
    * @param blobs whether the family was opened with blob files on
    * @param memtablesBytes sets the limit for all memtables together
    */
-  RocksTuning(RocksDB db, ColumnFamilyHandle family, RocksConfig config, boolean blobs, LongConsumer memtablesBytes) {
+  RocksTuning(RocksDB db, ColumnFamilyHandle family, RocksConfig config, boolean blobs, LongConsumer memtablesBytes,
+      BooleanSupplier mayCollect) {
+    this.mayCollect = mayCollect;
     this.db = db;
     this.family = family;
     this.config = config;
@@ -52,8 +56,11 @@ final class RocksTuning {
     boolean blobs = choice.blobs || wantsBlobs(tables.sums());
     if (blobs && !choice.blobs) LOG.info("the tables have outgrown the cache: large values go to blob files");
     take(new Choice(memtable, steady(choice.levelBytes, levelBytes(memtable, tables.sums())), blobs,
-        collection.share(tables, freeBytes, choice.collectedShare)));
+        mayCollect() ? collection.share(tables, freeBytes, choice.collectedShare) : 0));
   }
+
+  /** False while {@link BlobRepair} has suspended the collection. */
+  boolean mayCollect() { return mayCollect.getAsBoolean(); }
 
   /** On a full disk, for the compactions that {@link RocksReclaimer} picks. */
   void collectBlobs(double share) throws RocksDBException {

@@ -1,5 +1,5 @@
 /**
- * The engine on disk: RocksDB without a write-ahead log, behind {@link io.vertikv.store.engine.Engine}. Read
+ * The engine on disk: RocksDB, whose write-ahead log rows bypass, behind {@link io.vertikv.store.engine.Engine}. Read
  * {@link io.vertikv.store.engine.rocks.RocksEngine} (what it promises and who closes what), then
  * {@link io.vertikv.store.engine.rocks.RocksOptions} (every setting with its reason),
  * {@link io.vertikv.store.engine.rocks.RocksReads} and {@link io.vertikv.store.engine.rocks.RocksCursor} (the read

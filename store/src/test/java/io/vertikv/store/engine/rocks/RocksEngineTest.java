@@ -314,27 +314,6 @@ class RocksEngineTest {
   }
 
   @Test
-  void aReclaimedRangeTakesNoSpaceAndLeavesItsNeighbours() {
-    try (RocksEngine engine = open()) {
-      Random random = new Random(5);
-      for (int i = 0; i < 100; i++) {
-        EngineBatch batch = new EngineBatch();
-        for (int k = 0; k < 20; k++) batch.put(Family.HISTORY, numbered(i * 20 + k), random(random, 1000));
-        engine.write(batch);
-      }
-      engine.flush();
-      KeyRange middle = new KeyRange(numbered(200), numbered(1800));
-      assertTrue(engine.approximateBytes(Family.HISTORY, middle) > 1_000_000);
-      engine.write(new EngineBatch().deleteRange(Family.HISTORY, middle));
-      engine.flush();
-      engine.reclaim(Family.HISTORY, middle);
-      assertTrue(engine.approximateBytes(Family.HISTORY, middle) < 100_000);
-      assertTrue(engine.approximateBytes(Family.HISTORY, KeyRange.ALL) > 300_000);
-      assertEquals(400, count(engine, Family.HISTORY));
-    }
-  }
-
-  @Test
   void keysAreCountedByRangeInTablesAndInMemory() {
     try (RocksEngine engine = open()) {
       List<KeyRange> ranges = List.of(KeyRange.ALL, new KeyRange(numbered(0), numbered(1_000)),

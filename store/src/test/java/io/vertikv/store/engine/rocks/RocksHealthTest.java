@@ -27,7 +27,7 @@ class RocksHealthTest {
     public void failed(EngineFailure failure) { failures.add(failure); }
   }, () -> {
     if (refusal != null) throw new RocksDBException(refusal);
-  });
+  }, () -> {});
 
   private void look(long errors) {
     health.seen(new EngineStats(0, 0, 0, 0, 0, 0, 0, HealthListener.WriteStall.NONE, 0, 0, 0, errors, 0, 0, 0, 0,

@@ -22,6 +22,7 @@ class AimedRunTest {
       has missed a merge and was replaced, MERGES PARTITIONS
       resigns while it decides the merge of, MERGES LEADER_TRANSFERS
       needs a snapshot from after a split, REGIONS CRASHES PARTITIONS LEADER_TRANSFERS
+      completes an interrupted snapshot of, SNAPSHOT_FILES REPLICA_MOVES POWER_CUTS DIRECT_REQUESTS
       is cut off with a lease of, PARTITIONS FALSE_SUSPICIONS
       is asked about held ranges, RANGES REGIONS LEADER_TRANSFERS REORDERING
       is going to lose power in a joint append, SINGLE_NODE BANK POWER_CUTS

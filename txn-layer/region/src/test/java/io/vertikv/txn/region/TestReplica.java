@@ -253,7 +253,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
 
   @Override
   public void restore(RaftGroup into, SnapshotMark mark, RestoreListener done) {
-    region.suspend(() -> receiver.restore(new SnapshotId(into.id(), mark.last()), outcome -> {
+    region.suspend(() -> receiver.restore(new SnapshotId(into.id(), mark.last()), false, outcome -> {
       switch (outcome) {
         case RestoreOutcome.Restored restored -> all.loop.workers().execute(() -> restored(done));
         case RestoreOutcome.Unchanged unchanged -> {

@@ -31,8 +31,12 @@ public final class MemoryEngine implements Engine {
     boolean isCold(Family family, byte[] key);
   }
 
+  /** A batch that survives a crash out of order, and the number of unflushed states that lack it. */
+  private record Durable(EngineBatch batch, int statesBefore) {}
+
   private final ColdKeys cold;
   private final List<EngineState> unflushed = new ArrayList<>();
+  private final List<Durable> durable = new ArrayList<>();
   private volatile EngineState current;
   private volatile EngineState flushed;
   private volatile boolean closed;
@@ -75,10 +79,17 @@ public final class MemoryEngine implements Engine {
   }
 
   @Override
+  public void writeDurably(EngineBatch batch) {
+    durable.add(new Durable(new EngineBatch().append(batch), unflushed.size()));
+    write(batch);
+  }
+
+  @Override
   public void flush() {
     requireOpen();
     flushed = current;
     unflushed.clear();
+    durable.clear();
   }
 
   @Override
@@ -90,23 +101,25 @@ public final class MemoryEngine implements Engine {
   }
 
   @Override
-  public void ingest(FamilyRange place, TableFolder from, List<String> tables) {
-    flush();
+  public int ingest(FamilyRange place, TableFolder from, List<String> tables) {
     EngineBatch all = new EngineBatch();
     for (String table : tables) PlainTable.read(place, from, table, all);
-    write(all);
-    flush();
+    writeDurably(all);
+    return tables.size();
   }
 
   /**
-   * The engine as a restart would find it: some state between the last flush and now. This one is closed. The new one
+   * The engine as a restart would find it: some state between the last flush and now, with all durable batches.
+   * This one is closed. The new one
    * starts with all cold keys cold again.
    */
   public MemoryEngine crash(RandomGenerator random) {
     requireOpen();
     closed = true;
     int kept = random.nextInt(unflushed.size() + 1);
-    return new MemoryEngine(kept == 0 ? flushed : unflushed.get(kept - 1), cold.forgotten());
+    EngineState state = kept == 0 ? flushed : unflushed.get(kept - 1);
+    for (Durable each : durable) if (each.statesBefore >= kept) state = state.with(each.batch);
+    return new MemoryEngine(state, cold.forgotten());
   }
 
   /** An engine with the present state, all of it durable. */

@@ -2,15 +2,18 @@ package io.vertikv.proof.sim.fault;
 
 import io.vertikv.proof.sim.invariant.HeldRangesStay;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.FaultPoints;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.txn.region.merge.MergeState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -24,6 +27,9 @@ public final class AimedFaults {
   private static final int PARTS_PER_POWER_CUT = 4;
   /** The write and the sync of two batches. */
   private static final int CALLS_TO_CUT_MAX = 4;
+  /** Transfers have many more steps than ingestions. */
+  private static final int TRANSFER_STEPS_PER_CRASH = 60;
+  private static final int INGESTION_STEPS_PER_CRASH = 4;
   private static final int MERGES_PER_RESIGNATION = 3;
   private static final long LEASE_CUT_INTERVAL_NANOS_MAX = 400 * SimScheduler.MILLI;
   /** The sender gives up after a round. */
@@ -35,6 +41,8 @@ public final class AimedFaults {
   private final List<Runnable> aims = new ArrayList<>();
   private final Set<MergeState.Frozen> seenFreezes = new HashSet<>();
   private long nextLeaseCutNanos;
+  /** The store that is to crash after this step, and the part of a snapshot that it is in; null: none is. */
+  private Map.Entry<SimStore, String> snapshotVictim;
   private boolean gone;
 
   public AimedFaults(SimCluster cluster, HeldRangesStay heldRanges) {
@@ -52,6 +60,10 @@ public final class AimedFaults {
       aims.add(new HeldRangesTransfer(cluster, heldRanges)::look);
     if (has(SimFeature.PARTITIONS, SimFeature.FALSE_SUSPICIONS)) aims.add(this::isolateLeaseHolder);
     if (has(SimFeature.POWER_CUTS)) cluster.faultPoints().onJointAppend(this::cutPower);
+    if (has(SimFeature.SNAPSHOT_FILES, SimFeature.CRASHES)) {
+      cluster.faultPoints().onSnapshotStep(this::aimAtSnapshot);
+      aims.add(this::crashInSnapshot);
+    }
     if (has(SimFeature.REORDERING)) cluster.faultPoints().delayRequests(this::drawRequestDelayNanos);
   }
 
@@ -105,6 +117,22 @@ public final class AimedFaults {
     if (gone || random.nextBoolean()) return 0;
     cluster.trace().note(0, "delays a request to a key directory or for quiet regions", 0, 0);
     return random.nextLong(REQUEST_DELAY_NANOS_MAX);
+  }
+
+  private void aimAtSnapshot(long store, String part) {
+    int steps = part.equals(FaultPoints.INGESTION) ? INGESTION_STEPS_PER_CRASH : TRANSFER_STEPS_PER_CRASH;
+    if (gone || isolation.isActive() || cluster.store(store) == null || random.nextInt(steps) != 0) return;
+    snapshotVictim = Map.entry(cluster.store(store), part);
+  }
+
+  private void crashInSnapshot() {
+    if (snapshotVictim == null) return;
+    SimStore store = snapshotVictim.getKey();
+    if (cluster.store(store.id()) == store) {
+      store.trace("crashes in " + snapshotVictim.getValue(), 0, 0);
+      cluster.crash(cluster.node(store.id()), has(SimFeature.POWER_CUTS) && random.nextBoolean());
+    }
+    snapshotVictim = null;
   }
 
   private void cutPower(SimNode node) {

@@ -6,15 +6,20 @@ import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The places inside of the stores at which an aimed fault can strike. Nothing happens at a place until a fault sets it. */
 public final class FaultPoints {
+  /** A part of a snapshot. */
+  public static final String INGESTION = "an ingestion";
+
   private final SimScheduler time;
   /** By region. */
   private final Map<Long, Long> decisionsLateUntilNanos = new HashMap<>();
   private Consumer<SimNode> jointAppendListener = _ -> {};
+  private BiConsumer<Long, String> snapshotListener = (_, _) -> {};
   private LongSupplier requestDelayNanos = () -> 0;
 
   FaultPoints(SimScheduler time) { this.time = time; }
@@ -25,6 +30,13 @@ public final class FaultPoints {
   }
 
   void appendsJointly(SimNode node) { jointAppendListener.accept(node); }
+
+  /** The listener hears the id of a store that is in the middle of a snapshot, and of which part. */
+  public void onSnapshotStep(BiConsumer<Long, String> listener) {
+    snapshotListener = listener;
+  }
+
+  void snapshotStep(long store, String part) { snapshotListener.accept(store, part); }
 
   /** For so long, the commits and rollbacks of transactions over several regions do not reach this region. */
   public void delayDecisions(long region, long nanos) {

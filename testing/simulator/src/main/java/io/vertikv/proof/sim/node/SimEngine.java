@@ -33,6 +33,7 @@ public final class SimEngine implements Engine {
   private static final byte[] LIST = new byte[7];
   /** As {@code AppliedState} has it: behind a version and three numbers. */
   private static final int CLOCK_AT = 25;
+  private static final int INGESTIONS_PER_WAIT = 3;
   private static final KeyRange NOTHING = new KeyRange(new byte[1], new byte[1]);
 
   private final SimStore store;
@@ -128,6 +129,14 @@ public final class SimEngine implements Engine {
   }
 
   @Override
+  public void writeDurably(EngineBatch batch) {
+    skipsFlush = false;
+    engine.writeDurably(batch);
+    scope.written(store, batch);
+    changedRow.afterWrite();
+  }
+
+  @Override
   public void flush() {
     if (!skipsFlush) engine.flush();
     skipsFlush = false;
@@ -139,8 +148,13 @@ public final class SimEngine implements Engine {
   @Override
   public void examine(FamilyRange place, TableFolder from, List<String> tables) { engine.examine(place, from, tables); }
 
+  /** Compactions are often behind, so that other events come between the steps of a restoration. */
   @Override
-  public void ingest(FamilyRange place, TableFolder from, List<String> tables) { engine.ingest(place, from, tables); }
+  public int ingest(FamilyRange place, TableFolder from, List<String> tables) {
+    if (random.nextInt(INGESTIONS_PER_WAIT) != 0) return engine.ingest(place, from, tables.subList(0, 1 + random.nextInt(tables.size())));
+    store.cluster().faultPoints().snapshotStep(store.id(), FaultPoints.INGESTION);
+    return 0;
+  }
 
   @Override
   public void close() { engine.close(); }

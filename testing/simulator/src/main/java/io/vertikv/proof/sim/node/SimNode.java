@@ -2,11 +2,16 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
+import io.vertikv.proof.doubles.snapshot.MemorySnapshots;
+import io.vertikv.proof.doubles.snapshot.PowerSwitch;
 import io.vertikv.proof.sim.kernel.SimRefusal;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.health.Generations;
 import io.vertikv.store.health.RollbackCheck;
 import java.util.List;
@@ -21,6 +26,7 @@ public final class SimNode {
   private SimLogDevice device;
   private final SimAilments ailments;
   private MemoryEngine engine = new MemoryEngine();
+  private MemorySnapshots snapshots;
   private Generations generations = Generations.NONE;
   private SimStore store;
   private int incarnation;
@@ -36,8 +42,8 @@ public final class SimNode {
   private byte[] users = SharedUsers.none();
 
   /** What a snapshot of the machine's volume holds. */
-  public record Folder(SimLogDevice device, MemoryEngine engine, Generations generations) {
-    public Folder copy(RandomGenerator by) { return new Folder(device.copy(by), engine.copy(), generations); }
+  public record Folder(SimLogDevice device, MemoryEngine engine, MemorySnapshots snapshots, Generations generations) {
+    public Folder copy(RandomGenerator by) { return new Folder(device.copy(by), engine.copy(), snapshots.copy(by), generations); }
   }
 
   private record DamagedBit(long segment, long bit) {}
@@ -49,6 +55,7 @@ public final class SimNode {
     this.random = random;
     this.frontRandom = frontRandom;
     device = new SimLogDevice(random);
+    snapshots = new MemorySnapshots(new PowerSwitch(), random);
     ailments = new SimAilments(time);
   }
 
@@ -88,6 +95,13 @@ public final class SimNode {
 
   public MemoryEngine engine() { return engine; }
 
+  MemorySnapshots snapshots() { return snapshots; }
+
+  /** Whether the engine has neither the region's old state nor its new one, by the key of {@code RestoreMarker}. */
+  public boolean isRestoring(long region) {
+    return engine.get(Family.META, new ByteWriter().u8('s').u64(region).toByteArray(), ReadTier.DISK) != null;
+  }
+
   /** Null: it is down. */
   public SimStore store() {
     return store;
@@ -103,13 +117,14 @@ public final class SimNode {
     };
   }
 
-  public Folder copyFolder(RandomGenerator by) { return new Folder(device, engine, generations).copy(by); }
+  public Folder copyFolder(RandomGenerator by) { return new Folder(device, engine, snapshots, generations).copy(by); }
 
   /** While it is down. Returns the folder that it had. */
   public Folder swapFolder(Folder next) {
-    Folder last = new Folder(device, engine, generations);
+    Folder last = new Folder(device, engine, snapshots, generations);
     device = next.device();
     engine = next.engine();
+    snapshots = next.snapshots();
     generations = next.generations();
     olderCopy = generations.own() < last.generations().own();
     refuses = false;
@@ -208,6 +223,7 @@ public final class SimNode {
   public void crash(boolean power) {
     store.die();
     store = null;
+    if (power && !snapshots.names().isEmpty()) snapshots.restart();
     if (power) device.restart();
     else device.restartProcess();
     engine = engine.crash(random);

@@ -71,7 +71,7 @@ public final class SimReplicas {
     }
   }
 
-  private static void compact(Loop loop, RaftGroup group, long flushed, boolean pressed) {
-    loop.execute(() -> group.compact(flushed, Long.MAX_VALUE, pressed));
+  private void compact(Loop loop, RaftGroup group, long flushed, boolean pressed) {
+    loop.execute(() -> group.compact(flushed, store.transfers().cutLimit(loop, group.id()), pressed));
   }
 }

@@ -85,6 +85,7 @@ public final class SimStore {
   private final Map<Loop, SimTransport> transports = new HashMap<>();
   private final SimStorage storage;
   private final SimReplicas replicas = new SimReplicas(this);
+  private final SimTransfers transfers;
   private final SimProbe probe;
   private final NodeCore core;
   /** Null if the clients of this run call the regions directly. */
@@ -112,9 +113,10 @@ public final class SimStore {
     background = new PlacementLoop(loop, cluster.profile().backgroundSpeed());
     storage = new SimStorage(node, cluster, engine, loop, this::fail);
     front = cluster.profile().front() ? new SimFront(this, cluster, this::fail) : null;
+    transfers = new SimTransfers(this, node);
     probe = new SimProbe(this, cluster);
     core = new NodeCore(new NodePorts(membership(), cluster.programs().version(id()), storage, new Links(),
-        (at, groups, bounds) -> new SimSnapshots(this, at, replicas), node::frontRandom, () -> random, SimStore::stop,
+        transfers, node::frontRandom, () -> random, SimStore::stop,
         at -> RegionTimings.NONE, config(), probe));
     placement = core.placement() == null ? null : new SimPlacement(this, cluster, core);
     core.loops().all().forEach(each -> each.observeWith(cluster.costs()));
@@ -252,6 +254,8 @@ public final class SimStore {
 
   SimTransport transport(Loop at) { return transports.get(at); }
 
+  SimTransfers transfers() { return transfers; }
+
   SegmentedLog log() { return storage.log(); }
 
   public SimReplicas replicas() { return replicas; }
@@ -288,6 +292,7 @@ public final class SimStore {
       timestampLink.asked(fromStore, payload, answer);
       return;
     }
+    if (RequestKind.of(payload) == RequestKind.SNAPSHOT) transfers.asked(fromStore);
     int index = core.loops().loopOfRequest(payload);
     deliver(index, mailbox -> mailbox.asked(fromStore, payload, answer));
     if (blocked != null) blocked.asked(loops.get(index), fromStore);

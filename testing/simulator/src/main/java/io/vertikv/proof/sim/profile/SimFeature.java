@@ -28,6 +28,8 @@ public enum SimFeature {
   REPLICA_LOWERING(Kind.CLUSTER, 50, PLACEMENT),
   /** The replicas of each region are compared a few times a second. */
   CONSISTENCY_CHECKS(Kind.CLUSTER, 40, FRONT_END),
+  /** Snapshots travel in files and are ingested in steps, as on a server, instead of in one request. Only when it is asked for. */
+  SNAPSHOT_FILES(Kind.CLUSTER, 0),
   RETENTION(Kind.CLUSTER, 50),
   /** A front end answers short reads itself, as a server does. Without this feature, every read takes a region's queue. */
   DIRECT_READS(Kind.CLUSTER, 50, FRONT_END),
@@ -208,7 +210,7 @@ public enum SimFeature {
   /** False: it cannot act beside some other features, or acts after them, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
     return this != WRITE_FENCE && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
-        && this != REPLICA_LOWERING && this != AIMED_FAULTS
+        && this != REPLICA_LOWERING && this != AIMED_FAULTS && this != SNAPSHOT_FILES
         && this != CHANGED_ROWS && this != SERVICE_CHECK
         && !prerequisites.contains(SERVICE_CHECK) && !isOfCopies();
   }

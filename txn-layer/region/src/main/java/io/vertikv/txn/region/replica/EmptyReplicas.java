@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * ({@link RangeClaims}) as a new replica does; so what was found free by both stays free.
  *
  * <p><b>Crashes.</b> The range is erased first, whatever an older build may have left there. Descriptor and peer are one write,
- * and flushed before the answer: a start finds them and opens the replica, as empty as it was. Used on the home loop.
+ * and durable before the answer: a start finds them and opens the replica, as empty as it was. That needs no flush, because a range becomes
+ * free only by a durable write, of an erasure or of a snapshot. Used on the home loop.
  */
 public final class EmptyReplicas implements NewPeers.PeerFactory {
   private static final Logger LOG = LoggerFactory.getLogger(EmptyReplicas.class);
@@ -141,12 +142,11 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
     RaftGroup.Identity identity = new RaftGroup.Identity(region.id(), request.peer(), region.membership(),
         PeerAddresses.NONE);
     ReplicaFactory.Assignment assignment = replicaFactory.assign(region, identity);
-    ReplicaData.erase(shared.engine(), region.id(), region.range());
+    ReplicaData.eraseLeftovers(shared.engine(), region.id(), region.range());
     EngineBatch batch = new EngineBatch();
     request.record().put(region.id(), batch);
     ReplicaRecord.put(region.id(), request.peer(), batch);
-    shared.engine().write(batch);
-    shared.engine().flush();
+    shared.engine().writeDurably(batch);
     RegionHost.Hosted hosted = host.build(region, assignment, replicaFactory);
     hosted.loop().execute(() -> {
       LOG.info("region {} gets a replica here, peer {}: {}", region.id(), request.peer(), region.range());

@@ -31,20 +31,26 @@ public final class ReplicaData {
    * everything. Durable when it returns. Blocks.
    */
   static void erase(Engine engine, long region, KeyRange range) {
-    erase(engine, region, copied(region, range));
+    RegionErasure.run(engine, withLocalRecords(region, copied(region, range)));
+  }
+
+  /** Before a replica is made: the same, but without a flush if nothing is there. Blocks. */
+  static void eraseLeftovers(Engine engine, long region, KeyRange range) {
+    if (!RegionErasure.isEmpty(engine, withLocalRecords(region, copied(region, range)))) erase(engine, region, range);
   }
 
   /** Of a replica whose keys are another's. Durable when it returns. Blocks. */
   static void eraseRecords(Engine engine, long region) {
-    erase(engine, region, copied(region, KeyRange.ALL).stream().filter(part -> part.family() == Family.META).toList());
+    RegionErasure.run(engine,
+        withLocalRecords(region, copied(region, KeyRange.ALL).stream().filter(part -> part.family() == Family.META).toList()));
   }
 
-  private static void erase(Engine engine, long region, List<FamilyRange> copied) {
+  private static List<FamilyRange> withLocalRecords(long region, List<FamilyRange> copied) {
     List<FamilyRange> all = new ArrayList<>(copied);
     all.add(new FamilyRange(Family.META, ReplicaRecord.record(region)));
     all.add(new FamilyRange(Family.META, QuarantineRecord.record(region)));
     all.add(new FamilyRange(Family.META, LostPeers.record(region)));
-    RegionErasure.run(engine, all);
+    return all;
   }
 
   /** Before {@link #erase}, of what may be damaged: a compaction that reads it would end the process. Blocks. */

@@ -1,17 +1,16 @@
-package io.vertikv.server.store;
+package io.vertikv.server.core;
 
-import io.vertikv.server.core.SnapshotTransfer;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.snapshot.RegionSource;
 import java.util.function.Consumer;
 
 /** Transfers snapshots as files. */
-final class FileSnapshots implements SnapshotTransfer {
+public final class FileSnapshots implements SnapshotTransfer {
 
   private final GroupSnapshots snapshots;
 
-  FileSnapshots(GroupSnapshots snapshots) { this.snapshots = snapshots; }
+  public FileSnapshots(GroupSnapshots snapshots) { this.snapshots = snapshots; }
 
   @Override
   public SnapshotPort port(RegionSource source, GroupSnapshots.Replica replica) {

@@ -1,4 +1,4 @@
-package io.vertikv.store.snapshot;
+package io.vertikv.proof.doubles.snapshot;
 
 import io.vertikv.store.snapshot.device.SnapshotDevice;
 import io.vertikv.store.snapshot.device.SnapshotFile;
@@ -18,20 +18,20 @@ import java.util.random.RandomGenerator;
  * Folders on a disk that forgets: after a power cut an unsynced file has any prefix of its bytes or noise in them, an
  * unsynced entry of a folder is there or not, an unsynced creation, renaming or deletion of a folder has happened or not.
  */
-final class MemorySnapshots implements SnapshotDevice {
+public final class MemorySnapshots implements SnapshotDevice {
   private final PowerSwitch power;
   private final RandomGenerator random;
   private Map<String, Folder> folders = new TreeMap<>();
   private Map<String, Folder> durable = new TreeMap<>();
-  long freeBytes = Long.MAX_VALUE;
+  public long freeBytes = Long.MAX_VALUE;
 
-  MemorySnapshots(PowerSwitch power, RandomGenerator random) {
+  public MemorySnapshots(PowerSwitch power, RandomGenerator random) {
     this.power = power;
     this.random = random;
   }
 
   /** The power is back. */
-  void restart() {
+  public void restart() {
     Map<String, Folder> survivors = new TreeMap<>();
     for (Map<String, Folder> side : random.nextBoolean() ? List.of(folders, durable) : List.of(durable, folders)) {
       side.forEach((name, folder) -> {
@@ -48,10 +48,28 @@ final class MemorySnapshots implements SnapshotDevice {
     durable = new TreeMap<>(survivors);
   }
 
-  /** For looking and for damage. */
-  Folder folder(String name) { return folders.get(name); }
+  /** Another disk with the same files, all of them durable. */
+  public MemorySnapshots copy(RandomGenerator by) {
+    MemorySnapshots copy = new MemorySnapshots(new PowerSwitch(), by);
+    folders.forEach((name, folder) -> {
+      Folder same = copy.new Folder();
+      folder.files.forEach((file, bits) -> {
+        Bits written = copy.new Bits();
+        written.write(ByteBuffer.wrap(bits.bytes), 0);
+        written.sync();
+        same.files.put(file, written);
+      });
+      same.sync();
+      copy.folders.put(name, same);
+    });
+    copy.sync();
+    return copy;
+  }
 
-  List<String> names() { return List.copyOf(folders.keySet()); }
+  /** For looking and for damage. */
+  public Folder folder(String name) { return folders.get(name); }
+
+  public List<String> names() { return List.copyOf(folders.keySet()); }
 
   @Override
   public List<String> list() {
@@ -102,8 +120,8 @@ final class MemorySnapshots implements SnapshotDevice {
   @Override
   public long freeBytes() { return freeBytes; }
 
-  final class Folder implements SnapshotFolder {
-    final Map<String, Bits> files = new TreeMap<>();
+  public final class Folder implements SnapshotFolder {
+    public final Map<String, Bits> files = new TreeMap<>();
     private Map<String, Bits> durableFiles = new TreeMap<>();
 
     @Override
@@ -137,8 +155,8 @@ final class MemorySnapshots implements SnapshotDevice {
     }
   }
 
-  final class Bits implements SnapshotFile {
-    byte[] bytes = new byte[0];
+  public final class Bits implements SnapshotFile {
+    public byte[] bytes = new byte[0];
     private int synced;
 
     @Override

@@ -1,0 +1,108 @@
+package io.vertikv.store.engine.rocks;
+
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.TableFolder;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/**
+ * Adds finished tables to the database, so that they are rewritten as seldom as possible and writers do not wait for them.
+ *
+ * <p>RocksDB puts a table into the lowest level that has a gap for it and lies above all keys and deletions of its range. On a new store
+ * that is mostly the last level. Above deleted data it is level 0, so tables are taken only as fast as compactions empty that level.
+ *
+ * <p>While a snapshot is open, RocksDB hides a new table from it with a sequence number. It later rewrites each such table of the last
+ * level, only to clear that number, and moves all large values to blob files on the way. So a table is hidden only from the snapshots that
+ * may read its range, which are those from before the last explicit flush.
+ *
+ * <p>One thread at a time, except {@link #flushes}.
+ */
+final class RocksIngestion {
+  /** Leaves room for two flushes before writers are slowed. */
+  static final int LEVEL_0_FILES_MAX = WritePacer.LEVEL_0_FILES_SLOWED - 2;
+  private static final long DEBT_BYTES_MAX = WritePacer.DEBT_BYTES_SLOWED / 2;
+
+  private final RocksDB db;
+  private final RocksCall flush;
+  private final AtomicLong sequenceAtFlush = new AtomicLong(-1);
+  /** By family: the files of level 0 at the last attempt. */
+  private final Map<ColumnFamilyHandle, Integer> level0Files = new HashMap<>();
+
+  RocksIngestion(RocksDB db, RocksCall flush) {
+    this.db = db;
+    this.flush = flush;
+  }
+
+  /** The engine's user asks for a flush. Any thread. */
+  void flushes() {
+    sequenceAtFlush.accumulateAndGet(db.getLatestSequenceNumber(), Math::max);
+  }
+
+  /** See {@link io.vertikv.store.engine.Engine#ingest}. */
+  int ingest(ColumnFamilyHandle family, TableFolder from, List<String> tables) throws RocksDBException {
+    List<String> taken = tables.subList(0, Math.min(tables.size(), room(family)));
+    if (taken.isEmpty()) return 0;
+    try {
+      add(family, from, taken, false);
+    } catch (RocksDBException refused) {
+      if (refused.getStatus() == null || refused.getStatus().getCode() != Status.Code.InvalidArgument) throw refused;
+      // The range's deletion is still in a memtable. RocksDB would stop all writers for its own flush.
+      flush.run();
+      add(family, from, taken, true);
+    }
+    return taken.size();
+  }
+
+  /** How many tables the family takes now, if all of them went to level 0. */
+  private int room(ColumnFamilyHandle family) throws RocksDBException {
+    int files = Integer.parseInt(db.getProperty(family, "rocksdb.num-files-at-level0"));
+    Integer before = level0Files.put(family, files);
+    boolean indebted = db.getLongProperty(family, "rocksdb.estimate-pending-compaction-bytes") > DEBT_BYTES_MAX;
+    if (files < LEVEL_0_FILES_MAX && !indebted) return LEVEL_0_FILES_MAX - files;
+    // Writers may keep the level full for good, so each of its compactions admits one table. Without compactions, waiting is useless.
+    boolean compacted = before != null && files < before;
+    return compacted || db.getLongProperty("rocksdb.num-running-compactions") == 0 ? 1 : 0;
+  }
+
+  private void add(ColumnFamilyHandle family, TableFolder from, List<String> tables, boolean mayFlush) throws RocksDBException {
+    List<String> links = new ArrayList<>();
+    for (String table : tables) links.add(link(from.path(table)).toString());
+    try (IngestExternalFileOptions moving = new IngestExternalFileOptions()) {
+      moving.setMoveFiles(true).setWriteGlobalSeqno(false).setAllowBlockingFlush(mayFlush).setSnapshotConsistency(hasOldSnapshot());
+      db.ingestExternalFile(family, links, moving);
+    }
+  }
+
+  /** The oldest sequence number is 0 if the last snapshot is closed between the two calls, which only hides a table in vain. */
+  private boolean hasOldSnapshot() throws RocksDBException {
+    return db.getLongProperty("rocksdb.num-snapshots") > 0
+        && db.getLongProperty("rocksdb.oldest-snapshot-sequence") <= sequenceAtFlush.get();
+  }
+
+  /** RocksDB moves what it ingests; it gets a second name of the file, or a copy where there are no links. */
+  private static Path link(Path table) {
+    Path link = table.resolveSibling(table.getFileName() + ".link");
+    try {
+      Files.deleteIfExists(link);
+      try {
+        return Files.createLink(link, table);
+      } catch (FileSystemException | UnsupportedOperationException noLinks) {
+        return Files.copy(table, link);
+      }
+    } catch (IOException e) {
+      throw new EngineFailure(EngineFailure.Kind.IO, "ingest of " + table.getFileName() + ": " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.vertikv.store.engine.rocks;
+
+import static io.vertikv.store.engine.rocks.RandomRows.check;
+import static io.vertikv.store.engine.rocks.RandomRows.put;
+import static java.util.stream.IntStream.range;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.EngineSnapshot;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.FamilyRange;
+import io.vertikv.store.engine.TableExport;
+import io.vertikv.store.snapshot.RegionErasure;
+import io.vertikv.store.snapshot.device.DiskSnapshots;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Bytes change in the middle of a blob file that three regions share. */
+@Timeout(120)
+class BlobRepairTest {
+  private static final int MIB = 1 << 20;
+  private static final int ROWS = 900;
+  private static final int BYTES = 1000;
+  private static final FamilyRange MIDDLE = new FamilyRange(Family.WRITE, RandomRows.range(ROWS / 3, 2 * ROWS / 3));
+  private static final RocksConfig CONFIG = new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200).withBlobs();
+
+  @TempDir
+  Path folder;
+  @TempDir
+  Path snapshots;
+  private Path blobs;
+
+  @BeforeEach
+  void fill() throws IOException {
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      put(engine, range(0, ROWS), 0, BYTES);
+      engine.compact(Family.WRITE, KeyRange.ALL);
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      blobs = files.filter(file -> file.toString().endsWith(".blob")).findAny().orElseThrow();
+    }
+  }
+
+  private void damage(long at) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(blobs.toFile(), "rw")) {
+      file.seek(at);
+      int before = file.read();
+      file.seek(at);
+      file.write(~before);
+    }
+  }
+
+  /** Makes garbage in newer files, so that the oldest file is collected. */
+  private static void overwriteOthers(RocksEngine engine) {
+    for (int round = 0; round < 4; round++) {
+      put(engine, range(ROWS + round, 2 * ROWS), 0, BYTES);
+      engine.flush();
+    }
+    engine.compact(Family.WRITE, RandomRows.range(ROWS, 2 * ROWS));
+  }
+
+  private void collect(RocksEngine engine) {
+    while (Files.exists(blobs)) {
+      engine.compactDeleted();
+      engine.stats();
+      engine.flush();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 8, 12, 13, 20, 30, 500_000})
+  void damageThatTheScrubFindsSuspendsTheCollection(int offset) throws IOException {
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      assertTrue(engine.damagedKeysIn(engine.blobFiles().getFirst()).isEmpty());
+      assertFalse(Files.exists(folder.resolve(BlobRepair.SUSPECT_FILE)));
+      damage(offset);
+      assertTrue(engine.damagedKeysIn(engine.blobFiles().getFirst()).isPresent());
+      assertTrue(Files.exists(folder.resolve(BlobRepair.SUSPECT_FILE)));
+    }
+  }
+
+  @Test
+  void theReplicaIsErasedAndTheFileIsCollectedWithoutAFailure() throws IOException {
+    damage(Files.size(blobs) / 2);
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      try (EngineSnapshot state = engine.snapshot();
+          TableExport export = state.export(List.of(MIDDLE), DiskSnapshots.open(snapshots).create("out"), MIB)) {
+        assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, () -> export.advance(MIB)).kind());
+      }
+      engine.dropTables(MIDDLE);
+      RegionErasure.run(engine, List.of(MIDDLE));
+      overwriteOthers(engine);
+      collect(engine);
+      assertEquals(0, engine.stats().backgroundErrors());
+      check(engine, range(0, 2 * ROWS).filter(row -> row < ROWS / 3 || row >= 2 * ROWS / 3), 0, BYTES);
+    }
+  }
+
+  @Test
+  void aCollectionThatMeetsTheDamageFailsOnlyOnce() throws IOException {
+    damage(Files.size(blobs) / 2);
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      overwriteOthers(engine);
+      assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, () -> collect(engine)).kind());
+    }
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      for (int look = 0; look < 3; look++) {
+        engine.compactDeleted();
+        engine.awaitCompactions();
+      }
+      assertTrue(Files.exists(folder.resolve(BlobRepair.SUSPECT_FILE)));
+      put(engine, range(ROWS / 2 - 1, ROWS / 2 + 1), 0, BYTES);
+      collect(engine);
+      assertFalse(Files.exists(folder.resolve(BlobRepair.SUSPECT_FILE)));
+      assertEquals(0, engine.stats().backgroundErrors());
+      check(engine, range(0, 2 * ROWS), 0, BYTES);
+    }
+  }
+}

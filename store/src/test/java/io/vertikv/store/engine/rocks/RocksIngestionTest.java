@@ -1,0 +1,186 @@
+package io.vertikv.store.engine.rocks;
+
+import static io.vertikv.store.engine.rocks.RandomRows.check;
+import static io.vertikv.store.engine.rocks.RandomRows.key;
+import static io.vertikv.store.engine.rocks.RandomRows.put;
+import static java.util.stream.IntStream.range;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineSnapshot;
+import io.vertikv.store.engine.EngineTable;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.FamilyRange;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.engine.TableExport;
+import io.vertikv.store.engine.TableFile;
+import io.vertikv.store.engine.TableFolder;
+import io.vertikv.store.snapshot.RegionErasure;
+import io.vertikv.store.snapshot.device.DiskSnapshots;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class RocksIngestionTest {
+  private static final int MIB = 1 << 20;
+  private static final int REGIONS = 24;
+  private static final int ROWS = 1000;
+  private static final int BYTES = 1000;
+  private static final RocksConfig CONFIG = new RocksConfig(8 * MIB, MIB, MIB / 2, 4096, 10, MIB / 4, 2, 200).withBlobs();
+
+  @TempDir
+  Path folder;
+  private RocksEngine source;
+  private RocksEngine engine;
+  private int exports;
+
+  private record Exported(FamilyRange place, TableFolder folder, List<String> tables) {}
+
+  @BeforeEach
+  void open() {
+    source = RocksEngine.open(folder.resolve("source"), CONFIG);
+    engine = RocksEngine.open(folder.resolve("engine"), CONFIG);
+  }
+
+  @AfterEach
+  void close() {
+    source.close();
+    engine.close();
+  }
+
+  private static FamilyRange place(int region) {
+    return new FamilyRange(Family.WRITE, RandomRows.range(region * ROWS, (region + 1) * ROWS));
+  }
+
+  private Exported export(int region, int round, long tableBytes) throws IOException {
+    put(source, range(region * ROWS, (region + 1) * ROWS), round, BYTES);
+    TableFolder into = DiskSnapshots.open(folder.resolve("snapshots")).create("export" + ++exports);
+    try (EngineSnapshot state = source.snapshot(); TableExport export = state.export(List.of(place(region)), into, tableBytes)) {
+      assertFalse(export.advance(Long.MAX_VALUE));
+      return new Exported(place(region), into, export.tables().stream().map(TableFile::name).toList());
+    }
+  }
+
+  private void ingest(Exported region) {
+    for (int done = 0; done < region.tables.size();) {
+      int taken = engine.ingest(region.place, region.folder, region.tables.subList(done, region.tables.size()));
+      if (taken == 0) engine.awaitCompactions();
+      done += taken;
+      assertEquals(0, engine.stats().load().pressure(), "writers are slowed");
+    }
+  }
+
+  private List<String> tables() { return engine.tables(Family.WRITE).stream().map(EngineTable::name).sorted().toList(); }
+
+  /** The regions come in no order, and clients overwrite rows in all that have come. */
+  @Test
+  void aNewStoreWritesLittleBesidesWhatItReceives() throws IOException {
+    int[] regions = RandomRows.shuffled(REGIONS).toArray();
+    long clientBytes = 0;
+    for (int i = 0; i < REGIONS; i++) {
+      Exported region = export(regions[i], 0, MIB);
+      try (EngineSnapshot _ = engine.snapshot()) {
+        assertEquals(1, engine.ingest(region.place, region.folder, region.tables));
+      }
+      int come = i + 1;
+      put(engine, range(0, 200).map(row -> regions[row % come] * ROWS + row), 0, BYTES);
+      clientBytes += 200 * BYTES;
+      engine.awaitCompactions();
+    }
+    long written = engine.stats().load().backgroundBytes();
+    assertTrue(written - clientBytes <= REGIONS * ROWS * BYTES / 2, written + " bytes were written");
+    check(engine, range(0, REGIONS * ROWS), 0, BYTES);
+  }
+
+  @Test
+  void aTableGoesBelowItsNeighboursWithoutAFlushAndIsNotRewrittenAfterASnapshot() throws IOException {
+    put(engine, range(0, 1), 0, BYTES);
+    put(engine, range(9 * ROWS, 9 * ROWS + 1), 0, BYTES);
+    engine.flush();
+    put(engine, range(1, 2), 0, BYTES);
+    long written = engine.stats().load().backgroundBytes();
+    List<String> ingested;
+    try (EngineSnapshot _ = engine.snapshot()) {
+      ingest(export(3, 0, MIB / 4));
+      assertEquals(1, engine.stats().level0FilesMax());
+      assertEquals(written, engine.stats().load().backgroundBytes());
+      ingested = tables();
+      put(engine, range(2, 3), 0, BYTES);
+    }
+    engine.awaitCompactions();
+    assertEquals(ingested, tables());
+  }
+
+  @Test
+  void aSnapshotFromBeforeTheLastFlushDoesNotSeeTheTables() throws IOException {
+    try (EngineSnapshot held = engine.snapshot()) {
+      RegionErasure.run(engine, List.of(place(0)));
+      ingest(export(0, 0, MIB));
+      assertNull(held.get(Family.WRITE, key(0), ReadTier.DISK));
+    }
+    check(engine, range(0, ROWS), 0, BYTES);
+  }
+
+  @Test
+  void manyTablesAboveADeletionDoNotSlowWriters() throws IOException {
+    put(engine, range(0, ROWS), 0, BYTES);
+    RegionErasure.run(engine, List.of(place(0)));
+    Exported region = export(0, 1, 16_000);
+    assertTrue(region.tables.size() > WritePacer.LEVEL_0_FILES_SLOWEST);
+    ingest(region);
+    check(engine, range(0, ROWS), 1, BYTES);
+  }
+
+  @Test
+  void theOldTablesOfAnErasedRangeAreDroppedAndThoseIngestedThereStay() throws IOException {
+    for (int region = 0; region < 3; region++) ingest(export(region, 0, MIB / 2));
+    List<String> old = engine.tables(Family.WRITE).stream().filter(table -> table.overlaps(List.of(place(1)))).map(EngineTable::name)
+        .toList();
+    engine.compactDeleted();
+    RegionErasure.run(engine, List.of(place(1)));
+    ingest(export(1, 1, MIB / 2));
+    engine.compactDeleted();
+    assertEquals(List.of(), tables().stream().filter(old::contains).toList());
+    assertTrue(engine.stats().load().backgroundBytes() < ROWS * BYTES / 10);
+    for (int start = 0; start < 2; start++) {
+      for (int region = 0; region < 3; region++) check(engine, range(region * ROWS, (region + 1) * ROWS), region % 2, BYTES);
+      crash();
+    }
+  }
+
+  @Test
+  void aDurableBatchSurvivesACrashAloneAndDoesNotComeBackOverLaterOnes() {
+    byte[] first = {1};
+    byte[] second = {2};
+    engine.write(new EngineBatch().put(Family.WRITE, first, first));
+    engine.writeDurably(new EngineBatch().put(Family.META, first, first));
+    assertEquals(0, engine.stats().load().backgroundBytes());
+    crash();
+    assertNull(engine.get(Family.WRITE, first, ReadTier.DISK));
+    assertArrayEquals(first, engine.get(Family.META, first, ReadTier.DISK));
+
+    engine.writeDurably(new EngineBatch().put(Family.META, second, first).deleteRange(Family.WRITE, new KeyRange(first, second)));
+    engine.write(new EngineBatch().put(Family.META, second, second).put(Family.WRITE, first, second));
+    engine.flush();
+    crash();
+    assertArrayEquals(second, engine.get(Family.META, second, ReadTier.DISK));
+    assertArrayEquals(second, engine.get(Family.WRITE, first, ReadTier.DISK));
+  }
+
+  /** A close does not flush. */
+  private void crash() {
+    engine.close();
+    engine = RocksEngine.open(folder.resolve("engine"), CONFIG);
+  }
+}
