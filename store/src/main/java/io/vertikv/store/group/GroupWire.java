@@ -19,6 +19,7 @@ public final class GroupWire {
   private final Loop loop;
   private final Transport transport;
   private final ElectionLimiter elections = new ElectionLimiter();
+  private final RefusedEntries refused = new RefusedEntries();
   private final OtherStores stores;
   private final CatchUpBudget budget;
   private final BooleanSupplier announces;
@@ -40,6 +41,8 @@ public final class GroupWire {
   }
 
   ElectionLimiter elections() { return elections; }
+
+  RefusedEntries refused() { return refused; }
 
   OtherStores stores() { return stores; }
 

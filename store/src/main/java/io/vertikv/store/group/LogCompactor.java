@@ -53,6 +53,8 @@ public final class LogCompactor {
   /** Regions often come by the dozen, and one flush is for all. */
   private static final int CHECKS_PER_NEW_REGIONS = 10;
   static final int CHECKS_PER_FLUSH = 300;
+  /** Entries that are not flushed cannot be cut, so near the bound on entries they may take only this part of it. */
+  private static final int UNFLUSHED_ENTRIES_PART = 8;
 
   private final Engine engine;
   private final Executor workers;
@@ -72,6 +74,7 @@ public final class LogCompactor {
   private int checksSinceFlush;
   /** Of the check that is running: what had been appended at the last flush for the log's size. */
   private long appendedAtFlush;
+  private long entriesAtFlush;
   /** Of the check that is running: whether the last one has met a log with applied entries. */
   private boolean hasEntries;
 
@@ -128,10 +131,19 @@ public final class LogCompactor {
     // A flush does not shrink a log that is kept for peers, so only its growth asks for another.
     boolean grown = now.exhausted() || usage.appendedBytes() - appendedAtFlush > now.flushBytes();
     boolean tooLarge = grown && usage.liveBytes() > now.flushBytes();
-    boolean flushed = (flushIsDue() | tooLarge) && roomToFlush.getAsBoolean() && flushed();
-    if (flushed && tooLarge) appendedAtFlush = usage.appendedBytes();
+    boolean needsCut = tooLarge || hasTooManyEntries(usage, now);
+    boolean flushed = (flushIsDue() | needsCut) && roomToFlush.getAsBoolean() && flushed();
+    if (flushed && needsCut) {
+      appendedAtFlush = usage.appendedBytes();
+      entriesAtFlush = usage.appendedEntries();
+    }
     List<Replica> pressed = now.exhausted() && tooLarge ? all() : underPressure(new LogPressure(usage, now));
-    cut(new LinkedHashSet<>(pressed), flushed && tooLarge ? Integer.MAX_VALUE : REPLICAS_PER_CHECK);
+    cut(new LinkedHashSet<>(pressed), flushed && needsCut ? Integer.MAX_VALUE : REPLICAS_PER_CHECK);
+  }
+
+  private boolean hasTooManyEntries(LogUsage usage, LogBounds now) {
+    long part = now.entries() / UNFLUSHED_ENTRIES_PART;
+    return usage.liveEntries() > now.entries() - 2 * part && usage.appendedEntries() - entriesAtFlush > part;
   }
 
   private List<Replica> underPressure(LogPressure pressure) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /**
  * Passes a group's operations to the store's log, in order, and remembers what has to happen when each is durable. What
- * the log does not take now is offered again when the log has room, and at every tick; it stays little, because Raft bounds what is not committed.
+ * the log does not take now is offered again when the log has room, and at every tick; {@link RefusedEntries} bounds it.
  */
 final class LogFeed {
   /** What waits for an append to be durable. */
@@ -115,7 +115,7 @@ final class LogFeed {
       if (admission == LogAdmission.BUSY) awaitRoom();
       if (admission != LogAdmission.ACCEPTED) return;
       unacknowledged++;
-      refused.poll();
+      host.wire().refused().remove(refused.poll().payloadBytes());
     }
   }
 
@@ -130,6 +130,7 @@ final class LogFeed {
 
   private void enqueue(LogOperation operation) {
     refused.add(operation);
+    host.wire().refused().add(operation.payloadBytes());
     retry();
   }
 }

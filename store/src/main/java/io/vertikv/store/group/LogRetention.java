@@ -121,7 +121,8 @@ public final class LogRetention {
     long bytesMax = Math.max(host.limits().laggardBytesMin(), size == null ? 0 : size.bytes);
     if (upTo < removable && (pressed || log.bytes(Math.max(upTo, comparedAfter) + 1, removable + 1) > bytesMax)) {
       abandonedInTerm = node.term();
-      abandonments++;
+      // Without announcements a follower keeps its log on a guess, and the leader counts the peers that are behind.
+      if (node.isLeader() || host.wire().announces()) abandonments++;
       upTo = removable;
     }
     retained = upTo < removable

@@ -288,6 +288,8 @@ public final class RaftGroup implements AckTarget {
   public void step(long fromStore, RaftMessage message) {
     stir();
     if (awaitsSnapshot && message instanceof AppendRequest append && append.previous().index() == 0) return;
+    // Heartbeats are still answered, so the leader finds the loss and sends the entries again.
+    if (message instanceof AppendRequest append && !append.entries().isEmpty() && host.wire().refused().isFull()) return;
     peers.heard(message.from(), fromStore);
     node.step(message, host.loop().nanoTime());
     if (message instanceof AppendAccepted accepted && accepted.term() == node.term())

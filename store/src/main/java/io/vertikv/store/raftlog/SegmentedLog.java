@@ -52,6 +52,7 @@ public final class SegmentedLog implements AutoCloseable {
   private final LogReclaimer reclaimer;
   private long firstSegment;
   private long appendedBytes;
+  private long appendedEntries;
   /** The active segment's bytes below this survive a power cut. */
   private long synced;
   /** The active segment when the next one's space was set aside. */
@@ -195,7 +196,7 @@ public final class SegmentedLog implements AutoCloseable {
   }
 
   public LogUsage usage() {
-    return new LogUsage(segments.capacityBytes(), segments.liveBytes(), segments.liveRefs(), appendedBytes);
+    return new LogUsage(segments.capacityBytes(), segments.liveBytes(), segments.liveRefs(), appendedBytes, appendedEntries);
   }
 
   /** Above this size of its files, the log frees space even at the cost of rewriting many entries. Any thread. */
@@ -282,6 +283,7 @@ public final class SegmentedLog implements AutoCloseable {
     long body = encoder.append(append.group(), index.nextOrdinal(), state, first, entries, continued);
     index.append(entries, Segment.place(segments.active().sequence, body));
     appendedBytes += buffer.position() - body;
+    appendedEntries += entries.size();
     if (state != null) index.state(state, place);
     for (int i = 0; i < entries.size(); i++) {
       if (append.cached()) cache.added(index, entries.get(i));

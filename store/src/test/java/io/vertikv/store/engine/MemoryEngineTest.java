@@ -72,6 +72,21 @@ class MemoryEngineTest {
   }
 
   @Test
+  void onlyALargeValueCanBeColdWhenItsKeyIsNot() {
+    MemoryEngine engine = new MemoryEngine();
+    engine.write(new EngineBatch().put(Family.WRITE, new byte[]{1}, KEY).put(Family.WRITE, new byte[]{2}, new byte[1024]));
+    try (EngineCursor rows = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.MEMORY, _ -> {
+      throw NotInMemory.INSTANCE;
+    })) {
+      assertTrue(rows.next());
+      assertArrayEquals(KEY, rows.value());
+      assertTrue(rows.next());
+      assertThrows(NotInMemory.class, rows::value);
+      assertThrows(IllegalStateException.class, rows::key);
+    }
+  }
+
+  @Test
   void flushedReadsSkipWhatIsOnlyInMemory() {
     MemoryEngine engine = new MemoryEngine();
     engine.write(numbered(1));

@@ -10,6 +10,8 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.raftlog.Logs;
 import io.vertikv.store.raftlog.SegmentedLog;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +40,22 @@ class LogCompactorTest {
       keeper.check();
       assertEquals(Bytes.of(VALUE), Bytes.of(engine.get(Family.META, KEY, ReadTier.FLUSHED)),
           "a log that is kept for peers stays large, and is no reason for another flush");
+    }
+  }
+
+  @Test
+  void theEngineFlushesBeforeSmallEntriesReachTheirBound() {
+    try (MemoryEngine engine = new MemoryEngine()) {
+      LogCompactor keeper = new LogCompactor(engine, Runnable::run, log, () -> new LogBounds(1 << 20, 1 << 30, 80, 0, false), () -> true);
+      List<Integer> flushedAt = new ArrayList<>();
+      for (int index = 1; index <= 80; index++) {
+        Logs.writeEach(log, Logs.append(1, index, 1, "x"));
+        byte[] key = {(byte) index};
+        engine.write(new EngineBatch().put(Family.META, key, VALUE));
+        keeper.check();
+        if (engine.get(Family.META, key, ReadTier.FLUSHED) != null) flushedAt.add(index);
+      }
+      assertEquals(List.of(61, 72), flushedAt);
     }
   }
 

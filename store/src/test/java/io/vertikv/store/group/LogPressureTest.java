@@ -18,13 +18,13 @@ class LogPressureTest {
       "nearly up to date", new Retained(50, 1, 1000, true));
 
   private static List<String> cut(long fileBytes, long liveBytes, long entries) {
-    return new LogPressure(new LogUsage(fileBytes, liveBytes, entries, 0), BOUNDS)
+    return new LogPressure(new LogUsage(fileBytes, liveBytes, entries, 0, 0), BOUNDS)
         .toCut(List.copyOf(LOGS.keySet()), LOGS::get);
   }
 
   @Test
   void nothingIsCutBelowTheBounds() {
-    assertFalse(new LogPressure(new LogUsage(7000, 7000, 100, 0), BOUNDS).isPresent());
+    assertFalse(new LogPressure(new LogUsage(7000, 7000, 100, 0, 0), BOUNDS).isPresent());
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.AppendAccepted;
+import io.vertikv.raft.message.AppendRejected;
 import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.raft.message.Heartbeat;
 import io.vertikv.raft.message.HeartbeatReply;
@@ -327,6 +328,45 @@ class RaftGroupTest {
     group.tick();
     disk();
     assertEquals(4, log.group(GROUP).lastIndex());
+  }
+
+  @Test
+  void aFollowerWhoseLogIsFullHoldsABoundedAmountAndTakesTheRestLater() {
+    open(THREE);
+    step(12, new Heartbeat(2, 1, 0, 0, 4));
+    disk();
+    diskFull = true;
+    int fitting = 16;
+    EntryBytes large = new EntryBytes(Bytes.of(new byte[(int) (RefusedEntries.BYTES_MAX / fitting)]));
+    for (int index = 1; index <= 3 * fitting; index++) {
+      List<LogEntry> entries = List.of(new LogEntry(index, 1, EntryKind.COMMAND, large));
+      step(12, new AppendRequest(2, 1, new LogMark(index - 1, index == 1 ? 0 : 1), entries, 0, 5));
+    }
+    assertEquals(fitting, group.status().lastIndex());
+    sent.clear();
+    step(12, new Heartbeat(2, 1, 0, 0, 6));
+    assertInstanceOf(HeartbeatReply.class, message(0));
+    step(12, new AppendRequest(2, 1, new LogMark(3L * fitting, 1), List.of(), 0, 6));
+    assertTrue(sent.stream().anyMatch(each -> each instanceof GroupMessage to && to.message() instanceof AppendRejected),
+        "the leader's empty append finds the loss");
+    diskFull = false;
+    group.tick();
+    step(12, new AppendRequest(2, 1, new LogMark(fitting, 1), entries(fitting + 1), 0, 7));
+    assertEquals(fitting + 1, group.status().lastIndex());
+  }
+
+  @Test
+  void aFollowerThatHearsNoAnnouncementsCountsNoAbandonedPeer() {
+    announces = false;
+    open(THREE);
+    step(12, new AppendRequest(2, 1, LogMark.ZERO, entries(LongStream.rangeClosed(1, 100).toArray()), 100, 5));
+    disk();
+    for (int i = 0; i < 100; i++) {
+      lanes.run("apply");
+      loop.run();
+    }
+    assertEquals(101, firstAfterCut());
+    assertEquals(0, group.retention().abandonments());
   }
 
   @Test

@@ -46,7 +46,9 @@ final class RocksCursor implements EngineCursor {
   private byte[] passed;
   /** Null: see {@link #limitDeleted}. */
   private PerfContext counters;
+  /** The thread's count at the start of the present move. Other cursors of the thread raise it between two moves. */
   private long deletedBefore;
+  private long deleted;
 
   /** Takes the caller's place in the gate over. */
   RocksCursor(RocksReads reads, Family family, KeyRange range, ReadTier tier, Gate gate) throws RocksDBException {
@@ -63,6 +65,7 @@ final class RocksCursor implements EngineCursor {
   public boolean seek(byte[] target) {
     requireOpen();
     passed = target;
+    beginMove();
     iterator.seek(target);
     cameBackwards = false;
     return arrived(true);
@@ -72,6 +75,7 @@ final class RocksCursor implements EngineCursor {
   public boolean seekBack(byte[] target) {
     requireOpen();
     passed = target;
+    beginMove();
     iterator.seekForPrev(target);
     cameBackwards = bounded.isReusable();
     return arrived(false);
@@ -80,6 +84,7 @@ final class RocksCursor implements EngineCursor {
   @Override
   public boolean next() {
     requireOpen();
+    beginMove();
     switch (place) {
       case BEFORE_FIRST -> iterator.seekToFirst();
       case AT_ENTRY -> goOn();
@@ -94,6 +99,7 @@ final class RocksCursor implements EngineCursor {
   public boolean previous() {
     requireOpen();
     if (place != Place.AT_ENTRY) return false;
+    beginMove();
     iterator.prev();
     return arrived(false);
   }
@@ -101,13 +107,11 @@ final class RocksCursor implements EngineCursor {
   @Override
   public void limitDeleted() {
     counters = reads.counters();
-    deletedBefore = counters.getInternalDeleteSkippedCount();
+    deleted = 0;
   }
 
   @Override
-  public long deletedPassed() {
-    return counters == null ? 0 : counters.getInternalDeleteSkippedCount() - deletedBefore;
-  }
+  public long deletedPassed() { return deleted; }
 
   @Override
   public byte[] key() {
@@ -179,7 +183,12 @@ final class RocksCursor implements EngineCursor {
     }
   }
 
+  private void beginMove() {
+    if (counters != null) deletedBefore = counters.getInternalDeleteSkippedCount();
+  }
+
   private boolean arrived(boolean forward) {
+    if (counters != null) deleted += counters.getInternalDeleteSkippedCount() - deletedBefore;
     place = Place.NOWHERE;
     key = null;
     if (!iterator.isValid()) {
@@ -190,7 +199,7 @@ final class RocksCursor implements EngineCursor {
       key = readKey();
       if (!range.contains(key)) return false;
     }
-    if (deletedPassed() > RocksReads.SKIPPED_MAX) {
+    if (deleted > RocksReads.SKIPPED_MAX) {
       reads.gaveUp(family, new RocksTombstones.Obstacle(ahead(forward), forward));
       throw NotInMemory.TOMBSTONES;
     }

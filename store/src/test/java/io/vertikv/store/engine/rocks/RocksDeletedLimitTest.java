@@ -1,6 +1,8 @@
 package io.vertikv.store.engine.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
@@ -29,6 +31,24 @@ class RocksDeletedLimitTest {
       assertEquals(NotInMemory.TOMBSTONES, gaveUp);
     }
     return count;
+  }
+
+  @Test
+  void aCursorDoesNotCountWhatAnotherCursorOfItsThreadStepsOver(@TempDir Path folder) {
+    try (RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(256 << 20))) {
+      EngineBatch batch = new EngineBatch();
+      for (int i = 0; i < 3; i++) batch.put(Family.WRITE, key(i), key(i));
+      for (int i = 0; i < KEYS; i++) batch.put(Family.TTL, key(i), key(i)).delete(Family.TTL, key(i));
+      engine.write(batch.delete(Family.WRITE, key(1)));
+      try (EngineCursor page = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK_BOUNDED);
+          EngineCursor reminders = engine.cursor(Family.TTL, KeyRange.ALL, ReadTier.DISK)) {
+        page.limitDeleted();
+        assertTrue(page.next());
+        assertFalse(reminders.next());
+        assertTrue(page.next());
+        assertEquals(1, page.deletedPassed());
+      }
+    }
   }
 
   @Test

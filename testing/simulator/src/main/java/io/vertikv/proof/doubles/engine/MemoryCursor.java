@@ -6,6 +6,7 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /** A cursor over one tree. */
 final class MemoryCursor implements EngineCursor {
@@ -18,16 +19,18 @@ final class MemoryCursor implements EngineCursor {
   private final KeyRange range;
   private final ReadTier tier;
   private final ColdKeys cold;
+  private final Consumer<byte[]> loadBlob;
   private Place place = Place.BEFORE_FIRST;
   private SortedTree entry;
 
-  MemoryCursor(SortedTree tree, Family family, KeyRange range, ReadTier tier, ColdKeys cold) {
+  MemoryCursor(SortedTree tree, Family family, KeyRange range, ReadTier tier, ColdKeys cold, Consumer<byte[]> loadBlob) {
     if (tier == ReadTier.FLUSHED) throw new IllegalArgumentException("a cursor cannot skip memtables");
     this.tree = tree;
     this.family = family;
     this.range = range;
     this.tier = tier;
     this.cold = cold;
+    this.loadBlob = loadBlob;
   }
 
   @Override
@@ -64,7 +67,15 @@ final class MemoryCursor implements EngineCursor {
   public byte[] key() { return current().key().clone(); }
 
   @Override
-  public byte[] value() { return current().value().clone(); }
+  public byte[] value() {
+    if (isValueUnread()) {
+      // As in RocksDB, a cursor whose blob cannot be loaded stands nowhere.
+      place = Place.NOWHERE;
+      loadBlob.accept(entry.key().clone());
+      place = Place.AT_ENTRY;
+    }
+    return current().value().clone();
+  }
 
   /** As if blob files began at the lowest size that a node accepts. */
   @Override

@@ -15,6 +15,7 @@ import io.vertikv.store.engine.TableFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -59,9 +60,12 @@ public final class MemoryEngine implements Engine {
   }
 
   @Override
-  public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
+  public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) { return cursor(family, range, tier, _ -> {}); }
+
+  /** @param loadBlob gets the key of each large value that is asked for, and throws if that value is not in memory */
+  public EngineCursor cursor(Family family, KeyRange range, ReadTier tier, Consumer<byte[]> loadBlob) {
     requireOpen();
-    return new MemoryCursor(current.root(family), family, range, tier, cold);
+    return new MemoryCursor(current.root(family), family, range, tier, cold, loadBlob);
   }
 
   @Override
@@ -174,7 +178,7 @@ public final class MemoryEngine implements Engine {
     public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
       requireHeld();
       snapshotCursors.incrementAndGet();
-      return new MemoryCursor(state.root(family), family, range, tier, cold);
+      return new MemoryCursor(state.root(family), family, range, tier, cold, _ -> {});
     }
 
     @Override

@@ -103,7 +103,7 @@ public final class SimEngine implements Engine {
     boolean requests = family == Family.META && !range.unbounded() && range.start().length > 1;
     boolean hidden = requests && mutation == Mutation.REQUESTS_FORGOTTEN
         || isTransactions(family, range) && mutation == Mutation.HOLDS_FORGOTTEN;
-    return engine.cursor(family, hidden ? NOTHING : range, tier);
+    return engine.cursor(family, hidden ? NOTHING : range, tier, key -> touch(key, tier));
   }
 
   /** Reminders of those that are under way, as {@code TransactionRecord} has them. */

@@ -42,7 +42,7 @@ final class SplitCount {
   boolean advance() {
     if (stage == Stage.AWAITS_ENGINE && group.appliedIndex() >= unfollowedIndex) {
       stage = Stage.COUNTING;
-      parts.workers().execute(this::count);
+      parts.longWorkers().execute(this::count);
     }
     return stage == Stage.COUNTED;
   }

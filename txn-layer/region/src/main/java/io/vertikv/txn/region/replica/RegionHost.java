@@ -240,7 +240,8 @@ public final class RegionHost {
     Loop loop = guard.loop();
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
-        place.timestamps(), workers, coldReader(place.loop()), guard.workers(shared.clients().commands()),
+        place.timestamps(), workers, guard.workers(shared.longWorkers()), coldReader(place.loop()),
+        guard.workers(shared.clients().commands()),
         guard.workers(shared.clients().scripts()), timings, random, cache(place.loop()),
         handovers, work, holds, shared.version(), changes, format, counting),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
