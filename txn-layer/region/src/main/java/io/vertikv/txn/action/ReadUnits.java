@@ -42,6 +42,8 @@ public final class ReadUnits extends Action {
   private static final int CLOCK_RATE_MARGIN = 2;
   /** Far above the resolution of any clock. */
   private static final long CLOCK_RESOLUTION_NANOS = 1_000_000;
+  /** A page ends with the whole next key up to this length: a reader that misses just that key then gets a larger page. */
+  private static final int WHOLE_END_BYTES_MAX = 1 << 10;
   private static final byte[] NO_END = new byte[0];
   private static final int PRESENT = 1;
   private static final int ROWS = 2;
@@ -221,7 +223,7 @@ public final class ReadUnits extends Action {
     return new ReadMark(era, commitTs);
   }
 
-  /** Goes one row beyond what there is room for; returns the first key that was not read. */
+  /** Goes one row beyond what there is room for; returns where the next page begins. */
   private byte[] read(Tx tx, Wanted unit, long bytesMax, List<Row> rows) {
     if (unit.isOneRow()) {
       // A scan would need the engine, and open a cursor there.
@@ -232,7 +234,7 @@ public final class ReadUnits extends Action {
     long bytes = 0;
     try (Cursor cursor = tx.scan(new KeyRange(unit.from(), unit.end()), Direction.FORWARD)) {
       while (cursor.next()) {
-        if (bytes > bytesMax) return cursor.key();
+        if (bytes > bytesMax) return endOfPage(rows, cursor.key());
         Row row = new Row(cursor.key(), cursor.value());
         if (rows.isEmpty() && Arrays.equals(row.key(), unit.unit())) continue;
         rows.add(row);
@@ -240,6 +242,12 @@ public final class ReadUnits extends Action {
       }
     }
     return unit.end();
+  }
+
+  /** A long key is cut behind the first byte in which it differs from the last row's. In full it could double the outcome. */
+  private static byte[] endOfPage(List<Row> rows, byte[] nextKey) {
+    if (rows.isEmpty() || nextKey.length <= WHOLE_END_BYTES_MAX) return nextKey;
+    return Arrays.copyOf(nextKey, Arrays.mismatch(rows.getLast().key(), nextKey) + 1);
   }
 
   /** After a miss it tries all single rows, so that they are loaded together. One run for each would take quadratic time. */

@@ -54,7 +54,14 @@ public sealed interface RegionFailure {
   record Unknown(String reason) implements RegionFailure {}
 
   /** Not executed: a bound was hit (R10). */
-  record Busy(String reason) implements RegionFailure {}
+  record Busy(String reason) implements RegionFailure {
+    private static final String TOO_LONG = " bytes is too long to send between nodes";
+
+    public static Busy replyTooLong(int bytes) { return new Busy("the reply of " + bytes + TOO_LONG); }
+
+    /** True if waiting does not help. Only the reason travels between nodes, in all releases. */
+    public boolean isReplyTooLong() { return reason.endsWith(TOO_LONG); }
+  }
 
   /** Not executed: no room on disk for writes. */
   record DiskFull(String reason) implements RegionFailure {}

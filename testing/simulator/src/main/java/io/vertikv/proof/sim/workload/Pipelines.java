@@ -42,6 +42,13 @@ final class Pipelines extends ClientGroup {
         && clients.stream().allMatch(client -> client.open.isEmpty() && !client.model.builds());
   }
 
+  @Override
+  public String complaint() {
+    return clients.stream().filter(client -> !client.open.isEmpty() || client.model.builds()).findFirst()
+        .map(client -> "a client of store %d in database %d still waits for %.300s".formatted(client.home, client.db, client.open))
+        .orElse("a large set has not had its time to be collected");
+  }
+
   private final class Client extends ConnectedClient {
     private final int number;
     private final PipelineModel model = new PipelineModel(random.nextInt(LENGTHY) == 0);

@@ -272,8 +272,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     }
 
     private RegionFailure tooLong(int length) {
-      if (mode() == Mode.READ)
-        return new RegionFailure.Busy("the reply of " + length + " bytes is too long to send between nodes");
+      if (mode() == Mode.READ) return RegionFailure.Busy.replyTooLong(length);
       return new RegionFailure.Unknown(
           "it was done, but its reply of " + length + " bytes is too long to send between nodes");
     }

@@ -1,0 +1,56 @@
+package io.vertikv.txn.action;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.txn.MapTx;
+import io.vertikv.txn.TransactionId;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ReadUnitsTest {
+  private static final int LONG_KEY_BYTES = 32 << 10;
+  private static final byte[] UNIT = bytes("u");
+  private static final byte[] END = bytes("v");
+
+  private final MapTx tx = new MapTx();
+
+  private static byte[] bytes(String text) { return text.getBytes(StandardCharsets.US_ASCII); }
+
+  /** Stores the keys, reads them in pages of one row, and returns the length of the longest outcome. */
+  private int readInPages(List<String> keys) {
+    for (String key : keys) tx.data().put(bytes(key), new byte[0]);
+    List<String> read = new ArrayList<>();
+    int longest = 0;
+    for (byte[] from = UNIT; !Arrays.equals(from, END);) {
+      ReadUnits page = new ReadUnits(new TransactionId(1, 2), List.of(new ReadUnits.Wanted(UNIT, END, from, 1)));
+      page.run(tx);
+      ByteWriter outcome = new ByteWriter();
+      page.writeOutcome(outcome);
+      longest = Math.max(longest, outcome.toByteArray().length);
+      ReadUnits.Seen seen = page.seen().getFirst();
+      assertEquals(1, seen.rows().size());
+      assertTrue(seen.covered().contains(seen.rows().getFirst().key()));
+      read.add(new String(seen.rows().getFirst().key(), StandardCharsets.US_ASCII));
+      from = seen.covered().end();
+    }
+    assertEquals(keys, read);
+    return longest;
+  }
+
+  @Test
+  void aPageDoesNotCarryTheLongKeyOfTheNextRow() {
+    int longest = readInPages(Stream.of("ua", "uba", "ubb", "uc").map(start -> start + "-".repeat(LONG_KEY_BYTES)).toList());
+    assertTrue(longest < LONG_KEY_BYTES + 100, longest + " bytes");
+  }
+
+  @Test
+  void pagesPartKeysThatDifferOnlyAtTheirEnds() {
+    readInPages(Stream.of("", "a", "aaa", "b").map(end -> "u" + "-".repeat(LONG_KEY_BYTES) + end).toList());
+  }
+}
