@@ -173,4 +173,8 @@ public final class KeyEntry {
   public static int dueCounter(int db) {
     return 3 * db + 2;
   }
+
+  static int databaseOfCounter(int counter) {
+    return counter / 3;
+  }
 }

@@ -13,6 +13,12 @@ public final class RedisCounting implements KeyCounting {
   public KeyRange range() { return RedisKeys.chosenDatabases(); }
 
   @Override
+  public KeyRange rowsOf(int counter) { return RedisKeys.database(KeyEntry.databaseOfCounter(counter)); }
+
+  @Override
+  public boolean separatesCounters(byte[] bound) { return RedisKeys.isBetweenDatabases(bound); }
+
+  @Override
   public boolean isCounted(byte[] row) { return RedisKeys.isOfKey(row); }
 
   @Override

@@ -382,6 +382,9 @@ public final class RedisKeys {
     return new ByteReader(Arrays.copyOf(bound, SLOT_AT), 1, 2).u16();
   }
 
+  /** True if a bound within {@link #databases} cuts no database. */
+  static boolean isBetweenDatabases(byte[] bound) { return bound.length <= SLOT_AT; }
+
   public static int slotOf(byte[] bytes) { return new ByteReader(bytes, 3, 2).u16(); }
 
   /** Where the Redis key of this header lies in its slot, 0 to 2^32 - 1. */

@@ -59,7 +59,7 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
     this.progresses = progresses;
     loop = ports.links().background(owner.loop());
     StoreStorage storage = ports.storage();
-    splits = new SplitRunner(loop, storage.longWorkers(), storage.engine(), ports.config().units(), searching,
+    splits = new SplitRunner(loop, storage.splitWorkers(), storage.engine(), ports.config().units(), searching,
         this::reportOneKey);
     sizes = new RegionSizes(loop, storage.workers(), storage::sizes, splits::holdsOneKey, this::measured);
     reporter = new RegionReporter(loop, this, ports.version(), sender);

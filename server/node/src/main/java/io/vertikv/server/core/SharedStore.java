@@ -68,7 +68,8 @@ public final class SharedStore {
     ports.links().loops().forEach(storage::apply);
     host = new RegionHost(
         new RegionHost.Shared(engine, storage.log(), storage.writer(), storage::apply, storage.workers(),
-            storage.longWorkers(), storage.clientWorkers(), config.raft(), config.limits(), config.region(), ports.probe()::machine,
+            storage.longWorkers(), storage.splitWorkers(), storage.clientWorkers(),
+            config.raft(), config.limits(), config.region(), ports.probe()::machine,
             ports.probe().breakdown(quarantine), ports.version()),
         config.changeFormat(), config.units().counting());
   }

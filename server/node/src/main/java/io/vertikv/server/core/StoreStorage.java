@@ -52,8 +52,11 @@ public interface StoreStorage {
   /** For short jobs that others wait for, such as reads of the log and small records. */
   Executor workers();
 
-  /** For jobs that read or write much of a region: snapshots, checks, searches for a split, erasures. */
+  /** For jobs that read or write much of a region: snapshots, checks, erasures. */
   Executor longWorkers();
+
+  /** For what a split reads. A region grows until that is done, so it must not wait behind hours of snapshots. */
+  Executor splitWorkers();
 
   ClientWorkers clientWorkers();
 

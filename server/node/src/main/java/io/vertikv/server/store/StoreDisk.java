@@ -363,6 +363,9 @@ public final class StoreDisk implements StoreStorage {
   public Executor longWorkers() { return pools.longJobs(); }
 
   @Override
+  public Executor splitWorkers() { return pools.splits(); }
+
+  @Override
   public ClientWorkers clientWorkers() { return new ClientWorkers(pools.coldReads(), pools.commands(), scriptWorkers.oneRegion()); }
 
   @Override

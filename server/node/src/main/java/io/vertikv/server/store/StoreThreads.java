@@ -24,6 +24,7 @@ final class StoreThreads {
   private final Consumer<Throwable> fatal;
   private final ExecutorService shortJobs;
   private final ExecutorService longJobs;
+  private final ExecutorService splits;
   private final ExecutorService space;
   private final ExecutorService commands;
   private final ExecutorService readers;
@@ -37,6 +38,7 @@ final class StoreThreads {
     this.fatal = fatal;
     shortJobs = fixed("worker-", threads);
     longJobs = fixed("worker-long-", threads);
+    splits = fixed("worker-split-", threads);
     space = fixed("worker-space-", 1);
     commands = fixed("worker-cmd-", threads);
     // ColdReads limits these threads itself. Only a pool that was shut down rejects a task.
@@ -60,6 +62,8 @@ final class StoreThreads {
 
   Executor longJobs() { return longJobs; }
 
+  Executor splits() { return splits; }
+
   /** For giving back disk space, which may take minutes, and which a full disk needs whatever else runs. */
   Executor space() { return space; }
 
@@ -70,7 +74,7 @@ final class StoreThreads {
   /** Blocks. False: a task still runs after that time. */
   boolean close(int seconds) throws InterruptedException {
     coldReads.close();
-    List<ExecutorService> pools = List.of(readers, commands, longJobs, space, shortJobs);
+    List<ExecutorService> pools = List.of(readers, commands, longJobs, splits, space, shortJobs);
     pools.forEach(ExecutorService::shutdown);
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     for (ExecutorService pool : pools) {

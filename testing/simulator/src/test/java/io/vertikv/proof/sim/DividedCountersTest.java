@@ -3,6 +3,7 @@ package io.vertikv.proof.sim;
 import static io.vertikv.proof.sim.QuietCluster.SETTLING_MILLIS;
 import static io.vertikv.proof.sim.QuietCluster.STORES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.ledger.RegionCounters;
@@ -70,6 +71,21 @@ class DividedCountersTest {
     quiet.pass(SETTLING_MILLIS);
     assertEquals(3, regions().size());
     assertEquals(2 * KEYS + 1 + ROUNDS, assertDbsizeEqualsKeys());
+  }
+
+  @Test
+  void steadyFlushesOfAnotherDatabaseDoNotPreventASplit() {
+    fill();
+    List<String> flushes = IntStream.range(0, KEYS)
+        .mapToObj(round -> List.of("SELECT 1", "FLUSHDB", "SET plain" + round + " v", "SET due v EX 500")).flatMap(List::stream).toList();
+    List<QuietCluster.Pipeline> clients = List.of(quiet.send(1, flushes), quiet.send(2, flushes), quiet.send(3, flushes));
+    quiet.pass(5);
+    quiet.beginSplit(slots(4_000, 9_000));
+    quiet.runUntil(() -> regions().size() == 3);
+    assertFalse(clients.stream().allMatch(QuietCluster.Pipeline::isAnswered), "the flushes have ended before the split");
+    clients.forEach(QuietCluster.Pipeline::await);
+    quiet.pass(SETTLING_MILLIS);
+    assertEquals(2 * KEYS + 1, assertDbsizeEqualsKeys());
   }
 
   @Test

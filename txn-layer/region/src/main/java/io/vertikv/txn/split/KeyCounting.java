@@ -16,6 +16,12 @@ public interface KeyCounting {
   /** All counted rows lie in it. */
   KeyRange range();
 
+  /** All rows that add to the counter lie in it. */
+  KeyRange rowsOf(int counter);
+
+  /** Whether no counter has rows on both sides of this bound within the {@link #range}. */
+  boolean separatesCounters(byte[] bound);
+
   /** @param row any stored key */
   boolean isCounted(byte[] row);
 

@@ -111,7 +111,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this),
         new SnapshotBudget(SNAPSHOTS));
-    host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, this::work, this::work,
+    host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, this::work, this::work, this::work,
         new ClientWorkers(new ColdReads(engine, this::work, 4, all.loop::nanoTime), this::work, scriptJobs::add),
         TestReplicas.raft(), LIMITS, all.config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
         ClusterVersion.newest()), ChangeFormat.NOTHING);

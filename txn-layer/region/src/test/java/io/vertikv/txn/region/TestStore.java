@@ -89,7 +89,7 @@ public final class TestStore implements AutoCloseable {
     placementGroup = new RaftGroup(oracleHost, RaftGroup.Identity.alone(ORACLE, PEER),
         new RaftGroup.Machine(oracle, oracle, SnapshotPort.NONE, found.index()), log.group(ORACLE), new Random(1));
     oracle.bind(new PlacementRaft(placementGroup, loop));
-    RegionHost host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, workers, workers,
+    RegionHost host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, workers, workers, workers,
         new ClientWorkers(new ColdReads(engine, workers, 4, loop::nanoTime), workers, workers),
         RaftConfig.defaults(), GroupLimits.defaults(), config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
         ClusterVersion.newest()), ChangeFormat.NOTHING);

@@ -164,6 +164,9 @@ final class SimStorage implements StoreStorage {
   public Executor longWorkers() { return workers(); }
 
   @Override
+  public Executor splitWorkers() { return workers(); }
+
+  @Override
   public ClientWorkers clientWorkers() { return clientWorkers; }
 
   @Override

@@ -26,14 +26,15 @@ import java.util.TreeMap;
  *
  * <p>Two parts add up to the result. A worker counts the children's rows in a snapshot of the engine; it reads a value only if its row may
  * have a reminder. The apply thread follows the writes to those rows, from before the snapshot until the leader has stopped its intake,
- * and notes what each entry changes. The notes of entries that the snapshot includes are left out.
+ * and notes what each entry changes. The notes of entries that the snapshot includes are left out. A flush behind the snapshot
+ * voids what was counted and noted for its databases.
  */
 public final class CounterDivision {
   /** A seek behind a unit costs about as much as so many steps. */
   private static final int STEPS_MAX = 8;
   /** Of the filter of the rows with reminders. A collision costs the read of one value. */
   private static final int FILTER_BITS = 1 << 22;
-  /** Notes pile up only while the snapshot waits for a worker. */
+  /** Until the snapshot is taken, each entry that the engine lacks has notes of its own. */
   private static final int NOTES_MAX = 1 << 17;
   /** Stands for all entries behind the snapshot, and for the snapshot's index until that is known. */
   private static final long LATER = Long.MAX_VALUE;
@@ -50,6 +51,13 @@ public final class CounterDivision {
   private final List<SortedMap<Integer, Long>> counters = new ArrayList<>();
   /** Of the apply thread. */
   private final Map<Note, Long> notes = new HashMap<>();
+  /** The index of the last entry that has deleted each range. Of the apply thread. */
+  private final Map<KeyRange, Long> deletions = new HashMap<>();
+  /** The notes up to this index are dropped. Of the apply thread. */
+  private long droppedIndex;
+  /** The snapshot includes the entries up to this index, whenever it is taken. */
+  private volatile long includedIndex;
+  private volatile boolean countBegun;
   private volatile long snapshotIndex = LATER;
   /** Null while the division holds. */
   private volatile String failure;
@@ -76,8 +84,14 @@ public final class CounterDivision {
   /** Stops the work. Any thread. */
   public void fail(String reason) { failure = reason; }
 
+  /** The engine has the entries up to this index. So a count may wait for its worker through any number of writes. Any thread. */
+  public void engineHas(long index) {
+    if (!countBegun) includedIndex = index;
+  }
+
   /** On a worker, once the engine has all entries that the apply thread did not follow. Blocks. */
   public void countSnapshot(Engine engine) {
+    countBegun = true;
     try (EngineSnapshot snapshot = engine.snapshot()) {
       snapshotIndex = AppliedState.read(snapshot, region.id(), ReadTier.DISK).index;
       BitSet reminded = remindedRows(snapshot);
@@ -117,22 +131,45 @@ public final class CounterDivision {
 
   /** An entry changes a row; a null value is an absent row. On the apply thread. */
   void replaced(long index, byte[] row, byte[] before, byte[] after) {
+    dropIncludedNotes();
     long noted = index > snapshotIndex ? LATER : index;
     int child = childByStart.floorEntry(row).getValue();
     if (before != null) counting.count(row, before, (counter, share) -> notes.merge(new Note(noted, child, counter), -share, Long::sum));
     if (after != null) counting.count(row, after, (counter, share) -> notes.merge(new Note(noted, child, counter), share, Long::sum));
-    if (notes.size() > NOTES_MAX) fail("no worker has counted the children's keys in time");
+    if (notes.size() > NOTES_MAX) fail("the engine is too far behind the writes");
   }
 
-  /** An entry deletes a range, whose rows are not known. On the apply thread. */
-  void deleted(KeyRange gone) {
-    if (gone.overlaps(range)) fail("keys were flushed while they were counted");
+  private void dropIncludedNotes() {
+    long included = includedIndex;
+    if (included == droppedIndex) return;
+    droppedIndex = included;
+    notes.keySet().removeIf(note -> note.index <= included);
+  }
+
+  /** An entry deletes a range, before it writes. The rows are not known, so only whole counters can follow. On the apply thread. */
+  void deleted(long index, KeyRange deleted) {
+    KeyRange gone = deleted.intersect(range);
+    if (gone.isEmpty()) return;
+    if (cutsCounter(gone.start(), range.start()) || cutsCounter(gone.end(), range.end())) {
+      fail("a part of a database was flushed while its keys were counted");
+      return;
+    }
+    notes.keySet().removeIf(note -> gone.overlaps(counting.rowsOf(note.counter)));
+    deletions.put(gone, index);
+  }
+
+  private boolean cutsCounter(byte[] bound, byte[] outerBound) {
+    return !Arrays.equals(bound, outerBound) && !counting.separatesCounters(bound);
   }
 
   /** The counters of each child, without those that are 0. Only after the count, and while the apply thread has no write of the region. */
   public List<SortedMap<Integer, Long>> result() {
     List<SortedMap<Integer, Long>> result = new ArrayList<>();
     for (SortedMap<Integer, Long> ofChild : counters) result.add(new TreeMap<>(ofChild));
+    deletions.forEach((gone, index) -> {
+      if (index <= snapshotIndex) return;
+      for (SortedMap<Integer, Long> ofChild : result) ofChild.keySet().removeIf(counter -> gone.overlaps(counting.rowsOf(counter)));
+    });
     notes.forEach((note, change) -> {
       if (note.index > snapshotIndex) result.get(note.child).merge(note.counter, change, Long::sum);
     });

@@ -526,7 +526,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     boolean kept = keepsDeletedRanges && (history == HistoryScope.ALL || HistoryScope.RAW_KEYS.contains(range));
     Map<Bytes, byte[]> versions = kept ? unwritten.recordsIn(range, DELETED_ROWS_MAX, DELETED_BYTES_MAX) : null;
     CounterDivision listener = division;
-    if (listener != null) listener.deleted(range);
+    if (listener != null) listener.deleted(index, range);
     rowsTs = state.commitTs;
     out.vacate(range);
     if (versions != null) {

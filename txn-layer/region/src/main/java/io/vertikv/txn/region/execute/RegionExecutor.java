@@ -106,7 +106,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
    * @param version to be asked before anything is written that older programs do not know
    */
   public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
-      Executor longWorkers, ColdReader coldReader, Executor commandWorkers,
+      Executor splitWorkers, ColdReader coldReader, Executor commandWorkers,
       Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers,
       WorkBudget work,
       HistoryHolds holds,

@@ -40,9 +40,10 @@ final class SplitCount {
 
   /** True: the worker has ended. */
   boolean advance() {
+    division.engineHas(group.appliedIndex());
     if (stage == Stage.AWAITS_ENGINE && group.appliedIndex() >= unfollowedIndex) {
       stage = Stage.COUNTING;
-      parts.longWorkers().execute(this::count);
+      parts.splitWorkers().execute(this::count);
     }
     return stage == Stage.COUNTED;
   }

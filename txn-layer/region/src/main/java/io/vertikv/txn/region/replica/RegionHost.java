@@ -67,13 +67,14 @@ public final class RegionHost {
    * @param apply the apply thread of each loop
    * @param workers for short jobs, which others wait for
    * @param longWorkers for jobs that read or write much of a region
+   * @param splitWorkers count the keys of a split's children
    * @param machine what a group drives that has this executor: the executor, or who watches what passes between them
    * @param breakdown takes replicas out of service that are broken
    * @param version   to be asked before anything is written that older programs do not know
    */
   public record Shared(Engine engine, SegmentedLog log, LogSink writer, Function<Loop, ApplyWorker> apply,
-      Executor workers, Executor longWorkers, ClientWorkers clients, RaftConfig raft, GroupLimits limits, RegionConfig config,
-      Function<RegionExecutor, RegionMachine> machine,
+      Executor workers, Executor longWorkers, Executor splitWorkers, ClientWorkers clients, RaftConfig raft, GroupLimits limits,
+      RegionConfig config, Function<RegionExecutor, RegionMachine> machine,
       ReplicaGuard.Breakdown breakdown, ClusterVersion version) {}
 
   /**
@@ -240,7 +241,7 @@ public final class RegionHost {
     Loop loop = guard.loop();
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
-        place.timestamps(), workers, guard.workers(shared.longWorkers()), coldReader(place.loop()),
+        place.timestamps(), workers, guard.workers(shared.splitWorkers()), coldReader(place.loop()),
         guard.workers(shared.clients().commands()),
         guard.workers(shared.clients().scripts()), timings, random, cache(place.loop()),
         handovers, work, holds, shared.version(), changes, format, counting),

@@ -17,6 +17,7 @@ import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.split.KeyCounting;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -25,10 +26,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rows of one letter are counted in counter 0, and the lengths of their values in counter 1. Longer rows are their parts. */
+/**
+ * Rows of one letter are counted in counter 0, and the lengths of their values in counter 1. Longer rows are their parts.
+ * The rows from "t" on are a second database, with the counters 2 and 3.
+ */
 class CounterDivisionTest {
   private static final long SNAPSHOT_INDEX = 10;
   private static final Region REGION = new Region(1, KeyRange.ALL, RegionEpoch.FIRST, Membership.UNINITIALISED);
+  private static final KeyRange FIRST_DATABASE = new KeyRange(bytes("a"), bytes("t"));
+  private static final KeyRange SECOND_DATABASE = new KeyRange(bytes("t"), bytes("z"));
 
   private final MemoryEngine engine = new MemoryEngine();
   private int rowsSeen;
@@ -37,6 +43,12 @@ class CounterDivisionTest {
   private final CounterDivision division = new CounterDivision(new KeyCounting() {
     @Override
     public KeyRange range() { return new KeyRange(bytes("a"), bytes("z")); }
+
+    @Override
+    public KeyRange rowsOf(int counter) { return counter < 2 ? FIRST_DATABASE : SECOND_DATABASE; }
+
+    @Override
+    public boolean separatesCounters(byte[] bound) { return Arrays.equals(bound, SECOND_DATABASE.start()); }
 
     @Override
     public boolean isCounted(byte[] row) {
@@ -49,18 +61,21 @@ class CounterDivisionTest {
 
     @Override
     public void count(byte[] row, byte[] value, Counters counters) {
-      counters.add(0, 1);
+      int first = FIRST_DATABASE.contains(row) ? 0 : 2;
+      counters.add(first, 1);
       if (value == null) return;
       valuesSeen++;
-      counters.add(1, value.length);
+      counters.add(first + 1, value.length);
     }
   }, REGION, List.of(bytes("h"), bytes("p")));
 
   private static byte[] bytes(String text) { return text.getBytes(StandardCharsets.US_ASCII); }
 
-  private void store(Stream<String> rows) {
+  private void store(Stream<String> rows) { store(SNAPSHOT_INDEX, rows); }
+
+  private void store(long index, Stream<String> rows) {
     AppliedState state = new AppliedState();
-    state.index = SNAPSHOT_INDEX;
+    state.index = index;
     EngineBatch batch = new EngineBatch().put(Family.META, RegionKeys.appliedState(REGION.id()), state.encode());
     rows.forEach(row -> {
       ByteWriter record = new ByteWriter();
@@ -95,11 +110,53 @@ class CounterDivisionTest {
   }
 
   @Test
-  void onlyADeletedRangeAmongTheChildrensCountedRowsEndsTheDivision() {
-    division.deleted(new KeyRange(bytes("a"), bytes("h")));
-    division.deleted(KeyRange.prefix(bytes("z")));
+  void aCountMayWaitForItsWorkerThroughAnyNumberOfWrites() {
+    long lastIndex = 300_000;
+    for (long index = 1; index <= lastIndex; index++) {
+      division.replaced(index, bytes("h"), new byte[1], new byte[2]);
+      if (index % 100 == 1) division.engineHas(index - 1);
+    }
+    store(lastIndex - 5, Stream.of("h"));
+    division.countSnapshot(engine);
+
     assertNull(division.failure());
-    division.deleted(KeyRange.prefix(bytes("q")));
+    assertEquals(List.of(Map.of(0, 1L, 1, 5L), Map.of()), division.result());
+  }
+
+  @Test
+  void entriesThatReachTheEngineBehindTheSnapshotKeepTheirNotes() {
+    store(Stream.of("h"));
+    division.replaced(SNAPSHOT_INDEX + 1, bytes("i"), null, new byte[0]);
+    division.countSnapshot(engine);
+    division.engineHas(SNAPSHOT_INDEX + 1);
+    division.replaced(SNAPSHOT_INDEX + 2, bytes("j"), null, new byte[0]);
+
+    assertEquals(List.of(Map.of(0, 3L), Map.of()), division.result());
+  }
+
+  @Test
+  void aFlushBehindTheSnapshotResetsOnlyItsDatabase() {
+    store(Stream.of("h", "p", "u", "v"));
+    division.deleted(SNAPSHOT_INDEX, SECOND_DATABASE);
+    division.replaced(SNAPSHOT_INDEX, bytes("u"), null, new byte[0]);
+    division.replaced(SNAPSHOT_INDEX + 1, bytes("i"), null, new byte[0]);
+    division.countSnapshot(engine);
+    division.replaced(SNAPSHOT_INDEX + 2, bytes("q"), null, new byte[0]);
+    division.replaced(SNAPSHOT_INDEX + 2, bytes("w"), null, new byte[0]);
+    division.deleted(SNAPSHOT_INDEX + 3, FIRST_DATABASE);
+    division.replaced(SNAPSHOT_INDEX + 3, bytes("j"), null, new byte[0]);
+
+    assertNull(division.failure());
+    assertEquals(List.of(Map.of(0, 1L), Map.of(2, 3L)), division.result());
+  }
+
+  @Test
+  void onlyTheDeletionOfAPartOfADatabaseAmongTheChildrenEndsTheDivision() {
+    division.deleted(1, KeyRange.ALL);
+    division.deleted(2, new KeyRange(bytes("a"), bytes("h")));
+    division.deleted(3, KeyRange.prefix(bytes("z")));
+    assertNull(division.failure());
+    division.deleted(4, KeyRange.prefix(bytes("q")));
     assertNotNull(division.failure());
   }
 }

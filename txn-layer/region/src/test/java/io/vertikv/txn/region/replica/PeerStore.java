@@ -236,7 +236,7 @@ final class PeerStore {
           Life::fail);
       dispatcher.place(RequestKind.SNAPSHOT, snapshots);
       host = new RegionHost(
-          new RegionHost.Shared(engine, log, writer, loop -> apply, workers(), workers(),
+          new RegionHost.Shared(engine, log, writer, loop -> apply, workers(), workers(), workers(),
               new ClientWorkers(new ColdReads(engine, workers(), 4, this::nanoTime), workers(), scriptJobs::add),
               RaftConfig.defaults(),
               LIMITS, RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
