@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the blobs of a range into the operating system's cache before a cursor reads them. RocksDB reads each blob by itself and turns
- * the system's readahead off, which is one read of the disk for each page. But a blob file is in the order of its keys, so the blobs of a
+ * Brings the blobs of a range into the operating system's cache before a cursor reads them. RocksDB reads each blob by itself, and the
+ * system's own readahead needs several reads to notice a run. But a blob file is in the order of its keys, so the blobs of a
  * range are one run in each file. Only the speed depends on this class, so it leaves every failure to the cursor. Any thread; blocks.
  */
 final class BlobReadahead {
