@@ -80,6 +80,27 @@ class ConsistencyCheckTest {
 
   @Test
   @Timeout(300)
+  void aReplicaWithADamagedBlobFileIsRebuiltAndItsNodeGoesOn() throws Exception {
+    try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder,
+        List.of("--check-interval", "3s", "--engine-blobs-from", "0"))) {
+      cluster.start();
+      ChaosNode victim = cluster.node(2);
+      write(cluster.node(0));
+      await(victim, "all replicas are equal", () -> check(cluster.node(0).adminPort()).code == 0);
+      victim.stop();
+      Path blobs = TableDamage.flipByteOfValue(victim.data());
+      victim.start();
+      victim.awaitReady();
+
+      await(victim, blobs + " is freed", () -> !Files.exists(blobs));
+      await(victim, "the region has three equal replicas", () -> check(victim.adminPort()).out.contains("equal   3 replicas"));
+      assertTrue(Files.readString(victim.output()).contains("which was broken, is deleted here"));
+      assertTrue(victim.isUp());
+    }
+  }
+
+  @Test
+  @Timeout(300)
   void aSingleNodeReportsItAndGoesOn() throws Exception {
     Path data = folder.resolve("data");
     Path log = folder.resolve("node.log");

@@ -15,9 +15,11 @@ public final class TableDamage {
   private TableDamage() {}
 
   /** The table files of a node, also one that a compaction is writing. */
-  public static Set<Path> tables(Path data) throws IOException {
+  public static Set<Path> tables(Path data) throws IOException { return files(data, ".sst"); }
+
+  private static Set<Path> files(Path data, String suffix) throws IOException {
     try (Stream<Path> files = Files.list(data.resolve(StoreDisk.ENGINE_FOLDER))) {
-      return files.filter(file -> file.toString().endsWith(".sst")).collect(Collectors.toSet());
+      return files.filter(file -> file.toString().endsWith(suffix)).collect(Collectors.toSet());
     }
   }
 
@@ -25,9 +27,14 @@ public final class TableDamage {
    * Changes a byte among the rows of the largest table file, and returns that file. A node has tables after a clean
    * stop.
    */
-  public static Path flipByte(Path data) throws IOException {
-    Path table = tables(data).stream().max(Comparator.comparingLong(file -> file.toFile().length()))
-        .orElseThrow(() -> new IOException(data + " has no table file"));
+  public static Path flipByte(Path data) throws IOException { return flipByte(data, ".sst"); }
+
+  /** The same in the largest blob file. */
+  public static Path flipByteOfValue(Path data) throws IOException { return flipByte(data, ".blob"); }
+
+  private static Path flipByte(Path data, String suffix) throws IOException {
+    Path table = files(data, suffix).stream().max(Comparator.comparingLong(file -> file.toFile().length()))
+        .orElseThrow(() -> new IOException(data + " has no " + suffix + " file"));
     try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
       file.seek(file.length() / 2);
       int before = file.read();
