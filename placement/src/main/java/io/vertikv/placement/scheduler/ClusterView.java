@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * All that a decision may look at, at one moment. Figures of stores include what the operators under way will change.
  */
 public final class ClusterView {
+  private static final int CATCHING_UP_PART = 50;
   /** What a replica costs its store besides its data, so that regions without any are spread too; as in PD. */
   private static final long REPLICA_BYTES = 1 << 20;
   /** As in PD, a store with fewer replicas and more free space is not low on space: other programs may fill most of its disk. */
@@ -113,7 +114,13 @@ public final class ClusterView {
   /** Whether balancing may give the store one more leader. One that was slow gets them back gradually. */
   public boolean hasRoomForLeader(StoreEntry store) {
     double share = leaderShare.applyAsDouble(store.id());
-    return wantsLeaders(store) && (share == 1 || leaders(store) < share * regions().size() / stores().size());
+    return wantsLeaders(store) && !isCatchingUp(store)
+        && (share == 1 || leaders(store) < share * regions().size() / stores().size());
+  }
+
+  /** A good part of the store's replicas is new or behind. The store is busy with them, so its clients would wait. */
+  private static boolean isCatchingUp(StoreEntry store) {
+    return (long) CATCHING_UP_PART * (store.pendingPeers() + store.inFlight().adding()) > replicas(store);
   }
 
   public boolean busy(RegionEntry region) { return operators().busy(region.id()); }

@@ -11,13 +11,13 @@ public record SnapshotSettings(long bytesPerSecond, int transfers) {
   private static final long MIB = 1 << 20;
 
   static final Setting<Long> RATE = Setting.of("snapshot.rate",
-      SettingType.autoSize(MIB, 1L << 40, machine -> Math.clamp(32 * MIB * machine.processors(), 100 * MIB, 1024 * MIB)), "auto",
+      SettingType.autoSize(MIB, 1L << 40, machine -> Math.min(16 * MIB * machine.processors(), 1024 * MIB)), "auto",
       "Bytes of snapshots that a node sends each second, and that it receives. Lower it if moves disturb clients.",
-      "auto: 32MiB for each processor, from 100MiB to 1GiB.");
+      "auto: 16MiB for each processor, at most 1GiB.");
   static final Setting<Integer> TRANSFERS = Setting.of("snapshot.transfers",
-      SettingType.autoInteger(1, SnapshotConfig.TRANSFERS_MAX, machine -> Math.clamp(machine.processors(), 4, 32)), "auto",
+      SettingType.autoInteger(1, SnapshotConfig.TRANSFERS_MAX, machine -> Math.clamp(machine.processors(), 2, 32)), "auto",
       "Snapshots that a node sends at a time, and that it receives. Each takes its region's size on both disks.",
-      "auto: one for each processor, from 4 to 32.");
+      "auto: one for each processor, from 2 to 32.");
   static final List<Setting<?>> SETTINGS = List.of(RATE, TRANSFERS);
 
   static SnapshotSettings from(SettingValues values) { return new SnapshotSettings(values.get(RATE), values.get(TRANSFERS)); }

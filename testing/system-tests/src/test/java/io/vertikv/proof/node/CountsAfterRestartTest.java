@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.server.store.StoreVolume;
@@ -13,13 +14,14 @@ import io.vertikv.store.engine.rocks.RocksEngine;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +31,8 @@ class CountsAfterRestartTest {
   private static final int KEYS_PER_COMMAND = 500;
   private static final int REGIONS = 4;
   private static final int TABLES_MIN = 100;
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final int LOOK_MILLIS = 20;
 
   @TempDir
   Path folder;
@@ -42,7 +45,8 @@ class CountsAfterRestartTest {
   void placementCountsTheKeysOfAllTablesAndNeverShowsAFraction() throws IOException, InterruptedException {
     try (TestNode node = start(); AdminPort admin = new AdminPort(node.adminPort()); RespWire wire = RespWire.connect(node.port())) {
       load(wire);
-      while (!new JsonObject(admin.changeOnce("regions/split?even=" + REGIONS)).getBoolean("done", false)) Thread.sleep(20);
+      assertTrue(Poll.until(PATIENCE, LOOK_MILLIS,
+          () -> new JsonObject(admin.changeOnce("regions/split?even=" + REGIONS)).getBoolean("done", false)));
       RocksEngine engine = (RocksEngine) node.core().store().ports().storage().engine();
       engine.flush();
       engine.compact(Family.WRITE, KeyRange.ALL);
@@ -74,10 +78,12 @@ class CountsAfterRestartTest {
   }
 
   private static JsonObject firstMeasuredPage(AdminPort admin) throws IOException, InterruptedException {
-    for (long sinceNanos = System.nanoTime();; Thread.sleep(20)) {
-      JsonObject page = new JsonObject(admin.page("/placement/regions"));
-      if (page.getJsonObject("totals", new JsonObject()).getBoolean("measured", false)) return page;
-      assertTrue(System.nanoTime() - sinceNanos < PATIENCE_NANOS, page::encode);
-    }
+    AtomicReference<JsonObject> page = new AtomicReference<>();
+    boolean measured = Poll.until(PATIENCE, LOOK_MILLIS, () -> {
+      page.set(new JsonObject(admin.page("/placement/regions")));
+      return page.get().getJsonObject("totals", new JsonObject()).getBoolean("measured", false);
+    });
+    assertTrue(measured, () -> page.get().encode());
+    return page.get();
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Measures what it costs to bring a node up to date: one that has missed some writes, and a new one. Counts of bytes decide the verdict. Times
@@ -29,13 +30,17 @@ final class CatchUpTrial {
   private static final double FILLED_SHARE = 0.6;
   private static final SeededKeys KEYS = SeededKeys.spread(1);
   private static final long KEY_BYTES = KEYS.nameBytes() + SeededKeys.LARGE_BYTES;
-  private static final KeyClients.Pipelining PIPELINING = new KeyClients.Pipelining(4, 64);
+  private static final KeyClients.Pipelining PIPELINING = new KeyClients.Pipelining(4, 512);
   private static final int LOOK_MILLIS = 250;
   private static final int LOOKS_PER_LINE = 12;
   private static final int WARM_UP_MILLIS = 2_000;
   private static final int BASELINE_MILLIS = 5_000;
   private static final Duration PATIENCE = Duration.ofHours(1);
   private static final String RECEIVED = "vertikv_wire_bytes_received_total";
+
+  enum Part {
+    RETURN, FILL, ABSENCE
+  }
 
   /**
    * @param boundedBytes written during a second absence, which exceeds {@code logBytesMax}; 0: there is none
@@ -63,7 +68,7 @@ final class CatchUpTrial {
   }
 
   /** Returns what has missed its floor. */
-  List<String> run() throws IOException, InterruptedException {
+  List<String> run(Set<Part> parts) throws IOException, InterruptedException {
     cluster.startFounders();
     say("%d nodes, %s; values of %,d random bytes; %d small SETs a second are timed", FOUNDERS, cluster.shape(),
         SeededKeys.LARGE_BYTES, SteadySets.PER_SECOND);
@@ -71,9 +76,9 @@ final class CatchUpTrial {
     write(plan.dataBytes, () -> {});
     say("%,d MB loaded in %.0f s", plan.dataBytes / MB, secondsSince(beganNanos));
     await(away, this::isWhole);
-    missAndReturn();
-    fillNewNode();
-    if (plan.boundedBytes > 0) stayAway();
+    if (parts.contains(Part.RETURN)) missAndReturn();
+    if (parts.contains(Part.FILL)) fillNewNode();
+    if (parts.contains(Part.ABSENCE) && plan.boundedBytes > 0) stayAway();
     return problems;
   }
 
@@ -89,6 +94,7 @@ final class CatchUpTrial {
       away.start();
       away.awaitReady();
       double starting = sets.takeP99Millis();
+      sets.restart();
       long beganNanos = System.nanoTime();
       await(away, () -> admin.isReady() && admin.figure("vertikv_catch_up_regions") == 0 && isWhole());
       double during = sets.takeP99Millis();
@@ -99,7 +105,7 @@ final class CatchUpTrial {
       judge("bytes received for a byte missed", received / plan.missedBytes, RECEIVED_FLOOR, " (goal " + RECEIVED_GOAL + ")");
       say("  p99 of SET: %.1f ms with all nodes, %.1f ms without this one, %.1f ms while its Java starts on this machine",
           withAll, without, starting);
-      sayLatency(during, withAll);
+      sayLatency(sets, during, withAll);
     }
   }
 
@@ -124,7 +130,7 @@ final class CatchUpTrial {
       double received = admin.figure(RECEIVED) - receivedBefore;
       say("  it received %,.1f MB and wrote %,.1f MB", received / MB, written / MB);
       judge("bytes written for a byte received", written / received, WRITTEN_FLOOR, "");
-      sayLatency(during, before);
+      sayLatency(sets, during, before);
     }
   }
 
@@ -196,9 +202,10 @@ final class CatchUpTrial {
     if (ratio > floor) problems.add(what + ": the floor is missed");
   }
 
-  private void sayLatency(double duringMillis, double beforeMillis) {
+  private void sayLatency(SteadySets sets, double duringMillis, double beforeMillis) {
     say("  p99 of SET meanwhile: %.1f ms, %.2f times the %.1f ms before, floor %.0f%s", duringMillis,
         duringMillis / beforeMillis, beforeMillis, P99_FLOOR, duringMillis > P99_FLOOR * beforeMillis ? ": MISSED" : "");
+    if (duringMillis > P99_FLOOR * beforeMillis) say("  slow seconds, in UTC: %s", sets.secondsSlowerThan(P99_FLOOR * beforeMillis));
   }
 
   private static double secondsSince(long nanos) { return (System.nanoTime() - nanos) / 1e9; }

@@ -3,12 +3,18 @@ package io.vertikv.proof.volume;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 
 /** Sets small keys at a fixed rate. A SET's time counts from when it was due, so a pause counts for each SET that it has delayed. */
 final class SteadySets implements AutoCloseable {
@@ -17,9 +23,12 @@ final class SteadySets implements AutoCloseable {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(CONNECTIONS) / PER_SECOND;
   private static final SeededKeys KEYS = new SeededKeys(1, "steady:", false);
   private static final int KEY_COUNT = 10_000;
+  private static final int SLOW_SECONDS_MAX = 30;
 
   /** Guarded by this object's lock. */
   private final List<Long> tookNanos = new ArrayList<>();
+  /** By the second of the wall clock, as in the nodes' logs, in which a SET was due: the longest time. Guarded by this object's lock. */
+  private final SortedMap<Long, Long> longestNanos = new TreeMap<>();
   private final AtomicReference<Exception> failure = new AtomicReference<>();
   private volatile boolean stopped;
 
@@ -49,11 +58,23 @@ final class SteadySets implements AutoCloseable {
     }
   }
 
-  private synchronized void record(long nanos) { tookNanos.add(nanos); }
+  private synchronized void record(long nanos) {
+    tookNanos.add(nanos);
+    longestNanos.merge(Instant.now().minusNanos(nanos).getEpochSecond(), nanos, Math::max);
+  }
+
+  /** For finding the cause in the nodes' logs: the first seconds since the last {@link #restart} with a SET that took longer. */
+  synchronized String secondsSlowerThan(double millis) {
+    return longestNanos.entrySet().stream().filter(second -> second.getValue() > millis * 1e6).limit(SLOW_SECONDS_MAX)
+        .map(second -> LocalTime.ofInstant(Instant.ofEpochSecond(second.getKey()), ZoneOffset.UTC) + " ("
+            + second.getValue() / 1_000_000 + " ms)")
+        .collect(Collectors.joining(", "));
+  }
 
   /** Forgets the SETs so far. */
   synchronized void restart() {
     tookNanos.clear();
+    longestNanos.clear();
   }
 
   /** Of the SETs since the last call or {@link #restart}. */
