@@ -18,7 +18,8 @@ public enum PlacementSetting {
   MERGE_OPERATORS_MAX(11, 8, 0, 100_000, "concurrent merges, including the moves that prepare them"), //
   STORE_ADDS_PER_MINUTE(12, 600, 0, 100_000, "replicas added to a store per minute"), //
   STORE_REMOVES_PER_MINUTE(13, 600, 0, 100_000, "replicas removed from a store per minute for balancing"), //
-  STORE_ADDING_MAX(14, 8, 1, 10_000, "replicas being added to one store at a time; unless set, at least two for each event loop"), //
+  STORE_ADDING_MAX(14, 8, 1, 10_000,
+      "replicas being added to one store at a time; unless set, at least two for each event loop"), //
   STORE_PENDING_PEERS_MAX(15, 64, 1, 100_000, "lagging replicas above which a store receives no more"), //
   LEADER_TOLERANCE_PERMILLE(16, 20, 0, 1_000, "tolerated difference in leaders, relative to the mean"), //
   REGION_TOLERANCE_PERMILLE(17, 20, 0, 1_000, "tolerated difference in size, relative to the mean"), //

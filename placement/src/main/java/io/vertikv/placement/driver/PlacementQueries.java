@@ -262,7 +262,8 @@ public final class PlacementQueries {
   public boolean isTotalSizeKnown() {
     RegionTable regions = view.regions();
     // While reports come in, one gap may be most regions.
-    return !(collecting && regions.gaps() > 0) && RegionSize.isSumKnown(regions.size(), regions.unmeasured() + regions.gaps());
+    return !(collecting && regions.gaps() > 0)
+        && RegionSize.isSumKnown(regions.size(), regions.unmeasured() + regions.gaps());
   }
 
   public Collection<Operator> operators() { return view.operators().running(); }

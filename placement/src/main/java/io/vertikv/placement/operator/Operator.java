@@ -183,10 +183,14 @@ public final class Operator {
   }
 
   /** The new replica's snapshot may be under way. Stores do not tell whose they transfer, so the region's size bounds the time. */
-  void transfers(long now) { transferMillis = Math.min(now - stepMillis, weight.bytes() / TRANSFER_BYTES_PER_MILLI_MIN); }
+  void transfers(long now) {
+    transferMillis = Math.min(now - stepMillis, weight.bytes() / TRANSFER_BYTES_PER_MILLI_MIN);
+  }
 
   /** How long it has run, without the transfer of a snapshot. */
-  public long waitedMillis(long now) { return now - createdMillis - transferMillis; }
+  public long waitedMillis(long now) {
+    return now - createdMillis - transferMillis;
+  }
 
   boolean overdue(PlacementConfig config, long now) {
     if (waitsForPartner()) return false;

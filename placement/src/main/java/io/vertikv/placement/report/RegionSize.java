@@ -14,7 +14,9 @@ public record RegionSize(long bytes, long keys, boolean oneKey) {
   private static final int REGIONS_PER_UNMEASURED = 100;
 
   /** Whether the sum of the sizes of some regions may be shown as their size. */
-  public static boolean isSumKnown(long regions, long unmeasured) { return unmeasured * REGIONS_PER_UNMEASURED <= regions; }
+  public static boolean isSumKnown(long regions, long unmeasured) {
+    return unmeasured * REGIONS_PER_UNMEASURED <= regions;
+  }
 
   public RegionSize {
     if (bytes < 0 || keys < 0) throw new IllegalArgumentException("negative size");

@@ -118,10 +118,14 @@ public final class RegionEntry {
   public long keys() { return keys; }
 
   /** False: no leader has reported a size for this range, so the region may be large. */
-  public boolean isMeasured() { return bytes > 0; }
+  public boolean isMeasured() {
+    return bytes > 0;
+  }
 
   /** The size comes from the last report, and not from an earlier leader. */
-  public boolean hasFreshSize() { return isMeasured() && !sizeIsOld; }
+  public boolean hasFreshSize() {
+    return isMeasured() && !sizeIsOld;
+  }
 
   /** Whether the region's leader has found that all rows belong to one key, which no split divides. */
   public boolean holdsOneKey() {

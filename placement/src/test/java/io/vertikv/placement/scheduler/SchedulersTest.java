@@ -92,6 +92,18 @@ class SchedulersTest {
   }
 
   @Test
+  void aStoreThatIsBehindInOneOfFewRegionsIsGivenNoLeadersOfTheOthers() {
+    cluster = new SmallCluster(2);
+    for (int id = 1; id <= 4; id++) cluster.region(id, 1, 2);
+    RegionEntry behind = cluster.regions.get(4);
+    cluster.report(4, new RegionEpoch(1, 2), behind.leader().id(), new PeerHealth(List.of(), List.of(402L)),
+        peers(behind));
+    nothing(Reason.NO_REGION, new BalanceLeaders());
+    for (int id = 5; id <= 60; id++) cluster.region(id, 1, 2);
+    assertEquals(2, assertInstanceOf(OperatorGoal.MoveLeader.class, wish(new BalanceLeaders())).toStore());
+  }
+
+  @Test
   void aHotLeaderIsNotMovedForTheSakeOfNumbers() {
     cluster = new SmallCluster(2);
     cluster.load(cluster.region(1, 2, 1), 10 * MIB, 0);

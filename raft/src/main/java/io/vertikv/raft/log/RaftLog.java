@@ -129,7 +129,9 @@ public final class RaftLog {
   }
 
   /** See {@link LogReader#isOld}. */
-  public boolean isOld(long index) { return index < unhandedFirst && reader.isOld(index); }
+  public boolean isOld(long index) {
+    return index < unhandedFirst && reader.isOld(index);
+  }
 
   public boolean hasUnhanded() { return !unhanded.isEmpty() || truncateFrom != 0; }
 

@@ -28,7 +28,9 @@ public interface Engine extends EngineReader, AutoCloseable {
   }
 
   /** The rate that each writer should keep so that the engine does not stall; 0: any rate. */
-  default long writeBytesPerSecond() { return 0; }
+  default long writeBytesPerSecond() {
+    return 0;
+  }
 
   /** Makes everything written so far survive a crash. Blocks. */
   void flush();

@@ -135,7 +135,9 @@ public final class EngineBatch {
   }
 
   /** The hints of {@link #vacate}. The batch deletes each of these ranges. */
-  public List<KeyRange> vacated() { return vacated; }
+  public List<KeyRange> vacated() {
+    return vacated;
+  }
 
   /** All changes of the other batch, after those of this one. */
   public EngineBatch append(EngineBatch other) {

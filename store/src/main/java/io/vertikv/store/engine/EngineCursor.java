@@ -25,7 +25,9 @@ public interface EngineCursor extends AutoCloseable {
   default void limitDeleted() {}
 
   /** How many deleted entries the moves have stepped over since {@link #limitDeleted}. */
-  default long deletedPassed() { return 0; }
+  default long deletedPassed() {
+    return 0;
+  }
 
   /** The entry's key and value; owned by the caller; valid only after a move that returned true. */
   byte[] key();
@@ -34,7 +36,9 @@ public interface EngineCursor extends AutoCloseable {
   byte[] value();
 
   /** True if the entry's value lies apart from its key, and {@link #value} would cost a read of its own. */
-  default boolean isValueUnread() { return false; }
+  default boolean isValueUnread() {
+    return false;
+  }
 
   /** The value for a caller that copies only a part of it: the span is valid until the next call of this cursor. */
   default Span value(Span into) {

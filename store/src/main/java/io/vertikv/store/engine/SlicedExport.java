@@ -65,7 +65,8 @@ public final class SlicedExport implements TableExport {
   public Optional<FamilyRange> ahead() {
     if (cursor == null) return nextRange == ranges.size() ? Optional.empty() : Optional.of(ranges.get(nextRange));
     FamilyRange part = ranges.get(nextRange - 1);
-    return Optional.of(lastKey == null ? part : new FamilyRange(part.family(), new KeyRange(lastKey, part.range().end())));
+    return Optional
+        .of(lastKey == null ? part : new FamilyRange(part.family(), new KeyRange(lastKey, part.range().end())));
   }
 
   @Override

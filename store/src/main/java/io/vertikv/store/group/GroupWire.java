@@ -32,7 +32,8 @@ public final class GroupWire {
   }
 
   /** @param announces whether the cluster's version lets leaders announce what all peers have */
-  public GroupWire(Loop loop, Transport transport, OtherStores stores, CatchUpBudget budget, BooleanSupplier announces) {
+  public GroupWire(Loop loop, Transport transport, OtherStores stores, CatchUpBudget budget,
+      BooleanSupplier announces) {
     this.budget = budget;
     this.announces = announces;
     this.stores = stores;

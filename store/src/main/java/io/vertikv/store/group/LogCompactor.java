@@ -45,7 +45,8 @@ public final class LogCompactor {
    * @param size estimates from the engine what a snapshot would hold
    * @param pinned entries above it are needed; asked on the loop
    */
-  public record Replica(RaftGroup group, Loop loop, ToLongFunction<Engine> flushedIndex, Function<Engine, StateSize> size,
+  public record Replica(RaftGroup group, Loop loop, ToLongFunction<Engine> flushedIndex,
+      Function<Engine, StateSize> size,
       LongSupplier pinned) {}
 
   /** There may be thousands, and what one check leaves out the next ones look at. */

@@ -27,7 +27,8 @@ final class LogPressure {
 
   LogPressure(LogUsage usage, LogBounds bounds) {
     long from = bounds.pressureBytes();
-    double headroom = (double) Math.max(0, bounds.fileBytes() - usage.fileBytes()) / Math.max(1, bounds.fileBytes() - from);
+    double headroom = (double) Math.max(0, bounds.fileBytes() - usage.fileBytes())
+        / Math.max(1, bounds.fileBytes() - from);
     excessBytes = usage.fileBytes() <= from ? 0 : usage.liveBytes() - (long) (from * LIVE_SHARE * headroom);
     excessEntries = usage.liveEntries() - bounds.entries();
     sparedBytes = bounds.sparedBytes();

@@ -289,7 +289,8 @@ public final class RaftGroup implements AckTarget {
     stir();
     if (awaitsSnapshot && message instanceof AppendRequest append && append.previous().index() == 0) return;
     // Heartbeats are still answered, so the leader finds the loss and sends the entries again.
-    if (message instanceof AppendRequest append && !append.entries().isEmpty() && host.wire().refused().isFull()) return;
+    if (message instanceof AppendRequest append && !append.entries().isEmpty() && host.wire().refused().isFull())
+      return;
     peers.heard(message.from(), fromStore);
     node.step(message, host.loop().nanoTime());
     if (message instanceof AppendAccepted accepted && accepted.term() == node.term())

@@ -89,7 +89,8 @@ final class LogReclaimer {
     long files = segments.capacityBytes();
     if (segments.size() <= config.rewriteAboveSegments() || live * 2 >= files || oldest.sequence >= damagedFrom)
       return false;
-    return files > fileBytesMax || live * SPARSE_PART < files || oldest.liveBytes * SPARSE_PART < oldest.file.capacity();
+    return files > fileBytesMax || live * SPARSE_PART < files
+        || oldest.liveBytes * SPARSE_PART < oldest.file.capacity();
   }
 
   private static void collect(GroupLog group, long sequence, Budget left, List<Move> moves) {

@@ -196,7 +196,8 @@ public final class SegmentedLog implements AutoCloseable {
   }
 
   public LogUsage usage() {
-    return new LogUsage(segments.capacityBytes(), segments.liveBytes(), segments.liveRefs(), appendedBytes, appendedEntries);
+    return new LogUsage(segments.capacityBytes(), segments.liveBytes(), segments.liveRefs(), appendedBytes,
+        appendedEntries);
   }
 
   /** Above this size of its files, the log frees space even at the cost of rewriting many entries. Any thread. */

@@ -14,7 +14,9 @@ public final class ByteRate {
   private boolean used;
 
   /** @param bytesPerSecond 0 means no limit */
-  public ByteRate(long bytesPerSecond) { this.bytesPerSecond = bytesPerSecond; }
+  public ByteRate(long bytesPerSecond) {
+    this.bytesPerSecond = bytesPerSecond;
+  }
 
   /** Takes the bytes; returns how long to wait before moving them. */
   public synchronized long takeNanos(long bytes, long nowNanos) {

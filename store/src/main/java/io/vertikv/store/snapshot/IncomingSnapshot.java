@@ -48,7 +48,8 @@ final class IncomingSnapshot {
     this.owner = owner;
     transfer = offer.transfer();
     this.arrival = arrival;
-    incoming = new IncomingFiles(owner.place.store(), arrival.manifest(), offer.manifest(), owner.config.freeBytesMin());
+    incoming = new IncomingFiles(owner.place.store(), arrival.manifest(), offer.manifest(),
+        owner.config.freeBytesMin());
   }
 
   TransferId transfer() { return transfer; }

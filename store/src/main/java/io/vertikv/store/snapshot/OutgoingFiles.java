@@ -48,7 +48,8 @@ final class OutgoingFiles {
     point = source.describe(state);
     records = records();
     long bytes = 0;
-    for (FamilyRange part : SnapshotManifest.inFiles(point)) bytes += engine.approximateBytes(part.family(), part.range());
+    for (FamilyRange part : SnapshotManifest.inFiles(point))
+      bytes += engine.approximateBytes(part.family(), part.range());
     requireRoom(bytes, store.freeBytes() - bytes);
     folderName = store.newOutgoing(point.id());
     folder = store.open(folderName);

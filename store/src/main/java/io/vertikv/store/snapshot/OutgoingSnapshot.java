@@ -153,7 +153,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
       return;
     }
     // The answer to a chunk may have been too late, and then the next offer shows the progress.
-    if (!(request instanceof SnapshotRequest.Offer) || expected == null || isBeyond(expect, expected)) progressNanos = now();
+    if (!(request instanceof SnapshotRequest.Offer) || expected == null || isBeyond(expect, expected))
+      progressNanos = now();
     expected = expect;
     if (expect.file() == manifest.files().size()) {
       ask(new SnapshotRequest.Finish(transfer));
@@ -188,7 +189,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   private void again(String reason) { again(reason, 0); }
 
   private void again(String reason, long patienceNanos) {
-    if (now() - progressNanos > Math.max(patienceNanos, TimeUnit.MILLISECONDS.toNanos(owner.config.stallMillis()))) failed(reason);
+    if (now() - progressNanos > Math.max(patienceNanos, TimeUnit.MILLISECONDS.toNanos(owner.config.stallMillis())))
+      failed(reason);
     else timer = owner.place.loop().schedule(owner.config.retryMillis(), this::offer);
   }
 

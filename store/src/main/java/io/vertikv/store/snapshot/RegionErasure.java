@@ -31,7 +31,9 @@ public final class RegionErasure {
   }
 
   /** Blocks. */
-  public static boolean isEmpty(Engine engine, List<FamilyRange> owned) { return deletion(engine, owned).isEmpty(); }
+  public static boolean isEmpty(Engine engine, List<FamilyRange> owned) {
+    return deletion(engine, owned).isEmpty();
+  }
 
   /** Leaves out what is empty: a deleted range would keep the tables that are ingested there out of the lower levels. */
   static EngineBatch deletion(Engine engine, List<FamilyRange> owned) {

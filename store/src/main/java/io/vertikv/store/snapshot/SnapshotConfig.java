@@ -25,7 +25,8 @@ public record SnapshotConfig(long tableBytesMax, int sliceBytes, int chunkBytes,
 
   /** @param transfers that are sent at once, and that are received at once */
   public static SnapshotConfig of(long bytesPerSecond, int transfers, long freeBytesMin) {
-    return new SnapshotConfig(64 * MIB, 4096 * KIB, 512 * KIB, bytesPerSecond, bytesPerSecond, transfers, transfers, 10_000, 200, 60_000,
+    return new SnapshotConfig(64 * MIB, 4096 * KIB, 512 * KIB, bytesPerSecond, bytesPerSecond, transfers, transfers,
+        10_000, 200, 60_000,
         120_000, freeBytesMin);
   }
 

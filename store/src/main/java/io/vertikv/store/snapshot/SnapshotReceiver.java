@@ -100,7 +100,9 @@ public final class SnapshotReceiver {
   }
 
   /** Before the store stops: a restoration that waits for the engine is left to the next start. */
-  public void stop() { stopped = true; }
+  public void stop() {
+    stopped = true;
+  }
 
   boolean isStopped() { return stopped; }
 

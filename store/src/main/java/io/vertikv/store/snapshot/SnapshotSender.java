@@ -49,7 +49,9 @@ public final class SnapshotSender {
   }
 
   /** Cancels whatever is being sent of the region: leadership was lost, or its data is about to be replaced. */
-  public void cancelRegion(long region) { cancelRegions(each -> each == region); }
+  public void cancelRegion(long region) {
+    cancelRegions(each -> each == region);
+  }
 
   /** The same for all regions that pass the test. */
   public void cancelRegions(LongPredicate test) {

@@ -74,7 +74,8 @@ class MemoryEngineTest {
   @Test
   void onlyALargeValueCanBeColdWhenItsKeyIsNot() {
     MemoryEngine engine = new MemoryEngine();
-    engine.write(new EngineBatch().put(Family.WRITE, new byte[]{1}, KEY).put(Family.WRITE, new byte[]{2}, new byte[1024]));
+    engine.write(
+        new EngineBatch().put(Family.WRITE, new byte[]{1}, KEY).put(Family.WRITE, new byte[]{2}, new byte[1024]));
     try (EngineCursor rows = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.MEMORY, _ -> {
       throw NotInMemory.INSTANCE;
     })) {

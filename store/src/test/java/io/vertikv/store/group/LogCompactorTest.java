@@ -46,7 +46,8 @@ class LogCompactorTest {
   @Test
   void theEngineFlushesBeforeSmallEntriesReachTheirBound() {
     try (MemoryEngine engine = new MemoryEngine()) {
-      LogCompactor keeper = new LogCompactor(engine, Runnable::run, log, () -> new LogBounds(1 << 20, 1 << 30, 80, 0, false), () -> true);
+      LogCompactor keeper = new LogCompactor(engine, Runnable::run, log,
+          () -> new LogBounds(1 << 20, 1 << 30, 80, 0, false), () -> true);
       List<Integer> flushedAt = new ArrayList<>();
       for (int index = 1; index <= 80; index++) {
         Logs.writeEach(log, Logs.append(1, index, 1, "x"));

@@ -93,7 +93,8 @@ class RaftGroupTest {
     LogSink sink = (operation, asker, target) -> refusesAll || diskFull && operation.payloadBytes() > 0
         ? LogAdmission.DISK_FULL
         : writer.append(operation, asker, target);
-    GroupHost host = new GroupHost(loop, sink, apply, engine, new GroupWire(loop, new Wire(), stores, budget, () -> announces),
+    GroupHost host = new GroupHost(loop, sink, apply, engine,
+        new GroupWire(loop, new Wire(), stores, budget, () -> announces),
         Runnable::run,
         RaftConfig.defaults(), limits);
     PeerAddresses homes = PeerAddresses.NONE;
@@ -347,7 +348,8 @@ class RaftGroupTest {
     step(12, new Heartbeat(2, 1, 0, 0, 6));
     assertInstanceOf(HeartbeatReply.class, message(0));
     step(12, new AppendRequest(2, 1, new LogMark(3L * fitting, 1), List.of(), 0, 6));
-    assertTrue(sent.stream().anyMatch(each -> each instanceof GroupMessage to && to.message() instanceof AppendRejected),
+    assertTrue(
+        sent.stream().anyMatch(each -> each instanceof GroupMessage to && to.message() instanceof AppendRejected),
         "the leader's empty append finds the loss");
     diskFull = false;
     group.tick();

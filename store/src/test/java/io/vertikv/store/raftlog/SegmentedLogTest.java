@@ -155,7 +155,8 @@ class SegmentedLogTest {
     SegmentedLog log = SegmentedLog.open(device, SMALL);
     int moves = 0;
     for (int i = 1; i <= 500; i++) {
-      writeEach(log, append(7, i, 1, "k".repeat(400)), append(1, i, 1, "x".repeat(400)), new LogOperation.Compact(1, i));
+      writeEach(log, append(7, i, 1, "k".repeat(400)), append(1, i, 1, "x".repeat(400)),
+          new LogOperation.Compact(1, i));
       if (log.reclaimable()) moves++;
     }
     assertEquals(0, moves, "a third of the log is live");
@@ -171,7 +172,8 @@ class SegmentedLogTest {
   void aFewKeptEntriesInEachSegmentPinNothing() throws IOException {
     SegmentedLog log = SegmentedLog.open(device, ROOMY);
     for (int i = 1; i <= 2_000; i++) {
-      writeEach(log, append(7, i, 1, "k".repeat(30)), append(1, i, 1, "x".repeat(2_000)), new LogOperation.Compact(1, i));
+      writeEach(log, append(7, i, 1, "k".repeat(30)), append(1, i, 1, "x".repeat(2_000)),
+          new LogOperation.Compact(1, i));
       if (log.reclaimable()) log.reclaim();
     }
     LogUsage usage = log.usage();

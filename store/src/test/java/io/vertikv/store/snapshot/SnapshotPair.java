@@ -43,7 +43,8 @@ final class SnapshotPair implements SnapshotHost, Transport {
     this(config, config, from, fromDisk, to, toDisk);
   }
 
-  SnapshotPair(SnapshotConfig config, SnapshotConfig receiving, Engine from, SnapshotDevice fromDisk, Engine to, SnapshotDevice toDisk) {
+  SnapshotPair(SnapshotConfig config, SnapshotConfig receiving, Engine from, SnapshotDevice fromDisk, Engine to,
+      SnapshotDevice toDisk) {
     this.config = config;
     var workers = loop.workers(JOB_MILLIS);
     sender = new SnapshotSender(

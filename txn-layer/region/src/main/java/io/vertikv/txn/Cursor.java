@@ -17,10 +17,14 @@ public interface Cursor extends AutoCloseable {
   }
 
   /** True if the row comes from the engine, and {@link #value} would cost a read of its own. False is always allowed. */
-  default boolean isValueUnread() { return false; }
+  default boolean isValueUnread() {
+    return false;
+  }
 
   /** Of a {@linkplain RegionAccess#scanBounded bounded scan}: about how many deleted rows it has stepped over. Ask before closing it. */
-  default long deletedPassed() { return 0; }
+  default long deletedPassed() {
+    return 0;
+  }
 
   @Override
   void close();

@@ -92,7 +92,8 @@ public final class Keyspace {
   /** Reads all keys of the region, and returns what each wrong counter lacks. There are {@code count} databases. */
   public static Map<Integer, Long> counterErrors(Tx tx, int count) {
     Map<Integer, Long> errors = new TreeMap<>();
-    for (int counter = 0; counter < KeyEntry.keysCounter(count); counter++) errors.put(counter, -tx.region().counter(counter));
+    for (int counter = 0; counter < KeyEntry.keysCounter(count); counter++)
+      errors.put(counter, -tx.region().counter(counter));
     count(tx, RedisKeys.chosenDatabases(), count, errors);
     errors.values().removeIf(error -> error == 0);
     return errors;
@@ -102,7 +103,8 @@ public final class Keyspace {
   private static void count(Tx tx, KeyRange range, int endDb, Map<Integer, Long> counters) {
     try (KeyScan keys = KeyScan.within(tx, range)) {
       while (keys.next() && keys.db() < endDb)
-        RedisCounting.count(keys.db(), keys.expireAtMillis(), (counter, share) -> counters.merge(counter, share, Long::sum));
+        RedisCounting.count(keys.db(), keys.expireAtMillis(),
+            (counter, share) -> counters.merge(counter, share, Long::sum));
     }
   }
 

@@ -28,5 +28,7 @@ final class OverdueKeys {
   }
 
   /** @param header the key of a row that comes from the engine: a pending row's reminder is not in the index yet */
-  boolean provesAlive(byte[] header) { return headers != null && !headers.contains(Bytes.of(header)); }
+  boolean provesAlive(byte[] header) {
+    return headers != null && !headers.contains(Bytes.of(header));
+  }
 }

@@ -383,7 +383,9 @@ public final class RedisKeys {
   }
 
   /** True if a bound within {@link #databases} cuts no database. */
-  static boolean isBetweenDatabases(byte[] bound) { return bound.length <= SLOT_AT; }
+  static boolean isBetweenDatabases(byte[] bound) {
+    return bound.length <= SLOT_AT;
+  }
 
   public static int slotOf(byte[] bytes) { return new ByteReader(bytes, 3, 2).u16(); }
 

@@ -62,10 +62,12 @@ class ScanOnDiskTest {
 
   /** The counter of keys is not 0, so no scan is skipped. */
   private DetachedTx begin(KeyRange range) {
-    DetachedTx.Moment moment = new DetachedTx.Moment(new Region(1, range, RegionEpoch.FIRST, Membership.UNINITIALISED), nowMillis,
+    DetachedTx.Moment moment = new DetachedTx.Moment(new Region(1, range, RegionEpoch.FIRST, Membership.UNINITIALISED),
+        nowMillis,
         1000, new SplittableRandom(1), new long[]{1}, SharedSettings.NONE, 0, RetentionLeases.NONE, false, 0,
         ClusterVersion.newest());
-    return new DetachedTx(engine, new PendingRows(List.of()), new TreeMap<>(Arrays::compareUnsigned), moment, new WorkBudget(1 << 30));
+    return new DetachedTx(engine, new PendingRows(List.of()), new TreeMap<>(Arrays::compareUnsigned), moment,
+        new WorkBudget(1 << 30));
   }
 
   private static RespReply run(DetachedTx tx, String command) {
@@ -85,7 +87,8 @@ class ScanOnDiskTest {
       else batch.put(Family.WRITE, row.key(), record.raw(row.value()).toByteArray());
     }
     for (BufferedTx.Reminder moved : tx.reminders()) {
-      if (moved.oldDueMillis() != 0) batch.delete(Family.TTL, RegionKeys.reminder(new byte[0], moved.oldDueMillis(), moved.key()));
+      if (moved.oldDueMillis() != 0)
+        batch.delete(Family.TTL, RegionKeys.reminder(new byte[0], moved.oldDueMillis(), moved.key()));
       if (moved.newDueMillis() != 0)
         batch.put(Family.TTL, RegionKeys.reminder(new byte[0], moved.newDueMillis(), moved.key()), new byte[0]);
     }
@@ -101,7 +104,9 @@ class ScanOnDiskTest {
     return ((RespReply.Array) array).items().stream().map(ScanOnDiskTest::text).collect(Collectors.toSet());
   }
 
-  private static Set<String> keys(IntStream numbers) { return numbers.mapToObj(i -> "k" + i).collect(Collectors.toSet()); }
+  private static Set<String> keys(IntStream numbers) {
+    return numbers.mapToObj(i -> "k" + i).collect(Collectors.toSet());
+  }
 
   private Set<String> scanAll(String options) {
     Set<String> shown = new HashSet<>();
@@ -167,7 +172,8 @@ class ScanOnDiskTest {
     long width = KeyScan.PLACES / regions;
     for (int region = 0; region < regions; region++) {
       long end = (region + 1) * width;
-      KeyRange range = new KeyRange(KeyScan.startOf(0, region * width), end == KeyScan.PLACES ? new byte[0] : KeyScan.startOf(0, end));
+      KeyRange range = new KeyRange(KeyScan.startOf(0, region * width),
+          end == KeyScan.PLACES ? new byte[0] : KeyScan.startOf(0, end));
       String cursor = text(((RespReply.Array) run(begin(range), "SCAN " + region * width)).items().getFirst());
       if (cursor.equals("0")) continue;
       assertEquals(end, Long.parseLong(cursor));

@@ -134,7 +134,8 @@ enum InfoSection {
         .put("vertikv_write_slowed_ms", TimeUnit.NANOSECONDS.toMillis(load.slowedNanos()))
         .put("vertikv_write_stall", engine.stall().name().toLowerCase(Locale.ROOT))
         .put("vertikv_files", load.files()).put("vertikv_file_bytes", engine.tableFileBytes())
-        .put("vertikv_blob_file_bytes", load.blobFileBytes()).put("vertikv_blob_garbage_bytes", load.blobGarbageBytes());
+        .put("vertikv_blob_file_bytes", load.blobFileBytes())
+        .put("vertikv_blob_garbage_bytes", load.blobGarbageBytes());
   }
 
   private static void commandStats(Findings findings, Lines lines) {

@@ -121,7 +121,8 @@ final class InfoServer {
         .put("raft_leader_age_ms", raft.leaderAgeMillis());
     CatchUpProgress catchUp = findings.facts().catchUp();
     if (!catchUp.isDone())
-      lines.put("raft_catch_up_regions", catchUp.lag().regions()).put("raft_catch_up_snapshots", catchUp.lag().snapshots())
+      lines.put("raft_catch_up_regions", catchUp.lag().regions())
+          .put("raft_catch_up_snapshots", catchUp.lag().snapshots())
           .put("raft_catch_up_bytes", catchUp.lag().bytes()).put("raft_catch_up_seconds", catchUp.secondsLeft());
   }
 

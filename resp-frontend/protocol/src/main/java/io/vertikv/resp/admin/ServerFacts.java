@@ -27,7 +27,9 @@ public interface ServerFacts {
   Storage storage();
 
   /** As of a moment ago. Empty: the data is not in RocksDB. */
-  default Optional<EngineStats> engine() { return Optional.empty(); }
+  default Optional<EngineStats> engine() {
+    return Optional.empty();
+  }
 
   Replication replication();
 

@@ -18,7 +18,8 @@ public sealed interface CounterTask extends RegionTask {
     public RespReply run(Tx tx, byte[] from) {
       List<RespReply> errors = new ArrayList<>();
       Keyspace.counterErrors(tx, databases)
-          .forEach((counter, lacking) -> Collections.addAll(errors, RespReply.integer(counter), RespReply.integer(lacking)));
+          .forEach(
+              (counter, lacking) -> Collections.addAll(errors, RespReply.integer(counter), RespReply.integer(lacking)));
       return RespReply.array(errors);
     }
 
@@ -30,9 +31,11 @@ public sealed interface CounterTask extends RegionTask {
   record Correct(List<Effects.Count> corrections) implements CounterTask {
     /** @param errors the answer to {@link Verify} */
     public static Correct of(RespReply errors) {
-      List<Long> figures = ((RespReply.Array) errors).items().stream().map(item -> ((RespReply.Int) item).value()).toList();
+      List<Long> figures = ((RespReply.Array) errors).items().stream().map(item -> ((RespReply.Int) item).value())
+          .toList();
       List<Effects.Count> corrections = new ArrayList<>();
-      for (int i = 0; i < figures.size(); i += 2) corrections.add(new Effects.Count(figures.get(i).intValue(), figures.get(i + 1)));
+      for (int i = 0; i < figures.size(); i += 2)
+        corrections.add(new Effects.Count(figures.get(i).intValue(), figures.get(i + 1)));
       return new Correct(corrections);
     }
 

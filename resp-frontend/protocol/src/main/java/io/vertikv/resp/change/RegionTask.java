@@ -42,7 +42,8 @@ import java.util.stream.IntStream;
  * </pre>
  */
 public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
-    RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask, CounterTask {
+    RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask,
+    CounterTask {
   int LEASES_MAX = 64;
   CommandError NO_LEASE = new CommandError(ErrorKind.NO_LEASE,
       "there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");

@@ -102,7 +102,8 @@ public final class PlacementJson {
   private static JsonObject sum(PlacementQuestion question, PlacementQueries overview) {
     int most = RegionSum.REGIONS_MAX;
     List<RegionEntry> found = overview.regionsWithin(key(question, "from"), key(question, "to"), most + 1);
-    JsonObject page = JsonObject.of("sum", RegionSum.of(found.subList(0, Math.min(most, found.size()))).json(), "collecting",
+    JsonObject page = JsonObject.of("sum", RegionSum.of(found.subList(0, Math.min(most, found.size()))).json(),
+        "collecting",
         overview.collecting(), "gaps", overview.gaps());
     return found.size() > most ? page.put("next", hex(found.getLast().region().start())) : page;
   }

@@ -30,16 +30,20 @@ public record RegionSum(long regions, long unmeasured, long withKeys, long bytes
   }
 
   private RegionSum plus(RegionSum other) {
-    return new RegionSum(regions + other.regions, unmeasured + other.unmeasured, withKeys + other.withKeys, bytes + other.bytes,
+    return new RegionSum(regions + other.regions, unmeasured + other.unmeasured, withKeys + other.withKeys,
+        bytes + other.bytes,
         keys + other.keys);
   }
 
   JsonObject json() {
-    return JsonObject.of("regions", regions, "unmeasured", unmeasured, "withKeys", withKeys, "bytes", bytes, "keys", keys);
+    return JsonObject.of("regions", regions, "unmeasured", unmeasured, "withKeys", withKeys, "bytes", bytes, "keys",
+        keys);
   }
 
   /** False: the sum may be a fraction of what the range holds. */
-  public boolean isKnown() { return regions > 0 && RegionSize.isSumKnown(regions, unmeasured); }
+  public boolean isKnown() {
+    return regions > 0 && RegionSize.isSumKnown(regions, unmeasured);
+  }
 
   /**
    * Asks for the sum of a range of stored keys, part by part. The result is {@link #NONE} if an answer is missing, or comes from a
@@ -78,7 +82,8 @@ public record RegionSum(long regions, long unmeasured, long withKeys, long bytes
     static Part summed(JsonObject page) {
       JsonObject sum = page.getJsonObject("sum");
       return new Part(
-          new RegionSum(sum.getLong("regions"), sum.getLong("unmeasured", 0L), sum.getLong("withKeys"), sum.getLong("bytes"),
+          new RegionSum(sum.getLong("regions"), sum.getLong("unmeasured", 0L), sum.getLong("withKeys"),
+              sum.getLong("bytes"),
               sum.getLong("keys")),
           page.getString("next", ""));
     }

@@ -8,7 +8,8 @@ import io.vertikv.store.engine.rocks.RocksConfig;
 import java.util.List;
 
 /** How RocksDB lays out its files. The defaults follow the machine and the data. */
-public record EngineConfig(long tableBytes, int blobBytesMin, long blobsFromBytes, long writeBytesPerSecondMax, int readDepth) {
+public record EngineConfig(long tableBytes, int blobBytesMin, long blobsFromBytes, long writeBytesPerSecondMax,
+    int readDepth) {
   private static final long MIB = 1 << 20;
   private static final int READ_DEPTH_MAX = 1024;
 
@@ -23,7 +24,8 @@ public record EngineConfig(long tableBytes, int blobBytesMin, long blobsFromByte
       SettingType.autoSize(0, 1L << 50, machine -> Math.max(256 * MIB, machine.memoryBytes() / 4 / MIB * MIB)), "auto",
       "Blob files are begun when the tables have this size and rows have 256 bytes on average. 0: at once.",
       "auto: a quarter of the memory, at least 256MiB.");
-  static final Setting<Long> WRITE_RATE = Setting.of("engine.write-rate", SettingType.autoSize(0, 1L << 40, _ -> 0), "auto",
+  static final Setting<Long> WRITE_RATE = Setting.of("engine.write-rate", SettingType.autoSize(0, 1L << 40, _ -> 0),
+      "auto",
       "Bytes that flushes and compactions may write each second, at least 1MiB. Writers are slowed if that is too little.",
       "auto or 0: 256MiB, and more while clients write much or compactions are behind.");
   static final Setting<Integer> READ_DEPTH = Setting.of("engine.read-depth",
@@ -34,7 +36,8 @@ public record EngineConfig(long tableBytes, int blobBytesMin, long blobsFromByte
 
   public EngineConfig {
     if (blobBytesMin > 0 && blobBytesMin < RocksConfig.BLOB_BYTES_MIN)
-      throw new IllegalArgumentException("engine.blob-min = " + blobBytesMin + ": must be 0 or at least " + RocksConfig.BLOB_BYTES_MIN);
+      throw new IllegalArgumentException(
+          "engine.blob-min = " + blobBytesMin + ": must be 0 or at least " + RocksConfig.BLOB_BYTES_MIN);
     if (writeBytesPerSecondMax > 0 && writeBytesPerSecondMax < MIB)
       throw new IllegalArgumentException(
           "engine.write-rate = " + writeBytesPerSecondMax + ": must be auto, 0 or at least 1MiB");

@@ -58,7 +58,8 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long grownM
 
   static MemoryConfig from(SettingValues values) {
     return new MemoryConfig(values.get(BLOCK_CACHE), values.get(MEMTABLES),
-        Math.min(values.get(MEMTABLES_MAX), (values.get(BLOCK_CACHE) + values.get(MEMTABLES)) / 2), values.get(VERSION_CACHE),
+        Math.min(values.get(MEMTABLES_MAX), (values.get(BLOCK_CACHE) + values.get(MEMTABLES)) / 2),
+        values.get(VERSION_CACHE),
         values.get(WORK), values.get(SCRIPTS), values.get(SOCKETS));
   }
 

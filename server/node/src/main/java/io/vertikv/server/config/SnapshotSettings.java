@@ -15,10 +15,13 @@ public record SnapshotSettings(long bytesPerSecond, int transfers) {
       "Bytes of snapshots that a node sends each second, and that it receives. Lower it if moves disturb clients.",
       "auto: 16MiB for each processor, at most 1GiB.");
   static final Setting<Integer> TRANSFERS = Setting.of("snapshot.transfers",
-      SettingType.autoInteger(1, SnapshotConfig.TRANSFERS_MAX, machine -> Math.clamp(machine.processors(), 2, 32)), "auto",
+      SettingType.autoInteger(1, SnapshotConfig.TRANSFERS_MAX, machine -> Math.clamp(machine.processors(), 2, 32)),
+      "auto",
       "Snapshots that a node sends at a time, and that it receives. Each takes its region's size on both disks.",
       "auto: one for each processor, from 2 to 32.");
   static final List<Setting<?>> SETTINGS = List.of(RATE, TRANSFERS);
 
-  static SnapshotSettings from(SettingValues values) { return new SnapshotSettings(values.get(RATE), values.get(TRANSFERS)); }
+  static SnapshotSettings from(SettingValues values) {
+    return new SnapshotSettings(values.get(RATE), values.get(TRANSFERS));
+  }
 }

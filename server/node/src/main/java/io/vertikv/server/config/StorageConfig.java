@@ -10,7 +10,8 @@ import java.util.List;
 
 /** Where data lies and when it is safe there. */
 public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis, long logSegmentBytes,
-    long logTotalBytes, long logRetentionBytes, long catchUpBytesPerSecond, long freeBytesMin, long leaseBytesMax, long stallMillisMax) {
+    long logTotalBytes, long logRetentionBytes, long catchUpBytesPerSecond, long freeBytesMin, long leaseBytesMax,
+    long stallMillisMax) {
   static final Setting<Path> DATA = Setting.of("data", SettingType.folder(), "./data",
       "Data folder. It is created if it does not exist. Only one process at a time may use it.");
   static final Setting<SyncSetting> SYNC = Setting.of("sync", SettingType.choice(SyncSetting.class), "always",
@@ -25,7 +26,8 @@ public record StorageConfig(Path data, SyncSetting sync, long syncIntervalMillis
   static final Setting<Long> TOTAL_SIZE = Setting.of("log.total-size", SettingType.size(4 << 20, 1L << 40), "1GiB",
       "When the log has grown by this size, the engine is flushed so that old segments can be deleted.",
       "A larger value means fewer flushes and a longer replay after a crash.");
-  static final Setting<Long> RETENTION_SIZE = Setting.of("log.retention-size", SettingType.autoSize(0, 1L << 40, _ -> 0),
+  static final Setting<Long> RETENTION_SIZE = Setting.of("log.retention-size",
+      SettingType.autoSize(0, 1L << 40, _ -> 0),
       "auto",
       "How far the log may exceed log.total-size to keep what an absent node has missed. Beyond that, the node gets",
       "whole regions. The log also gives way when the disk fills up. A restart reads the whole log.",

@@ -71,6 +71,7 @@ final class LoopLags implements ReplicaObserver {
 
   private void forget(long region) {
     Map<Long, StoreLag> own = counted.remove(region);
-    if (own != null) own.forEach((store, lag) -> sums.compute(store, (_, sum) -> sum.equals(lag) ? null : sum.minus(lag)));
+    if (own != null)
+      own.forEach((store, lag) -> sums.compute(store, (_, sum) -> sum.equals(lag) ? null : sum.minus(lag)));
   }
 }

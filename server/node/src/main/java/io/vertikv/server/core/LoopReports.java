@@ -92,7 +92,9 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
   }
 
   /** The estimated size of a region that is led here; 0 until it has been measured. */
-  long regionBytes(Region region) { return sizes.of(region).bytes(); }
+  long regionBytes(Region region) {
+    return sizes.of(region).bytes();
+  }
 
   void obey(List<Order> orders) { reporter.obey(orders); }
 

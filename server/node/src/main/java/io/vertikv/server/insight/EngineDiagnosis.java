@@ -41,7 +41,8 @@ final class EngineDiagnosis {
           "This is normal during a bulk load. Otherwise use a faster disk or more processors, add a node, "
               + "or raise `engine.write-rate` if you have set it.");
     else if (engine.debtBytes() > DEBT_BYTES_MAX)
-      add("compaction-debt", INFO, "The compactions of store " + store + " are " + engine.debtBytes() / GIB + " GiB behind.",
+      add("compaction-debt", INFO,
+          "The compactions of store " + store + " are " + engine.debtBytes() / GIB + " GiB behind.",
           "Writers are slowed from 64 GiB on. If the debt keeps growing, use a faster disk or more processors, or add a node.");
   }
 
@@ -66,7 +67,8 @@ final class EngineDiagnosis {
   private void checkGarbage(EngineReport engine) {
     if (engine.garbageBytes() > GIB && engine.garbageBytes() > GARBAGE_SHARE_MAX * engine.blobBytes())
       add("blob-garbage", INFO,
-          "The blob files of store " + store + " hold " + engine.garbageBytes() / GIB + " GiB of overwritten and deleted values.",
+          "The blob files of store " + store + " hold " + engine.garbageBytes() / GIB
+              + " GiB of overwritten and deleted values.",
           "The node frees this space by copying the other values. If it does not shrink, make sure that a fifth of the disk is free.");
   }
 

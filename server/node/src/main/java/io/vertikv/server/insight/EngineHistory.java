@@ -9,7 +9,8 @@ import java.util.function.ToLongFunction;
 /** Keeps the last minute of this node's engine statistics, so that a burst of a few seconds raises no finding. Only for the home loop. */
 final class EngineHistory {
   private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final long LOOKS_IN_WINDOW = TimeUnit.NANOSECONDS.toMillis(WINDOW_NANOS) / ClusterPulse.INTERVAL_MILLIS;
+  private static final long LOOKS_IN_WINDOW = TimeUnit.NANOSECONDS.toMillis(WINDOW_NANOS)
+      / ClusterPulse.INTERVAL_MILLIS;
   private static final double NANOS_PER_SECOND = 1e9;
 
   private record Look(long nanos, EngineStats stats, long waitingReads) {}

@@ -27,7 +27,8 @@ record EngineReport(long debtBytes, double slowedShare, long hits, long misses, 
   }
 
   JsonObject json() {
-    return JsonObject.of("debtBytes", debtBytes, "slowedShare", Rates.shown(slowedShare), "hits", hits, "misses", misses,
+    return JsonObject.of("debtBytes", debtBytes, "slowedShare", Rates.shown(slowedShare), "hits", hits, "misses",
+        misses,
         "indexMisses", indexMisses, "blobBytes", blobBytes, "garbageBytes", garbageBytes, "files", files, "filesMax",
         filesMax).put("waitingReads", waitingReads);
   }

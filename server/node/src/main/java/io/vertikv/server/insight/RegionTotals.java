@@ -23,7 +23,8 @@ record RegionTotals(int regions, Long bytes, Long keys, Map<RegionHealth, Long> 
     JsonObject totals = page.getJsonObject("totals");
     if (totals == null) return null;
     boolean measured = totals.getBoolean("measured", true);
-    return new RegionTotals(page.getInteger("known"), measured ? totals.getLong("bytes") : null, measured ? totals.getLong("keys") : null,
+    return new RegionTotals(page.getInteger("known"), measured ? totals.getLong("bytes") : null,
+        measured ? totals.getLong("keys") : null,
         byHealth(health -> totals.getJsonObject("health").getLong(PageQuery.word(health))),
         totals.getJsonObject("states").getLong(PageQuery.word(RegionCondition.MISSING_PEER)));
   }

@@ -18,7 +18,8 @@ import java.util.Optional;
 /** What a store has to tell metrics at one moment; what lies on its loop, as of a second ago. */
 public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine, LogWriter.Counters log,
     long logQueueBytes,
-    long logLiveBytes, RetentionReadings retention, Durations syncs, long garbageForgotten, MergeCounters merges, RpcCounters wire,
+    long logLiveBytes, RetentionReadings retention, Durations syncs, long garbageForgotten, MergeCounters merges,
+    RpcCounters wire,
     TransactionCounters transactions, long safePointLagMillis, HistoryDemands.Readings history,
     ClusterVersion version, long id, OfDisk disk,
     Optional<PlacementReadings> placement, StoreConditions conditions, HealthReadings health) {

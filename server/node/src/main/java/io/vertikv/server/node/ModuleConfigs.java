@@ -61,7 +61,8 @@ public final class ModuleConfigs {
     int jobs = Math.clamp(2L * loops, ENGINE_JOBS_MIN, RocksConfig.BACKGROUND_JOBS_MAX);
     EngineConfig engine = node.engine();
     return new RocksConfig(defaults.cacheBytes(), memtables, memtables / 2, defaults.blockBytes(),
-        defaults.bloomBitsPerKey(), engine.tableBytes(), jobs, engineFiles(openFilesOfProcess(), node.limits().connections()),
+        defaults.bloomBitsPerKey(), engine.tableBytes(), jobs,
+        engineFiles(openFilesOfProcess(), node.limits().connections()),
         engine.writeBytesPerSecondMax(), loops,
         new RocksConfig.Growth(node.memory().grownMemtableBytes(), engine.blobBytesMin(), engine.blobsFromBytes()));
   }
@@ -81,7 +82,8 @@ public final class ModuleConfigs {
 
   /** A snapshot must not take the disk to where writes are refused. */
   public static SnapshotConfig snapshots(NodeConfig node) {
-    return SnapshotConfig.of(node.snapshot().bytesPerSecond(), node.snapshot().transfers(), 2 * node.storage().freeBytesMin());
+    return SnapshotConfig.of(node.snapshot().bytesPerSecond(), node.snapshot().transfers(),
+        2 * node.storage().freeBytesMin());
   }
 
   public static RaftLogConfig log(NodeConfig node) {

@@ -44,7 +44,8 @@ final class MemberCheck implements Supplier<Readiness.Check> {
       case StoreStanding.Waiting _, StoreStanding.Ready _ when core.isRemoved() -> removed();
       case StoreStanding.Waiting(String reason) -> waiting(reason);
       case StoreStanding.Ready _ when check.passes() -> check;
-      case StoreStanding.Ready _ -> core.catchUp().lag().logBytes() > LAG_BYTES_MAX ? waiting("catching up") : connected();
+      case StoreStanding.Ready _ ->
+        core.catchUp().lag().logBytes() > LAG_BYTES_MAX ? waiting("catching up") : connected();
     };
     if (!next.equals(check) && (next.passes() || standing instanceof StoreStanding.Removed))
       LOG.info("{}", next.detail());

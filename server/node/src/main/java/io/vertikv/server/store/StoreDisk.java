@@ -366,7 +366,9 @@ public final class StoreDisk implements StoreStorage {
   public Executor splitWorkers() { return pools.splits(); }
 
   @Override
-  public ClientWorkers clientWorkers() { return new ClientWorkers(pools.coldReads(), pools.commands(), scriptWorkers.oneRegion()); }
+  public ClientWorkers clientWorkers() {
+    return new ClientWorkers(pools.coldReads(), pools.commands(), scriptWorkers.oneRegion());
+  }
 
   @Override
   public BlockingWorkers wideScriptWorkers() { return scriptWorkers; }

@@ -49,13 +49,15 @@ final class StoreThreads {
 
   private ExecutorService fixed(String name, int threads) {
     BlockingQueue<Runnable> queue = new LinkedBlockingQueue<>();
-    ThreadPoolExecutor pool = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, queue, factory(name));
+    ThreadPoolExecutor pool = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, queue,
+        factory(name));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
 
   private ThreadFactory factory(String name) {
-    return Thread.ofPlatform().daemon().name(name, 0).uncaughtExceptionHandler((_, failure) -> fatal.accept(failure)).factory();
+    return Thread.ofPlatform().daemon().name(name, 0).uncaughtExceptionHandler((_, failure) -> fatal.accept(failure))
+        .factory();
   }
 
   ExecutorService shortJobs() { return shortJobs; }
@@ -65,7 +67,9 @@ final class StoreThreads {
   Executor splits() { return splits; }
 
   /** For giving back disk space, which may take minutes, and which a full disk needs whatever else runs. */
-  Executor space() { return space; }
+  Executor space() {
+    return space;
+  }
 
   Executor commands() { return commands; }
 

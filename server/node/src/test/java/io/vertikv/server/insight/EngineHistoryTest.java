@@ -14,8 +14,10 @@ class EngineHistoryTest {
   private long waitingReads;
 
   private EngineReport look(long second, long slowedSeconds, long misses) {
-    EngineStats.Load load = new EngineStats.Load(40, 300, 100, misses / 4, 0, TimeUnit.SECONDS.toNanos(slowedSeconds), 0);
-    EngineStats stats = new EngineStats(0, 0, 0, 0, 7, 0, 0, WriteStall.NONE, 0, 0, 0, 0, 3 * misses, misses, 0, 0, load);
+    EngineStats.Load load = new EngineStats.Load(40, 300, 100, misses / 4, 0, TimeUnit.SECONDS.toNanos(slowedSeconds),
+        0);
+    EngineStats stats = new EngineStats(0, 0, 0, 0, 7, 0, 0, WriteStall.NONE, 0, 0, 0, 0, 3 * misses, misses, 0, 0,
+        load);
     return history.add(TimeUnit.SECONDS.toNanos(second), stats, 256, waitingReads);
   }
 

@@ -46,7 +46,8 @@ final class BlobCollection {
 
   private boolean isWorthIt(TableList tables, long freeBytes, boolean running) {
     long garbage = tables.blobGarbageBytes();
-    long surplusFiles = Math.max(0, tables.blobFiles() - FILES_FREE - (long) FILES_FREE_PER_TABLE * tables.all().size());
+    long surplusFiles = Math.max(0,
+        tables.blobFiles() - FILES_FREE - (long) FILES_FREE_PER_TABLE * tables.all().size());
     long waste = garbage + surplusFiles * config.blobFileBytes() / FILE_COST_PART;
     if (waste < config.tableFileBytes() / 2) return false;
     if (garbage > freeBytes)
@@ -61,5 +62,7 @@ final class BlobCollection {
   }
 
   /** RocksDB rounds the number of files down. */
-  private static double shareOfOneFile(TableList tables) { return Math.min(1, 1.01 / tables.blobFiles()); }
+  private static double shareOfOneFile(TableList tables) {
+    return Math.min(1, 1.01 / tables.blobFiles());
+  }
 }

@@ -107,7 +107,8 @@ final class BlobFiles {
     if (header.getInt() != MAGIC || header.getInt() != VERSION || header.getInt() != Family.WRITE.id()) return false;
     if ((header.get() & 1) != 0) return false;
     byte compression = header.get();
-    return (compression == CompressionType.LZ4_COMPRESSION.getValue() || compression == CompressionType.NO_COMPRESSION.getValue())
+    return (compression == CompressionType.LZ4_COMPRESSION.getValue()
+        || compression == CompressionType.NO_COMPRESSION.getValue())
         && header.getLong() == 0 && header.getLong() == 0;
   }
 

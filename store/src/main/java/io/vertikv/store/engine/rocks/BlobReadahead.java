@@ -97,7 +97,8 @@ final class BlobReadahead {
     Search(KeyRange keys) { this.keys = keys; }
 
     void add(LiveTable table) {
-      try (SstFileReader reader = new SstFileReader(reading); ReadOptions reads = new ReadOptions().setFillCache(false)) {
+      try (SstFileReader reader = new SstFileReader(reading);
+          ReadOptions reads = new ReadOptions().setFillCache(false)) {
         reader.open(folder.resolve(table.name()).toString());
         try (SstFileReaderIterator rows = reader.newIterator(reads)) {
           rows.seek(keys.start());
@@ -129,7 +130,8 @@ final class BlobReadahead {
       Run run = growing.get(file);
       boolean joins = run != null && start <= run.end + GAP_BYTES_MAX && end >= run.start - GAP_BYTES_MAX;
       if (run != null && !joins) runs.add(run);
-      growing.put(file, joins ? new Run(file, Math.min(start, run.start), Math.max(end, run.end)) : new Run(file, start, end));
+      growing.put(file,
+          joins ? new Run(file, Math.min(start, run.start), Math.max(end, run.end)) : new Run(file, start, end));
     }
   }
 }

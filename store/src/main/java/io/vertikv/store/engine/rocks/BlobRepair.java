@@ -102,7 +102,8 @@ final class BlobRepair {
     damaged.clear();
     readableAt = UNREADABLE;
     restLooks = 0;
-    if (unchecked.addAll(files.all())) LOG.info("{} blob files are checked for damage before their collection goes on", unchecked.size());
+    if (unchecked.addAll(files.all()))
+      LOG.info("{} blob files are checked for damage before their collection goes on", unchecked.size());
   }
 
   private void checkSome() {
@@ -120,14 +121,17 @@ final class BlobRepair {
     if (readableAt == UNREADABLE) {
       if (--restLooks > 0) return;
       if (!isReadable(damaged.element())) {
-        LOG.warn("a replica has a damaged value, and blob files are not collected until it is replaced: run `vertikv ctl check`");
+        LOG.warn(
+            "a replica has a damaged value, and blob files are not collected until it is replaced: run `vertikv ctl check`");
         restLooks = LOOKS_PER_RETRY;
         return;
       }
       readableAt = db.getLatestSequenceNumber();
     }
     // A compaction keeps what an older snapshot sees.
-    if (db.getLongProperty("rocksdb.num-snapshots") > 0 && db.getLongProperty("rocksdb.oldest-snapshot-sequence") < readableAt) return;
+    if (db.getLongProperty("rocksdb.num-snapshots") > 0
+        && db.getLongProperty("rocksdb.oldest-snapshot-sequence") < readableAt)
+      return;
     compaction.run(damaged.element());
     damaged.remove();
     readableAt = UNREADABLE;

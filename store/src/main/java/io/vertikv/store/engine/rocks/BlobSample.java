@@ -36,7 +36,9 @@ final class BlobSample {
   long bytes() { return sums.length == 0 ? 0 : sums[sums.length - 1]; }
 
   /** The number of the oldest blob file that the table refers to; the largest number if it refers to none. */
-  long oldestFile() { return oldestFile; }
+  long oldestFile() {
+    return oldestFile;
+  }
 
   /** Each end may be off by a 256th of all bytes, and by {@link #SPACING_BYTES_MAX} at most. */
   long bytesIn(KeyRange range) {

@@ -37,8 +37,12 @@ final class LazyBlobs {
   private LazyBlobs() {}
 
   /** Gets are not affected. */
-  static void allow(ReadOptions options) { ALLOW.call(options.getNativeHandle(), (byte) 1); }
+  static void allow(ReadOptions options) {
+    ALLOW.call(options.getNativeHandle(), (byte) 1);
+  }
 
   /** Loads the blob of a valid iterator's entry, if it has one. False: the iterator is not valid any more, and its status says why. */
-  static boolean load(RocksIterator iterator) { return PREPARE.call(iterator.getNativeHandle()) != 0; }
+  static boolean load(RocksIterator iterator) {
+    return PREPARE.call(iterator.getNativeHandle()) != 0;
+  }
 }

@@ -28,7 +28,9 @@ record LiveTable(String fileName, int level, long size, byte[] smallestKey, byte
   }
 
   /** RocksDB numbers its files as it begins them, and never gives a number again. */
-  long number() { return numberOf(fileName); }
+  long number() {
+    return numberOf(fileName);
+  }
 
   static long numberOf(String path) {
     int start = Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1;

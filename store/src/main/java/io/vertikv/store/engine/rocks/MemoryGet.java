@@ -61,7 +61,8 @@ final class MemoryGet {
     buffer.set(JAVA_LONG, ERROR, 0);
     MemorySegment.copy(key, 0, buffer, JAVA_BYTE, KEY, key.length);
     long at = buffer.address();
-    if (GET.call(at + DATABASE, options.getNativeHandle(), at + FAMILY, at + KEY, key.length, at + VALUE, VALUE_BYTES_MAX,
+    if (GET.call(at + DATABASE, options.getNativeHandle(), at + FAMILY, at + KEY, key.length, at + VALUE,
+        VALUE_BYTES_MAX,
         at + LENGTH, at + FOUND, at + ERROR) != 0) {
       byte[] value = new byte[(int) buffer.get(JAVA_LONG, LENGTH)];
       MemorySegment.copy(buffer, JAVA_BYTE, VALUE, value, 0, value.length);

@@ -48,8 +48,12 @@ final class RocksC {
   }
 
   /** For options, a cache or a write buffer manager. The function must touch nothing behind the struct's first field. */
-  static MemorySegment struct(RocksObject object) { return MemorySegment.ofAddress(object.getNativeHandle()); }
+  static MemorySegment struct(RocksObject object) {
+    return MemorySegment.ofAddress(object.getNativeHandle());
+  }
 
   /** A {@code rocksdb_t} begins with the pointer that the Java object has. */
-  static MemorySegment database(RocksDB db, Arena arena) { return arena.allocateFrom(JAVA_LONG, db.getNativeHandle()); }
+  static MemorySegment database(RocksDB db, Arena arena) {
+    return arena.allocateFrom(JAVA_LONG, db.getNativeHandle());
+  }
 }

@@ -76,7 +76,9 @@ public record RocksConfig(long cacheBytes, long memtablesBytesMax, long memtable
   }
 
   /** A blob file is freed only when all that lives in it has been copied, which must fit into a disk that is nearly full. */
-  long blobFileBytes() { return 2 * tableFileBytes; }
+  long blobFileBytes() {
+    return 2 * tableFileBytes;
+  }
 
   private static void within(String name, long value, long least, long most) {
     if (value >= least && value <= most) return;

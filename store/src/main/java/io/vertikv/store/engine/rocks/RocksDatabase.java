@@ -67,7 +67,8 @@ final class RocksDatabase {
     blobRepair = new BlobRepair(db, handle(Family.WRITE), folder, blobFiles);
     readahead = new BlobReadahead(folder, options.sampling(), catalogs.get(Family.WRITE),
         Math.min(config.cacheBytes() / CACHE_PER_READAHEAD, READAHEAD_BYTES_MAX));
-    tuning = new RocksTuning(db, handle(Family.WRITE), config, options.blobs(), options::limitMemtables, blobRepair::mayCollect);
+    tuning = new RocksTuning(db, handle(Family.WRITE), config, options.blobs(), options::limitMemtables,
+        blobRepair::mayCollect);
     pacer = new WritePacer(db, families, config, options.background());
     vacated = new VacatedRanges(db, handle(Family.WRITE), catalogs.get(Family.WRITE));
     reclaimer = new RocksReclaimer(db, families, List.copyOf(catalogs.values()), tuning, freeBytes);
@@ -176,7 +177,8 @@ final class RocksDatabase {
   void dropTables(FamilyRange place) throws RocksDBException {
     if (db.getLongProperty(handle(place.family()), "rocksdb.num-blob-files") > 0) blobRepair.suspect();
     KeyRange range = place.range();
-    db.deleteFilesInRanges(handle(place.family()), Arrays.asList(range.start(), range.unbounded() ? null : range.end()), false);
+    db.deleteFilesInRanges(handle(place.family()), Arrays.asList(range.start(), range.unbounded() ? null : range.end()),
+        false);
   }
 
   /** See {@link RocksEngine#damageIn}. */

@@ -89,7 +89,8 @@ public final class RocksEngine implements Engine {
       throws RocksDBException {
     this.options = options;
     open = new RocksDatabase(folder, options, freeBytes);
-    health = new RocksHealth(listener, () -> open.db.write(options.probe(), options.nothing()), () -> open.blobRepair.suspect());
+    health = new RocksHealth(listener, () -> open.db.write(options.probe(), options.nothing()),
+        () -> open.blobRepair.suspect());
     if (!room) open.reclaimer.pick(true);
   }
 

@@ -23,7 +23,8 @@ final class RocksExport implements TableExport {
   private boolean closed;
 
   /** Takes the readers and the caller's place in the gate over. */
-  RocksExport(RocksReads scan, Gate gate, List<FamilyRange> ranges, RocksTables tables, long tableBytesMax, BlobReadahead readahead) {
+  RocksExport(RocksReads scan, Gate gate, List<FamilyRange> ranges, RocksTables tables, long tableBytesMax,
+      BlobReadahead readahead) {
     this.readahead = readahead;
     this.scan = scan;
     this.gate = gate;

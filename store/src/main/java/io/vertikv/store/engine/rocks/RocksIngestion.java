@@ -76,11 +76,13 @@ final class RocksIngestion {
     return compacted || db.getLongProperty("rocksdb.num-running-compactions") == 0 ? 1 : 0;
   }
 
-  private void add(ColumnFamilyHandle family, TableFolder from, List<String> tables, boolean mayFlush) throws RocksDBException {
+  private void add(ColumnFamilyHandle family, TableFolder from, List<String> tables, boolean mayFlush)
+      throws RocksDBException {
     List<String> links = new ArrayList<>();
     for (String table : tables) links.add(link(from.path(table)).toString());
     try (IngestExternalFileOptions moving = new IngestExternalFileOptions()) {
-      moving.setMoveFiles(true).setWriteGlobalSeqno(false).setAllowBlockingFlush(mayFlush).setSnapshotConsistency(hasOldSnapshot());
+      moving.setMoveFiles(true).setWriteGlobalSeqno(false).setAllowBlockingFlush(mayFlush)
+          .setSnapshotConsistency(hasOldSnapshot());
       db.ingestExternalFile(family, links, moving);
     }
   }

@@ -85,7 +85,8 @@ final class RocksOptions implements AutoCloseable {
     cache = own(new HyperClockCache(config.cacheBytes(), ENTRY_CHARGE_UNKNOWN, SHARDS_BY_SIZE, false));
     statistics = own(counters());
     memtables = own(new WriteBufferManager(config.memtablesBytesMax(), cache, false));
-    background = own(new RateLimiter(WritePacer.limited(WritePacer.BACKGROUND_RATE_MIN, config), REFILL_MICROS, FAIRNESS));
+    background = own(
+        new RateLimiter(WritePacer.limited(WritePacer.BACKGROUND_RATE_MIN, config), REFILL_MICROS, FAIRNESS));
     sampling = own(new Options().setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true)));
     files = own(files());
     database = databaseOptions();
@@ -143,7 +144,8 @@ final class RocksOptions implements AutoCloseable {
   }
 
   /** Changes options of an open family. */
-  static void change(RocksDB db, ColumnFamilyHandle family, MutableColumnFamilyOptions changes) throws RocksDBException {
+  static void change(RocksDB db, ColumnFamilyHandle family, MutableColumnFamilyOptions changes)
+      throws RocksDBException {
     try {
       db.setOptions(family, changes);
     } catch (RocksDBException e) {
@@ -283,7 +285,8 @@ final class RocksOptions implements AutoCloseable {
     BlockBasedTableConfig tables = new BlockBasedTableConfig().setBlockCache(cache).setBlockSize(config.blockBytes());
     // Indexes and filters live in the cache, so that memory is bounded. They are up to 1.6 % of the data, which no cache of a large
     // store holds: so they are partitioned, and a miss reads one block of them instead of a table's whole index or filter.
-    tables.setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true).setMetadataBlockSize(config.blockBytes());
+    tables.setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)
+        .setMetadataBlockSize(config.blockBytes());
     tables.setPinTopLevelIndexAndFilter(true);
     tables.setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true);
     tables.setPinL0FilterAndIndexBlocksInCache(true);

@@ -42,7 +42,8 @@ final class RocksProperties {
         one("num-running-compactions"), stall(), level0FilesMax(), sum("total-sst-files-size") + blobFileBytes,
         Math.max(0, sum("estimate-live-data-size") - uncountedGarbage), one("background-errors"),
         ticker(TickerType.BLOCK_CACHE_HIT) + ticker(TickerType.BLOB_DB_CACHE_HIT),
-        ticker(TickerType.BLOCK_CACHE_ADD) + ticker(TickerType.BLOB_DB_CACHE_ADD), writes.get(), writtenRows.get(), load);
+        ticker(TickerType.BLOCK_CACHE_ADD) + ticker(TickerType.BLOB_DB_CACHE_ADD), writes.get(), writtenRows.get(),
+        load);
   }
 
   /** Counts a batch. RocksDB's own counter includes the probes. Any thread. */

@@ -96,7 +96,9 @@ final class RocksReads implements AutoCloseable {
   }
 
   /** True if iterators leave blobs unread. A scan uses every value. */
-  boolean hasLazyBlobs() { return !scan && LazyBlobs.AVAILABLE; }
+  boolean hasLazyBlobs() {
+    return !scan && LazyBlobs.AVAILABLE;
+  }
 
   /** Makes the first call of {@link MemoryGet}, which takes milliseconds that an event loop should not spend. */
   void warmUp() throws RocksDBException {

@@ -201,8 +201,10 @@ final class RocksReclaimer {
     TableCatalog catalog = catalogs.get(Family.WRITE.ordinal());
     TableList tables = catalog.current();
     long garbageMin = Math.max(MIB, (long) (tables.blobFileBytes() * BlobCollection.STOP_SHARE_IF_SHORT));
-    Optional<LiveTable> oldest = tables.all().stream().min(Comparator.comparingLong(table -> table.blobs().oldestFile()));
-    if (oldest.isEmpty() || !tables.isComplete() || tables.blobGarbageBytes() < garbageMin) return ReclaimOutcome.NOTHING;
+    Optional<LiveTable> oldest = tables.all().stream()
+        .min(Comparator.comparingLong(table -> table.blobs().oldestFile()));
+    if (oldest.isEmpty() || !tables.isComplete() || tables.blobGarbageBytes() < garbageMin)
+      return ReclaimOutcome.NOTHING;
     if (blobRestLooks > 0) {
       blobRestLooks--;
       return ReclaimOutcome.NOTHING;

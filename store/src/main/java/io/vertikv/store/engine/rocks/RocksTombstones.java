@@ -126,7 +126,8 @@ final class RocksTombstones {
       // At the last level only snapshots keep them, and RocksDB sees to that itself.
       if (table.level() == LiveTable.LAST_LEVEL || SHARE * table.numDeletions() < table.numEntries()) continue;
       TableList.Sums met = TableList.sums(tables.meeting(table.range()));
-      if (SHARE * met.deletions() >= met.entries() && areMany(met.deletions(), met) && 2 * met.tableBytes() <= freeBytes)
+      if (SHARE * met.deletions() >= met.entries() && areMany(met.deletions(), met)
+          && 2 * met.tableBytes() <= freeBytes)
         return Optional.of(table.range());
     }
     return Optional.empty();

@@ -60,7 +60,9 @@ final class RocksTuning {
   }
 
   /** False while {@link BlobRepair} has suspended the collection. */
-  boolean mayCollect() { return mayCollect.getAsBoolean(); }
+  boolean mayCollect() {
+    return mayCollect.getAsBoolean();
+  }
 
   /** On a full disk, for the compactions that {@link RocksReclaimer} picks. */
   void collectBlobs(double share) throws RocksDBException {

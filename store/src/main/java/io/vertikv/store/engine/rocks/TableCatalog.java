@@ -87,7 +87,9 @@ final class TableCatalog {
   }
 
   /** A table with this number or a lower one holds nothing that is written after this call. Does not block. */
-  long newestTable() { return newestTable; }
+  long newestTable() {
+    return newestTable;
+  }
 
   void secondPassed() { restSeconds.updateAndGet(left -> Math.max(0, left - 1)); }
 

@@ -38,7 +38,8 @@ final class TableList {
 
   static Sums sums(List<LiveTable> tables) {
     return new Sums(LiveTable.size(tables), tables.stream().mapToLong(table -> table.blobs().bytes()).sum(),
-        tables.stream().mapToLong(LiveTable::numEntries).sum(), tables.stream().mapToLong(LiveTable::numDeletions).sum());
+        tables.stream().mapToLong(LiveTable::numEntries).sum(),
+        tables.stream().mapToLong(LiveTable::numDeletions).sum());
   }
 
   List<LiveTable> all() { return all; }
@@ -52,7 +53,9 @@ final class TableList {
   boolean isComplete() { return complete; }
 
   /** The bytes of blob files that no table refers to. Too high unless the list {@link #isComplete}. */
-  long blobGarbageBytes() { return Math.max(0, blobFileBytes - sums.blobBytes); }
+  long blobGarbageBytes() {
+    return Math.max(0, blobFileBytes - sums.blobBytes);
+  }
 
   List<LiveTable> level(int level) { return levels.get(level); }
 

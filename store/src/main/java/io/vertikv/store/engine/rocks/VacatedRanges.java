@@ -78,7 +78,9 @@ final class VacatedRanges {
   }
 
   /** A range in which nothing more can be dropped, so that only a compaction frees the rest; null if there is none. */
-  KeyRange nextDropped() { return dropped.poll(); }
+  KeyRange nextDropped() {
+    return dropped.poll();
+  }
 
   /** About once a second. Nobody may ingest tables or ask for a compaction meanwhile. */
   void dropTables(RocksCall flush) throws RocksDBException {
@@ -114,7 +116,8 @@ final class VacatedRanges {
   }
 
   private boolean isEmpty(KeyRange gap) throws RocksDBException {
-    try (ReadOptions options = new ReadOptions().setFillCache(false).setMaxSkippableInternalKeys(RocksReads.SKIPPED_MAX);
+    try (
+        ReadOptions options = new ReadOptions().setFillCache(false).setMaxSkippableInternalKeys(RocksReads.SKIPPED_MAX);
         BoundedIterator bounded = BoundedIterator.fresh(db, family, options, gap)) {
       RocksIterator live = bounded.iterator();
       live.seek(gap.start());

@@ -48,7 +48,9 @@ final class WritePacer {
   }
 
   /** From 0, where writers are not slowed, to 1, where they have the lowest rate. */
-  double pressure() { return pressure; }
+  double pressure() {
+    return pressure;
+  }
 
   /** The pauses that were asked of each writer, on average. */
   long slowedNanos() { return slowedNanos.get(); }
@@ -60,7 +62,9 @@ final class WritePacer {
   }
 
   /** Without compactions their debt only grows, and slower writers would not help. */
-  void compacting(boolean runs) { compacting = runs; }
+  void compacting(boolean runs) {
+    compacting = runs;
+  }
 
   void wrote(int bytes) throws RocksDBException {
     long all = writtenBytes.addAndGet(bytes);
@@ -73,7 +77,8 @@ final class WritePacer {
   void look(long debtBytes) throws RocksDBException {
     measure();
     long all = writtenBytes.get();
-    long needed = Math.max(BACKGROUND_BYTES_PER_BYTE * (all - bytesAtLook.getAndSet(all)), debtBytes / SECONDS_FOR_DEBT);
+    long needed = Math.max(BACKGROUND_BYTES_PER_BYTE * (all - bytesAtLook.getAndSet(all)),
+        debtBytes / SECONDS_FOR_DEBT);
     long rate = pressure > 0 ? BACKGROUND_RATE_UNLIMITED : Math.max(BACKGROUND_RATE_MIN, needed);
     background.setBytesPerSecond(limited(rate, config));
   }

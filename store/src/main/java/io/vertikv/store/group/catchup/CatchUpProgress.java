@@ -19,7 +19,8 @@ public record CatchUpProgress(StoreLag lag, long secondsLeft) {
   public String text() {
     if (isDone()) return "";
     return String.format(Locale.ROOT, "%,d %s%s, %,d MiB, %s", lag.regions(), lag.regions() == 1 ? "region" : "regions",
-        lag.snapshots() == 0 ? "" : " (" + lag.snapshots() + " by snapshot)", Math.ceilDiv(lag.bytes(), MIB), timeLeft());
+        lag.snapshots() == 0 ? "" : " (" + lag.snapshots() + " by snapshot)", Math.ceilDiv(lag.bytes(), MIB),
+        timeLeft());
   }
 
   private String timeLeft() {

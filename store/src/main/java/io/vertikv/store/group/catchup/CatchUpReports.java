@@ -86,7 +86,7 @@ public final class CatchUpReports implements RequestDispatcher.RequestHandler {
       StoreLag lag = new StoreLag(in.varint(), in.varint(), in.varint(), in.varint());
       in.expectEnd();
       received.put(fromStore, new Report(lag, second));
-      answer.accept(new byte[] {VERSION});
+      answer.accept(new byte[]{VERSION});
     } catch (MalformedBytes malformed) {
       LOG.warn("store {} sent a report of lag that cannot be decoded: {}", fromStore, malformed.getMessage());
     }

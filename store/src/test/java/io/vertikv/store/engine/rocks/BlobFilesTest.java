@@ -88,7 +88,8 @@ class BlobFilesTest {
     try (RocksEngine engine = RocksEngine.open(folder, BLOBS)) {
       EngineBatch members = new EngineBatch();
       for (int row = 0; row < ROWS; row++)
-        members.put(Family.WRITE, key(row), new ByteWriter().u8(1).u64(1_798_880_000_000L + 977L * row << 18).toByteArray());
+        members.put(Family.WRITE, key(row),
+            new ByteWriter().u8(1).u64(1_798_880_000_000L + 977L * row << 18).toByteArray());
       engine.write(members);
       put(engine, range(ROWS, ROWS + 2), 0, MIB);
       engine.compact(Family.WRITE, KeyRange.ALL);

@@ -16,7 +16,8 @@ class BlobReadaheadTest {
   private static final int FILES = 4;
   private static final int ROWS = 4000;
   private static final int BYTES = 1000;
-  private static final RocksConfig CONFIG = new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200).withBlobs();
+  private static final RocksConfig CONFIG = new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200)
+      .withBlobs();
 
   @TempDir
   Path folder;
@@ -33,7 +34,8 @@ class BlobReadaheadTest {
     try (RocksOptions options = new RocksOptions(CONFIG, false, true)) {
       RocksDatabase database = new RocksDatabase(folder, options, () -> Long.MAX_VALUE);
       try {
-        BlobReadahead readahead = new BlobReadahead(folder, options.sampling(), database.catalogs.get(Family.WRITE), MIB);
+        BlobReadahead readahead = new BlobReadahead(folder, options.sampling(), database.catalogs.get(Family.WRITE),
+            MIB);
         KeyRange region = RandomRows.range(1000, 1500);
         BlobReadahead.Window window = readahead.window(region);
         assertEquals(region, window.keys());

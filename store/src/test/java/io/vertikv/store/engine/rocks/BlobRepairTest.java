@@ -36,7 +36,8 @@ class BlobRepairTest {
   private static final int ROWS = 900;
   private static final int BYTES = 1000;
   private static final FamilyRange MIDDLE = new FamilyRange(Family.WRITE, RandomRows.range(ROWS / 3, 2 * ROWS / 3));
-  private static final RocksConfig CONFIG = new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200).withBlobs();
+  private static final RocksConfig CONFIG = new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200)
+      .withBlobs();
 
   @TempDir
   Path folder;
@@ -99,7 +100,8 @@ class BlobRepairTest {
     try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
       try (EngineSnapshot state = engine.snapshot();
           TableExport export = state.export(List.of(MIDDLE), DiskSnapshots.open(snapshots).create("out"), MIB)) {
-        assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, () -> export.advance(MIB)).kind());
+        assertEquals(EngineFailure.Kind.CORRUPTION,
+            assertThrows(EngineFailure.class, () -> export.advance(MIB)).kind());
       }
       engine.dropTables(MIDDLE);
       RegionErasure.run(engine, List.of(MIDDLE));

@@ -37,7 +37,9 @@ final class RandomRows {
   }
 
   /** The numbers below {@code count}, which must not be a multiple of 7,919, in no order. */
-  static IntStream shuffled(int count) { return IntStream.range(0, count).map(i -> (int) (7919L * i % count)); }
+  static IntStream shuffled(int count) {
+    return IntStream.range(0, count).map(i -> (int) (7919L * i % count));
+  }
 
   static void check(RocksEngine engine, IntStream numbers, int round, int bytes) {
     numbers.forEach(number -> assertArrayEquals(value(number, round, bytes),

@@ -37,7 +37,8 @@ class RocksIngestionTest {
   private static final int REGIONS = 24;
   private static final int ROWS = 1000;
   private static final int BYTES = 1000;
-  private static final RocksConfig CONFIG = new RocksConfig(8 * MIB, MIB, MIB / 2, 4096, 10, MIB / 4, 2, 200).withBlobs();
+  private static final RocksConfig CONFIG = new RocksConfig(8 * MIB, MIB, MIB / 2, 4096, 10, MIB / 4, 2, 200)
+      .withBlobs();
 
   @TempDir
   Path folder;
@@ -66,7 +67,8 @@ class RocksIngestionTest {
   private Exported export(int region, int round, long tableBytes) throws IOException {
     put(source, range(region * ROWS, (region + 1) * ROWS), round, BYTES);
     TableFolder into = DiskSnapshots.open(folder.resolve("snapshots")).create("export" + ++exports);
-    try (EngineSnapshot state = source.snapshot(); TableExport export = state.export(List.of(place(region)), into, tableBytes)) {
+    try (EngineSnapshot state = source.snapshot();
+        TableExport export = state.export(List.of(place(region)), into, tableBytes)) {
       assertFalse(export.advance(Long.MAX_VALUE));
       return new Exported(place(region), into, export.tables().stream().map(TableFile::name).toList());
     }
@@ -81,7 +83,9 @@ class RocksIngestionTest {
     }
   }
 
-  private List<String> tables() { return engine.tables(Family.WRITE).stream().map(EngineTable::name).sorted().toList(); }
+  private List<String> tables() {
+    return engine.tables(Family.WRITE).stream().map(EngineTable::name).sorted().toList();
+  }
 
   /** The regions come in no order, and clients overwrite rows in all that have come. */
   @Test
@@ -145,7 +149,8 @@ class RocksIngestionTest {
   @Test
   void theOldTablesOfAnErasedRangeAreDroppedAndThoseIngestedThereStay() throws IOException {
     for (int region = 0; region < 3; region++) ingest(export(region, 0, MIB / 2));
-    List<String> old = engine.tables(Family.WRITE).stream().filter(table -> table.overlaps(List.of(place(1)))).map(EngineTable::name)
+    List<String> old = engine.tables(Family.WRITE).stream().filter(table -> table.overlaps(List.of(place(1))))
+        .map(EngineTable::name)
         .toList();
     engine.compactDeleted();
     RegionErasure.run(engine, List.of(place(1)));
@@ -154,7 +159,8 @@ class RocksIngestionTest {
     assertEquals(List.of(), tables().stream().filter(old::contains).toList());
     assertTrue(engine.stats().load().backgroundBytes() < ROWS * BYTES / 10);
     for (int start = 0; start < 2; start++) {
-      for (int region = 0; region < 3; region++) check(engine, range(region * ROWS, (region + 1) * ROWS), region % 2, BYTES);
+      for (int region = 0; region < 3; region++)
+        check(engine, range(region * ROWS, (region + 1) * ROWS), region % 2, BYTES);
       crash();
     }
   }
@@ -170,7 +176,8 @@ class RocksIngestionTest {
     assertNull(engine.get(Family.WRITE, first, ReadTier.DISK));
     assertArrayEquals(first, engine.get(Family.META, first, ReadTier.DISK));
 
-    engine.writeDurably(new EngineBatch().put(Family.META, second, first).deleteRange(Family.WRITE, new KeyRange(first, second)));
+    engine.writeDurably(
+        new EngineBatch().put(Family.META, second, first).deleteRange(Family.WRITE, new KeyRange(first, second)));
     engine.write(new EngineBatch().put(Family.META, second, second).put(Family.WRITE, first, second));
     engine.flush();
     crash();

@@ -122,7 +122,9 @@ class RocksReadsTest {
         assertNull(engine.get(Family.META, key, ReadTier.MEMORY));
       }
     }
-    assertSame(NotInMemory.INSTANCE, assertThrows(NotInMemory.class, () -> engine.get(Family.WRITE, key(9), ReadTier.MEMORY)));
-    assertArrayEquals(engine.get(Family.WRITE, key(9), ReadTier.DISK), engine.get(Family.WRITE, key(9), ReadTier.MEMORY));
+    assertSame(NotInMemory.INSTANCE,
+        assertThrows(NotInMemory.class, () -> engine.get(Family.WRITE, key(9), ReadTier.MEMORY)));
+    assertArrayEquals(engine.get(Family.WRITE, key(9), ReadTier.DISK),
+        engine.get(Family.WRITE, key(9), ReadTier.MEMORY));
   }
 }

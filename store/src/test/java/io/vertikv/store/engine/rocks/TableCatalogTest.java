@@ -72,7 +72,8 @@ class TableCatalogTest {
     for (int level = 0; level <= LiveTable.LAST_LEVEL; level++) {
       for (int from = random.nextInt(50); from < 1000; from += level == 0 ? 100 : 40) {
         int to = from + random.nextInt(level == 0 ? 900 : 40);
-        tables.add(new LiveTable("/" + tables.size() + ".sst", level, 1, RandomRows.key(from), RandomRows.key(to), 0, 0, 0));
+        tables.add(
+            new LiveTable("/" + tables.size() + ".sst", level, 1, RandomRows.key(from), RandomRows.key(to), 0, 0, 0));
       }
     }
     TableList list = new TableList(tables.reversed(), 0, 0, true);

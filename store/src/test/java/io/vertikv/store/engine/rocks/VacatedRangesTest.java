@@ -81,7 +81,8 @@ class VacatedRangesTest {
   @Test
   void tablesAreDroppedAcrossEmptyGaps() {
     try (RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES)) {
-      put(engine, RandomRows.shuffled(ROWS).filter(row -> row / 100 % 2 == 0 || row == 3_150 || row == 3_350), 0, BYTES);
+      put(engine, RandomRows.shuffled(ROWS).filter(row -> row / 100 % 2 == 0 || row == 3_150 || row == 3_350), 0,
+          BYTES);
       engine.compact(Family.WRITE, KeyRange.ALL);
       engine.compactDeleted();
       engine.write(new EngineBatch().delete(Family.WRITE, key(3_350)));

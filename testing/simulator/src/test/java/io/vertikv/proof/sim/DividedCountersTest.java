@@ -32,9 +32,13 @@ class DividedCountersTest {
   @AfterEach
   void closeStores() { quiet.close(); }
 
-  private static List<String> commands(String format) { return IntStream.range(0, KEYS).mapToObj(format::formatted).toList(); }
+  private static List<String> commands(String format) {
+    return IntStream.range(0, KEYS).mapToObj(format::formatted).toList();
+  }
 
-  private static List<byte[]> slots(int... slots) { return IntStream.of(slots).mapToObj(slot -> RedisKeys.slot(0, slot).start()).toList(); }
+  private static List<byte[]> slots(int... slots) {
+    return IntStream.of(slots).mapToObj(slot -> RedisKeys.slot(0, slot).start()).toList();
+  }
 
   private void fill() {
     quiet.send(1, commands("SET plain%d v")).await();
@@ -49,12 +53,15 @@ class DividedCountersTest {
     assertEquals(before + slots.length, regions().size());
   }
 
-  private List<SimReplica> regions() { return cluster.replicas().stream().filter(each -> each.executor().serving()).toList(); }
+  private List<SimReplica> regions() {
+    return cluster.replicas().stream().filter(each -> each.executor().serving()).toList();
+  }
 
   private long assertDbsizeEqualsKeys() {
     long keys = WireReply.items(quiet.ask(2, "KEYS *")).size();
     assertEquals(keys, WireReply.number(quiet.ask(2, "DBSIZE")));
-    for (SimReplica each : cluster.replicas()) RegionCounters.check(each.store().held(), each.region(), each.executor().region().range());
+    for (SimReplica each : cluster.replicas())
+      RegionCounters.check(each.store().held(), each.region(), each.executor().region().range());
     return keys;
   }
 
@@ -77,12 +84,15 @@ class DividedCountersTest {
   void steadyFlushesOfAnotherDatabaseDoNotPreventASplit() {
     fill();
     List<String> flushes = IntStream.range(0, KEYS)
-        .mapToObj(round -> List.of("SELECT 1", "FLUSHDB", "SET plain" + round + " v", "SET due v EX 500")).flatMap(List::stream).toList();
-    List<QuietCluster.Pipeline> clients = List.of(quiet.send(1, flushes), quiet.send(2, flushes), quiet.send(3, flushes));
+        .mapToObj(round -> List.of("SELECT 1", "FLUSHDB", "SET plain" + round + " v", "SET due v EX 500"))
+        .flatMap(List::stream).toList();
+    List<QuietCluster.Pipeline> clients = List.of(quiet.send(1, flushes), quiet.send(2, flushes),
+        quiet.send(3, flushes));
     quiet.pass(5);
     quiet.beginSplit(slots(4_000, 9_000));
     quiet.runUntil(() -> regions().size() == 3);
-    assertFalse(clients.stream().allMatch(QuietCluster.Pipeline::isAnswered), "the flushes have ended before the split");
+    assertFalse(clients.stream().allMatch(QuietCluster.Pipeline::isAnswered),
+        "the flushes have ended before the split");
     clients.forEach(QuietCluster.Pipeline::await);
     quiet.pass(SETTLING_MILLIS);
     assertEquals(2 * KEYS + 1, assertDbsizeEqualsKeys());

@@ -268,7 +268,8 @@ class FanOutRunTest {
     quiet.send(1, List.of("SET kept v", "SELECT 1", "MSET a v b v", "SWAPDB 0 1")).await();
 
     // Store 2 has served no command since the swap.
-    assertEquals(List.of(OK, OK, new WireReply.Number(0)), quiet.send(2, List.of("SELECT 1", "FLUSHDB", "DBSIZE")).await());
+    assertEquals(List.of(OK, OK, new WireReply.Number(0)),
+        quiet.send(2, List.of("SELECT 1", "FLUSHDB", "DBSIZE")).await());
     assertEquals(2, WireReply.number(quiet.ask(3, "DBSIZE")));
     String info = ((WireReply.Text) quiet.ask(3, "INFO keyspace")).value();
     assertTrue(info.contains("db0:keys=2,") && !info.contains("estimated:1"), info);

@@ -62,7 +62,9 @@ public final class QuietCluster implements AutoCloseable {
   }
 
   /** Opens a connection and sends the commands, whose words are separated by spaces. */
-  public Pipeline send(long store, List<String> commands) { return new Pipeline(store, commands); }
+  public Pipeline send(long store, List<String> commands) {
+    return new Pipeline(store, commands);
+  }
 
   /** The reply to one command, which must not be an error. */
   public WireReply ask(long store, String command) {
@@ -74,7 +76,8 @@ public final class QuietCluster implements AutoCloseable {
   /** The replica that serves the key. */
   public SimReplica leaderOf(byte[] key) {
     return cluster.replicas().stream()
-        .filter(each -> each.executor().serving() && each.executor().region().range().contains(key)).findFirst().orElseThrow();
+        .filter(each -> each.executor().serving() && each.executor().region().range().contains(key)).findFirst()
+        .orElseThrow();
   }
 
   /** Orders the region of the first cut to split at all cuts that lie in it. */

@@ -93,7 +93,8 @@ class ConsistencyCheckTest {
       victim.awaitReady();
 
       await(victim, blobs + " is freed", () -> !Files.exists(blobs));
-      await(victim, "the region has three equal replicas", () -> check(victim.adminPort()).out.contains("equal   3 replicas"));
+      await(victim, "the region has three equal replicas",
+          () -> check(victim.adminPort()).out.contains("equal   3 replicas"));
       assertTrue(Files.readString(victim.output()).contains("which was broken, is deleted here"));
       assertTrue(victim.isUp());
     }

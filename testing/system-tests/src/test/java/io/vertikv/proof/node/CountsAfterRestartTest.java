@@ -43,7 +43,9 @@ class CountsAfterRestartTest {
 
   @Test
   void placementCountsTheKeysOfAllTablesAndNeverShowsAFraction() throws IOException, InterruptedException {
-    try (TestNode node = start(); AdminPort admin = new AdminPort(node.adminPort()); RespWire wire = RespWire.connect(node.port())) {
+    try (TestNode node = start();
+        AdminPort admin = new AdminPort(node.adminPort());
+        RespWire wire = RespWire.connect(node.port())) {
       load(wire);
       assertTrue(Poll.until(PATIENCE, LOOK_MILLIS,
           () -> new JsonObject(admin.changeOnce("regions/split?even=" + REGIONS)).getBoolean("done", false)));
@@ -53,12 +55,15 @@ class CountsAfterRestartTest {
       int tables = engine.tables(Family.WRITE).size();
       assertTrue(tables > TABLES_MIN, tables + " tables");
     }
-    try (TestNode node = start(); AdminPort admin = new AdminPort(node.adminPort()); RespWire wire = RespWire.connect(node.port())) {
+    try (TestNode node = start();
+        AdminPort admin = new AdminPort(node.adminPort());
+        RespWire wire = RespWire.connect(node.port())) {
       JsonObject page = firstMeasuredPage(admin);
       assertEquals(KEYS, page.getJsonObject("totals").getLong("keys"), KEYS / 5.0);
       assertEquals(REGIONS, page.getJsonArray("regions").size());
       double share = (double) KEYS / REGIONS;
-      for (Object region : page.getJsonArray("regions")) assertEquals(share, ((JsonObject) region).getLong("keys"), share / 5);
+      for (Object region : page.getJsonArray("regions"))
+        assertEquals(share, ((JsonObject) region).getLong("keys"), share / 5);
       assertEquals(new WireReply.Number(KEYS), wire.ask("DBSIZE"));
       assertEquals(new WireReply.Number(0), wire.ask("DEBUG", "RECOUNT"));
     }

@@ -164,7 +164,8 @@ class ServerMetricsTest {
     assertTrue(scrape.figure("vertikv_engine_open_files_max") >= 256);
     try (Jedis redis = new Jedis(node.host(), node.port(), 60_000)) {
       String section = redis.info("rocksdb");
-      assertTrue(section.matches("(?s)# RocksDB\r\n.*\nall_mem_tables:[1-9].*\nvertikv_blob_file_bytes:0\r\n.*"), section);
+      assertTrue(section.matches("(?s)# RocksDB\r\n.*\nall_mem_tables:[1-9].*\nvertikv_blob_file_bytes:0\r\n.*"),
+          section);
       assertFalse(redis.info().contains("# RocksDB"));
     }
   }

@@ -36,7 +36,8 @@ class VolumeTrialTest {
   void theTrialSeesTheNodesThreadsWritesAndReadsAndGetsEveryKeyBack() {
     PrintWriter out = new PrintWriter(printed);
     int code = new CommandLine(new VolumeCommand()).setOut(out).setErr(out).execute("--sizes=0.01,0.04",
-        "--only=scan,cold-get,slow-disk,read-back,flush", "--set=engine.blobs-from=0", "--folder=" + folder.resolve("trial"));
+        "--only=scan,cold-get,slow-disk,read-back,flush", "--set=engine.blobs-from=0",
+        "--folder=" + folder.resolve("trial"));
     assertEquals(ExitCode.OK, code, printed::toString);
     assertEquals(58_308, figure("keys read back"), printed::toString);
     assertTrue(figure("bytes written for a byte, with the log") >= 1, printed::toString);

@@ -33,7 +33,8 @@ public final class GrowCommand extends ClusterTrialCommand {
     checkAtLeast("--kills", kills, 0);
     TrialPlan plan = plan(WorkloadKind.BASIC,
         "grow --megabytes " + megabytes + " --regions " + regions + (kills == 0 ? "" : " --kills " + kills));
-    if (kills > 0) return finish(plan, SnapshotKills.run(plan.in(plan.shape().withRegions(regions)), megabytes, kills, out));
+    if (kills > 0)
+      return finish(plan, SnapshotKills.run(plan.in(plan.shape().withRegions(regions)), megabytes, kills, out));
     // The data must split the first region.
     return finish(plan, GrowTrial.run(plan.in(plan.shape().withRegions(1)), megabytes, regions, out));
   }

@@ -41,7 +41,8 @@ final class SnapshotKills {
   /** What a node has left when it was killed. */
   private record Remains(ChaosNode node, boolean transfer, long completedIngestions) {}
 
-  private static final List<Moment> TURNS = List.of(Moment.INGESTING, Moment.RECEIVING, Moment.INGESTING, Moment.SENDING);
+  private static final List<Moment> TURNS = List.of(Moment.INGESTING, Moment.RECEIVING, Moment.INGESTING,
+      Moment.SENDING);
 
   private final TrialRun stage;
   private final List<ChaosNode> nodes;
@@ -58,9 +59,11 @@ final class SnapshotKills {
   }
 
   /** True when all held. */
-  static boolean run(TrialPlan plan, int megabytes, int kills, PrintWriter out) throws IOException, InterruptedException {
+  static boolean run(TrialPlan plan, int megabytes, int kills, PrintWriter out)
+      throws IOException, InterruptedException {
     return TrialRun.play(plan.withHistory().with(List.of("--engine-blobs-from", "0")), 1, out, stage -> {
-      stage.say("%d kills during snapshots, with %d MB in %d regions: %d clients, in %s", kills, megabytes, plan.shape().regions(),
+      stage.say("%d kills during snapshots, with %d MB in %d regions: %d clients, in %s", kills, megabytes,
+          plan.shape().regions(),
           plan.load().clients(), plan.folder());
       for (ChaosNode node : stage.cluster().nodes()) node.configure("--store-labels", "node=n" + node.index());
       stage.open();
@@ -82,7 +85,8 @@ final class SnapshotKills {
     placement.awaitHealthy();
     stage.say("of %d kills, %d hit a transfer and %d an ingestion", killed, transfers, ingestions);
     List<String> problems = new ArrayList<>();
-    if (kills >= 2 * TURNS.size() && (transfers == 0 || ingestions == 0)) problems.add("the kills have missed the snapshots");
+    if (kills >= 2 * TURNS.size() && (transfers == 0 || ingestions == 0))
+      problems.add("the kills have missed the snapshots");
     int wrong = bulk.wrong(nodes.getLast().redisPort());
     stage.say("of %,d values loaded, %,d are not as written", bulk.values(), wrong);
     if (wrong > 0) problems.add(wrong + " values are lost");
@@ -99,7 +103,8 @@ final class SnapshotKills {
     first.kill();
     List<ChaosNode> victims = new ArrayList<>(List.of(first));
     for (ChaosNode other : nodes) {
-      if (other.index() == first.index() || victims.size() == Math.min(left, VICTIMS_MAX) || !transfers(other)) continue;
+      if (other.index() == first.index() || victims.size() == Math.min(left, VICTIMS_MAX) || !transfers(other))
+        continue;
       other.kill();
       victims.add(other);
     }
@@ -119,7 +124,9 @@ final class SnapshotKills {
     boolean ingestion = completedIngestions(victim) > remains.completedIngestions;
     if (remains.transfer) transfers++;
     if (ingestion) ingestions++;
-    String hit = remains.transfer ? ingestion ? "a transfer and an ingestion" : "a transfer" : ingestion ? "an ingestion" : "no snapshot";
+    String hit = remains.transfer
+        ? ingestion ? "a transfer and an ingestion" : "a transfer"
+        : ingestion ? "an ingestion" : "no snapshot";
     stage.progress("kill %d, of %s, hit %s".formatted(++killed, victim.name(), hit));
   }
 
@@ -134,13 +141,15 @@ final class SnapshotKills {
       if (Poll.until(SEARCH, 1, () -> find(moment).map(found::add).isPresent())) return found.getFirst();
       moveReplicas();
     }
-    throw new ChaosFailed("no node was " + moment + " a snapshot for " + SEARCH.multipliedBy(SEARCHES_MAX).toSeconds() + " s");
+    throw new ChaosFailed(
+        "no node was " + moment + " a snapshot for " + SEARCH.multipliedBy(SEARCHES_MAX).toSeconds() + " s");
   }
 
   private Optional<ChaosNode> find(Moment moment) throws IOException {
     for (ChaosNode node : nodes) {
       if (node.hasEndedByItself()) throw new ChaosFailed(node.name() + " has ended by itself, see " + node.output());
-      for (Path folder : folders(node, moment)) if (moment != Moment.INGESTING || isBeingIngested(folder)) return Optional.of(node);
+      for (Path folder : folders(node, moment))
+        if (moment != Moment.INGESTING || isBeingIngested(folder)) return Optional.of(node);
     }
     return Optional.empty();
   }

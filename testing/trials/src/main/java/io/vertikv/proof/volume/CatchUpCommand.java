@@ -46,7 +46,8 @@ public final class CatchUpCommand extends TrialCommand {
     Set<CatchUpTrial.Part> parts = parts();
     Path place = newFolder(folder, "vertikv-catch-up");
     List<String> problems;
-    try (ChaosCluster cluster = ChaosCluster.of(shape.shape(), CatchUpTrial.FOUNDERS, 1, Main.class, place, plan.settings())) {
+    try (ChaosCluster cluster = ChaosCluster.of(shape.shape(), CatchUpTrial.FOUNDERS, 1, Main.class, place,
+        plan.settings())) {
       problems = new CatchUpTrial(cluster, plan, out).run(parts);
     } catch (TrialFailed failed) {
       problems = List.of(String.valueOf(failed.getMessage()));

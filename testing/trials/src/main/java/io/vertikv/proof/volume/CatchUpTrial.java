@@ -100,9 +100,11 @@ final class CatchUpTrial {
       double during = sets.takeP99Millis();
       double received = admin.figure(RECEIVED);
       say("%s missed %,d MB, and has caught up %.1f s after its start, with %.0f snapshots", away.name(),
-          plan.missedBytes / MB, secondsSince(beganNanos), admin.figure("vertikv_snapshots_installed_total{group=\"data\"}"));
+          plan.missedBytes / MB, secondsSince(beganNanos),
+          admin.figure("vertikv_snapshots_installed_total{group=\"data\"}"));
       say("  it received %,.1f MB and wrote %,.1f MB", received / MB, (double) writtenBy(away) / MB);
-      judge("bytes received for a byte missed", received / plan.missedBytes, RECEIVED_FLOOR, " (goal " + RECEIVED_GOAL + ")");
+      judge("bytes received for a byte missed", received / plan.missedBytes, RECEIVED_FLOOR,
+          " (goal " + RECEIVED_GOAL + ")");
       say("  p99 of SET: %.1f ms with all nodes, %.1f ms without this one, %.1f ms while its Java starts on this machine",
           withAll, without, starting);
       sayLatency(sets, during, withAll);
@@ -124,7 +126,8 @@ final class CatchUpTrial {
       await(added, () -> view().filter(PlacementView::whole).map(PlacementView::regions).orElse(Integer.MAX_VALUE)
           * FILLED_SHARE <= admin.figure("vertikv_regions"));
       double during = sets.takeP99Millis();
-      say("the new %s has %.0f replicas after %.1f s", added.name(), admin.figure("vertikv_regions"), secondsSince(beganNanos));
+      say("the new %s has %.0f replicas after %.1f s", added.name(), admin.figure("vertikv_regions"),
+          secondsSince(beganNanos));
       await(added, () -> admin.figure("vertikv_engine_running_compactions") == 0);
       double written = writtenBy(added) - writtenBefore;
       double received = admin.figure(RECEIVED) - receivedBefore;
@@ -185,9 +188,11 @@ final class CatchUpTrial {
     try (AdminPort admin = node.admin()) {
       for (int looks = 1; !goal.isReached(); looks++) {
         if (!node.isUp()) throw new TrialFailed(node.name() + " has ended; see " + node.output());
-        if (System.nanoTime() - beganNanos > PATIENCE.toNanos()) throw new TrialFailed(node.name() + " does not catch up");
+        if (System.nanoTime() - beganNanos > PATIENCE.toNanos())
+          throw new TrialFailed(node.name() + " does not catch up");
         if (looks % LOOKS_PER_LINE == 0) {
-          say("  %s lacks %.0f regions and %,.0f MB; it expects %.0f s", node.name(), admin.figure("vertikv_catch_up_regions"),
+          say("  %s lacks %.0f regions and %,.0f MB; it expects %.0f s", node.name(),
+              admin.figure("vertikv_catch_up_regions"),
               admin.figure("vertikv_catch_up_bytes") / MB, admin.figure("vertikv_catch_up_seconds"));
         }
         Thread.sleep(LOOK_MILLIS);
@@ -204,8 +209,10 @@ final class CatchUpTrial {
 
   private void sayLatency(SteadySets sets, double duringMillis, double beforeMillis) {
     say("  p99 of SET meanwhile: %.1f ms, %.2f times the %.1f ms before, floor %.0f%s", duringMillis,
-        duringMillis / beforeMillis, beforeMillis, P99_FLOOR, duringMillis > P99_FLOOR * beforeMillis ? ": MISSED" : "");
-    if (duringMillis > P99_FLOOR * beforeMillis) say("  slow seconds, in UTC: %s", sets.secondsSlowerThan(P99_FLOOR * beforeMillis));
+        duringMillis / beforeMillis, beforeMillis, P99_FLOOR,
+        duringMillis > P99_FLOOR * beforeMillis ? ": MISSED" : "");
+    if (duringMillis > P99_FLOOR * beforeMillis)
+      say("  slow seconds, in UTC: %s", sets.secondsSlowerThan(P99_FLOOR * beforeMillis));
   }
 
   private static double secondsSince(long nanos) { return (System.nanoTime() - nanos) / 1e9; }

@@ -94,7 +94,9 @@ final class KeyClients implements AutoCloseable {
   long answered() { return answered.get(); }
 
   /** The longest time that a batch has taken since the previous call. */
-  long takeLongestWaitNanos() { return longestWaitNanos.getAndSet(0); }
+  long takeLongestWaitNanos() {
+    return longestWaitNanos.getAndSet(0);
+  }
 
   long refusedBatches() { return refusedBatches.get(); }
 

@@ -48,7 +48,8 @@ final class KeyPipeline implements AutoCloseable {
     this.verb = verb;
     this.keys = keys;
     in = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
-    commandStart = ascii("*" + (verb == Verb.SET ? 3 : 2) + "\r\n$3\r\n" + verb + "\r\n$" + keys.nameBytes() + "\r\n" + keys.prefix());
+    commandStart = ascii(
+        "*" + (verb == Verb.SET ? 3 : 2) + "\r\n$3\r\n" + verb + "\r\n$" + keys.nameBytes() + "\r\n" + keys.prefix());
     int valueBytes = verb == Verb.SET ? LARGE_HEADER.length + received.length : 0;
     requests = new byte[batchMax * (commandStart.length + SeededKeys.DIGITS + END.length + valueBytes)];
   }
@@ -69,7 +70,8 @@ final class KeyPipeline implements AutoCloseable {
 
   private void logIn(Credentials login) throws IOException {
     StringBuilder command = new StringBuilder("*" + login.auth().size() + "\r\n");
-    for (String word : login.auth()) command.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+    for (String word : login.auth())
+      command.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
     socket.getOutputStream().write(ascii(command.toString()));
     readLine();
     if (!lineIs(OK)) throw new IOException("AUTH was refused: " + lineText());

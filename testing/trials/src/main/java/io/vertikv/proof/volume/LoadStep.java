@@ -95,7 +95,8 @@ final class LoadStep {
 
   private void printProgress(Mark before, Mark now, long waitNanos) {
     double bytes = (double) Math.max(1, now.bytes() - before.bytes());
-    out.printf(Locale.ROOT, "  %6.2f GB: %5.1f MB/s, %5.1f s of CPU for a GB, %5.2f bytes written for a byte, longest wait %.2f s%n",
+    out.printf(Locale.ROOT,
+        "  %6.2f GB: %5.1f MB/s, %5.1f s of CPU for a GB, %5.2f bytes written for a byte, longest wait %.2f s%n",
         (double) (plan.keys().bytesOf(firstKey) + now.bytes()) / VolumeReport.GB,
         bytes / MB / ((now.nanos() - before.nanos()) / NANOS), (now.cpuNanos() - before.cpuNanos()) / bytes,
         now.traffic().minus(before.traffic()).writtenBytes() / bytes, waitNanos / NANOS);

@@ -20,17 +20,23 @@ record SeededKeys(long seed, String prefix, boolean mixed) {
   private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /** The keys of the load, which are spread over all slots. */
-  static SeededKeys spread(long seed) { return new SeededKeys(seed, "k:", true); }
+  static SeededKeys spread(long seed) {
+    return new SeededKeys(seed, "k:", true);
+  }
 
   /** Small keys whose hash tag puts them into slot 0, where a SCAN begins. */
-  static SeededKeys inFirstSlot(long seed) { return new SeededKeys(seed, "{06S}", false); }
+  static SeededKeys inFirstSlot(long seed) {
+    return new SeededKeys(seed, "{06S}", false);
+  }
 
   boolean isLarge(long index) { return mixed && index % GROUP != GROUP - 1; }
 
   int nameBytes() { return prefix.length() + DIGITS; }
 
   /** The number of keys whose names and values have about this size. */
-  long countFor(long bytes) { return GROUP * Math.max(1, bytes / bytesOf(GROUP)); }
+  long countFor(long bytes) {
+    return GROUP * Math.max(1, bytes / bytesOf(GROUP));
+  }
 
   /** The size of the names and values of the first keys. */
   long bytesOf(long count) {
@@ -46,7 +52,8 @@ record SeededKeys(long seed, String prefix, boolean mixed) {
   /** Writes the digits of a name, and returns the offset after them. An odd factor gives different indexes different digits. */
   int putDigits(long index, byte[] to, int offset) {
     long number = index * ODD_STEP + seed;
-    for (int i = DIGITS - 1; i >= 0; i--, number >>>= 4) to[offset + i] = (byte) Character.forDigit((int) (number & 15), 16);
+    for (int i = DIGITS - 1; i >= 0; i--, number >>>= 4)
+      to[offset + i] = (byte) Character.forDigit((int) (number & 15), 16);
     return offset + DIGITS;
   }
 

@@ -61,12 +61,14 @@ public final class VolumeCommand extends TrialCommand {
   @Option(names = "--baseline", paramLabel = "COMMIT",
       description = "First measure this commit, such as 91150464. In the part reopen, this build opens its folder.")
   private String baseline;
-  @Option(names = "--baseline-up-to", paramLabel = "GB", description = "The baseline leaves out the sizes above this one.")
+  @Option(names = "--baseline-up-to", paramLabel = "GB",
+      description = "The baseline leaves out the sizes above this one.")
   private Double baselineUpTo;
   @Option(names = "--table-size", paramLabel = "SIZE",
       description = "engine.table-size of this build. With 160KiB, 10 GB have as many files as 2 TB.")
   private String tableSize;
-  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "A setting of this build's node, such as sync=never.")
+  @Option(names = "--set", paramLabel = "NAME=VALUE",
+      description = "A setting of this build's node, such as sync=never.")
   private Map<String, String> settings = new HashMap<>();
   @Option(names = "--baseline-set", paramLabel = "NAME=VALUE", description = "A setting of the baseline's node.")
   private Map<String, String> baselineSettings = new HashMap<>();
@@ -97,7 +99,8 @@ public final class VolumeCommand extends TrialCommand {
     VolumeResults earlier = new VolumeResults(baseline == null ? "the baseline" : baseline);
     Path folder = createFolder(plan.sizes().getLast());
     out.println("one node with 1.5 GiB of memory in " + folder + "; at first " + plan.shape());
-    if (tableSize != null && baseline != null) out.println("--table-size is only for this build: the baseline keeps its own size");
+    if (tableSize != null && baseline != null)
+      out.println("--table-size is only for this build: the baseline keeps its own size");
 
     VolumeReport report = new VolumeReport(own, earlier);
     try {
@@ -133,7 +136,8 @@ public final class VolumeCommand extends TrialCommand {
     checkRange("--batch", batch, 1, BATCH_MAX);
     Set<VolumePart> parts = parts();
     check(Files.exists(Path.of("/proc/self/io")), "this trial reads /proc/PID/io, which only Linux has");
-    return new VolumePlan(shape.shape(), sizeBytes, probeBytes, parts, seed, new KeyClients.Pipelining(connections, batch),
+    return new VolumePlan(shape.shape(), sizeBytes, probeBytes, parts, seed,
+        new KeyClients.Pipelining(connections, batch),
         javaFlags);
   }
 
@@ -143,7 +147,8 @@ public final class VolumeCommand extends TrialCommand {
       parts.remove(VolumePart.READ_BACK);
     } else {
       List<String> words = Stream.of(VolumePart.values()).map(VolumePart::word).toList();
-      for (String word : only) check(words.contains(word), "--only = " + word + ": must be one of " + String.join(", ", words));
+      for (String word : only)
+        check(words.contains(word), "--only = " + word + ": must be one of " + String.join(", ", words));
       parts.removeIf(part -> !only.contains(part.word()));
       check(baseline != null || !parts.contains(VolumePart.REOPEN), "the part reopen needs --baseline");
     }

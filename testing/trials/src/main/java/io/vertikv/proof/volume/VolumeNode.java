@@ -43,7 +43,8 @@ final class VolumeNode implements AutoCloseable {
   private int port;
 
   /** @param settings by their names in the configuration file */
-  VolumeNode(Program program, Map<String, String> settings, VolumePlan plan, Path folder, PrintWriter out) throws IOException {
+  VolumeNode(Program program, Map<String, String> settings, VolumePlan plan, Path folder, PrintWriter out)
+      throws IOException {
     this.program = program;
     this.settings = settings;
     this.plan = plan;
@@ -64,15 +65,19 @@ final class VolumeNode implements AutoCloseable {
   }
 
   /** Starts the node on its data, and returns the time until it has answered a GET. */
-  Duration open() throws IOException, InterruptedException { return open(Map.of(), List.of()); }
+  Duration open() throws IOException, InterruptedException {
+    return open(Map.of(), List.of());
+  }
 
   /** The same with further settings. @param prefix the command that runs Java */
   Duration open(Map<String, String> further, List<String> prefix) throws IOException, InterruptedException {
     long beganNanos = System.nanoTime();
     launch(further, prefix);
     while (true) {
-      try (KeyPipeline pipeline = KeyPipeline.connect(port, plan.shape().login(), KeyPipeline.Verb.GET, plan.keys(), 1)) {
-        if (pipeline.exchange(index -> index, 0, 1).orElse(null) instanceof String refusal) throw new IOException(refusal);
+      try (KeyPipeline pipeline = KeyPipeline.connect(port, plan.shape().login(), KeyPipeline.Verb.GET, plan.keys(),
+          1)) {
+        if (pipeline.exchange(index -> index, 0, 1).orElse(null) instanceof String refusal)
+          throw new IOException(refusal);
         return Duration.ofNanos(System.nanoTime() - beganNanos);
       } catch (IOException refused) {
         if (!process.isAlive() || System.nanoTime() - beganNanos > FIRST_REPLY_MAX.toNanos())
@@ -87,7 +92,8 @@ final class VolumeNode implements AutoCloseable {
     all.putAll(further);
     List<String> arguments = new ArrayList<>(List.of("start", "--bind", "127.0.0.1", "--port", "0", "--admin-port", "0",
         "--node-port", "0", "--data", data().toString()));
-    plan.shape().settings(all).forEach((name, value) -> arguments.addAll(List.of("--" + name.replace('.', '-'), value)));
+    plan.shape().settings(all)
+        .forEach((name, value) -> arguments.addAll(List.of("--" + name.replace('.', '-'), value)));
     List<String> flags = new ArrayList<>(NodeProcess.memoryFlags(HEAP_MIB, folder));
     // A killed node leaves its temporary files behind.
     flags.add("-Djava.io.tmpdir=" + folder);
@@ -127,7 +133,9 @@ final class VolumeNode implements AutoCloseable {
       JsonObject page = new JsonObject(admin.page("/placement/regions"));
       if (!page.containsKey("known")) return new PlacementCounts(0, 0, false);
       // Release 1.0.0 has no totals.
-      long keys = page.containsKey("totals") ? page.getJsonObject("totals").getLong("keys") : sumOfKeys(page.getJsonArray("regions"));
+      long keys = page.containsKey("totals")
+          ? page.getJsonObject("totals").getLong("keys")
+          : sumOfKeys(page.getJsonArray("regions"));
       return new PlacementCounts(page.getInteger("known"), keys, page.getLong("gaps") == 0);
     }
   }

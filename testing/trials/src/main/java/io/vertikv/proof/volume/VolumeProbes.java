@@ -82,17 +82,20 @@ final class VolumeProbes {
       VolumeNode.PlacementCounts counts = node.placement();
       return counts.complete() && Math.abs(counts.keys() - keyCount) <= COUNT_TOLERANCE * keyCount;
     });
-    if (!right) out.println("  placement's count is still wrong by over a tenth after " + patience().toSeconds() + " s");
+    if (!right)
+      out.println("  placement's count is still wrong by over a tenth after " + patience().toSeconds() + " s");
     return node.placement().keys();
   }
 
   /** The settings that give the node caches and memtables of a 250th of its data together, or the smallest that it allows. */
   Map<String, String> smallCache() {
-    long blockMib = Math.max(BLOCK_CACHE_MIB_MIN, sizeBytes / DATA_OVER_CACHE / MIB - MEMTABLES_MIB - VERSION_CACHE_MIB);
+    long blockMib = Math.max(BLOCK_CACHE_MIB_MIN,
+        sizeBytes / DATA_OVER_CACHE / MIB - MEMTABLES_MIB - VERSION_CACHE_MIB);
     long totalMib = blockMib + MEMTABLES_MIB + VERSION_CACHE_MIB;
     put(VolumeFigure.SMALL_CACHE, (double) totalMib);
     put(VolumeFigure.CACHE_SHARE, (double) sizeBytes / (totalMib * MIB));
-    return Map.of("memory.block-cache", blockMib + "MiB", "memory.memtables", MEMTABLES_MIB + "MiB", "memory.version-cache",
+    return Map.of("memory.block-cache", blockMib + "MiB", "memory.memtables", MEMTABLES_MIB + "MiB",
+        "memory.version-cache",
         VERSION_CACHE_MIB + "MiB");
   }
 
@@ -110,7 +113,8 @@ final class VolumeProbes {
         examined += (long) KEYS_PER_MATCH * WireReply.items(page.getLast()).size();
       } while (!cursor.equals("0") && examined < SCANNED_KEYS);
       if (cursor.equals("0") && examined < keyCount - KEYS_PER_MATCH)
-        throw new TrialFailed("a whole SCAN has found " + examined / KEYS_PER_MATCH + " matches among " + keyCount + " keys");
+        throw new TrialFailed(
+            "a whole SCAN has found " + examined / KEYS_PER_MATCH + " matches among " + keyCount + " keys");
       put(VolumeFigure.SCAN_BYTES, (double) node.traffic().minus(before).readBytes() / examined);
     }
   }
@@ -146,7 +150,8 @@ final class VolumeProbes {
   void slowDisk(FaultSwitches disk) throws InterruptedException {
     Duration quiet = VolumeNode.quietTime(sizeBytes);
     disk.delayReads(SLOW_READ_MILLIS);
-    try (KeyClients clients = node.clients(randomGets((WARM_UP_FACTOR + 1) * COLD_GETS, Integer.MAX_VALUE), SLOW_DISK_CLIENTS)) {
+    try (KeyClients clients = node.clients(randomGets((WARM_UP_FACTOR + 1) * COLD_GETS, Integer.MAX_VALUE),
+        SLOW_DISK_CLIENTS)) {
       // The clients connect and log in during the warm-up.
       Poll.until(patience(), POLL_MILLIS, () -> clients.answered() >= SLOW_DISK_CLIENTS.connections());
       Thread.sleep(quiet);
@@ -221,13 +226,15 @@ final class VolumeProbes {
       while (!clients.endsWithin(PROGRESS_MILLIS))
         out.printf(Locale.ROOT, "  %s: %,d of %,d keys%n", job.verb(), clients.answered(), job.count());
       if (clients.refusedBatches() > 0)
-        out.println("  " + clients.refusedBatches() + " batches of " + job.verb() + " were sent again after: " + clients.lastRefusal());
+        out.println("  " + clients.refusedBatches() + " batches of " + job.verb() + " were sent again after: "
+            + clients.lastRefusal());
     }
   }
 
   private static WireReply ask(RespWire wire, String... command) throws IOException {
     WireReply reply = wire.ask(command);
-    if (reply instanceof WireReply.Failure(String message)) throw new TrialFailed(command[0] + " was refused: " + message);
+    if (reply instanceof WireReply.Failure(String message))
+      throw new TrialFailed(command[0] + " was refused: " + message);
     return reply;
   }
 

@@ -99,11 +99,14 @@ final class VolumeReport {
     double growth = small == large ? Double.NaN : ratio(cpu, own.load(small, VolumeFigure.CPU));
     double refused = loads.values().stream().mapToDouble(step -> step.getOrDefault(VolumeFigure.REFUSED, 0.0)).sum();
     return List.of(
-        new Requirement("CPU for a GB" + at + ", over that at " + gigabytes(small), growth, 2, 1.7, 1.3, full && small == GB),
+        new Requirement("CPU for a GB" + at + ", over that at " + gigabytes(small), growth, 2, 1.7, 1.3,
+            full && small == GB),
         new Requirement("CPU for a GB" + at + ", over " + baseline.program(),
             ratio(cpu, baseline.load(large, VolumeFigure.CPU)), 2, 0.6, 0.4, full),
-        new Requirement("bytes written for a byte" + at + ", with the log", own.load(large, VolumeFigure.WRITTEN), 2, 6, 3.5, full),
-        new Requirement("longest wait of a write during that load, s", own.load(large, VolumeFigure.LONGEST_WAIT), 2, 1, 0.2, full),
+        new Requirement("bytes written for a byte" + at + ", with the log", own.load(large, VolumeFigure.WRITTEN), 2, 6,
+            3.5, full),
+        new Requirement("longest wait of a write during that load, s", own.load(large, VolumeFigure.LONGEST_WAIT), 2, 1,
+            0.2, full),
         new Requirement("refused batches of writes", refused, 0, 0, 0, full),
         probed("read for a cold GET, with a cache of a 250th, KiB", VolumeFigure.GET_KIB, 32, 16),
         probed("reads at once on the slow disk", VolumeFigure.READS_AT_ONCE, 16, 64),
@@ -113,7 +116,8 @@ final class VolumeReport {
   }
 
   private Requirement probed(String title, VolumeFigure figure, double floor, double goal) {
-    return new Requirement(title, own.probe(figure), figure.decimals(), floor, goal, own.probedBytes(figure) >= FULL_BYTES);
+    return new Requirement(title, own.probe(figure), figure.decimals(), floor, goal,
+        own.probedBytes(figure) >= FULL_BYTES);
   }
 
   private static double ratio(double value, double base) { return base > 0 ? value / base : Double.NaN; }

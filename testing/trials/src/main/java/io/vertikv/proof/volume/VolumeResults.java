@@ -17,7 +17,9 @@ final class VolumeResults {
   String program() { return program; }
 
   /** The figures of each step of the load, by the size at its end. */
-  NavigableMap<Long, Map<VolumeFigure, Double>> loads() { return loads; }
+  NavigableMap<Long, Map<VolumeFigure, Double>> loads() {
+    return loads;
+  }
 
   /** NaN: it was not measured. */
   double load(long sizeBytes, VolumeFigure figure) {
@@ -34,5 +36,7 @@ final class VolumeResults {
   double probe(VolumeFigure figure) { return probes.getOrDefault(figure, Double.NaN); }
 
   /** The size of the data when this figure was measured; 0: it was not. */
-  long probedBytes(VolumeFigure figure) { return probedBytes.getOrDefault(figure, 0L); }
+  long probedBytes(VolumeFigure figure) {
+    return probedBytes.getOrDefault(figure, 0L);
+  }
 }

@@ -36,7 +36,8 @@ final class VolumeTrial {
     try {
       return new FaultSwitches(FaultLibrary.compile(folder), folder.resolve("switches"));
     } catch (IOException failed) {
-      throw new TrialFailed("the part slow-disk needs a C compiler named cc, and glibc; leave it out with --only", failed);
+      throw new TrialFailed("the part slow-disk needs a C compiler named cc, and glibc; leave it out with --only",
+          failed);
     }
   }
 

@@ -28,7 +28,8 @@ class KeyPipelineTest {
   /** Asks for the keys 1 and 2 at a server that sends these replies. */
   private static Optional<String> getBoth(String replies) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        KeyPipeline pipeline = KeyPipeline.connect(server.getLocalPort(), Credentials.NONE, KeyPipeline.Verb.GET, KEYS, 2);
+        KeyPipeline pipeline = KeyPipeline.connect(server.getLocalPort(), Credentials.NONE, KeyPipeline.Verb.GET, KEYS,
+            2);
         Socket accepted = server.accept()) {
       accepted.getOutputStream().write(replies.getBytes(StandardCharsets.ISO_8859_1));
       accepted.shutdownOutput();

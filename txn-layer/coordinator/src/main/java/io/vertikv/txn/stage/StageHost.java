@@ -40,6 +40,7 @@ public record StageHost(Loop loop, KeyUnits units, RandomGenerator random, Trans
 
   private static boolean isTemporary(RegionFailure failure) {
     return LeaderChannel.bounces(failure) || failure instanceof RegionFailure.EpochNotMatch
-        || failure instanceof RegionFailure.SeveralRegions || failure instanceof RegionFailure.Busy busy && !busy.isReplyTooLong();
+        || failure instanceof RegionFailure.SeveralRegions
+        || failure instanceof RegionFailure.Busy busy && !busy.isReplyTooLong();
   }
 }

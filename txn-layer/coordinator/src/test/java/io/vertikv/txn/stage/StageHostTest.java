@@ -16,14 +16,16 @@ class StageHostTest {
   /** What the stage is told at once, if its step meets this refusal. */
   private static List<RegionFailure> toldOf(RegionFailure refusal) {
     List<RegionFailure> told = new ArrayList<>();
-    StageHost host = new StageHost(new VirtualRegionLoop(), null, null, LOCKER, (_, then) -> then.accept(refusal), 1 << 10);
+    StageHost host = new StageHost(new VirtualRegionLoop(), null, null, LOCKER, (_, then) -> then.accept(refusal),
+        1 << 10);
     host.ask(new ReadUnits(LOCKER, List.of(ReadUnits.Wanted.first(new byte[]{1}))), told::add);
     return told;
   }
 
   @Test
   void aStepWaitsForABusyLeaderButNotForAReplyThatIsTooLong() {
-    assertEquals(List.of(), toldOf(new RegionFailure.Busy("the leader of the data has too many operations of other stores")));
+    assertEquals(List.of(),
+        toldOf(new RegionFailure.Busy("the leader of the data has too many operations of other stores")));
     RegionFailure tooLong = RegionFailure.Busy.replyTooLong(70 << 20);
     assertEquals(List.of(tooLong), toldOf(tooLong));
   }

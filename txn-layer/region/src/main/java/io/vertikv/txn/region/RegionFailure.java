@@ -60,7 +60,9 @@ public sealed interface RegionFailure {
     public static Busy replyTooLong(int bytes) { return new Busy("the reply of " + bytes + TOO_LONG); }
 
     /** True if waiting does not help. Only the reason travels between nodes, in all releases. */
-    public boolean isReplyTooLong() { return reason.endsWith(TOO_LONG); }
+    public boolean isReplyTooLong() {
+      return reason.endsWith(TOO_LONG);
+    }
   }
 
   /** Not executed: no room on disk for writes. */

@@ -45,7 +45,8 @@ class ReadUnitsTest {
 
   @Test
   void aPageDoesNotCarryTheLongKeyOfTheNextRow() {
-    int longest = readInPages(Stream.of("ua", "uba", "ubb", "uc").map(start -> start + "-".repeat(LONG_KEY_BYTES)).toList());
+    int longest = readInPages(
+        Stream.of("ua", "uba", "ubb", "uc").map(start -> start + "-".repeat(LONG_KEY_BYTES)).toList());
     assertTrue(longest < LONG_KEY_BYTES + 100, longest + " bytes");
   }
 

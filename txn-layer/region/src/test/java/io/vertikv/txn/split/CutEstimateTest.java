@@ -107,7 +107,8 @@ class CutEstimateTest {
       assertEquals(List.of(100), unitsAtCuts(upToIt, 2));
 
       reads.rows = 0;
-      assertArrayEquals(key(100), CutEstimate.onlyUnit(reads.of(engine), fromIt.intersect(upToIt), UNITS).orElseThrow());
+      assertArrayEquals(key(100),
+          CutEstimate.onlyUnit(reads.of(engine), fromIt.intersect(upToIt), UNITS).orElseThrow());
       assertEquals(1, reads.rows);
       assertEquals(Optional.empty(), CutEstimate.onlyUnit(engine, fromIt, UNITS));
       assertEquals(Optional.empty(), CutEstimate.onlyUnit(engine, upToIt, UNITS));

@@ -23,7 +23,8 @@ final class MemoryCursor implements EngineCursor {
   private Place place = Place.BEFORE_FIRST;
   private SortedTree entry;
 
-  MemoryCursor(SortedTree tree, Family family, KeyRange range, ReadTier tier, ColdKeys cold, Consumer<byte[]> loadBlob) {
+  MemoryCursor(SortedTree tree, Family family, KeyRange range, ReadTier tier, ColdKeys cold,
+      Consumer<byte[]> loadBlob) {
     if (tier == ReadTier.FLUSHED) throw new IllegalArgumentException("a cursor cannot skip memtables");
     this.tree = tree;
     this.family = family;
@@ -79,7 +80,9 @@ final class MemoryCursor implements EngineCursor {
 
   /** As if blob files began at the lowest size that a node accepts. */
   @Override
-  public boolean isValueUnread() { return family == Family.WRITE && current().value().length >= RocksConfig.BLOB_BYTES_MIN; }
+  public boolean isValueUnread() {
+    return family == Family.WRITE && current().value().length >= RocksConfig.BLOB_BYTES_MIN;
+  }
 
   @Override
   public void close() {

@@ -60,7 +60,9 @@ public final class MemoryEngine implements Engine {
   }
 
   @Override
-  public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) { return cursor(family, range, tier, _ -> {}); }
+  public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
+    return cursor(family, range, tier, _ -> {});
+  }
 
   /** @param loadBlob gets the key of each large value that is asked for, and throws if that value is not in memory */
   public EngineCursor cursor(Family family, KeyRange range, ReadTier tier, Consumer<byte[]> loadBlob) {

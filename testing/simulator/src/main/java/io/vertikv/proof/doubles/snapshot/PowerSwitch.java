@@ -12,7 +12,9 @@ public final class PowerSwitch {
   }
 
   /** Everything fails after so many more steps, until {@link #on}. */
-  public void cutAfter(int steps) { stepsLeft = steps; }
+  public void cutAfter(int steps) {
+    stepsLeft = steps;
+  }
 
   public void on() { stepsLeft = Integer.MAX_VALUE; }
 

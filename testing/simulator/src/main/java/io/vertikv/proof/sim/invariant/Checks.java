@@ -131,7 +131,9 @@ public final class Checks {
         long index = RegionHost.appliedIndex(engine, replica.region());
         looked.put(replica, new Seen(engine.version(), index));
         if (before != null && before.index == index || replica.isEmpty()) continue;
-        if (index == 0 && replica.group().restoring() && cluster.node(replica.store().id()).isRestoring(replica.region())) continue;
+        if (index == 0 && replica.group().restoring()
+            && cluster.node(replica.store().id()).isRestoring(replica.region()))
+          continue;
         RegionLedger agreed = cluster.ledger().of(replica.region());
         check(agreed.hasBeenApplied(index), "the engine of store %s has applied %s of region %s, nobody else has",
             replica.store().id(), index, replica.region());

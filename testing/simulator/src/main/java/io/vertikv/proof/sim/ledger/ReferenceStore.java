@@ -81,7 +81,8 @@ public final class ReferenceStore {
       Region begun = new Region(region, record.range(), record.epoch(), Membership.UNINITIALISED);
       executor = new RegionExecutor(
           new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, Runnable::run,
-              new ColdReader(new ColdReads(engine, Runnable::run, 1, idle::nanoTime), idle), Runnable::run, Runnable::run,
+              new ColdReader(new ColdReads(engine, Runnable::run, 1, idle::nanoTime), idle), Runnable::run,
+              Runnable::run,
               RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),
               new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()),
@@ -138,7 +139,9 @@ public final class ReferenceStore {
   }
 
   /** @param applies the run's keys are Redis', and all its splits divide the counters */
-  public void checkCounters(boolean applies) { checksCounters = applies; }
+  public void checkCounters(boolean applies) {
+    checksCounters = applies;
+  }
 
   /** A region may thaw only when its merge cannot be committed any more, because the left region has left the epoch of the freeze. */
   private void checkThaw(Copy right) {

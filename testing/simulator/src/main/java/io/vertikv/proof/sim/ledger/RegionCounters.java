@@ -35,6 +35,7 @@ public final class RegionCounters {
     long[] counters = AppliedState.read(engine, region, ReadTier.DISK).counters;
     Map<Integer, Long> found = new TreeMap<>();
     for (int i = 0; i < counters.length; i++) if (counters[i] != 0) found.put(i, counters[i]);
-    SimViolation.check(found.equals(expected), "region %s has the counters %s, but its keys make %s", region, found, expected);
+    SimViolation.check(found.equals(expected), "region %s has the counters %s, but its keys make %s", region, found,
+        expected);
   }
 }

@@ -19,8 +19,10 @@ record EagerCommits(Transport transport, long self, MutatedReplica.Finder cluste
     // The heartbeats of stores belong to no replica.
     MutatedReplica sender = cluster.replica(self, message.group());
     transport.send(store,
-        sender == null ? message : new GroupMessage(message.group(), message.toPeer(), rewrite(message, sender),
-            message.replicatedIndex()));
+        sender == null
+            ? message
+            : new GroupMessage(message.group(), message.toPeer(), rewrite(message, sender),
+                message.replicatedIndex()));
   }
 
   private static RaftMessage rewrite(GroupMessage message, MutatedReplica leader) {

@@ -151,7 +151,8 @@ public final class SimEngine implements Engine {
   /** Compactions are often behind, so that other events come between the steps of a restoration. */
   @Override
   public int ingest(FamilyRange place, TableFolder from, List<String> tables) {
-    if (random.nextInt(INGESTIONS_PER_WAIT) != 0) return engine.ingest(place, from, tables.subList(0, 1 + random.nextInt(tables.size())));
+    if (random.nextInt(INGESTIONS_PER_WAIT) != 0)
+      return engine.ingest(place, from, tables.subList(0, 1 + random.nextInt(tables.size())));
     store.cluster().faultPoints().snapshotStep(store.id(), FaultPoints.INGESTION);
     return 0;
   }

@@ -43,7 +43,9 @@ public final class SimNode {
 
   /** What a snapshot of the machine's volume holds. */
   public record Folder(SimLogDevice device, MemoryEngine engine, MemorySnapshots snapshots, Generations generations) {
-    public Folder copy(RandomGenerator by) { return new Folder(device.copy(by), engine.copy(), snapshots.copy(by), generations); }
+    public Folder copy(RandomGenerator by) {
+      return new Folder(device.copy(by), engine.copy(), snapshots.copy(by), generations);
+    }
   }
 
   private record DamagedBit(long segment, long bit) {}

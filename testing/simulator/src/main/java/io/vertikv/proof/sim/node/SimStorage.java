@@ -69,7 +69,8 @@ final class SimStorage implements StoreStorage {
     this.loop = loop;
     this.failed = failed;
     log = open(cluster.mutation().device(node.device()), cluster.profile().log(), cluster.mutation());
-    clientWorkers = new ClientWorkers(new ColdReads(engine, workers(), READ_DEPTH, loop::nanoTime), workers(), workers());
+    clientWorkers = new ClientWorkers(new ColdReads(engine, workers(), READ_DEPTH, loop::nanoTime), workers(),
+        workers());
     keeper = new SimLogKeeper(node.id(), cluster, engine, log, workers());
     wideScripts = new SimBlockingWorkers(cluster.time(), node.frontRandom(),
         what -> cluster.trace().note(node.id(), what, 0, 0));
@@ -173,7 +174,9 @@ final class SimStorage implements StoreStorage {
   public BlockingWorkers wideScriptWorkers() { return wideScripts; }
 
   /** The nemesis decides when the engine is flushed and logs are compacted, by this or by {@link SimReplicas#compact}. */
-  SimLogKeeper keeper() { return keeper; }
+  SimLogKeeper keeper() {
+    return keeper;
+  }
 
   @Override
   public void keep(LogCompactor.Replica replica) { keeper.add(replica); }

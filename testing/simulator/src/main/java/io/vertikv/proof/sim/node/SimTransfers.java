@@ -19,7 +19,8 @@ import java.util.Map;
 /** The snapshots of one incarnation of a store: the product's own with {@link SimFeature#SNAPSHOT_FILES}, or else {@link SimSnapshots}. */
 final class SimTransfers implements SnapshotTransfer.Factory {
   /** Small files and chunks, so that a small region has several. Three snapshots are sent at a time, and three received. */
-  private static final SnapshotConfig CONFIG = new SnapshotConfig(4 << 10, 16 << 10, 2 << 10, 0, 0, 3, 3, 400, 5, 1_000, 2_000, 0);
+  private static final SnapshotConfig CONFIG = new SnapshotConfig(4 << 10, 16 << 10, 2 << 10, 0, 0, 3, 3, 400, 5, 1_000,
+      2_000, 0);
 
   private final SimStore store;
   private final SnapshotStore files;
@@ -42,13 +43,17 @@ final class SimTransfers implements SnapshotTransfer.Factory {
 
   @Override
   public SnapshotTransfer open(Loop at, LoopGroups groups, GroupSnapshots.Bounds bounds) {
-    byLoop.put(at, store.has(SimFeature.SNAPSHOT_FILES) ? inFiles(at, groups, bounds) : new SimSnapshots(store, at, store.replicas()));
+    byLoop.put(at,
+        store.has(SimFeature.SNAPSHOT_FILES)
+            ? inFiles(at, groups, bounds)
+            : new SimSnapshots(store, at, store.replicas()));
     return byLoop.get(at);
   }
 
   private SnapshotTransfer inFiles(Loop at, LoopGroups groups, GroupSnapshots.Bounds bounds) {
     GroupSnapshots snapshots = new GroupSnapshots(
-        new GroupSnapshots.Environment(at, store.workers(), store.transport(at), store.engine(), files), budget, groups, failure -> {
+        new GroupSnapshots.Environment(at, store.workers(), store.transport(at), store.engine(), files), budget, groups,
+        failure -> {
           throw failure;
         });
     snapshots.confine(bounds);
@@ -56,7 +61,9 @@ final class SimTransfers implements SnapshotTransfer.Factory {
   }
 
   /** On that loop: the group's entries above this index must stay. */
-  long cutLimit(Loop at, long group) { return byLoop.get(at).cutLimit(group); }
+  long cutLimit(Loop at, long group) {
+    return byLoop.get(at).cutLimit(group);
+  }
 
   /** A request of a transfer has arrived. */
   void asked(long fromStore) {

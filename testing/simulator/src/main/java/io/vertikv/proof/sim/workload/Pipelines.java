@@ -45,7 +45,8 @@ final class Pipelines extends ClientGroup {
   @Override
   public String complaint() {
     return clients.stream().filter(client -> !client.open.isEmpty() || client.model.builds()).findFirst()
-        .map(client -> "a client of store %d in database %d still waits for %.300s".formatted(client.home, client.db, client.open))
+        .map(client -> "a client of store %d in database %d still waits for %.300s".formatted(client.home, client.db,
+            client.open))
         .orElse("a large set has not had its time to be collected");
   }
 

@@ -56,7 +56,9 @@ public final class FaultSwitches {
   }
 
   /** How many reads are being delayed at this moment. */
-  public long delayedReads() { return switches.getLong(DELAYED_READS_OFFSET); }
+  public long delayedReads() {
+    return switches.getLong(DELAYED_READS_OFFSET);
+  }
 
   /** Ends all faults. */
   public void heal() {

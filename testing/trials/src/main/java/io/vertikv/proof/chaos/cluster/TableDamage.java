@@ -15,7 +15,9 @@ public final class TableDamage {
   private TableDamage() {}
 
   /** The table files of a node, also one that a compaction is writing. */
-  public static Set<Path> tables(Path data) throws IOException { return files(data, ".sst"); }
+  public static Set<Path> tables(Path data) throws IOException {
+    return files(data, ".sst");
+  }
 
   private static Set<Path> files(Path data, String suffix) throws IOException {
     try (Stream<Path> files = Files.list(data.resolve(StoreDisk.ENGINE_FOLDER))) {
@@ -30,7 +32,9 @@ public final class TableDamage {
   public static Path flipByte(Path data) throws IOException { return flipByte(data, ".sst"); }
 
   /** The same in the largest blob file. */
-  public static Path flipByteOfValue(Path data) throws IOException { return flipByte(data, ".blob"); }
+  public static Path flipByteOfValue(Path data) throws IOException {
+    return flipByte(data, ".blob");
+  }
 
   private static Path flipByte(Path data, String suffix) throws IOException {
     Path table = files(data, suffix).stream().max(Comparator.comparingLong(file -> file.toFile().length()))

@@ -103,7 +103,8 @@ public final class CounterDivision {
   private BitSet remindedRows(EngineSnapshot snapshot) {
     BitSet reminded = new BitSet();
     try (Cursor reminders = DueCursor.of(region, snapshot, 0, new byte[0], Long.MAX_VALUE, ReadTier.DISK)) {
-      while (failure == null && reminders.next()) if (range.contains(reminders.key())) reminded.set(bitOf(reminders.key()));
+      while (failure == null && reminders.next())
+        if (range.contains(reminders.key())) reminded.set(bitOf(reminders.key()));
     }
     return reminded;
   }
@@ -127,15 +128,19 @@ public final class CounterDivision {
   }
 
   /** Whether {@link #replaced} must hear of a write of this row. On the apply thread. */
-  boolean follows(byte[] row) { return failure == null && range.contains(row) && counting.isCounted(row); }
+  boolean follows(byte[] row) {
+    return failure == null && range.contains(row) && counting.isCounted(row);
+  }
 
   /** An entry changes a row; a null value is an absent row. On the apply thread. */
   void replaced(long index, byte[] row, byte[] before, byte[] after) {
     dropIncludedNotes();
     long noted = index > snapshotIndex ? LATER : index;
     int child = childByStart.floorEntry(row).getValue();
-    if (before != null) counting.count(row, before, (counter, share) -> notes.merge(new Note(noted, child, counter), -share, Long::sum));
-    if (after != null) counting.count(row, after, (counter, share) -> notes.merge(new Note(noted, child, counter), share, Long::sum));
+    if (before != null)
+      counting.count(row, before, (counter, share) -> notes.merge(new Note(noted, child, counter), -share, Long::sum));
+    if (after != null)
+      counting.count(row, after, (counter, share) -> notes.merge(new Note(noted, child, counter), share, Long::sum));
     if (notes.size() > NOTES_MAX) fail("the engine is too far behind the writes");
   }
 
@@ -168,7 +173,8 @@ public final class CounterDivision {
     for (SortedMap<Integer, Long> ofChild : counters) result.add(new TreeMap<>(ofChild));
     deletions.forEach((gone, index) -> {
       if (index <= snapshotIndex) return;
-      for (SortedMap<Integer, Long> ofChild : result) ofChild.keySet().removeIf(counter -> gone.overlaps(counting.rowsOf(counter)));
+      for (SortedMap<Integer, Long> ofChild : result)
+        ofChild.keySet().removeIf(counter -> gone.overlaps(counting.rowsOf(counter)));
     });
     notes.forEach((note, change) -> {
       if (note.index > snapshotIndex) result.get(note.child).merge(note.counter, change, Long::sum);

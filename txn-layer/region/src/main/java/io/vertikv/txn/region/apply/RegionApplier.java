@@ -248,11 +248,14 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private void divide(DueDivision entry) {
-    if (entry.regionVersion() == record.epoch().version() && !merge.isFrozen()) dues.divide(entry.at(), entry.most(), out);
+    if (entry.regionVersion() == record.epoch().version() && !merge.isFrozen())
+      dues.divide(entry.at(), entry.most(), out);
   }
 
   /** Any thread: the division hears of the writes of all entries that are handed over from here on; null: none does. */
-  public void reportWritesTo(CounterDivision next) { division = next; }
+  public void reportWritesTo(CounterDivision next) {
+    division = next;
+  }
 
   /** Any thread: where reminders lie once the last entry is in the engine. */
   public DuePartitions partitions() {
@@ -474,7 +477,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
     CounterDivision listener = division;
     if (listener == null) return;
     byte[] row = key.toByteArray();
-    if (listener.follows(row)) listener.replaced(index, row, unwritten.get(row), value == null ? null : value.toByteArray());
+    if (listener.follows(row))
+      listener.replaced(index, row, unwritten.get(row), value == null ? null : value.toByteArray());
   }
 
   private void keepReplaced(byte[] key) {

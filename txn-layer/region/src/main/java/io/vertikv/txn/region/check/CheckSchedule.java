@@ -98,7 +98,8 @@ final class CheckSchedule {
     seenMillis = Math.max(seenMillis, nowMillis);
     queue.clear();
     due.entrySet().stream().filter(each -> each.getValue() <= nowMillis)
-        .sorted(Comparator.comparingLong(each -> each.getValue() + (unchanged.contains(each.getKey()) ? intervalMillis : 0)))
+        .sorted(Comparator
+            .comparingLong(each -> each.getValue() + (unchanged.contains(each.getKey()) ? intervalMillis : 0)))
         .map(Map.Entry::getKey).forEachOrdered(queue::add);
   }
 

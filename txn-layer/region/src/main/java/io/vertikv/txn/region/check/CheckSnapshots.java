@@ -103,10 +103,11 @@ final class CheckSnapshots {
     if (of.answer.isFinal()) wasRead.accept(of.replica.id());
     of.checksum.inform(rate);
     pausing = true;
-    place.home().schedule(CheckRate.pauseMillis(bytes, place.home().nanoTime() - beganNanos, rate.ofComparisons()), () -> {
-      pausing = false;
-      readNext();
-    });
+    place.home().schedule(CheckRate.pauseMillis(bytes, place.home().nanoTime() - beganNanos, rate.ofComparisons()),
+        () -> {
+          pausing = false;
+          readNext();
+        });
   }
 
   void everySecond() {

@@ -184,7 +184,8 @@ final class FileScrub {
     place.workers().execute(() -> {
       Reading reading = read(step);
       place.home().execute(() -> {
-        pauseMillis = CheckRate.pauseMillis(reading.bytes, place.home().nanoTime() - beganNanos, rate.ofScrub(passBytes));
+        pauseMillis = CheckRate.pauseMillis(reading.bytes, place.home().nanoTime() - beganNanos,
+            rate.ofScrub(passBytes));
         reading.then.run();
       });
     });

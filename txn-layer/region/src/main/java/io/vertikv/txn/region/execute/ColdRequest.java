@@ -34,7 +34,9 @@ final class ColdRequest {
   boolean isFull() { return bytes.get() >= BYTES_MAX; }
 
   /** False if other threads have filled the request while the value was read. */
-  boolean takes(long valueBytes) { return bytes.getAndAdd(valueBytes) < BYTES_MAX; }
+  boolean takes(long valueBytes) {
+    return bytes.getAndAdd(valueBytes) < BYTES_MAX;
+  }
 
   void deliver(List<KeyState> rows, List<Versioned> versions) { loop.execute(() -> found.accept(rows, versions)); }
 

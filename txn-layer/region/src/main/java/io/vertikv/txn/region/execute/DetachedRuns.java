@@ -188,7 +188,9 @@ final class DetachedRuns {
   }
 
   private void run(ParkedOperation parked, Detached detached, Consumer<RegionFailure> then) {
-    Executor workers = parked.operation.is(OperationTrait.MAY_RUN_LONG) ? parts.scriptWorkers() : parts.commandWorkers();
+    Executor workers = parked.operation.is(OperationTrait.MAY_RUN_LONG)
+        ? parts.scriptWorkers()
+        : parts.commandWorkers();
     workers.execute(() -> {
       RegionFailure outcome;
       try (EngineSnapshot _ = detached.snapshot()) {

@@ -26,7 +26,8 @@ final class SplitCount {
   private Stage stage = Stage.AWAITS_ENGINE;
 
   /** @param counted runs when {@link #advance} has another answer, without a further event of the group */
-  SplitCount(RegionExecutor.Parts parts, RegionApplier applier, RaftGroup group, CounterDivision division, Runnable counted) {
+  SplitCount(RegionExecutor.Parts parts, RegionApplier applier, RaftGroup group, CounterDivision division,
+      Runnable counted) {
     this.parts = parts;
     this.applier = applier;
     this.group = group;

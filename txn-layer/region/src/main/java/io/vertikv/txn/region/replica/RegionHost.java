@@ -73,7 +73,8 @@ public final class RegionHost {
    * @param version   to be asked before anything is written that older programs do not know
    */
   public record Shared(Engine engine, SegmentedLog log, LogSink writer, Function<Loop, ApplyWorker> apply,
-      Executor workers, Executor longWorkers, Executor splitWorkers, ClientWorkers clients, RaftConfig raft, GroupLimits limits,
+      Executor workers, Executor longWorkers, Executor splitWorkers, ClientWorkers clients, RaftConfig raft,
+      GroupLimits limits,
       RegionConfig config, Function<RegionExecutor, RegionMachine> machine,
       ReplicaGuard.Breakdown breakdown, ClusterVersion version) {}
 

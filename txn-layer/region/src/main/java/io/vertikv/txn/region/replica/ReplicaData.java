@@ -42,7 +42,8 @@ public final class ReplicaData {
   /** Of a replica whose keys are another's. Durable when it returns. Blocks. */
   static void eraseRecords(Engine engine, long region) {
     RegionErasure.run(engine,
-        withLocalRecords(region, copied(region, KeyRange.ALL).stream().filter(part -> part.family() == Family.META).toList()));
+        withLocalRecords(region,
+            copied(region, KeyRange.ALL).stream().filter(part -> part.family() == Family.META).toList()));
   }
 
   private static List<FamilyRange> withLocalRecords(long region, List<FamilyRange> copied) {

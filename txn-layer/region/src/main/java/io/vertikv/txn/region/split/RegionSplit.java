@@ -40,7 +40,8 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
   private static final int WITH_COUNTERS = 0x4C;
 
   /** A child as it begins. @param counters it takes these from its parent's */
-  public record Child(long region, byte[] start, Membership members, PeerAddresses homes, SortedMap<Integer, Long> counters) {
+  public record Child(long region, byte[] start, Membership members, PeerAddresses homes,
+      SortedMap<Integer, Long> counters) {
     /** The peer on this store; 0: none. */
     public long peerOn(long store) {
       for (Map.Entry<Long, Long> home : homes.storeOfPeer().entrySet()) {
@@ -62,7 +63,8 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
         if (parents.contains(parent)) childsHomes.put(peer, homes.storeOf(parent));
       });
       Membership members = Membership.of(mapped(parents.voters(), child), mapped(parents.learners(), child));
-      made.add(new Child(child.region(), child.start(), members, PeerAddresses.of(childsHomes), Collections.emptySortedMap()));
+      made.add(new Child(child.region(), child.start(), members, PeerAddresses.of(childsHomes),
+          Collections.emptySortedMap()));
     }
     return new RegionSplit(epoch, made);
   }
@@ -136,7 +138,8 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
 
   public byte[] encode() {
     boolean withCounters = children.stream().anyMatch(child -> !child.counters.isEmpty());
-    ByteWriter out = new ByteWriter().u8(withCounters ? WITH_COUNTERS : VERSION).u64(epoch.version()).u64(epoch.confVersion());
+    ByteWriter out = new ByteWriter().u8(withCounters ? WITH_COUNTERS : VERSION).u64(epoch.version())
+        .u64(epoch.confVersion());
     out.varint(children.size());
     for (Child child : children) {
       MembershipPayload members = new MembershipPayload(child.members(), child.homes().attachment());
@@ -159,7 +162,8 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
       MembershipPayload members = MembershipCodec.decode(in.sized());
       PeerAddresses homes = PeerAddresses.decode(members.attachment().toByteArray());
       SortedMap<Integer, Long> counters = new TreeMap<>();
-      for (int left = version == WITH_COUNTERS ? in.count() : 0; left > 0; left--) counters.put((int) in.varint(), in.u64());
+      for (int left = version == WITH_COUNTERS ? in.count() : 0; left > 0; left--)
+        counters.put((int) in.varint(), in.u64());
       children.add(new Child(region, start, members.membership(), homes, counters));
     }
     in.expectEnd();

@@ -88,7 +88,8 @@ class CounterDivisionTest {
   @ParameterizedTest
   @ValueSource(ints = {100, 10_000})
   void theCountReadsNeitherThePartsOfUnitsNorValuesWithoutReminders(int parts) {
-    store(Stream.concat(Stream.of("a", "b", "h", "i", "j", "p", "z"), IntStream.range(0, parts).mapToObj(part -> "i" + part)));
+    store(Stream.concat(Stream.of("a", "b", "h", "i", "j", "p", "z"),
+        IntStream.range(0, parts).mapToObj(part -> "i" + part)));
     engine.write(new EngineBatch().put(Family.TTL, RegionKeys.reminder(new byte[0], 5_000, bytes("j")), new byte[0]));
     division.countSnapshot(engine);
 

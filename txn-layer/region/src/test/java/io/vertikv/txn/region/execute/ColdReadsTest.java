@@ -59,12 +59,15 @@ class ColdReadsTest implements EngineReader {
   }
 
   @Override
-  public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) { throw new AssertionError("the pool does not scan"); }
+  public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
+    throw new AssertionError("the pool does not scan");
+  }
 
   private void runStarted() { while (!started.isEmpty()) started.remove().run(); }
 
   private void ask(IntStream numbers) {
-    List<KeyState> keys = numbers.mapToObj(number -> new KeyState(new ByteWriter().u64(number).toByteArray(), 0)).toList();
+    List<KeyState> keys = numbers.mapToObj(number -> new KeyState(new ByteWriter().u64(number).toByteArray(), 0))
+        .toList();
     reader.read(new ColdRequest(keys, loop, (rows, versions) -> {
       deliveries++;
       largestDelivery = Math.max(largestDelivery, rows.size());
@@ -88,7 +91,9 @@ class ColdReadsTest implements EngineReader {
     assertEquals(0, pool.readings().waiting());
   }
 
-  private void assertFoundOnce(int keys) { assertEquals(IntStream.range(0, keys).boxed().toList(), found.stream().sorted().toList()); }
+  private void assertFoundOnce(int keys) {
+    assertEquals(IntStream.range(0, keys).boxed().toList(), found.stream().sorted().toList());
+  }
 
   @Test
   void aSlowDiskGetsTheWholeDepthAlsoFromOneRegion() {

@@ -49,7 +49,9 @@ class RegionSplitTest {
     assertArrayEquals(SPLIT.encode(), SPLIT.dividing(List.of(new TreeMap<>(), new TreeMap<>())).encode());
     byte[] bytes = SPLIT.dividing(List.of(new TreeMap<>(), new TreeMap<>(Map.of(3, 7L, 5, -1L)))).encode();
     String secondChild = "000000000000000a0170";
-    assertEquals("4c" + BYTES.substring(2).replace(secondChild, "00" + secondChild) + "02" + "030000000000000007" + "05ffffffffffffffff",
+    assertEquals(
+        "4c" + BYTES.substring(2).replace(secondChild, "00" + secondChild) + "02" + "030000000000000007"
+            + "05ffffffffffffffff",
         HexFormat.of().formatHex(bytes));
     assertEquals(Map.of(3, 7L, 5, -1L), RegionSplit.decode(bytes).children().get(1).counters());
   }

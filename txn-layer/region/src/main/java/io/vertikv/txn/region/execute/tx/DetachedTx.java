@@ -267,7 +267,8 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   public Optional<List<byte[]>> overdue(long nowMillis, int keysMax) {
     List<byte[]> keys = new ArrayList<>();
     if (nowMillis <= DUE_MILLIS_MIN) return Optional.of(keys);
-    try (Cursor due = DueCursor.of(moment.region(), engine, DUE_MILLIS_MIN, new byte[0], nowMillis - 1, ReadTier.DISK_BOUNDED)) {
+    try (Cursor due = DueCursor.of(moment.region(), engine, DUE_MILLIS_MIN, new byte[0], nowMillis - 1,
+        ReadTier.DISK_BOUNDED)) {
       while (due.next()) {
         if (keys.size() == keysMax) return Optional.empty();
         keys.add(due.key());

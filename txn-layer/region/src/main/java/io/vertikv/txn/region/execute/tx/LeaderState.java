@@ -83,7 +83,9 @@ public final class LeaderState {
   }
 
   /** A split that is applied has moved so much of the counter to a child. */
-  public void giveUp(int counter, long value) { change(counter, -value); }
+  public void giveUp(int counter, long value) {
+    change(counter, -value);
+  }
 
   private void change(int counter, long delta) {
     if (counter >= counters.length) counters = Arrays.copyOf(counters, counter + 8);
