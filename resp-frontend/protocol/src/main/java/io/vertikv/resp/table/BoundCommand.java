@@ -134,9 +134,13 @@ public final class BoundCommand {
     IncompleteCopy copy = IncompleteCopy.of(tx.region().settings());
     boolean isFencedOff = isFencedOff(tx, args);
     if (!isFencedOff && (!isRefusedDuring(copy) || args.writes(copy))) return;
-    // Such a region keeps the role that it began with. The regions that can have keys decide.
-    if (KeySpaces.UNITS.isLeftOutOfSettings(tx.region().range())) return;
-    if (scope == Scope.KEYSPACE && tx.region().settingsMayBeStale()) DatabaseNumbers.confirmSettings(tx);
+    if (tx.region().settingsMayBeStale()) {
+      // A transaction over several regions has the cluster's settings, and its range is not that of a region.
+      if (scope == Scope.KEYSPACE) DatabaseNumbers.confirmSettings(tx);
+    } else if (KeySpaces.UNITS.isLeftOutOfSettings(tx.region().range())) {
+      // Such a region keeps the role that it began with. The regions that can have keys decide.
+      return;
+    }
     // In the order of Redis.
     throw isFencedOff ? Errors.REPLICA : Errors.loading(copy);
   }

@@ -84,6 +84,8 @@ final class Site {
 
   String name() { return name; }
 
+  SimCluster cluster() { return cluster; }
+
   int size() { return cluster.nodes().size(); }
 
   /** False: {@code sync = never}. */

@@ -5,16 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.sim.fault.SimNemesis;
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimThreads;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.Focus;
 import io.vertikv.proof.sim.profile.Swarm;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupWriter;
@@ -33,9 +37,11 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +95,54 @@ class CopyStatesTest {
   private void assertRefusesMoment(long ts) {
     String said = assertThrows(IOException.class, () -> new BackupMoment(storage, null, ts, report)).getMessage();
     assertTrue(said.contains("had only a part of"), said);
+  }
+
+  private static Optional<SimReplica> leaderOf(Site site, byte[] key) {
+    return site.running().stream().flatMap(node -> node.store().replicas().all().stream())
+        .filter(each -> !each.isEmpty() && each.executor().serving() && each.executor().region().range().contains(key)).findFirst();
+  }
+
+  /** The keys "a" and "b" come to lie in different regions. The first region has no place for keys, so new settings leave it out. */
+  private void split(Site site) {
+    for (byte[] cut : List.of(RedisKeys.databases().start(), RedisKeys.slot(0, 8_192).start())) {
+      assertTrue(world.poll(50, () -> {
+        Optional<SimReplica> leader = leaderOf(site, cut);
+        leader.ifPresent(replica -> SimNemesis.split(site.cluster(), replica, new TreeSet<>(Set.of(Bytes.of(cut)))));
+        return leader.filter(replica -> Arrays.equals(replica.executor().region().range().start(), cut)).isPresent();
+      }));
+    }
+  }
+
+  @Test
+  void aStandbyRefusesWritesOverSeveralRegionsUntilItIsPromoted() throws IOException {
+    bank.read(primary);
+    link(primary).call("MSET", "a", 1, "b", 1);
+    CheckedStandby standby = standby();
+    split(standby.site());
+    ClusterLink client = link(standby.site());
+    for (String write : List.of("MSET a 2 b 2", "DEL a b", "RENAME a b", "EVAL redis.call('del','a','b') 2 a b", "SWAPDB 0 1",
+        "FUNCTION FLUSH", "FLUSHDB", "FLUSHALL")) {
+      Refusal refusal = assertThrows(Refusal.class, () -> client.call(List.of(write.split(" ", -1))), write);
+      assertTrue(refusal.is(ErrorKind.READ_ONLY), refusal::getMessage);
+    }
+    assertEquals(link(primary).call("EXISTS", "a", "b"), client.call("EXISTS", "a", "b"));
+    assertEquals(RespReply.integer(2), client.call("DBSIZE"));
+
+    // The first region keeps the role of a standby.
+    standby.order(orders -> orders.promote(true));
+    client.call("FLUSHALL");
+    assertEquals(RespReply.integer(0), client.call("DBSIZE"));
+  }
+
+  @Test
+  void aNodeThatHasNotHeardOfARestoreRefusesAReadOverSeveralRegions() throws IOException {
+    Site target = new Site(world, "target", false, Set.of());
+    bank.read(target);
+    split(target);
+    CopyState.refuseClients(new ClusterLink(CopyState.restoring(tool.to(target))));
+    assertTrue(target.running().stream().anyMatch(node -> node.incompleteCopy() == null));
+    for (int i = 0; i < 10; i++)
+      assertTrue(assertThrows(Refusal.class, () -> link(target).call("MGET", "a", "b")).is(ErrorKind.INCOMPLETE_COPY));
   }
 
   @Test
