@@ -20,11 +20,11 @@ class TidyTest {
       "/vertikv/tools/",
       "/vertikv/proof/"};
   /**
-   * The first two know our own texts. The others know those of a library that has no type for them: Vert.x,
+   * The first three know our own texts. The others know those of a library that has no type for them: Vert.x,
    * vertx-redis-client, Jackson, RocksDB, the JDK's connections, ports and files, and the libraries' log lines.
    */
-  private static final String[] ERROR_CLASSIFIERS = {"/reply/ErrorKind.java", "/tcp/FailureKind.java", "/BusLine.java",
-      "/NodeConnection.java", "/JsonSyntaxErrors.java", "/RocksFailures.java", "/RespChannel.java", "/Ports.java",
+  private static final String[] ERROR_CLASSIFIERS = {"/reply/ErrorKind.java", "/tcp/FailureKind.java",
+      "/RegionFailure.java", "/BusLine.java", "/NodeConnection.java", "/JsonSyntaxErrors.java", "/RocksFailures.java", "/RespChannel.java", "/Ports.java",
       "/FullDiskStart.java", "/StopNoise.java"};
   /** These hold an error as text, or get it from a wire, and give it its kind. */
   private static final String[] ERROR_WIRES = {"/RespReply.java", "/CommandError.java", "/Errors.java", "/Refusal.java",
