@@ -118,9 +118,9 @@ public final class ClusterView {
         && (share == 1 || leaders(store) < share * regions().size() / stores().size());
   }
 
-  /** A good part of the store's replicas is new or behind. The store is busy with them, so its clients would wait. */
+  /** A good part of the store's voters is behind, as after a restart. The store is busy with them, so its clients would wait. */
   private static boolean isCatchingUp(StoreEntry store) {
-    return (long) CATCHING_UP_PART * (store.pendingPeers() + store.inFlight().adding()) > replicas(store);
+    return (long) CATCHING_UP_PART * store.laggingVoters().size() > replicas(store);
   }
 
   public boolean busy(RegionEntry region) { return operators().busy(region.id()); }

@@ -686,7 +686,7 @@ public final class OperationRunner implements MergeIntake {
       tx.duties().remembered().forEach(once::noteDone);
       tx.locks().settle(loop.nanoTime()).forEach(parking::wake);
     }
-    if (!waiters.isEmpty()) feed(operation);
+    if (!waiters.isEmpty()) feed();
   }
 
   private boolean isWritingStep(RegionOperation operation) {
@@ -706,7 +706,7 @@ public final class OperationRunner implements MergeIntake {
   }
 
   /** Who waits for what the operation has written runs next. */
-  private void feed(RegionOperation operation) {
+  private void feed() {
     Batch open = batches.open();
     // Names may stand for other keys from here on.
     if (tx.settled()) {
