@@ -24,7 +24,8 @@ class TidyTest {
    * vertx-redis-client, Jackson, RocksDB, the JDK's connections, ports and files, and the libraries' log lines.
    */
   private static final String[] ERROR_CLASSIFIERS = {"/reply/ErrorKind.java", "/tcp/FailureKind.java",
-      "/RegionFailure.java", "/BusLine.java", "/NodeConnection.java", "/JsonSyntaxErrors.java", "/RocksFailures.java", "/RespChannel.java", "/Ports.java",
+      "/RegionFailure.java", "/BusLine.java", "/NodeConnection.java", "/JsonSyntaxErrors.java", "/RocksFailures.java",
+      "/RespChannel.java", "/Ports.java",
       "/FullDiskStart.java", "/StopNoise.java"};
   /** These hold an error as text, or get it from a wire, and give it its kind. */
   private static final String[] ERROR_WIRES = {"/RespReply.java", "/CommandError.java", "/Errors.java", "/Refusal.java",
