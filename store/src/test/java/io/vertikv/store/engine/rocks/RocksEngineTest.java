@@ -354,14 +354,6 @@ class RocksEngineTest {
 
   private RocksEngine open() { return RocksEngine.open(folder, NumberedBatches.smallConfig()); }
 
-  private static int count(RocksEngine engine, Family family) {
-    int count = 0;
-    try (EngineCursor cursor = engine.cursor(family, KeyRange.ALL, ReadTier.DISK)) {
-      while (cursor.next()) count++;
-    }
-    return count;
-  }
-
   private static byte[] numbered(int i) { return utf8("%06d".formatted(i)); }
 
   private static byte[] random(Random random, int length) {

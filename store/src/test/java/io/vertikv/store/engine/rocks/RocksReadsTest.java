@@ -78,7 +78,7 @@ class RocksReadsTest {
       try (EngineCursor rows = cursor(ReadTier.MEMORY)) {
         assertTrue(rows.next());
         assertArrayEquals(value(0, 0, BYTES), rows.value());
-        assertTrue(rows.next() && rows.next());
+        for (int step = 0; step < 2; step++) assertTrue(rows.next());
         if (round == 0) continue;
         assertSame(NotInMemory.INSTANCE, assertThrows(NotInMemory.class, rows::value));
         assertFalse(rows.next());
