@@ -99,7 +99,8 @@ class CopyStatesTest {
 
   private static Optional<SimReplica> leaderOf(Site site, byte[] key) {
     return site.running().stream().flatMap(node -> node.store().replicas().all().stream())
-        .filter(each -> !each.isEmpty() && each.executor().serving() && each.executor().region().range().contains(key)).findFirst();
+        .filter(each -> !each.isEmpty() && each.executor().serving() && each.executor().region().range().contains(key))
+        .findFirst();
   }
 
   /** The keys "a" and "b" come to lie in different regions. The first region has no place for keys, so new settings leave it out. */
