@@ -23,7 +23,7 @@ public interface LogReader {
   /** Entries first to last (inclusive), cut so that all but the first fit into {@code bytesMax}. */
   EntryRead entries(long first, long last, int bytesMax);
 
-  /** The same for entries that are to be sent to this peer. The host may pace a peer that is far behind by answering {@code Loading}. */
+  /** Entries to be sent to this peer, as {@link #entries} returns them. The host may pace a peer that is far behind by answering {@code Loading}. */
   default EntryRead entriesFor(long peer, long first, long last, int bytesMax) {
     return entries(first, last, bytesMax);
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
  * An ordered key-value engine with families. Promises: a batch is atomic, visible as a whole to every read that starts
  * after {@link #write} returned, and lost as a whole or not at all in a crash; a crash keeps a prefix of the batches
  * (everything before some point in write order, all families alike). Only {@link #flush} moves that point for certain.
+ * What {@link #writeDurably} and {@link #ingest} add is kept beyond that point.
  */
 public interface Engine extends EngineReader, AutoCloseable {
   EngineSnapshot snapshot();

@@ -53,7 +53,7 @@ public final class SnapshotSender {
     cancelRegions(each -> each == region);
   }
 
-  /** The same for all regions that pass the test. */
+  /** Cancels the transfers of all regions that pass the test. */
   public void cancelRegions(LongPredicate test) {
     for (OutgoingSnapshot sending : new ArrayList<>(running)) if (test.test(sending.task().region())) sending.cancel();
     for (OutgoingSnapshot sending : new ArrayList<>(waiting)) if (test.test(sending.task().region())) sending.cancel();

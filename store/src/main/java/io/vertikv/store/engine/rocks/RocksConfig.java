@@ -68,7 +68,7 @@ public record RocksConfig(long cacheBytes, long memtablesBytesMax, long memtable
     if (writeBytesPerSecondMax != 0) within("writeBytesPerSecondMax", writeBytesPerSecondMax, MIB, Long.MAX_VALUE);
   }
 
-  /** The same, with large values in blob files from the start. */
+  /** A copy of this configuration with large values in blob files from the start. */
   public RocksConfig withBlobs() {
     return new RocksConfig(cacheBytes, memtablesBytesMax, memtableBytes, blockBytes, bloomBitsPerKey, tableFileBytes,
         backgroundJobs, openFilesMax, writeBytesPerSecondMax, writers,

@@ -87,7 +87,7 @@ final class RocksIngestion {
     }
   }
 
-  /** The oldest sequence number is 0 if the last snapshot is closed between the two calls, which only hides a table in vain. */
+  /** The oldest sequence number is 0 if the last snapshot is closed between the two calls, which only costs a later rewrite of the table. */
   private boolean hasOldSnapshot() throws RocksDBException {
     return db.getLongProperty("rocksdb.num-snapshots") > 0
         && db.getLongProperty("rocksdb.oldest-snapshot-sequence") <= sequenceAtFlush.get();

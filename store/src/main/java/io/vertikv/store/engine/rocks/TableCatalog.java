@@ -127,7 +127,7 @@ final class TableCatalog {
       try {
         if (before == null) before = examined(table, counts.get(table.number()), blobFolder);
       } catch (RocksDBException unread) {
-        // Whoever reads or checks a damaged table reports the damage.
+        // A read of a damaged table reports the damage, and so does the scrub.
         LOG.debug("{} is gone or damaged: {}", table.name(), unread.getMessage());
         complete = false;
         continue;

@@ -82,7 +82,7 @@ final class VacatedRanges {
     return dropped.poll();
   }
 
-  /** About once a second. Nobody may ingest tables or ask for a compaction meanwhile. */
+  /** About once a second. No other thread may ingest or compact tables meanwhile. */
   void dropTables(RocksCall flush) throws RocksDBException {
     if (waiting.isEmpty()) return;
     List<Vacated> taken = takeJoined();

@@ -9,7 +9,10 @@ import java.util.Map;
 
 /** What a node has read from files and written to them, whether or not the page cache has served it. */
 record FileTraffic(long readBytes, long reads, long writtenBytes) {
-  /** Linux counts sockets and files together. The event loops use only sockets, and no other thread does, so their part is subtracted. */
+  /**
+   * Linux counts sockets and files together. Only the event loops use sockets, so their part is subtracted. That part includes what they
+   * write of the Raft log, which is nothing with {@code sync = always}.
+   */
   static FileTraffic of(long pid) throws IOException {
     Path process = Path.of("/proc", Long.toString(pid));
     ThreadTimes times = ThreadTimes.of(pid);

@@ -68,7 +68,7 @@ public final class VolumeCommand extends TrialCommand {
       description = "engine.table-size of this build. With 160KiB, 10 GB have as many files as 2 TB.")
   private String tableSize;
   @Option(names = "--set", paramLabel = "NAME=VALUE",
-      description = "A setting of this build's node, such as sync=never.")
+      description = "A setting of this build's node, such as engine.blob-min=0.")
   private Map<String, String> settings = new HashMap<>();
   @Option(names = "--baseline-set", paramLabel = "NAME=VALUE", description = "A setting of the baseline's node.")
   private Map<String, String> baselineSettings = new HashMap<>();
