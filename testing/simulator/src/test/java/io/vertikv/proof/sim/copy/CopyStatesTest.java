@@ -121,7 +121,8 @@ class CopyStatesTest {
     CheckedStandby standby = standby();
     split(standby.site());
     ClusterLink client = link(standby.site());
-    for (String write : List.of("MSET a 2 b 2", "DEL a b", "RENAME a b", "EVAL redis.call('del','a','b') 2 a b", "SWAPDB 0 1",
+    for (String write : List.of("MSET a 2 b 2", "DEL a b", "RENAME a b", "EVAL redis.call('del','a','b') 2 a b",
+        "SWAPDB 0 1",
         "FUNCTION FLUSH", "FLUSHDB", "FLUSHALL")) {
       Refusal refusal = assertThrows(Refusal.class, () -> client.call(List.of(write.split(" ", -1))), write);
       assertTrue(refusal.is(ErrorKind.READ_ONLY), refusal::getMessage);
