@@ -55,8 +55,6 @@ public final class EngineBatch {
   private static final byte LOG_DATA = 0x03;
   private static final int VARINT_BYTES_MAX = 5;
   private static final int PADDING_BYTES_MIN = 1 + VARINT_BYTES_MAX;
-  private static final int PADDED_BYTES_MIN = 256 << 10;
-  private static final int PADDING_FACTOR_MAX = 8;
 
   private ByteWriter records;
   private int count;
@@ -168,16 +166,21 @@ public final class EngineBatch {
     return records.finish();
   }
 
+  /** RocksDB's serialized form in the first {@link #sizeBytes} bytes, without a copy; valid until the batch changes. */
+  public byte[] buffer() {
+    U32_LE.set(records.buffer(), COUNT_AT, count);
+    return records.buffer();
+  }
+
   /**
    * As {@link #toByteArray} for RocksDB alone. A large batch is not copied: the unused end of its buffer becomes a record of
    * log data, which RocksDB skips.
    */
   public byte[] serialized() {
-    byte[] buffer = records.buffer();
+    byte[] buffer = buffer();
     int at = records.length();
     if (!isPadded(at)) return toByteArray();
     int unused = buffer.length - at - PADDING_BYTES_MIN;
-    U32_LE.set(buffer, COUNT_AT, count);
     buffer[at++] = LOG_DATA;
     for (int i = 0; i < VARINT_BYTES_MAX; i++)
       buffer[at++] = (byte) (unused >>> 7 * i & 0x7F | (i < VARINT_BYTES_MAX - 1 ? 0x80 : 0));
@@ -217,17 +220,14 @@ public final class EngineBatch {
   }
 
   private void clearFor(int bytes) {
-    if (records.buffer().length < bytes + PADDING_BYTES_MIN) records = new ByteWriter(bytes + bytes / 4);
+    if (records.buffer().length < bytes) records = new ByteWriter(bytes + bytes / 4);
     records.clear();
     records.u64(0).u32(0);
     count = 0;
   }
 
-  /** RocksDB copies the padding too. */
   private boolean isPadded(int bytes) {
-    int unused = records.buffer().length - bytes - PADDING_BYTES_MIN;
-    return unused >= 0
-        && (bytes > COPIED_BYTES_MAX || bytes >= PADDED_BYTES_MIN && unused / PADDING_FACTOR_MAX <= bytes);
+    return bytes > COPIED_BYTES_MAX && records.buffer().length - bytes >= PADDING_BYTES_MIN;
   }
 
   /** Shows every change, in order. */

@@ -29,9 +29,9 @@ public record MemoryConfig(long blockCacheBytes, long memtableBytes, long grownM
       "RocksDB's memtables, outside the heap. auto: a sixteenth of the "
           + "memory, at most 64MiB, because inserts into larger ones are slower.");
   static final Setting<Long> MEMTABLES_MAX = Setting.of("memory.memtables-max",
-      SettingType.autoSize(0, 1L << 36, machine -> wholeMib(forData(machine) / 16)), "auto",
-      "The memtables grow to a 2,048th of the data, up to this size, and take the difference from the block cache.",
-      "auto: a sixteenth of the memory.");
+      SettingType.autoSize(0, 1L << 36, machine -> wholeMib(forData(machine) / 8)), "auto",
+      "The memtables grow to a 2,048th of the data, or to three times their size once most data is in blob files.",
+      "They take the difference from the block cache, up to this size. auto: an eighth of the memory.");
   static final Setting<Long> VERSION_CACHE = Setting.of("memory.version-cache",
       SettingType.autoSize(MIB, 1L << 40, machine -> machine.budget().cache()), "auto",
       "Cache of hot keys, on the heap. auto: what the other limits leave, 15 to 25% of the heap.");

@@ -46,7 +46,7 @@ final class MemoryGet {
   private static final GetIntoBuffer GET = RocksC.typed(GetIntoBuffer.class, "rocksdb_get_into_buffer_cf",
       FunctionDescriptor.of(JAVA_BYTE, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG,
           JAVA_LONG, JAVA_LONG, JAVA_LONG));
-  private static final Free FREE = RocksC.typed(Free.class, "rocksdb_free", FunctionDescriptor.ofVoid(JAVA_LONG));
+  static final Free FREE = RocksC.typed(Free.class, "rocksdb_free", FunctionDescriptor.ofVoid(JAVA_LONG));
   private static final ThreadLocal<MemorySegment> BUFFER = ThreadLocal
       .withInitial(() -> Arena.ofAuto().allocate(VALUE + VALUE_BYTES_MAX, Long.BYTES));
 

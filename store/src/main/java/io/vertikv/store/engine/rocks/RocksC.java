@@ -38,13 +38,13 @@ final class RocksC {
   static boolean exports(String symbol) { return AVAILABLE && SymbolLookup.loaderLookup().find(symbol).isPresent(); }
 
   /** For a function on the path of a read: a public interface with its exact parameters boxes nothing. Keep it in a constant. */
-  static <T> T typed(Class<T> signature, String symbol, FunctionDescriptor type) {
-    return MethodHandleProxies.asInterfaceInstance(signature, handle(symbol, type));
+  static <T> T typed(Class<T> signature, String symbol, FunctionDescriptor type, Linker.Option... options) {
+    return MethodHandleProxies.asInterfaceInstance(signature, handle(symbol, type, options));
   }
 
   @SuppressWarnings("restricted")
-  private static MethodHandle handle(String symbol, FunctionDescriptor type) {
-    return Linker.nativeLinker().downcallHandle(SymbolLookup.loaderLookup().findOrThrow(symbol), type);
+  private static MethodHandle handle(String symbol, FunctionDescriptor type, Linker.Option... options) {
+    return Linker.nativeLinker().downcallHandle(SymbolLookup.loaderLookup().findOrThrow(symbol), type, options);
   }
 
   /** For options, a cache or a write buffer manager. The function must touch nothing behind the struct's first field. */

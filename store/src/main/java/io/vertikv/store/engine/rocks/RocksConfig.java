@@ -8,7 +8,7 @@ package io.vertikv.store.engine.rocks;
  * @param memtablesBytesMax all memtables together, until the data has grown; more than this is flushed
  * @param memtableBytes one family's memtable; full means a flush of all families
  * @param blockBytes uncompressed data block: the unit of reading and caching
- * @param bloomBitsPerKey 0 means no filters; 10 lets one absent key in a hundred through
+ * @param bloomBitsPerKey 0 means no filters; 12 lets one absent key in 250 through
  * @param tableFileBytes target size of a table file in the upper levels
  * @param backgroundJobs threads for flushes and compactions together
  * @param openFilesMax table and blob files held open at once
@@ -44,7 +44,7 @@ public record RocksConfig(long cacheBytes, long memtablesBytesMax, long memtable
       throw new IllegalArgumentException("memoryBytes = " + memoryBytes + ": at least " + MEMORY_BYTES_MIN);
     }
     long memtables = Math.min(memoryBytes / 4, 512 * MIB);
-    return new RocksConfig(memoryBytes, memtables, memtables / 2, 4096, 10, TABLE_BYTES, 2, 1000);
+    return new RocksConfig(memoryBytes, memtables, memtables / 2, 4096, 12, TABLE_BYTES, 2, 1000);
   }
 
   /** For one writer, with memtables that do not grow. */

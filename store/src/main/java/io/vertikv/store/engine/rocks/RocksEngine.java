@@ -27,7 +27,6 @@ import java.util.function.LongSupplier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
 
 /**
  * One RocksDB with all families of a store.
@@ -121,22 +120,28 @@ public final class RocksEngine implements Engine {
   }
 
   @Override
-  public void write(EngineBatch batch) { write(batch, options.write()); }
+  public void write(EngineBatch batch) { write(batch, false); }
 
   @Override
-  public void writeDurably(EngineBatch batch) { write(batch, options.durable()); }
+  public void writeDurably(EngineBatch batch) { write(batch, true); }
 
-  private void write(EngineBatch batch, WriteOptions how) {
+  private void write(EngineBatch batch, boolean durably) {
     if (batch.isEmpty()) return;
     insideOrStop("write", () -> {
       long newestTable = open.catalogs.get(Family.WRITE).newestTable();
-      try (WriteBatch serialized = new WriteBatch(batch.serialized())) {
-        open.db.write(how, serialized);
+      if (durably || !isWorthDirectWrite(batch) || !DirectWrite.wrote(open.db, options.write(), batch)) {
+        try (WriteBatch serialized = new WriteBatch(batch.serialized())) {
+          open.db.write(durably ? options.durable() : options.write(), serialized);
+        }
       }
       open.properties.wrote(batch.count());
       for (KeyRange range : batch.vacated()) open.vacated.add(range, newestTable);
       open.pacer.wrote(batch.sizeBytes());
     });
+  }
+
+  private static boolean isWorthDirectWrite(EngineBatch batch) {
+    return RocksC.AVAILABLE && batch.sizeBytes() >= DirectWrite.BYTES_MIN && batch.sizeBytes() <= DirectWrite.BYTES_MAX;
   }
 
   @Override

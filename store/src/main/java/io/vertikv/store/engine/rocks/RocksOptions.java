@@ -45,7 +45,7 @@ final class RocksOptions implements AutoCloseable {
   /** Block sizes differ too much for one estimate: 0 lets the cache grow its table as needed. */
   private static final long ENTRY_CHARGE_UNKNOWN = 0;
   private static final int SHARDS_BY_SIZE = -1;
-  private static final int LEVEL_0_FILES = 8;
+  static final int LEVEL_0_FILES = 8;
   private static final double MEMTABLE_BLOOM_SHARE = 0.02;
   /** Up to the kind of a region's record: its keys follow each other behind it. */
   private static final String RECORD_KIND = "rocksdb.FixedPrefix.10";

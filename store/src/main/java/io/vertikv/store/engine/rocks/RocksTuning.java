@@ -23,6 +23,13 @@ final class RocksTuning {
   /** The first level below level 0 takes so many of level 0's compactions. */
   private static final int BASE_LEVEL_FACTOR = 4;
   private static final long LEVEL_BYTES_MIN = 8 << 20;
+  /**
+   * A memtable of large values has few keys, and becomes a small table. The write of a new key searches each table of level 0, so fewer
+   * and larger ones are cheaper. Memtables grow by this factor when the data would fill {@link #MEMTABLES_IN_BLOBS} of the grown ones.
+   */
+  private static final int BLOB_MEMTABLE_FACTOR = 3;
+  private static final int MEMTABLES_IN_BLOBS = 8;
+  private static final int LEVEL_0_FILES_OF_GROWN_MEMTABLES = 4;
 
   /** @param collectedShare of the blob files, from the oldest on: what lives in them is copied. 0: none */
   private record Choice(long memtableBytes, long levelBytes, boolean blobs, double collectedShare) {}
@@ -52,7 +59,8 @@ final class RocksTuning {
 
   /** About once a second, while the disk has room. */
   void look(TableList tables, long freeBytes) throws RocksDBException {
-    long memtable = steady(choice.memtableBytes, memtableBytes(config, tables.sums().dataBytes(), freeBytes));
+    long memtable = steady(choice.memtableBytes, Math.max(memtableBytes(config, tables.sums().dataBytes(), freeBytes),
+        blobMemtableBytes(config, tables.sums(), freeBytes)));
     boolean blobs = choice.blobs || wantsBlobs(tables.sums());
     if (blobs && !choice.blobs) LOG.info("the tables have outgrown the cache: large values go to blob files");
     take(new Choice(memtable, steady(choice.levelBytes, levelBytes(memtable, tables.sums())), blobs,
@@ -70,14 +78,28 @@ final class RocksTuning {
   }
 
   static long memtableBytes(RocksConfig config, long dataBytes, long freeBytes) {
-    long grown = Math.min(config.growth().memtablesBytesMax() / 2,
-        Math.min(dataBytes / MEMTABLES_IN_DATA, freeBytes / MEMTABLES_IN_FREE_SPACE));
-    return Math.max(config.memtableBytes(), grown);
+    return bounded(dataBytes / MEMTABLES_IN_DATA, config, freeBytes);
+  }
+
+  static long blobMemtableBytes(RocksConfig config, TableList.Sums sums, long freeBytes) {
+    long grown = BLOB_MEMTABLE_FACTOR * config.memtableBytes();
+    boolean mostlyBlobs = sums.blobBytes() > BLOB_MEMTABLE_FACTOR * sums.tableBytes();
+    return bounded(mostlyBlobs && sums.dataBytes() >= MEMTABLES_IN_BLOBS * grown ? grown : 0, config, freeBytes);
+  }
+
+  private static long bounded(long memtableBytes, RocksConfig config, long freeBytes) {
+    long most = Math.min(config.growth().memtablesBytesMax() / 2, freeBytes / MEMTABLES_IN_FREE_SPACE);
+    return Math.max(config.memtableBytes(), Math.min(memtableBytes, most));
+  }
+
+  /** The number of tables in level 0 that are compacted together. */
+  private int level0Files(long memtableBytes) {
+    return memtableBytes >= 2 * config.memtableBytes() ? LEVEL_0_FILES_OF_GROWN_MEMTABLES : RocksOptions.LEVEL_0_FILES;
   }
 
   /** RocksDB measures levels without their blobs. Each compaction of level 0 would rewrite a level that is twenty times too large. */
-  private static long levelBytes(long memtableBytes, TableList.Sums sums) {
-    long plain = RocksOptions.levelBytes(memtableBytes);
+  private long levelBytes(long memtableBytes, TableList.Sums sums) {
+    long plain = Math.max(RocksOptions.levelBytes(config.memtableBytes()), level0Files(memtableBytes) * memtableBytes);
     if (sums.blobBytes() == 0) return plain;
     double share = Math.min(1, (double) BASE_LEVEL_FACTOR * sums.tableBytes() / sums.dataBytes());
     return Math.max(LEVEL_BYTES_MIN, (long) (plain * share));
@@ -99,6 +121,7 @@ final class RocksTuning {
     // With a threshold of 0, RocksDB compacts the tables that refer to the oldest blob file, again and again.
     RocksOptions.change(db, family,
         MutableColumnFamilyOptions.builder().setWriteBufferSize(next.memtableBytes)
+            .setLevel0FileNumCompactionTrigger(level0Files(next.memtableBytes))
             .setMaxBytesForLevelBase(next.levelBytes).setEnableBlobFiles(next.blobs)
             .setEnableBlobGarbageCollection(next.collectedShare > 0)
             .setBlobGarbageCollectionAgeCutoff(next.collectedShare).setBlobGarbageCollectionForceThreshold(0).build());

@@ -38,8 +38,8 @@ class LargeBatchTest {
     EngineBatch sorted = new EngineBatch();
     try (RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN),
         HealthListener.DEAF)) {
-      byte[] buffer = rows(4).sorted(sorted).serialized();
-      assertSame(buffer, rows(3).sorted(sorted).serialized());
+      byte[] buffer = rows(4).sorted(sorted).buffer();
+      assertSame(buffer, rows(3).sorted(sorted).buffer());
       engine.write(sorted);
       assertArrayEquals(value(3), engine.get(Family.WRITE, new byte[]{3}, ReadTier.DISK));
       assertNull(engine.get(Family.WRITE, new byte[]{4}, ReadTier.DISK));
