@@ -10,11 +10,13 @@ public final class ByteRate {
   private static final long BURST_NANOS = 100_000_000L;
 
   private final long bytesPerSecond;
+  private final TransferThrottle throttle;
   private long paidUntilNanos;
   private boolean used;
 
   /** @param bytesPerSecond 0 means no limit */
-  public ByteRate(long bytesPerSecond) {
+  public ByteRate(long bytesPerSecond, TransferThrottle throttle) {
+    this.throttle = throttle;
     this.bytesPerSecond = bytesPerSecond;
   }
 
@@ -23,8 +25,9 @@ public final class ByteRate {
     if (bytesPerSecond == 0) return 0;
     if (!used || paidUntilNanos - nowNanos < -BURST_NANOS) paidUntilNanos = nowNanos - BURST_NANOS;
     used = true;
+    throttle.transferred();
     long wait = Math.max(0, paidUntilNanos - nowNanos);
-    paidUntilNanos += (long) ((double) bytes / bytesPerSecond * NANOS_PER_SECOND);
+    paidUntilNanos += (long) ((double) bytes / bytesPerSecond / throttle.share() * NANOS_PER_SECOND);
     return wait;
   }
 }

@@ -13,11 +13,16 @@ public final class SnapshotBudget {
   private int sends;
   private int receives;
 
+  /** A budget whose rates never fall. */
   public SnapshotBudget(SnapshotConfig config) {
+    this(config, new TransferThrottle(1));
+  }
+
+  public SnapshotBudget(SnapshotConfig config, TransferThrottle throttle) {
     this.config = config;
-    exportRate = new ByteRate(config.exportBytesPerSecond());
-    sendRate = new ByteRate(config.transferBytesPerSecond());
-    receiveRate = new ByteRate(config.transferBytesPerSecond());
+    exportRate = new ByteRate(config.exportBytesPerSecond(), throttle);
+    sendRate = new ByteRate(config.transferBytesPerSecond(), throttle);
+    receiveRate = new ByteRate(config.transferBytesPerSecond(), throttle);
   }
 
   /** @param granted runs on any thread, in the order of the requests, and must not block; {@link #releaseSend} must follow */

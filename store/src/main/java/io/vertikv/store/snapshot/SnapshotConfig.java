@@ -23,9 +23,14 @@ public record SnapshotConfig(long tableBytesMax, int sliceBytes, int chunkBytes,
   private static final int KIB = 1 << 10;
   private static final long MIB = 1 << 20;
 
-  /** @param transfers that are sent at once, and that are received at once */
+  /**
+   * A slice occupies a processor for some milliseconds only. A chunk stays below half a MiB, from where Java's collector treats an array
+   * as huge and starts a cycle for it.
+   *
+   * @param transfers that are sent at once, and that are received at once
+   */
   public static SnapshotConfig of(long bytesPerSecond, int transfers, long freeBytesMin) {
-    return new SnapshotConfig(64 * MIB, 4096 * KIB, 512 * KIB, bytesPerSecond, bytesPerSecond, transfers, transfers,
+    return new SnapshotConfig(64 * MIB, 1024 * KIB, 448 * KIB, bytesPerSecond, bytesPerSecond, transfers, transfers,
         10_000, 200, 60_000,
         120_000, freeBytesMin);
   }

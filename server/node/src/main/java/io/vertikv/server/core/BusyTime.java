@@ -1,6 +1,7 @@
 package io.vertikv.server.core;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.txn.region.RegionTimings;
 import java.util.function.LongSupplier;
 
@@ -16,6 +17,7 @@ final class BusyTime implements RegionTimings {
   private final Loop loop;
   private final LongSupplier busyNanos;
   private final RegionTimings timings;
+  private final TransferThrottle throttle;
   private boolean started;
   private long lastNanos;
   private long lastBusyNanos;
@@ -25,7 +27,8 @@ final class BusyTime implements RegionTimings {
   private volatile double share;
 
   /** @param timings gets all calls too */
-  BusyTime(Loop loop, LongSupplier busyNanos, RegionTimings timings) {
+  BusyTime(Loop loop, LongSupplier busyNanos, RegionTimings timings, TransferThrottle throttle) {
+    this.throttle = throttle;
     this.loop = loop;
     this.busyNanos = busyNanos;
     this.timings = timings;
@@ -39,6 +42,7 @@ final class BusyTime implements RegionTimings {
 
   @Override
   public void committed(int operations, long proposeNanos, long commitNanos) {
+    throttle.committed(commitNanos);
     timings.committed(operations, proposeNanos, commitNanos);
   }
 

@@ -1,6 +1,7 @@
 package io.vertikv.server.core;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.RegionTimings;
 import java.util.function.Consumer;
@@ -16,15 +17,17 @@ import java.util.random.RandomGenerator;
  * @param fastRandom gives a generator for one Raft group; called from any thread
  * @param fatal stops the node
  * @param timings of the regions of each loop
+ * @param throttle is told of commits and of each second by the core; the rates of snapshots should follow it
  */
 public record NodePorts(StoreMembership member, ClusterVersion version, StoreStorage storage, StoreLinks links,
     SnapshotTransfer.Factory snapshots, Supplier<RandomGenerator> secureRandom, Supplier<RandomGenerator> fastRandom,
-    Consumer<RuntimeException> fatal, Function<Loop, RegionTimings> timings, CoreConfig config, CoreProbe probe) {
+    Consumer<RuntimeException> fatal, Function<Loop, RegionTimings> timings, TransferThrottle throttle, CoreConfig config,
+    CoreProbe probe) {
 
   long store() { return member.store(); }
 
   NodePorts with(StoreLinks others) {
-    return new NodePorts(member, version, storage, others, snapshots, secureRandom, fastRandom, fatal, timings, config,
-        probe);
+    return new NodePorts(member, version, storage, others, snapshots, secureRandom, fastRandom, fatal, timings, throttle,
+        config, probe);
   }
 }

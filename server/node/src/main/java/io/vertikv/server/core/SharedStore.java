@@ -51,7 +51,7 @@ public final class SharedStore {
     rollbackCheck = openRollbackCheck();
     supports = new StoreSupports(ports.secureRandom().get().nextLong());
     catchUpBudget = new CatchUpBudget(config.catchUpBytesPerSecond(),
-        config.raft().inflightBytesMax() / ports.links().loops().size());
+        config.raft().inflightBytesMax() / ports.links().loops().size(), ports.throttle());
     ReplicaAbsorber.removeCovered(engine);
     tombstones = Tombstones.read(engine);
     groups = new StoreGroups(ports, tombstones);

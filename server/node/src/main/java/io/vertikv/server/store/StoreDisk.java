@@ -315,9 +315,9 @@ public final class StoreDisk implements StoreStorage {
   }
 
   /** Any thread. */
-  RetentionReadings retention(CatchUpProgress catchUp) {
+  RetentionReadings retention(CatchUpProgress catchUp, double transferShare) {
     return new RetentionReadings(log.usage().fileBytes(), logBounds().fileBytes(), keeper.retainedBytes(),
-        keeper.abandonments(), catchUp);
+        keeper.abandonments(), catchUp, transferShare);
   }
 
   @Override

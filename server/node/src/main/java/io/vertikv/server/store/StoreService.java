@@ -42,6 +42,7 @@ import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.snapshot.SnapshotBudget;
+import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.check.CheckConfig;
@@ -118,13 +119,14 @@ public final class StoreService implements Service {
     this.context = context;
     this.member = member;
     this.disk = disk;
-    snapshotBudget = new SnapshotBudget(ModuleConfigs.snapshots(config));
+    TransferThrottle throttle = new TransferThrottle(config.snapshot().slowdownMax());
+    snapshotBudget = new SnapshotBudget(ModuleConfigs.snapshots(config), throttle);
     version = disk.clusterVersion(member.startsAlone(), isNew);
     wire = StoreWire.open(context, member, version, random.nextLong());
     loop = wire.home();
     core = new NodeCore(new NodePorts(member, version, disk, wire, this::openSnapshots, SecureRandom::new,
         () -> new SplittableRandom(random.nextLong()), failure -> rolledBack.fail(failure, disk.workers()),
-        at -> regionMeters.computeIfAbsent(at, absent -> new RegionMeters()), coreConfig(config),
+        at -> regionMeters.computeIfAbsent(at, absent -> new RegionMeters()), throttle, coreConfig(config),
         CoreProbe.NONE));
     host = core.store().host();
     leases = new StoreLeases(disk, host, config.storage());
@@ -333,7 +335,8 @@ public final class StoreService implements Service {
   public StoreReadings readings() {
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
-        disk.writer().queueBytes(), disk.logBytes(), disk.retention(core.catchUp()), disk.syncs(),
+        disk.writer().queueBytes(), disk.logBytes(), 
+        disk.retention(core.catchUp(), core.store().ports().throttle().share()), disk.syncs(),
         gauges.forgottenVersions(), host.mergeCounters(),
         wire.counters(),
         core.routing().counters(), host.holds().lagMillis(loop.wallMillis()), core.history().readings(),

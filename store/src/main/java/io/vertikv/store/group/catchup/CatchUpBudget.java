@@ -1,6 +1,7 @@
 package io.vertikv.store.group.catchup;
 
 import io.vertikv.store.snapshot.ByteRate;
+import io.vertikv.store.snapshot.TransferThrottle;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class CatchUpBudget {
   private final long bytesPerSecond;
   private final long loopWindowBytes;
+  private final TransferThrottle throttle;
   private final Map<Long, ByteRate> rates = new ConcurrentHashMap<>();
   private volatile Set<Long> otherSenders = Set.of();
 
@@ -19,9 +21,15 @@ public final class CatchUpBudget {
    * @param bytesPerSecond  to one store, from all others; 0: no limit
    * @param loopWindowBytes sent to one store and not yet accepted, from one loop of each other store together
    */
-  public CatchUpBudget(long bytesPerSecond, long loopWindowBytes) {
+  public CatchUpBudget(long bytesPerSecond, long loopWindowBytes, TransferThrottle throttle) {
+    this.throttle = throttle;
     this.bytesPerSecond = bytesPerSecond;
     this.loopWindowBytes = loopWindowBytes;
+  }
+
+  /** A budget whose rate never falls. */
+  public CatchUpBudget(long bytesPerSecond, long loopWindowBytes) {
+    this(bytesPerSecond, loopWindowBytes, new TransferThrottle(1));
   }
 
   /** @param stores the other stores that lead regions */
@@ -33,7 +41,7 @@ public final class CatchUpBudget {
 
   /** Takes the bytes, and returns for how long nothing more should be sent. */
   long takeNanos(long receiver, long bytes, long nowNanos) {
-    ByteRate rate = rates.computeIfAbsent(receiver, _ -> new ByteRate(bytesPerSecond));
+    ByteRate rate = rates.computeIfAbsent(receiver, _ -> new ByteRate(bytesPerSecond, throttle));
     rate.takeNanos(bytes * senders(receiver), nowNanos);
     return rate.takeNanos(0, nowNanos);
   }

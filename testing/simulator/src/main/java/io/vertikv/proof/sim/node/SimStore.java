@@ -34,6 +34,7 @@ import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.link.PeerAuthentication;
+import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionFailure;
@@ -117,7 +118,7 @@ public final class SimStore {
     probe = new SimProbe(this, cluster);
     core = new NodeCore(new NodePorts(membership(), cluster.programs().version(id()), storage, new Links(),
         transfers, node::frontRandom, () -> random, SimStore::stop,
-        at -> RegionTimings.NONE, config(), probe));
+        at -> RegionTimings.NONE, new TransferThrottle(1), config(), probe));
     placement = core.placement() == null ? null : new SimPlacement(this, cluster, core);
     core.loops().all().forEach(each -> each.observeWith(cluster.costs()));
     if (front != null) front.open(core, probe.waits());
