@@ -8,6 +8,7 @@ import io.vertikv.proof.doubles.snapshot.MemorySnapshots;
 import io.vertikv.proof.doubles.snapshot.PowerSwitch;
 import io.vertikv.proof.doubles.snapshot.PowerSwitch.PowerCut;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.engine.rocks.BlobConfigs;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
@@ -176,7 +177,7 @@ class SnapshotCrashTest {
   private RocksEngine open() { return RocksEngine.open(folder.resolve("engine"), config()); }
 
   private static RocksConfig config() {
-    return new RocksConfig(8 << 20, 1 << 20, 256 << 10, 1024, 10, 1 << 20, 2, 64).withBlobs();
+    return BlobConfigs.of(new RocksConfig(8 << 20, 1 << 20, 256 << 10, 1024, 10, 1 << 20, 2, 64));
   }
 
   private static SnapshotConfig large() {

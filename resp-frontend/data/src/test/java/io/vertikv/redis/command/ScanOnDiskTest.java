@@ -55,7 +55,10 @@ class ScanOnDiskTest {
   private long nowMillis = 1_700_000_000_000L;
 
   @BeforeEach
-  void open(@TempDir Path folder) { engine = RocksEngine.open(folder, RocksConfig.defaults(64 << 20).withBlobs()); }
+  void open(@TempDir Path folder) {
+    engine = RocksEngine.open(folder, new RocksConfig(64 << 20, 16 << 20, 8 << 20, 4096, 10, RocksConfig.TABLE_BYTES, 2,
+        1000, 0, 1, new RocksConfig.Growth(0, RocksConfig.BLOB_BYTES, 0)));
+  }
 
   @AfterEach
   void close() { engine.close(); }

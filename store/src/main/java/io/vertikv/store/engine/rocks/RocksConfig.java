@@ -68,13 +68,6 @@ public record RocksConfig(long cacheBytes, long memtablesBytesMax, long memtable
     if (writeBytesPerSecondMax != 0) within("writeBytesPerSecondMax", writeBytesPerSecondMax, MIB, Long.MAX_VALUE);
   }
 
-  /** A copy of this configuration with large values in blob files from the start. */
-  public RocksConfig withBlobs() {
-    return new RocksConfig(cacheBytes, memtablesBytesMax, memtableBytes, blockBytes, bloomBitsPerKey, tableFileBytes,
-        backgroundJobs, openFilesMax, writeBytesPerSecondMax, writers,
-        new Growth(growth.memtablesBytesMax(), BLOB_BYTES, 0));
-  }
-
   /** A blob file is freed only when all that lives in it has been copied, which must fit into a disk that is nearly full. */
   long blobFileBytes() {
     return 2 * tableFileBytes;

@@ -35,7 +35,7 @@ class BlobFilesTest {
   private static final int ROWS = 20_000;
   private static final int BYTES = 1000;
   private static final RocksConfig INLINE = new RocksConfig(8 * MIB, 2 * MIB, MIB, 4096, 10, MIB, 2, 200);
-  private static final RocksConfig BLOBS = INLINE.withBlobs();
+  private static final RocksConfig BLOBS = BlobConfigs.of(INLINE);
 
   @TempDir
   Path folder;

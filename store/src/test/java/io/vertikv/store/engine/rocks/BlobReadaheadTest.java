@@ -16,8 +16,8 @@ class BlobReadaheadTest {
   private static final int FILES = 4;
   private static final int ROWS = 4000;
   private static final int BYTES = 1000;
-  private static final RocksConfig CONFIG = new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200)
-      .withBlobs();
+  private static final RocksConfig CONFIG = BlobConfigs
+      .of(new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200));
 
   @TempDir
   Path folder;

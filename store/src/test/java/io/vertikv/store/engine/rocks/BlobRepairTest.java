@@ -36,8 +36,8 @@ class BlobRepairTest {
   private static final int ROWS = 900;
   private static final int BYTES = 1000;
   private static final FamilyRange MIDDLE = new FamilyRange(Family.WRITE, RandomRows.range(ROWS / 3, 2 * ROWS / 3));
-  private static final RocksConfig CONFIG = new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200)
-      .withBlobs();
+  private static final RocksConfig CONFIG = BlobConfigs
+      .of(new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200));
 
   @TempDir
   Path folder;

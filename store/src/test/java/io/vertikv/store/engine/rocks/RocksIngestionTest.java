@@ -37,8 +37,8 @@ class RocksIngestionTest {
   private static final int REGIONS = 24;
   private static final int ROWS = 1000;
   private static final int BYTES = 1000;
-  private static final RocksConfig CONFIG = new RocksConfig(8 * MIB, MIB, MIB / 2, 4096, 10, MIB / 4, 2, 200)
-      .withBlobs();
+  private static final RocksConfig CONFIG = BlobConfigs
+      .of(new RocksConfig(8 * MIB, MIB, MIB / 2, 4096, 10, MIB / 4, 2, 200));
 
   @TempDir
   Path folder;

@@ -38,7 +38,8 @@ class RocksReadsTest {
 
   @BeforeEach
   void open(@TempDir Path folder) {
-    engine = RocksEngine.open(folder, new RocksConfig(32 * MIB, 16 * MIB, 8 * MIB, 4096, 10, MIB, 2, 200).withBlobs());
+    engine = RocksEngine.open(folder,
+        BlobConfigs.of(new RocksConfig(32 * MIB, 16 * MIB, 8 * MIB, 4096, 10, MIB, 2, 200)));
     put(engine, range(0, ROWS), 0, BYTES);
     engine.flush();
   }

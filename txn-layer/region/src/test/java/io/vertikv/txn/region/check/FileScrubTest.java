@@ -49,7 +49,8 @@ class FileScrubTest {
   void open(@TempDir Path temporary) throws IOException {
     folder = temporary.resolve("engine");
     replicas = TestReplicas.single(temporary);
-    engine = RocksEngine.open(folder, RocksConfig.defaults(256 << 20).withBlobs());
+    engine = RocksEngine.open(folder, new RocksConfig(256 << 20, 64 << 20, 32 << 20, 4096, 10, RocksConfig.TABLE_BYTES,
+        2, 1000, 0, 1, new RocksConfig.Growth(0, RocksConfig.BLOB_BYTES, 0)));
     restart();
   }
 
