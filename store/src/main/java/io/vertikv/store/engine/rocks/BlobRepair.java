@@ -129,9 +129,7 @@ final class BlobRepair {
       readableAt = db.getLatestSequenceNumber();
     }
     // A compaction keeps what an older snapshot sees.
-    if (db.getLongProperty("rocksdb.num-snapshots") > 0
-        && db.getLongProperty("rocksdb.oldest-snapshot-sequence") < readableAt)
-      return;
+    if (RocksSnapshot.oldestSequence(db) < readableAt) return;
     compaction.run(damaged.element());
     damaged.remove();
     readableAt = UNREADABLE;

@@ -82,15 +82,9 @@ final class RocksIngestion {
     for (String table : tables) links.add(link(from.path(table)).toString());
     try (IngestExternalFileOptions moving = new IngestExternalFileOptions()) {
       moving.setMoveFiles(true).setWriteGlobalSeqno(false).setAllowBlockingFlush(mayFlush)
-          .setSnapshotConsistency(hasOldSnapshot());
+          .setSnapshotConsistency(RocksSnapshot.oldestSequence(db) <= sequenceAtFlush.get());
       db.ingestExternalFile(family, links, moving);
     }
-  }
-
-  /** The oldest sequence number is 0 if the last snapshot is closed between the two calls, which only costs a later rewrite of the table. */
-  private boolean hasOldSnapshot() throws RocksDBException {
-    return db.getLongProperty("rocksdb.num-snapshots") > 0
-        && db.getLongProperty("rocksdb.oldest-snapshot-sequence") <= sequenceAtFlush.get();
   }
 
   /** RocksDB moves what it ingests; it gets a second name of the file, or a copy where there are no links. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
 /** Holds a place in the engine's gate from birth to close, and a gate of its own around its reads. */
@@ -37,6 +38,12 @@ final class RocksSnapshot implements EngineSnapshot {
     this.engineGate = engineGate;
     snapshot = db.getSnapshot();
     reads = RocksReads.ofSnapshot(db, families, snapshot, tombstones);
+  }
+
+  /** The sequence number of the oldest open snapshot; the highest number if there is none. May be 0 while the last one is closed. */
+  static long oldestSequence(RocksDB db) throws RocksDBException {
+    if (db.getLongProperty("rocksdb.num-snapshots") == 0) return Long.MAX_VALUE;
+    return db.getLongProperty("rocksdb.oldest-snapshot-sequence");
   }
 
   @Override

@@ -87,7 +87,8 @@ final class VacatedRanges {
     if (waiting.isEmpty()) return;
     List<Vacated> taken = takeJoined();
     TableList tables = catalog.recent();
-    long oldestSnapshot = oldestSnapshot();
+    // A snapshot that is taken later sees every deletion that waits.
+    long oldestSnapshot = RocksSnapshot.oldestSequence(db);
     // The drop would wait for a running compaction, and none would begin meanwhile.
     boolean quiet = db.getLongProperty("rocksdb.num-running-compactions") == 0;
     List<Vacated> due = new ArrayList<>();
@@ -128,12 +129,6 @@ final class VacatedRanges {
       if (RocksFailures.kind(unread.getStatus()) == EngineFailure.Kind.IO) throw unread;
       return false;
     }
-  }
-
-  /** A snapshot that is taken later sees every deletion that waits. */
-  private long oldestSnapshot() throws RocksDBException {
-    if (db.getLongProperty("rocksdb.num-snapshots") == 0) return Long.MAX_VALUE;
-    return db.getLongProperty("rocksdb.oldest-snapshot-sequence");
   }
 
   private void drop(List<Vacated> due, RocksCall flush) throws RocksDBException {
