@@ -35,10 +35,11 @@ final class BlobFolder {
 
   /** 0 if there is no blob file with this number. */
   long size(long number) {
-    if (number < oldest()) return 0;
     if (sizes.size() == REMEMBERED_MAX) sizes.clear();
-    return sizes.computeIfAbsent(number, _ -> path(number).toFile().length());
+    return sizes.computeIfAbsent(number, _ -> path(folder, number).toFile().length());
   }
 
-  Path path(long number) { return folder.resolve(String.format(Locale.ROOT, "%06d.blob", number)); }
+  static Path path(Path folder, long number) {
+    return folder.resolve(String.format(Locale.ROOT, "%06d.blob", number));
+  }
 }

@@ -53,10 +53,9 @@ final class BlobReadahead {
   KeyRange load(KeyRange ahead) {
     Window window = window(ahead);
     if (window.runs.isEmpty()) return window.keys;
-    BlobFolder blobs = new BlobFolder(folder);
     ByteBuffer buffer = ByteBuffer.allocate(READ_BYTES);
     for (Run run : window.runs) {
-      try (FileChannel file = FileChannel.open(blobs.path(run.file))) {
+      try (FileChannel file = FileChannel.open(BlobFolder.path(folder, run.file))) {
         for (long at = run.start; at < run.end; at += READ_BYTES)
           file.read(buffer.clear().limit((int) Math.min(READ_BYTES, run.end - at)), at);
       } catch (IOException gone) {
