@@ -7,6 +7,7 @@ import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReclaimOutcome;
+import io.vertikv.store.engine.TableFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -97,6 +98,13 @@ final class RocksDatabase {
   void flush() throws RocksDBException {
     try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
       db.flush(wait, families);
+    }
+  }
+
+  /** See {@link RocksEngine#ingest}. */
+  int ingest(Family family, TableFolder from, List<String> tables) throws RocksDBException {
+    synchronized (reclaimer) {
+      return ingestion.ingest(handle(family), from, tables, !reclaimer.picks() && !damagedAtTop.containsKey(family));
     }
   }
 

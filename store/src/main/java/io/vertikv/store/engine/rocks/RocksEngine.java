@@ -165,11 +165,7 @@ public final class RocksEngine implements Engine {
   @Override
   public int ingest(FamilyRange place, TableFolder from, List<String> tables) {
     AtomicInteger taken = new AtomicInteger();
-    insideOrStop("ingest", () -> {
-      synchronized (open.reclaimer) {
-        taken.set(open.ingestion.ingest(open.handle(place.family()), from, tables));
-      }
-    });
+    insideOrStop("ingest", () -> taken.set(open.ingest(place.family(), from, tables)));
     return taken.get();
   }
 

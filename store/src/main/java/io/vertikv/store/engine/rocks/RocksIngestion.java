@@ -39,6 +39,8 @@ final class RocksIngestion {
   private final AtomicLong sequenceAtFlush = new AtomicLong(-1);
   /** By family: the files of level 0 at the last attempt. */
   private final Map<ColumnFamilyHandle, Integer> level0Files = new HashMap<>();
+  /** The failed flushes and compactions at the last attempt. */
+  private long failures;
 
   RocksIngestion(RocksDB db, RocksCall flush) {
     this.db = db;
@@ -50,9 +52,14 @@ final class RocksIngestion {
     sequenceAtFlush.accumulateAndGet(db.getLatestSequenceNumber(), Math::max);
   }
 
-  /** See {@link io.vertikv.store.engine.Engine#ingest}. */
-  int ingest(ColumnFamilyHandle family, TableFolder from, List<String> tables) throws RocksDBException {
-    List<String> taken = tables.subList(0, Math.min(tables.size(), room(family)));
+  /**
+   * See {@link io.vertikv.store.engine.Engine#ingest}.
+   *
+   * @param compacting whether RocksDB may begin compactions of the family
+   */
+  int ingest(ColumnFamilyHandle family, TableFolder from, List<String> tables, boolean compacting)
+      throws RocksDBException {
+    List<String> taken = tables.subList(0, Math.min(tables.size(), room(family, compacting)));
     if (taken.isEmpty()) return 0;
     try {
       add(family, from, taken, false);
@@ -66,14 +73,24 @@ final class RocksIngestion {
   }
 
   /** How many tables the family takes now, if all of them went to level 0. */
-  private int room(ColumnFamilyHandle family) throws RocksDBException {
+  private int room(ColumnFamilyHandle family, boolean compacting) throws RocksDBException {
     int files = Integer.parseInt(db.getProperty(family, "rocksdb.num-files-at-level0"));
     Integer before = level0Files.put(family, files);
+    long failuresBefore = failures;
+    failures = db.getLongProperty("rocksdb.background-errors");
     boolean indebted = db.getLongProperty(family, "rocksdb.estimate-pending-compaction-bytes") > DEBT_BYTES_MAX;
     if (files < LEVEL_0_FILES_MAX && !indebted) return LEVEL_0_FILES_MAX - files;
-    // Writers may keep the level full for good, so each of its compactions admits one table. Without compactions, waiting is useless.
+    // Writers may keep the level full for good, so each of its compactions admits one table.
     boolean compacted = before != null && files < before;
-    return compacted || db.getLongProperty("rocksdb.num-running-compactions") == 0 ? 1 : 0;
+    // A compaction that has failed stays pending. If RocksDB has stopped for good, it refuses the table and gives the cause.
+    boolean failed = failures > failuresBefore;
+    return compacted || failed || !expectsCompaction(family, compacting) ? 1 : 0;
+  }
+
+  /** A compaction is pending until a thread begins it, and then it runs: read in this order, the two properties cannot both miss it. */
+  private boolean expectsCompaction(ColumnFamilyHandle family, boolean compacting) throws RocksDBException {
+    return (compacting && db.getLongProperty(family, "rocksdb.compaction-pending") > 0)
+        || db.getLongProperty("rocksdb.num-running-compactions") > 0;
   }
 
   private void add(ColumnFamilyHandle family, TableFolder from, List<String> tables, boolean mayFlush)

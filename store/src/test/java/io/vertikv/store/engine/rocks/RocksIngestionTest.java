@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
@@ -23,6 +25,7 @@ import io.vertikv.store.engine.TableFolder;
 import io.vertikv.store.snapshot.RegionErasure;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDBException;
 
 @Timeout(120)
 class RocksIngestionTest {
@@ -144,6 +148,78 @@ class RocksIngestionTest {
     assertTrue(region.tables.size() > WritePacer.LEVEL_0_FILES_SLOWEST);
     ingest(region);
     check(engine, range(0, ROWS), 1, BYTES);
+  }
+
+  /** Pauses RocksDB's threads, and ingests the same table until level 0 is full: a compaction is pending, and none runs. */
+  private static void fillLevel0(RocksDatabase database, Exported region) throws RocksDBException {
+    database.db.pauseBackgroundWork();
+    while (level0(database).size() < RocksIngestion.LEVEL_0_FILES_MAX) assertEquals(1, offer(database, region));
+  }
+
+  private static int offer(RocksDatabase database, Exported region) throws RocksDBException {
+    return database.ingest(Family.WRITE, region.folder, region.tables);
+  }
+
+  private static List<LiveTable> level0(RocksDatabase database) throws RocksDBException {
+    return database.catalogs.get(Family.WRITE).current().level(0);
+  }
+
+  private static void runPendingCompaction(RocksDatabase database) throws RocksDBException {
+    database.db.continueBackgroundWork();
+    database.db.pauseBackgroundWork();
+  }
+
+  private static void damage(Path table) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
+      file.seek(file.length() / 2);
+      file.write(new byte[64]);
+    }
+  }
+
+  @Test
+  void aFullLevelWaitsForACompactionThatHasNotBegun() throws IOException, RocksDBException {
+    Exported region = export(0, 0, 2 * MIB);
+    try (BareDatabase bare = new BareDatabase(folder.resolve("bare"), CONFIG, true)) {
+      fillLevel0(bare.parts, region);
+      assertEquals(0, offer(bare.parts, region));
+      runPendingCompaction(bare.parts);
+      assertEquals(1, offer(bare.parts, region));
+    }
+  }
+
+  @Test
+  void aFullLevelDoesNotWaitWhileTheDiskIsFull() throws IOException, RocksDBException {
+    Exported region = export(0, 0, 2 * MIB);
+    try (BareDatabase bare = new BareDatabase(folder.resolve("bare"), CONFIG, true)) {
+      fillLevel0(bare.parts, region);
+      bare.parts.reclaimer.pick(true);
+      assertEquals(1, offer(bare.parts, region));
+      bare.parts.hasRoom();
+      assertEquals(0, offer(bare.parts, region));
+    }
+  }
+
+  @Test
+  void aFullLevelWithADamagedTableDoesNotWait() throws IOException, RocksDBException {
+    Exported region = export(0, 0, 2 * MIB);
+    damage(region.folder.path(region.tables.getFirst()));
+    try (BareDatabase bare = new BareDatabase(folder.resolve("bare"), CONFIG, true)) {
+      fillLevel0(bare.parts, region);
+      assertTrue(bare.parts.damageIn(level0(bare.parts).getFirst().of(Family.WRITE)).isPresent());
+      assertEquals(1, offer(bare.parts, region));
+    }
+  }
+
+  @Test
+  void aFailedCompactionEndsTheWaitWithItsCause() throws IOException, RocksDBException {
+    Exported region = export(0, 0, 2 * MIB);
+    damage(region.folder.path(region.tables.getFirst()));
+    try (BareDatabase bare = new BareDatabase(folder.resolve("bare"), CONFIG, true)) {
+      fillLevel0(bare.parts, region);
+      runPendingCompaction(bare.parts);
+      RocksDBException refusal = assertThrows(RocksDBException.class, () -> offer(bare.parts, region));
+      assertEquals(EngineFailure.Kind.CORRUPTION, RocksFailures.kind(refusal.getStatus()));
+    }
   }
 
   @Test
