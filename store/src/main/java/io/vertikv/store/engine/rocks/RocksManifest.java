@@ -25,8 +25,8 @@ final class RocksManifest {
   private static final int FAMILY_TAG = 200;
   private static final int DELETED_FILE_TAG = 6;
   /** No fragment crosses the end of a block. */
-  private static final int BLOCK_BYTES = 32 << 10;
-  private static final int HEADER_BYTES = 7;
+  static final int BLOCK_BYTES = 32 << 10;
+  static final int HEADER_BYTES = 7;
   private static final int WHOLE = 1;
   private static final int FIRST = 2;
   private static final int LAST = 4;
