@@ -206,7 +206,7 @@ public final class RocksEngine implements Engine {
   public Optional<KeyRange> damagedKeysIn(EngineTable blobFile) {
     return query("reading " + blobFile.name(), () -> {
       Optional<KeyRange> keys = open.blobFiles.damagedKeysIn(blobFile);
-      if (keys.isPresent()) open.blobRepair.suspect();
+      keys.ifPresent(damaged -> open.blobRepair.found(blobFile, damaged));
       return keys;
     });
   }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineSnapshot;
+import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.TableExport;
@@ -91,6 +92,28 @@ class BlobRepairTest {
       damage(offset);
       assertTrue(engine.damagedKeysIn(engine.blobFiles().getFirst()).isPresent());
       assertTrue(Files.exists(folder.resolve(BlobRepair.SUSPECT_FILE)));
+    }
+  }
+
+  @Test
+  void onlyNewDamageBeginsTheCheckOfAllFilesAgain() throws IOException {
+    damage(Files.size(blobs) / 2);
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      EngineTable damaged = engine.blobFiles().getFirst();
+      put(engine, range(ROWS, 2 * ROWS), 0, BYTES);
+      engine.flush();
+      assertTrue(engine.damagedKeysIn(damaged).isPresent());
+      engine.compactDeleted();
+      // From here on a check fails, because it cannot read the other file.
+      Path other = engine.blobFiles().stream().map(file -> folder.resolve(file.name()))
+          .filter(file -> !file.equals(blobs)).findAny().orElseThrow();
+      Files.delete(other);
+      Files.createDirectory(other);
+      assertTrue(engine.damagedKeysIn(damaged).isPresent());
+      engine.compactDeleted();
+      damage(Files.size(blobs) / 4);
+      assertTrue(engine.damagedKeysIn(damaged).isPresent());
+      assertEquals(EngineFailure.Kind.IO, assertThrows(EngineFailure.class, engine::compactDeleted).kind());
     }
   }
 
