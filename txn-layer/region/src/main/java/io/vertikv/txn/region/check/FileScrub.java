@@ -25,12 +25,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads each table and blob file of the engine once in a period, and so finds damage in data that nobody reads or changes. A replica
- * with damage is quarantined. Damage that cannot be repaired in that way is reported, and its file is read again until it is gone.
+ * with damage is quarantined. Damage that cannot be repaired in that way is reported, and its file is read again until it is gone,
+ * also after a restart.
  *
  * <p>A pass takes the files that exist when it begins, in the order of their numbers, and goes on after a restart. A blob file has values
  * of many regions, and also values that were replaced. So its damage counts only for a replica whose rows cannot be read. Used only on
@@ -38,6 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * META k | s    version u8 = 1 | ms u64 when the pass began | next file sized, empty after the pass | last file sized
+ *               | (file with a fault sized)*
  * </pre>
  */
 final class FileScrub {
@@ -79,6 +82,8 @@ final class FileScrub {
   private final SortedMap<String, Fault> faults = new TreeMap<>();
   /** The files of faults that are being read again, and have not been found damaged again. */
   private final Set<String> unconfirmed = new HashSet<>();
+  /** The files that had faults before the start, until they have been looked up. */
+  private final Set<String> earlierFaults = new HashSet<>();
   /** 0: the store has never run the scrub. */
   private long beganMillis;
   private String nextFile = "";
@@ -108,7 +113,7 @@ final class FileScrub {
     beganMillis = in.u64();
     nextFile = in.text();
     lastFile = in.text();
-    in.expectEnd();
+    while (in.remaining() > 0) earlierFaults.add(in.text());
   }
 
   /** The first damage that was found and not repaired. */
@@ -134,19 +139,37 @@ final class FileScrub {
     if (busy || stopped) return;
     // The absolute value covers a clock that was ahead.
     boolean isDue = !nextFile.isEmpty() || Math.abs(nowMillis - beganMillis) >= place.config().scrubMillis();
-    if (followUps.isEmpty() && isDue) list();
+    if (!earlierFaults.isEmpty()) list(this::restoreFaults);
+    else if (followUps.isEmpty() && isDue) list(this::listed);
     else readNext();
   }
 
-  private void list() {
+  private void list(Consumer<List<Step>> then) {
     busy = true;
     place.workers().execute(() -> {
       List<Step> all = new ArrayList<>();
       for (Family family : Family.values()) place.engine().tables(family).forEach(file -> all.add(new Table(file)));
       place.engine().blobFiles().forEach(file -> all.add(new Blobs(file)));
       all.sort(Comparator.comparing(step -> step.file().name(), BY_NUMBER));
-      place.home().execute(() -> listed(all));
+      place.home().execute(() -> then.accept(all));
     });
+  }
+
+  /** The next retry confirms or clears each fault. */
+  private void restoreFaults(List<Step> all) {
+    for (Step step : all) {
+      String name = step.file().name();
+      if (earlierFaults.contains(name))
+        faults.put(name, new Fault(step, "the file " + name + " was found damaged before the last start"));
+    }
+    earlierFaults.clear();
+    busy = false;
+    noteFaults();
+  }
+
+  private void noteFaults() {
+    if (!stopped) save();
+    faultsChanged.run();
   }
 
   private void listed(List<Step> all) {
@@ -171,9 +194,10 @@ final class FileScrub {
   }
 
   private void save() {
-    records.write(new EngineBatch().put(Family.META, KEY, new ByteWriter().u8(VERSION).u64(beganMillis)
-        .sized(nextFile.getBytes(StandardCharsets.UTF_8)).sized(lastFile.getBytes(StandardCharsets.UTF_8))
-        .toByteArray()));
+    ByteWriter out = new ByteWriter().u8(VERSION).u64(beganMillis).sized(nextFile.getBytes(StandardCharsets.UTF_8))
+        .sized(lastFile.getBytes(StandardCharsets.UTF_8));
+    for (String name : faults.keySet()) out.sized(name.getBytes(StandardCharsets.UTF_8));
+    records.write(new EngineBatch().put(Family.META, KEY, out.toByteArray()));
   }
 
   private void readNext() {
@@ -194,7 +218,7 @@ final class FileScrub {
   /** Ends a step. */
   private void pause() {
     if (followUps.isEmpty()) {
-      if (faults.keySet().removeAll(unconfirmed)) faultsChanged.run();
+      if (faults.keySet().removeAll(unconfirmed)) noteFaults();
       unconfirmed.clear();
       if (!nextFile.isEmpty()) noteProgress();
     }
@@ -276,7 +300,7 @@ final class FileScrub {
     if (faults.isEmpty()) retriedMillis = place.home().wallMillis();
     faults.put(name, new Fault(step instanceof Rows ? new Blobs(step.file()) : step, text));
     unconfirmed.remove(name);
-    faultsChanged.run();
+    noteFaults();
     pause();
   }
 }

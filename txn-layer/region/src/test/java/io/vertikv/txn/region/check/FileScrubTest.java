@@ -127,6 +127,29 @@ class FileScrubTest {
     assertEquals(Optional.empty(), scrub.fault());
   }
 
+  @Test
+  void aFaultOutlastsRestartsUntilItIsRepaired() throws IOException {
+    write(1);
+    EngineTable table = engine.tables(Family.WRITE).getFirst();
+    flipByte(table, 100);
+    isNeeded = true;
+    pass(DAY);
+    for (int start = 0; start < 2; start++) {
+      restart();
+      pass(HOUR);
+      assertTrue(scrub.fault().orElseThrow().contains(table.name() + " is damaged"));
+    }
+    isNeeded = false;
+    restart();
+    pass(HOUR);
+    assertEquals(1, quarantined.size());
+    reads.files.clear();
+    restart();
+    pass(DAY);
+    assertEquals(Optional.empty(), scrub.fault());
+    assertEquals(List.of(), reads.files);
+  }
+
   /** In the lengths, the key and the value of the record in the middle. */
   @ParameterizedTest
   @ValueSource(ints = {8, 33, 500})
