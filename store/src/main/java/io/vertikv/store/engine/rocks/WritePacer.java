@@ -24,6 +24,8 @@ final class WritePacer {
   /** From the highest rate to the lowest. */
   private static final int HALVINGS = 8;
   private static final long BYTES_PER_MEASUREMENT = MIB;
+  /** At the lowest rate, writers would otherwise stay slow for a second after the cause has gone. */
+  private static final long BYTES_PER_MEASUREMENT_IF_SLOWED = MIB / 16;
 
   static final long BACKGROUND_RATE_MIN = 256 * MIB;
   private static final long BACKGROUND_RATE_UNLIMITED = 64L << 30;
@@ -68,7 +70,8 @@ final class WritePacer {
 
   void wrote(int bytes) throws RocksDBException {
     long all = writtenBytes.addAndGet(bytes);
-    if (pressure > 0 || all / BYTES_PER_MEASUREMENT != (all - bytes) / BYTES_PER_MEASUREMENT) measure();
+    long interval = pressure > 0 ? BYTES_PER_MEASUREMENT_IF_SLOWED : BYTES_PER_MEASUREMENT;
+    if (all / interval != (all - bytes) / interval) measure();
     long rate = bytesPerSecond();
     if (rate > 0) slowedNanos.addAndGet((long) (1e9 * bytes / rate) / config.writers());
   }
