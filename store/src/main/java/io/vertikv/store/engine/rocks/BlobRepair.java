@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -37,8 +37,6 @@ final class BlobRepair {
     void run(KeyRange range) throws RocksDBException;
   }
 
-  private record Damage(String file, KeyRange keys) {}
-
   private final RocksDB db;
   private final ColumnFamilyHandle family;
   private final Path folder;
@@ -46,8 +44,8 @@ final class BlobRepair {
   private volatile boolean suspended;
   /** Guarded by this object's lock: there is a sign of damage that the running check may have missed. */
   private boolean checkAgain;
-  /** Guarded by this object's lock: what was reported since the collection was suspended. */
-  private final Set<Damage> reported = new HashSet<>();
+  /** Guarded by this object's lock: by file, the damage that was reported since the collection was suspended. */
+  private final Map<String, KeyRange> reported = new HashMap<>();
   /** The following fields belong to the thread that looks. */
   private final Queue<EngineTable> unchecked = new ArrayDeque<>();
   private final Queue<KeyRange> damaged = new ArrayDeque<>();
@@ -80,7 +78,7 @@ final class BlobRepair {
 
   /** The scrub reports damage again and again until it is repaired, and only the first report is a reason for a check. Any thread. */
   synchronized void found(EngineTable file, KeyRange keys) {
-    if (reported.add(new Damage(file.name(), keys))) suspect();
+    if (!keys.equals(reported.put(file.name(), keys))) suspect();
   }
 
   /** About once a second, by one thread at a time, after the collection was turned off. Blocks. */

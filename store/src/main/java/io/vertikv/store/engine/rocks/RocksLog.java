@@ -58,7 +58,7 @@ final class RocksLog {
   private static boolean isSound(ByteBuffer log, int at) {
     if (at + HEADER_BYTES > log.limit() || end(log, at) > log.limit()) return false;
     CRC32C crc = new CRC32C();
-    crc.update(log.array(), at + TYPE_OFFSET, end(log, at) - at - TYPE_OFFSET);
+    crc.update(log.slice(at + TYPE_OFFSET, end(log, at) - at - TYPE_OFFSET));
     return RocksManifest.masked(crc) == log.getInt(at);
   }
 
