@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -42,6 +44,8 @@ final class BlobRepair {
   private volatile boolean suspended;
   /** Guarded by this object's lock: there is a sign of damage that the running check may have missed. */
   private boolean checkAgain;
+  /** Guarded by this object's lock: by file, the damage that was reported since the collection was suspended. */
+  private final Map<String, KeyRange> reported = new HashMap<>();
   /** The following fields belong to the thread that looks. */
   private final Queue<EngineTable> unchecked = new ArrayDeque<>();
   private final Queue<KeyRange> damaged = new ArrayDeque<>();
@@ -72,6 +76,11 @@ final class BlobRepair {
     }
   }
 
+  /** The scrub reports damage again and again until it is repaired, and only the first report is a reason for a check. Any thread. */
+  synchronized void found(EngineTable file, KeyRange keys) {
+    if (!keys.equals(reported.put(file.name(), keys))) suspect();
+  }
+
   /** About once a second, by one thread at a time, after the collection was turned off. Blocks. */
   void look(Compaction compaction) throws RocksDBException {
     if (!suspended) return;
@@ -90,6 +99,7 @@ final class BlobRepair {
   private synchronized void resume() {
     if (checkAgain) return;
     suspended = false;
+    reported.clear();
     try {
       Files.deleteIfExists(folder.resolve(SUSPECT_FILE));
     } catch (IOException failure) {
@@ -129,9 +139,7 @@ final class BlobRepair {
       readableAt = db.getLatestSequenceNumber();
     }
     // A compaction keeps what an older snapshot sees.
-    if (db.getLongProperty("rocksdb.num-snapshots") > 0
-        && db.getLongProperty("rocksdb.oldest-snapshot-sequence") < readableAt)
-      return;
+    if (RocksSnapshot.oldestSequence(db) < readableAt) return;
     compaction.run(damaged.element());
     damaged.remove();
     readableAt = UNREADABLE;

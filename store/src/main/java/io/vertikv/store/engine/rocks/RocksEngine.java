@@ -170,11 +170,7 @@ public final class RocksEngine implements Engine {
   @Override
   public int ingest(FamilyRange place, TableFolder from, List<String> tables) {
     AtomicInteger taken = new AtomicInteger();
-    insideOrStop("ingest", () -> {
-      synchronized (open.reclaimer) {
-        taken.set(open.ingestion.ingest(open.handle(place.family()), from, tables));
-      }
-    });
+    insideOrStop("ingest", () -> taken.set(open.ingest(place.family(), from, tables)));
     return taken.get();
   }
 
@@ -215,7 +211,7 @@ public final class RocksEngine implements Engine {
   public Optional<KeyRange> damagedKeysIn(EngineTable blobFile) {
     return query("reading " + blobFile.name(), () -> {
       Optional<KeyRange> keys = open.blobFiles.damagedKeysIn(blobFile);
-      if (keys.isPresent()) open.blobRepair.suspect();
+      keys.ifPresent(damaged -> open.blobRepair.found(blobFile, damaged));
       return keys;
     });
   }

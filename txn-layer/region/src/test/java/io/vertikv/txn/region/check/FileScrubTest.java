@@ -49,7 +49,8 @@ class FileScrubTest {
   void open(@TempDir Path temporary) throws IOException {
     folder = temporary.resolve("engine");
     replicas = TestReplicas.single(temporary);
-    engine = RocksEngine.open(folder, RocksConfig.defaults(256 << 20).withBlobs());
+    engine = RocksEngine.open(folder, new RocksConfig(256 << 20, 64 << 20, 32 << 20, 4096, 10, RocksConfig.TABLE_BYTES,
+        2, 1000, 0, 1, new RocksConfig.Growth(0, RocksConfig.BLOB_BYTES, 0)));
     restart();
   }
 
@@ -124,6 +125,29 @@ class FileScrubTest {
     pass(DAY);
     assertEquals(1, quarantined.size());
     assertEquals(Optional.empty(), scrub.fault());
+  }
+
+  @Test
+  void aFaultOutlastsRestartsUntilItIsRepaired() throws IOException {
+    write(1);
+    EngineTable table = engine.tables(Family.WRITE).getFirst();
+    flipByte(table, 100);
+    isNeeded = true;
+    pass(DAY);
+    for (int start = 0; start < 2; start++) {
+      restart();
+      pass(HOUR);
+      assertTrue(scrub.fault().orElseThrow().contains(table.name() + " is damaged"));
+    }
+    isNeeded = false;
+    restart();
+    pass(HOUR);
+    assertEquals(1, quarantined.size());
+    reads.files.clear();
+    restart();
+    pass(DAY);
+    assertEquals(Optional.empty(), scrub.fault());
+    assertEquals(List.of(), reads.files);
   }
 
   /** In the lengths, the key and the value of the record in the middle. */
