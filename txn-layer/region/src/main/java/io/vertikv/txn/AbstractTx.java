@@ -61,6 +61,9 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   public boolean settingsMayBeStale() { return false; }
 
   @Override
+  public boolean spansRegions() { return false; }
+
+  @Override
   public boolean ignoreDeletions(Bytes lease) {
     throw new IllegalStateException("only a read at a timestamp can ignore deletions");
   }

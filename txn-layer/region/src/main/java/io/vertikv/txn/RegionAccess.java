@@ -14,6 +14,9 @@ public interface RegionAccess {
    */
   KeyRange range();
 
+  /** True in a transaction over several regions, whose {@link #range} is not that of a region and may be empty. */
+  boolean spansRegions();
+
   /** A forward {@link Tx#scan} that may give up after many deleted rows in all, or among many unapplied ones, with {@link io.vertikv.store.engine.NotInMemory#TOMBSTONES}. */
   Cursor scanBounded(KeyRange range);
 

@@ -548,6 +548,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public boolean settingsMayBeStale() { return false; }
 
   @Override
+  public boolean spansRegions() { return false; }
+
+  @Override
   public boolean ignoreDeletions(Bytes lease) {
     throw new IllegalStateException("only a read at a timestamp can ignore deletions");
   }

@@ -7,6 +7,7 @@ import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.ordered.EtcdUnit;
 import io.vertikv.txn.split.KeyCounting;
@@ -74,6 +75,11 @@ public final class KeySpaces {
   public static OrderedKeySpace ofCommand(WriteCommand command, String verb) {
     String name = command.name();
     return ofCommand(name) instanceof OrderedKeySpace space && name.equals(space.command(verb)) ? space : null;
+  }
+
+  /** Whether the transaction runs in one region, and that region {@linkplain KeyUnits#isLeftOutOfSettings has no place for keys}. */
+  public static boolean isLeftOutOfSettings(Tx tx) {
+    return !tx.region().spansRegions() && UNITS.isLeftOutOfSettings(tx.region().range());
   }
 
   /** Asks the key space of each key. */

@@ -134,13 +134,9 @@ public final class BoundCommand {
     IncompleteCopy copy = IncompleteCopy.of(tx.region().settings());
     boolean isFencedOff = isFencedOff(tx, args);
     if (!isFencedOff && (!isRefusedDuring(copy) || args.writes(copy))) return;
-    if (tx.region().settingsMayBeStale()) {
-      // A transaction over several regions has the cluster's settings, and its range is not that of a region.
-      if (scope == Scope.KEYSPACE) DatabaseNumbers.confirmSettings(tx);
-    } else if (KeySpaces.UNITS.isLeftOutOfSettings(tx.region().range())) {
-      // Such a region keeps the role that it began with. The regions that can have keys decide.
-      return;
-    }
+    // A region without a place for keys keeps the role that it began with, so the other regions decide.
+    if (KeySpaces.isLeftOutOfSettings(tx)) return;
+    if (scope == Scope.KEYSPACE && tx.region().settingsMayBeStale()) DatabaseNumbers.confirmSettings(tx);
     // In the order of Redis.
     throw isFencedOff ? Errors.REPLICA : Errors.loading(copy);
   }

@@ -391,6 +391,9 @@ public final class SplitKeyspace implements RegionGateway {
     public boolean settingsMayBeStale() { return false; }
 
     @Override
+    public boolean spansRegions() { return false; }
+
+    @Override
     public RetentionLeases leases() { return leases; }
 
     @Override

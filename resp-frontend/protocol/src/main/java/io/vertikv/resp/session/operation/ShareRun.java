@@ -91,8 +91,7 @@ final class ShareRun extends RegionVisit {
 
   @Override
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
-    if (database > AS_STORED && !KeySpaces.UNITS.isLeftOutOfSettings(tx.region().range()))
-      tx.region().settings().expect(database - 1);
+    if (database > AS_STORED && !KeySpaces.isLeftOutOfSettings(tx)) tx.region().settings().expect(database - 1);
     Databases databases = database == AS_SAID ? maps.at(tx) : maps.asStored();
     enter(tx);
     if (command.route().mode == Mode.EXCLUSIVE && tx.region().leases().keep(RetentionLease.Kind.CHANGES))

@@ -91,6 +91,9 @@ public final class GatheredTx extends BufferedTx {
   @Override
   public boolean settingsMayBeStale() { return true; }
 
+  @Override
+  public boolean spansRegions() { return true; }
+
   /** The number of {@link #agreed}. */
   public long settingsNumber() {
     return agreed().number();
