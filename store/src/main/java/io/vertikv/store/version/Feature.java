@@ -72,7 +72,10 @@ public enum Feature {
   /** A leader tells its followers up to where all peers have the log, and tells a store that is behind what it lacks. */
   LOG_RETENTION(24),
 
-  /** A split's entry carries the counters of its children, and DEBUG RECOUNT corrects those of earlier splits. */
+  /**
+   * A split's entry carries the counters of its children, and DEBUG RECOUNT corrects those of earlier splits. A region that has counts but no
+   * place for keys may postpone its share of a flush.
+   */
   DIVIDED_COUNTERS(24),
 
   /** A region's report says that it holds one key, and so cannot be split. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The databases as a whole. */
 public final class Keyspace {
@@ -87,6 +88,11 @@ public final class Keyspace {
     if (!deleted.isEmpty()) tx.region().deleteRange(deleted);
     for (int db = firstDb; db < endDb; db++) resetCounters(tx, db);
     spared.forEach(tx::count);
+  }
+
+  /** Whether any counter of the region is not 0. There are {@code count} databases. */
+  public static boolean hasCounts(Tx tx, int count) {
+    return IntStream.range(0, KeyEntry.keysCounter(count)).anyMatch(counter -> tx.region().counter(counter) != 0);
   }
 
   /** Reads all keys of the region, and returns what each wrong counter lacks. There are {@code count} databases. */

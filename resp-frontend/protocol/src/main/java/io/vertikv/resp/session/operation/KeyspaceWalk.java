@@ -13,6 +13,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.fanout.FanOut;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +45,8 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
   private boolean sharesAreLong;
   /** A region that can have keys has answered, and so has confirmed the settings. Until then one region is asked at a time. */
   private boolean someDone;
+  /** The ranges that have answered {@link ShareRun#LATER}. */
+  private final List<KeyRange> postponed = new ArrayList<>();
   /** What has ended the walk before its reply was complete; null: nothing. */
   private RespReply refusal;
 
@@ -67,8 +70,12 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
       session.loop().execute(over);
       return;
     }
-    KeyspaceWalk walk = new KeyspaceWalk(session, command, settings, shares, over);
-    FanOut.over(shares.ranges, session.frontEnd().regionRoutes(), walk).start(walk::ended, walk::fail);
+    new KeyspaceWalk(session, command, settings, shares, over).cover(shares.ranges);
+  }
+
+  private void cover(List<KeyRange> ranges) {
+    postponed.clear();
+    FanOut.over(ranges, session.frontEnd().regionRoutes(), this).start(this::ended, this::fail);
   }
 
   @Override
@@ -171,6 +178,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
     releaseBefore(covered.end());
     nanos += run.command().nanos();
     refusal = refusalOf(run);
+    if (run.reply().equals(ShareRun.LATER)) postponed.add(covered);
     someDone = someDone || !KeySpaces.UNITS.isLeftOutOfSettings(covered);
     return refusal == null && shares.take(run.reply(), covered.end());
   }
@@ -199,6 +207,7 @@ final class KeyspaceWalk implements FanOut.Task<ShareRun, RegionFailure> {
 
   private void ended(FanOut.End how) {
     if (how == FanOut.End.OVERLAPPED || ShareRun.MERGED.equals(refusal)) startAgain();
+    else if (refusal == null && !postponed.isEmpty()) cover(List.copyOf(postponed));
     else end(refusal == null ? shares.reply() : refusal);
   }
 

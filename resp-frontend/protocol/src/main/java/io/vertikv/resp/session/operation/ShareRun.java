@@ -4,12 +4,14 @@ import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.command.generic.KeyspaceCommands;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Keyspace;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -28,6 +30,9 @@ final class ShareRun extends RegionVisit {
   static final RespReply ONLY_AT_ONCE = RespReply.simple("ATONCE");
   /** Of a region whose share could repeat another one, because it has taken over a neighbour. Nothing was done here. */
   static final RespReply MERGED = RespReply.simple("MERGED");
+
+  /** Of a region that must be flushed after one that can have keys: see {@link #awaitsRole}. Nothing was done here. */
+  static final RespReply LATER = RespReply.simple("LATER");
 
   /**
    * The keys that a share of a flush may delete.
@@ -97,11 +102,21 @@ final class ShareRun extends RegionVisit {
     if (command.route().mode == Mode.EXCLUSIVE && tx.region().leases().keep(RetentionLease.Kind.CHANGES))
       command.says(ONLY_AT_ONCE);
     else if (mayRepeatAnother(tx.region().range())) command.says(MERGED);
+    else if (awaitsRole(tx, maps.count())) command.says(LATER);
     else if (flushed == null || flushed.range().contains(tx.region().range()))
       command.runShare(tx, databases, events, replyBytesMax);
     else
       command.runShare(tx, databases, events, replyBytesMax,
           (inRegion, args) -> KeyspaceCommands.flush(inRegion, args, flushed.range()));
+  }
+
+  /**
+   * A region without a place for keys does not know whether the cluster allows a flush. After a split below cluster version 24 it may count
+   * the keys of other regions, and a refused flush must leave those counts.
+   */
+  private boolean awaitsRole(Tx tx, int databaseCount) {
+    return database > AS_STORED && Shares.isFlush(command.route()) && tx.supports(Feature.DIVIDED_COUNTERS)
+        && KeySpaces.isLeftOutOfSettings(tx) && Keyspace.hasCounts(tx, databaseCount);
   }
 
   private boolean mayRepeatAnother(KeyRange region) {

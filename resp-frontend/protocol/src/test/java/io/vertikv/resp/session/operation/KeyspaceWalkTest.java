@@ -11,6 +11,7 @@ import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.redis.type.DatabaseNumbers;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
@@ -371,6 +372,25 @@ class KeyspaceWalkTest {
     regions.settle(header("a"), SharedSettings.NONE.changedTo(fence));
     String reply = ask("FLUSHALL");
     assertTrue(reply.startsWith("-UNKNOWN ") && reply.contains("READONLY"), reply);
+  }
+
+  /** As below cluster version 24, these splits leave all counters with the parent. */
+  @ParameterizedTest
+  @CsvSource({"FLUSHALL, true", "FLUSHDB, true", "FLUSHALL, false"})
+  void onlyAnAcceptedFlushResetsTheCountersOfARegionWithoutKeys(String flush, boolean parallel) {
+    parallelFlush = parallel;
+    set("a", "b");
+    regions.split(RedisKeys.databases().start());
+    regions.split(header("a"));
+    MemoryTx role = new MemoryTx();
+    DatabaseNumbers.settleFence(role, new WriteFence(7, Bytes.EMPTY));
+    for (String key : List.of("a", "b")) regions.settle(header(key), role.settings());
+    assertTrue(ask(flush).startsWith("-READONLY "), replies::toString);
+    assertEquals(":2\r\n", ask("DBSIZE"));
+
+    DatabaseNumbers.settleFence(role, WriteFence.NONE);
+    for (String key : List.of("a", "b")) regions.settle(header(key), role.settings());
+    assertEquals("+OK\r\n:0\r\n*0\r\n", ask(flush, "DBSIZE", "KEYS *"));
   }
 
   @Test
