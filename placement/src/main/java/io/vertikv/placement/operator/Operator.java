@@ -28,7 +28,9 @@ public final class Operator {
   private final long createdMillis;
   private int index;
   private long stepMillis;
+  /** The time that snapshots may have taken in the present step, and in the steps that are done. */
   private long transferMillis;
+  private long earlierTransfersMillis;
   private long sentMillis = Long.MIN_VALUE;
   /** What the region was when its leader was told of a new peer; null: it has not been told. */
   private RegionEpoch offered;
@@ -119,6 +121,8 @@ public final class Operator {
   private void advance(long now) {
     before = steps.get(index).after(before);
     index++;
+    earlierTransfersMillis += transferMillis;
+    transferMillis = 0;
     stepMillis = now;
     sentMillis = Long.MIN_VALUE;
     offered = null;
@@ -187,9 +191,9 @@ public final class Operator {
     transferMillis = Math.min(now - stepMillis, weight.bytes() / TRANSFER_BYTES_PER_MILLI_MIN);
   }
 
-  /** How long it has run, without the transfer of a snapshot. */
+  /** How long the operator has run, without the transfers of snapshots. */
   public long waitedMillis(long now) {
-    return now - createdMillis - transferMillis;
+    return now - createdMillis - earlierTransfersMillis - transferMillis;
   }
 
   boolean overdue(PlacementConfig config, long now) {

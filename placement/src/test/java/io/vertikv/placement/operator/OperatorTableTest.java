@@ -262,6 +262,34 @@ class OperatorTableTest {
     assertEquals(OperatorStatus.TIMED_OUT, large.status());
   }
 
+  /** Store 4 leads the large region, and has sent the first of two snapshots for an hour. */
+  private Operator mergeAtItsSecondLearner() {
+    RegionSize large = new RegionSize(100 * SmallCluster.GIB, 1);
+    RegionEntry left = cluster.region(1, 4, 2, 3);
+    cluster.report(1, left.epoch(), 104, GOOD, large, peers(left));
+    cluster.region(2, 4, 5, 6);
+    Operator merge = added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
+    passMinutes(60, 1);
+    cluster.heard(cluster.report(1, new RegionEpoch(1, 2), 104, GOOD, large, peers(left, learner(9_001, 5))));
+    assertEquals(new Step.AddLearner(9_002, 6), orderedBy(cluster.report(1, new RegionEpoch(1, 4), 104, GOOD, large,
+        SmallCluster.voter(104, 4), SmallCluster.voter(103, 3), SmallCluster.voter(9_001, 5))));
+    return merge;
+  }
+
+  @Test
+  void theTransfersOfAllLearnersAreLeftOutOfTheWait() {
+    Operator merge = mergeAtItsSecondLearner();
+    passMinutes(5, 1);
+    assertEquals(0, merge.waitedMillis(cluster.now));
+  }
+
+  @Test
+  void anEarlierTransferGivesTheNextLearnerNoMoreTime() {
+    Operator merge = mergeAtItsSecondLearner();
+    passMinutes(11, 0);
+    assertEquals(OperatorStatus.TIMED_OUT, merge.status());
+  }
+
   private void passMinutes(int minutes, int snapshotsOfStore4) {
     for (int i = 0; i < minutes; i++) {
       cluster.pass(60_000);
