@@ -170,9 +170,14 @@ final class GroupIndex {
     }
   }
 
+  /** True: an earlier search has found no entry in the segment, so {@link #firstIn} costs nothing. */
+  boolean hasLeft(long sequence) {
+    return sequence == leftSegment;
+  }
+
   /** The first index whose entry lies in a segment that is not the active one; last + 1 when there is none. */
   long firstIn(long sequence) {
-    if (sequence == leftSegment) return last + 1;
+    if (hasLeft(sequence)) return last + 1;
     long index = nextIn(sequence, first);
     if (index > last) leftSegment = sequence;
     return index;

@@ -16,7 +16,7 @@ final class LogReclaimer {
   private static final int SPARSE_PART = 8;
   /** Each entry may cost a read of the disk. */
   private static final int STEP_ENTRIES_MAX = 1024;
-  private static final int STEP_SLOTS_MAX = 1 << 21;
+  static final int STEP_SLOTS_MAX = 1 << 21;
   private static final int STEP_DELETIONS_MAX = 16;
 
   private final RaftLogConfig config;
@@ -26,6 +26,8 @@ final class LogReclaimer {
   private long damagedFrom;
   /** The active segment when the last attempt could free nothing: the next one waits for another. */
   private long stalledAt;
+  /** The last step spent its budget on searches and found nothing, so the next step searches other groups. */
+  private boolean searchGoesOn;
   private volatile long fileBytesMax = Long.MAX_VALUE;
 
   LogReclaimer(RaftLogConfig config, SegmentTable segments, Map<Long, GroupLog> groups, long damagedFrom) {
@@ -45,7 +47,7 @@ final class LogReclaimer {
 
   void rewriteAbove(long fileBytes) { fileBytesMax = fileBytes; }
 
-  void stalled() { stalledAt = segments.active().sequence; }
+  void stalled() { if (!searchGoesOn) stalledAt = segments.active().sequence; }
 
   void settleDamage() {
     for (GroupLog group : groups.values()) {
@@ -72,13 +74,17 @@ final class LogReclaimer {
   List<Move> moves() {
     List<Move> moves = new ArrayList<>();
     Segment oldest = segments.oldest();
+    searchGoesOn = false;
     if (!wasteful() || oldest.liveRefs == 0) return moves;
     Budget left = new Budget(config.rewriteBytesMax());
     for (GroupLog group : groups.values()) {
       // What is left of a quarantined group is evidence; moved forward, it would look sound.
       if (group.index().health() instanceof GroupHealth.Quarantined) continue;
       collect(group, oldest.sequence, left, moves);
-      if (left.isSpent()) return moves;
+      if (left.isSpent()) {
+        searchGoesOn = moves.isEmpty();
+        break;
+      }
     }
     return moves;
   }
@@ -95,7 +101,10 @@ final class LogReclaimer {
 
   private static void collect(GroupLog group, long sequence, Budget left, List<Move> moves) {
     GroupIndex index = group.index();
+    boolean searches = !index.hasLeft(sequence);
     long from = index.firstIn(sequence);
+    // A search that finds entries is charged with their move, or else a very long log would never move.
+    if (searches && from > index.last()) left.slots -= index.slots();
     if (from > index.last() && index.statedIn(sequence)) {
       moves.add(new Move(group, index.first(), index.first()));
       left.bytes -= RecordKind.META_BYTES_MAX;
