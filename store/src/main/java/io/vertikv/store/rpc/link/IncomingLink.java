@@ -316,11 +316,16 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
     counters.bytesSent.add(flushed);
   }
 
+  /** Whether a later process of the other store has connected. Any loop, after the greeting. */
+  boolean isOfOldIncarnation() {
+    return transport.exchange().lives().newest(from.store()) > from.incarnation();
+  }
+
   /** Once in a heartbeat's interval. */
   void beat() {
     if (from == null) {
       if (silence.beat()) refuseStranger("no greeting within " + config.intervals().handshakeMillis() + " ms");
-    } else if (transport.exchange().lives().newest(from.store()) > from.incarnation()) {
+    } else if (isOfOldIncarnation()) {
       LOG.info("store {} has restarted: the connection of its old incarnation, {}, is closed", from.store(),
           connection.remote());
       end();

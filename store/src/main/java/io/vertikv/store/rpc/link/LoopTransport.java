@@ -234,6 +234,11 @@ public final class LoopTransport implements Transport {
   /** What a link of any loop has received for this one. */
   void deliver(long store, ReceivedBatch delivery) {
     if (stopped) return;
+    // A restart can revive a broken replica. A late notice that it is broken would release the promises to its new leadership.
+    if (delivery.link.isOfOldIncarnation()) {
+      exchange.counters().messagesDropped.add(delivery.messages.size());
+      return;
+    }
     if (!delivery.messages.isEmpty()) {
       exchange.counters().messagesReceived.add(delivery.messages.size());
       mailbox.received(store, delivery.messages);

@@ -113,6 +113,23 @@ class RefusalTest {
   }
 
   @Test
+  void aLateRequestOfAnOlderIncarnationIsDroppedBeforeItsConnectionEnds() {
+    byte[] request = frame(FrameKind.REQUEST.number(), ByteBuffer.allocate(13).putLong(1).putInt(1).array());
+    List<byte[]> questions = host.boxes.getFirst().questions;
+    MemoryNet.End old = stranger();
+    old.sendRaw(frame(FrameKind.HELLO.number(), body(hello(1, MemoryStore.CLUSTER, 2, 6, 1))));
+    old.sendRaw(request);
+    time.run(5);
+    assertEquals(1, questions.size());
+    stranger().sendRaw(frame(FrameKind.HELLO.number(), body(hello(1, MemoryStore.CLUSTER, 2, 7, 1))));
+    time.run(5);
+    old.sendRaw(request);
+    time.run(5);
+    assertFalse(old.isClosed());
+    assertEquals(1, questions.size());
+  }
+
+  @Test
   void theLastReleaseIsLetInUntilTheClustersVersionRisesAndThenRefusedByName() {
     MemoryNet.End older = greetedBy(RELEASED);
     assertFalse(older.isClosed());
