@@ -48,7 +48,7 @@ public interface Engine extends EngineReader, AutoCloseable {
   void examine(FamilyRange place, TableFolder from, List<String> tables);
 
   /**
-   * Adds the entries of exported files to a range that is empty for readers and that nobody else writes. What was added survives a crash
+   * Adds the entries of exported files to a range that is empty for readers and has no other writer. What was added survives a crash
    * when this returns, but like {@link #writeDurably} it has no place in the order of batches. A snapshot that was taken since the last
    * {@link #flush} may see the entries. The files were {@linkplain #examine examined}; they are not changed and may be deleted afterwards.
    * Blocks.

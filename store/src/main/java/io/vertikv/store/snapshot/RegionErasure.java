@@ -19,7 +19,7 @@ public final class RegionErasure {
   private RegionErasure() {}
 
   /**
-   * Durable when it returns; may be done again. Nobody may read or write there any more. Blocks.
+   * Durable when it returns; may be done again. The range must have no more readers or writers. Blocks.
    *
    * <p>The next replica in the range is made and filled without a flush, so it relies on this order: the range is seen to be free only
    * when its deletion, and everything before it, is durable.

@@ -131,7 +131,7 @@ class SnapshotCrashTest {
     assertTrue(sawBroken);
   }
 
-  /** The same on RocksDB, whose crash is a close without a flush; each step costs a dozen syncs. */
+  /** A crash of RocksDB is a close without a flush here; each step costs a dozen syncs. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("slow")

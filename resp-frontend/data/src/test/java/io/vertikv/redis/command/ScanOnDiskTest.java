@@ -123,7 +123,7 @@ class ScanOnDiskTest {
   @EnabledOnOs(OS.LINUX)
   void onlyTheValuesOfOverdueKeysAreRead() {
     write(KEYS, i -> "SET k" + i + " " + LARGE + (i < 20 ? " PX 100" : " PX 100000"));
-    // These keep their early reminders, so they are overdue and alive.
+    // Ten keys get a later TTL but keep their early reminders, so they are overdue and alive.
     write(10, i -> "PEXPIRE k" + i + " 100000");
     engine.flush();
     nowMillis += 100;

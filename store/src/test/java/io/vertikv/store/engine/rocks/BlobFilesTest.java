@@ -47,7 +47,7 @@ class BlobFilesTest {
 
   private static long blobBytes(RocksEngine engine) { return engine.stats().load().blobFileBytes(); }
 
-  /** RocksDB's own threads do the work, and tell nobody. */
+  /** RocksDB's own threads do the work, and do not report its end. */
   private static void lookUntil(RocksEngine engine, BooleanSupplier done) {
     while (!done.getAsBoolean()) engine.compactDeleted();
   }

@@ -69,7 +69,7 @@ final class VolumeNode implements AutoCloseable {
     return open(Map.of(), List.of());
   }
 
-  /** The same with further settings. @param prefix the command that runs Java */
+  /** As {@link #open()}, with further settings. @param prefix the command that runs Java */
   Duration open(Map<String, String> further, List<String> prefix) throws IOException, InterruptedException {
     long beganNanos = System.nanoTime();
     launch(further, prefix);

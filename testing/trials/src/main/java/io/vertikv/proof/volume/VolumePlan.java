@@ -15,7 +15,7 @@ record VolumePlan(Shape shape, List<Long> sizes, long probeBytes, Set<VolumePart
     KeyClients.Pipelining pipelining, List<String> javaFlags) {
   SeededKeys keys() { return SeededKeys.spread(seed); }
 
-  /** The same without the sizes above this one. */
+  /** A copy of the plan without the sizes above {@code bytes}. */
   VolumePlan upTo(long bytes) {
     List<Long> smaller = sizes.stream().filter(size -> size <= bytes).toList();
     return new VolumePlan(shape, smaller, Math.min(probeBytes, smaller.getLast()), parts, seed, pipelining, javaFlags);

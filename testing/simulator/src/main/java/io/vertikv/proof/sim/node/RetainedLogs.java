@@ -12,7 +12,7 @@ import java.util.List;
  * absence.
  */
 public final class RetainedLogs {
-  /** These make new replicas, whose logs begin with a snapshot, or cut logs by hand. */
+  /** The features that make new replicas, whose logs begin with a snapshot, or that cut logs by hand. */
   private static final List<SimFeature> NEED_SNAPSHOTS = List.of(SimFeature.PLACEMENT, SimFeature.REPLICA_MOVES,
       SimFeature.OLDER_COPIES, SimFeature.AIMED_FAULTS);
 

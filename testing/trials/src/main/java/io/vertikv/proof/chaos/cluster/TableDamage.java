@@ -31,7 +31,7 @@ public final class TableDamage {
    */
   public static Path flipByte(Path data) throws IOException { return flipByte(data, ".sst"); }
 
-  /** The same in the largest blob file. */
+  /** Changes a byte of the largest blob file, and returns that file. */
   public static Path flipByteOfValue(Path data) throws IOException {
     return flipByte(data, ".blob");
   }

@@ -27,9 +27,9 @@ final class ComparedRegions {
   /** Why a region should be compared. */
   enum Need {
     NONE,
-    /** Its rows, range or members have changed. */
+    /** The region's rows, range or members have changed. */
     CHANGED,
-    /** It has not been compared for {@link CheckConfig#unchangedMillis}. */
+    /** The region has not been compared for {@link CheckConfig#unchangedMillis}. */
     AGED
   }
 

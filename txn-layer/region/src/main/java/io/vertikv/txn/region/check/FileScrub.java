@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads each table and blob file of the engine once in a period, and so finds damage in data that nobody reads or changes. A replica
+ * Reads each table and blob file of the engine once in a period, and so finds damage in data that is never read or changed. A replica
  * with damage is quarantined. Damage that cannot be repaired in that way is reported, and its file is read again until it is gone.
  *
  * <p>A pass takes the files that exist when it begins, in the order of their numbers, and goes on after a restart. A blob file has values

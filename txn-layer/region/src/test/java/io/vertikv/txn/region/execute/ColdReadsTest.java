@@ -51,7 +51,7 @@ class ColdReadsTest implements EngineReader {
     if (overlapping) runStarted();
     int number = (int) new ByteReader(key).u64();
     if (number == DAMAGED) throw new EngineFailure(EngineFailure.Kind.CORRUPTION, "damaged", null);
-    // The other threads have run beside this read, so their time is not part of it.
+    // Overlapping reads run on other threads, so their time is not part of this read.
     nanos = beganNanos + readNanos.applyAsLong(number);
     ByteWriter record = new ByteWriter();
     CommitRecord.head(number + 1L, record);
