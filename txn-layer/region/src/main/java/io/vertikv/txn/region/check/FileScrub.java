@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads each table and blob file of the engine once in a period, and so finds damage in data that nobody reads or changes. A replica
+ * Reads each table and blob file of the engine once in a period, and so finds damage in data that is never read or changed. A replica
  * with damage is quarantined. Damage that cannot be repaired in that way is reported, and its file is read again until it is gone,
  * also after a restart.
  *
