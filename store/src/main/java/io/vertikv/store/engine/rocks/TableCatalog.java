@@ -96,9 +96,10 @@ final class TableCatalog {
   private TableList refreshed() throws RocksDBException {
     long now = property("current-super-version-number");
     if (now == version) return list;
+    // Before the tables, or the blobs of a flush in between would count as garbage.
+    long blobFileBytes = property("live-blob-file-size");
     List<LiveTable> tables = LiveTables.of(db, family);
     long blobFiles = property("num-blob-files");
-    long blobFileBytes = property("live-blob-file-size");
     newestTable = tables.stream().mapToLong(LiveTable::number).max().orElse(newestTable);
     sampledEntries = 0;
     boolean complete = examine(tables, blobFiles > 0 ? new BlobFolder(folder) : null);
