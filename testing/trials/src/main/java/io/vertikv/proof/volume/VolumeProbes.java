@@ -160,7 +160,10 @@ final class VolumeProbes {
       long beganNanos = System.nanoTime();
       while (!clients.endsWithin(SLOW_SAMPLE_MILLIS)) {
         waiting.accept(disk.delayedReads());
-        if (System.nanoTime() - beganNanos > 2 * quiet.toNanos()) break;
+        long nanos = System.nanoTime() - beganNanos;
+        // On a busy machine the node may not have run at all in that time. If the cache holds all data, no read ever waits.
+        boolean seen = clients.answered() > answered && (waiting.getMax() > 0 || nanos > patience().toNanos());
+        if (seen && nanos > 2 * quiet.toNanos()) break;
       }
       double rate = (clients.answered() - answered) / seconds(System.nanoTime() - beganNanos);
       put(VolumeFigure.READS_AT_ONCE, waiting.getAverage());
