@@ -23,6 +23,7 @@ final class SnapshotPair implements SnapshotHost, Transport {
   final SnapshotReceiver receiver;
   final List<SnapshotArrival> arrivals = new ArrayList<>();
   final List<SendOutcome> outcomes = new ArrayList<>();
+  private final Engine to;
   Wire wire = new Wire() {};
   String refusal;
   /** The receiving replica has never had a state. */
@@ -46,6 +47,7 @@ final class SnapshotPair implements SnapshotHost, Transport {
   SnapshotPair(SnapshotConfig config, SnapshotConfig receiving, Engine from, SnapshotDevice fromDisk, Engine to,
       SnapshotDevice toDisk) {
     this.config = config;
+    this.to = to;
     var workers = loop.workers(JOB_MILLIS);
     sender = new SnapshotSender(
         new SnapshotSender.Environment(loop, workers, this, from, new SnapshotStore(fromDisk)),
@@ -78,7 +80,11 @@ final class SnapshotPair implements SnapshotHost, Transport {
   RestoreOutcome restore(SnapshotId id) {
     List<RestoreOutcome> done = new ArrayList<>();
     receiver.restore(id, isNew, done::add);
-    loop.until(() -> !done.isEmpty());
+    loop.until(() -> {
+      // The loop's steps are limited, and would be used up by attempts while RocksDB compacts in real time.
+      to.awaitCompactions();
+      return !done.isEmpty();
+    });
     return done.getFirst();
   }
 

@@ -49,7 +49,10 @@ class BlobFilesTest {
 
   /** RocksDB's own threads do the work, and tell nobody. */
   private static void lookUntil(RocksEngine engine, BooleanSupplier done) {
-    while (!done.getAsBoolean()) engine.compactDeleted();
+    while (!done.getAsBoolean()) {
+      engine.compactDeleted();
+      engine.awaitCompactions();
+    }
   }
 
   private static void assertBytes(long expected, RocksEngine engine, KeyRange range) {
@@ -149,6 +152,8 @@ class BlobFilesTest {
       put(engine, range(12_000, ROWS), 0, BYTES);
       engine.flush();
       assertTrue(blobBytes(engine) >= 8_000 * BYTES);
+      // An estimate misses the blobs of a table that is compacted away while it is sampled.
+      CompactionWaits.untilNoneIsDue(engine);
       assertBytes(ROWS * BYTES, engine, KeyRange.ALL);
     }
     try (RocksEngine engine = RocksEngine.open(folder, growing(0, 0))) {

@@ -100,7 +100,7 @@ class RocksIngestionTest {
       int come = i + 1;
       put(engine, range(0, 200).map(row -> regions[row % come] * ROWS + row), 0, BYTES);
       clientBytes += 200 * BYTES;
-      engine.awaitCompactions();
+      CompactionWaits.untilNoneIsDue(engine);
     }
     long written = engine.stats().load().backgroundBytes();
     assertTrue(written - clientBytes <= REGIONS * ROWS * BYTES / 2, written + " bytes were written");

@@ -55,7 +55,9 @@ class RocksReclaimerTest {
   private static void giveBackAll(RocksEngine engine) {
     // From here on RocksDB begins nothing; what it had begun ends first.
     engine.giveBack();
-    while (engine.stats().runningCompactions() > 0) Thread.onSpinWait();
+    engine.awaitCompactions();
+    // A compaction that was queued behind that one does nothing, but counts as running for a moment.
+    engine.awaitCompactions();
     int steps = 0;
     while (engine.giveBack() != ReclaimOutcome.NOTHING) assertTrue(steps++ < STEPS_MAX, "there is no end to it");
   }

@@ -32,9 +32,15 @@ class VacatedRangesTest {
   private RocksEngine filled() {
     RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES);
     put(engine, RandomRows.shuffled(ROWS), 0, BYTES);
-    engine.compact(Family.WRITE, KeyRange.ALL);
+    compact(engine, KeyRange.ALL);
     engine.compactDeleted();
     return engine;
+  }
+
+  /** RocksDB counts a compaction as running until its inputs are deleted, and no table is dropped meanwhile. */
+  private static void compact(RocksEngine engine, KeyRange range) {
+    engine.compact(Family.WRITE, range);
+    engine.awaitCompactions();
   }
 
   /** In parts that are smaller than a table, and in no order, as regions do. */
@@ -69,7 +75,7 @@ class VacatedRangesTest {
     try (RocksEngine engine = filled()) {
       vacate(engine, 0, ROWS);
       put(engine, IntStream.range(4_000, 6_000), 1, BYTES);
-      engine.compact(Family.WRITE, range(4_000, 6_000));
+      compact(engine, range(4_000, 6_000));
       engine.compactDeleted();
       check(engine, IntStream.range(4_000, 6_000), 1, BYTES);
       assertGone(engine, IntStream.concat(IntStream.range(0, 4_000), IntStream.range(6_000, ROWS)));
@@ -83,7 +89,7 @@ class VacatedRangesTest {
     try (RocksEngine engine = RocksEngine.open(folder, SMALL_TABLES)) {
       put(engine, RandomRows.shuffled(ROWS).filter(row -> row / 100 % 2 == 0 || row == 3_150 || row == 3_350), 0,
           BYTES);
-      engine.compact(Family.WRITE, KeyRange.ALL);
+      compact(engine, KeyRange.ALL);
       engine.compactDeleted();
       engine.write(new EngineBatch().delete(Family.WRITE, key(3_350)));
       for (int from = 0; from < ROWS; from += 200) engine.write(new EngineBatch().vacate(range(from, from + 100)));
