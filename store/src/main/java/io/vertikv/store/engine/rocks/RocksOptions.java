@@ -283,7 +283,7 @@ final class RocksOptions implements AutoCloseable {
 
   private BlockBasedTableConfig tables(Family family) {
     BlockBasedTableConfig tables = new BlockBasedTableConfig().setBlockCache(cache).setBlockSize(config.blockBytes());
-    // Indexes and filters live in the cache, so that memory is bounded. They are up to 1.6 % of the data, which no cache of a large
+    // Indexes and filters live in the cache, so that memory is bounded. They are up to 1.8 % of the data, which no cache of a large
     // store holds: so they are partitioned, and a miss reads one block of them instead of a table's whole index or filter.
     tables.setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)
         .setMetadataBlockSize(config.blockBytes());

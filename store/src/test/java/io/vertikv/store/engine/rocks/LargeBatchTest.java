@@ -1,8 +1,11 @@
 package io.vertikv.store.engine.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
@@ -12,6 +15,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.TickerType;
+import org.rocksdb.WriteOptions;
 
 class LargeBatchTest {
   private static final int ROWS = 20;
@@ -32,7 +38,7 @@ class LargeBatchTest {
     }
   }
 
-  /** What an earlier batch has left in the buffer lies in the padding. */
+  /** What an earlier batch has left in the buffer is not written. */
   @Test
   void sortedBatchesOfSimilarSizeShareOneBuffer(@TempDir Path folder) {
     EngineBatch sorted = new EngineBatch();
@@ -43,6 +49,19 @@ class LargeBatchTest {
       engine.write(sorted);
       assertArrayEquals(value(3), engine.get(Family.WRITE, new byte[]{3}, ReadTier.DISK));
       assertNull(engine.get(Family.WRITE, new byte[]{4}, ReadTier.DISK));
+    }
+  }
+
+  /** Fails if the C API no longer reaches the database or the options of a write. */
+  @Test
+  void aDirectWriteBypassesTheLogAndReportsAFailure(@TempDir Path folder) throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN), true);
+        WriteOptions refused = new WriteOptions().setDisableWAL(true).setSync(true)) {
+      assertFalse(DirectWrite.wrote(bare.parts.db, refused, rows(1)));
+      assertNull(bare.parts.db.get(bare.parts.handle(Family.WRITE), new byte[]{1}));
+      assertTrue(DirectWrite.wrote(bare.parts.db, bare.options.write(), rows(1)));
+      assertArrayEquals(value(1), bare.parts.db.get(bare.parts.handle(Family.WRITE), new byte[]{1}));
+      assertEquals(0, bare.options.statistics().getTickerCount(TickerType.WAL_FILE_BYTES));
     }
   }
 

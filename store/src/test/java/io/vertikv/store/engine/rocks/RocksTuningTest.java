@@ -61,6 +61,30 @@ class RocksTuningTest {
     }
   }
 
+  private static TableList dataInBlobs(long bytes) {
+    BlobSample.Builder blobs = new BlobSample.Builder();
+    blobs.add(key(0), key(0).length, 1, bytes);
+    LiveTable table = data(bytes / 20).all().getFirst();
+    return new TableList(List.of(table.with(table.numEntries(), 0, blobs.build())), 0, 0, true);
+  }
+
+  @Test
+  void dataInBlobFilesGetsLargerMemtablesAndFewerTablesInLevel0() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, true)) {
+      RocksTuning tuning = tuning(bare, _ -> {});
+      tuning.look(dataInBlobs(4 * MIB), PLENTY);
+      assertEquals(List.of(MIB / 2, 8L), List.of(memtableBytes(bare), level0Files(bare)));
+      tuning.look(dataInBlobs(100 * MIB), PLENTY);
+      assertEquals(List.of(3 * MIB / 2, 4L), List.of(memtableBytes(bare), level0Files(bare)));
+      tuning.look(dataInBlobs(100 * MIB), 8 * MIB);
+      assertEquals(List.of(MIB / 2, 8L), List.of(memtableBytes(bare), level0Files(bare)));
+    }
+  }
+
+  private static long level0Files(BareDatabase bare) throws RocksDBException {
+    return bare.parts.db.getOptions(bare.parts.handle(Family.WRITE)).level0FileNumCompactionTrigger();
+  }
+
   /** Fails if the C API no longer reaches the write buffer manager. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
