@@ -182,10 +182,11 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
     return limit;
   }
 
-  /** Now and then: who does not lead any more need not send. */
+  /** Now and then: ends the transfers whose senders no longer lead. */
   public void tick() {
     if (!landings.isEmpty()) landings.removeIf(landing -> landing.isOver(place.loop().nanoTime()));
     if (sender.underWay() > 0) sender.cancelRegions(id -> groups.group(id) != null && !groups.group(id).leads());
+    if (receiver.underWay() > 0) receiver.dropOutdated(id -> groups.group(id) == null ? 0 : groups.group(id).term());
   }
 
   /** Before the store stops. */

@@ -58,6 +58,8 @@ final class IncomingSnapshot {
 
   long raftTerm() { return arrival.raftTerm(); }
 
+  boolean isArriving() { return !dropped && (state == State.OPENING || state == State.TAKING); }
+
   boolean isReady(SnapshotId snapshot) {
     return state == State.READY && !dropped && transfer.snapshot().equals(snapshot);
   }

@@ -12,6 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes snapshots from other stores, at most one of a region and a few at once, and puts them in place when their replica wants
@@ -24,6 +27,7 @@ public final class SnapshotReceiver {
   /** Where the receiver lives. */
   public record Environment(Loop loop, Executor workers, Engine engine, SnapshotStore store, SnapshotHost host) {}
 
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
   private static final int FINISHED_MAX = 64;
 
   final Environment place;
@@ -97,6 +101,21 @@ public final class SnapshotReceiver {
   public void discard(SnapshotId snapshot) {
     IncomingSnapshot known = byRegion.get(snapshot.region());
     if (known != null && known.transfer().snapshot().equals(snapshot)) known.drop();
+  }
+
+  /**
+   * Drops the unfinished transfers from leaders of past terms, whose snapshots the replicas would ignore. A sender that has died cannot
+   * abandon its transfers, which would count against {@link SnapshotConfig#receivesMax} for minutes.
+   *
+   * @param terms gives the Raft term of a region's replica
+   */
+  public void dropOutdated(LongUnaryOperator terms) {
+    for (IncomingSnapshot each : List.copyOf(byRegion.values())) {
+      SnapshotId snapshot = each.transfer().snapshot();
+      if (!each.isArriving() || each.raftTerm() >= terms.applyAsLong(snapshot.region())) continue;
+      LOG.info("{} is dropped, because its sender no longer leads", snapshot);
+      each.drop();
+    }
   }
 
   /** Before the store stops: a restoration that waits for the engine is left to the next start. */

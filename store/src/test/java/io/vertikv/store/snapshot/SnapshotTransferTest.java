@@ -320,6 +320,29 @@ class SnapshotTransferTest {
   }
 
   @Test
+  void onlyAnUnfinishedTransferOfAPastTermIsOutdated() {
+    SnapshotPair pair = pair();
+    pair.send(5);
+    pair.loop.until(() -> !toDisk.names().isEmpty());
+    pair.receiver.dropOutdated(_ -> 5);
+    pair.wire = new Wire() {
+      @Override
+      public Fate request(SnapshotRequest request, byte[] payload) { return Fate.NOT_SENT; }
+    };
+    pair.loop.runForMillis(20);
+    assertEquals(1, pair.receiver.underWay());
+
+    pair.receiver.dropOutdated(_ -> 6);
+    pair.loop.until(() -> !pair.outcomes.isEmpty());
+    assertNothingIsLeft(pair);
+
+    pair.wire = new Wire() {};
+    SnapshotId whole = pair.sendWell();
+    pair.receiver.dropOutdated(_ -> 6);
+    assertInstanceOf(RestoreOutcome.Restored.class, pair.restore(whole));
+  }
+
+  @Test
   void onlySoManyRunAtOnceAndTheLogIsPinned() {
     SnapshotPair pair = pair();
     assertEquals(OptionalLong.empty(), pair.sender.pinnedIndex(Regions.REGION));

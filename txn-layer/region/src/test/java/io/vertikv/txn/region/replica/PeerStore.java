@@ -65,7 +65,7 @@ final class PeerStore {
   private static final long TICK_MILLIS = 20;
   private static final long SECOND_MILLIS = 1000;
   private static final GroupLimits LIMITS = new GroupLimits(256, 1 << 20, 1 << 20, 1 << 20, 5, 0);
-  private static final SnapshotConfig SNAPSHOTS = new SnapshotConfig(1000, 500, 400, 0, 0, 2, 2, 50, 10, 500, 2_000, 0);
+  static final SnapshotConfig SNAPSHOTS = new SnapshotConfig(1000, 500, 400, 0, 0, 2, 2, 50, 10, 500, 2_000, 0);
 
   private static final RaftLogConfig LOG = new RaftLogConfig(1 << 20, 1 << 20, 4 << 20, 4, 1 << 20);
 
@@ -143,6 +143,8 @@ final class PeerStore {
   boolean isIdle() {
     return life.destroyer.isIdle() && life.absorber.isIdle();
   }
+
+  int snapshotsUnderWay() { return life.snapshots.underWay(); }
 
   boolean hasLog(long region) { return life.host.shared.log().group(region).lastIndex() > 0; }
 

@@ -159,6 +159,23 @@ class ReplicasComeAndGoTest {
     assertEquals("left", stores.readHere(REGION, NEW_STORE, "a"));
   }
 
+  /** Only the offer arrives, so the receiver hears as little of the transfer's end as from a sender that has died. */
+  @Test
+  void aTransferFromAFormerLeaderIsDroppedBeforeItCountsAsIdle() {
+    long idleAtMillis = stores.loop.wallMillis() + PeerStore.SNAPSHOTS.idleMillis();
+    stores.holdsRequests = kind -> kind == RequestKind.SNAPSHOT && fourth.snapshotsUnderWay() > 0;
+    stores.join(REGION, 50, NEW_STORE);
+    stores.loop.until(() -> fourth.snapshotsUnderWay() == 1);
+    stores.holdsRequests = kind -> kind == RequestKind.SNAPSHOT;
+    stores.lead(REGION, 2);
+    stores.loop.until(() -> fourth.snapshotsUnderWay() == 0);
+    assertTrue(stores.loop.wallMillis() < idleAtMillis);
+
+    stores.release(1);
+    stores.awaitSettled(REGION, 50, NEW_STORE);
+    assertEquals(List.of("a", "z"), fourth.keys(Family.WRITE));
+  }
+
   // ---- what an empty replica is
 
   @Test
