@@ -14,17 +14,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Kills nodes while they send, receive and ingest snapshots, under load and with blob files. A placement rule keeps all replicas off one
- * node, which changes again and again, so regions move all the time. The moment of a kill is read from the nodes' folders of snapshots.
+ * node, which changes in each round, so regions move all the time. The moment of a kill is read from the nodes' folders of snapshots.
  * What it has hit is read afterwards: from the folders that the node has left, and from what its next start completes.
  */
 final class SnapshotKills {
-  private static final int ROUNDS_PER_RULE = 4;
-  private static final int VICTIMS_MAX = 2;
+  private static final int VICTIMS_MAX = 3;
+  private static final int REQUESTS_PER_ROUND = 100;
+  private static final Duration RECOVERY = Duration.ofMinutes(1);
+  private static final int LOOK_MILLIS = 20;
   private static final Duration SEARCH = Duration.ofSeconds(4);
   private static final int SEARCHES_MAX = 30;
   private static final String COMPLETED = "was being installed when this store stopped";
@@ -66,24 +69,27 @@ final class SnapshotKills {
           plan.shape().regions(),
           plan.load().clients(), plan.folder());
       for (ChaosNode node : stage.cluster().nodes()) node.configure("--store-labels", "node=n" + node.index());
+      ReplicaComparison.prepare(stage.cluster());
+      stage.cluster().shareClasses(plan.folder().resolve("classes.jsa"));
       stage.open();
-      return stage.finish(new SnapshotKills(stage).run(new BulkData(megabytes), kills));
+      return stage.finish(new SnapshotKills(stage).run(new BulkData(megabytes), kills, plan.nodes()));
     });
   }
 
   /** Returns what is wrong. */
-  private List<String> run(BulkData bulk, int kills) throws IOException, InterruptedException {
+  private List<String> run(BulkData bulk, int kills, int replicas) throws IOException, InterruptedException {
     bulk.write(nodes.getFirst().redisPort());
     stage.cluster().startSpares();
     // Placement must not take seconds to go on after a kill.
     placement.change("config?resend-millis=500&patrol-millis=1000&collect-millis-max=1000");
     for (int round = 0; killed < kills && stage.problems().isEmpty(); round++) {
-      if (round % ROUNDS_PER_RULE == 0) moveReplicas();
+      moveReplicas();
       kill(TURNS.get(round % TURNS.size()), kills - killed);
+      awaitService();
     }
     placement.change("rules/remove?name=away&force=true");
-    placement.awaitHealthy();
     stage.say("of %d kills, %d hit a transfer and %d an ingestion", killed, transfers, ingestions);
+    stage.say("%s", ReplicaComparison.run(stage.cluster(), replicas));
     List<String> problems = new ArrayList<>();
     if (kills >= 2 * TURNS.size() && (transfers == 0 || ingestions == 0))
       problems.add("the kills have missed the snapshots");
@@ -93,14 +99,25 @@ final class SnapshotKills {
     return problems;
   }
 
+  /** Transfers resume before clients are served again, so without this wait a kill would find no new writes to lose. */
+  private void awaitService() throws InterruptedException {
+    long goal = stage.meter().acknowledged() + REQUESTS_PER_ROUND;
+    if (!Poll.until(RECOVERY, LOOK_MILLIS, () -> stage.meter().acknowledged() >= goal))
+      throw new ChaosFailed("fewer than " + REQUESTS_PER_ROUND + " requests were acknowledged in the minute after a restart");
+  }
+
   private void moveReplicas() throws IOException, InterruptedException {
     placement.change("rules/put?name=away&all=true&force=true&on=node!%3Dn" + rules++ % nodes.size());
   }
 
-  /** A node at the other end of a transfer dies too, if so many kills are left. Two starts also take less time together. */
+  /** Other nodes with a transfer die too, if so many kills are left. Their starts and the elections then overlap. */
   private void kill(Moment moment, int left) throws IOException, InterruptedException {
+    long beganNanos = System.nanoTime();
     ChaosNode first = await(moment);
+    long foundNanos = System.nanoTime();
     first.kill();
+    stage.say("%s was %s after %.1f s", first.name(), moment.name().toLowerCase(Locale.ROOT),
+        TrialRun.seconds(foundNanos - beganNanos));
     List<ChaosNode> victims = new ArrayList<>(List.of(first));
     for (ChaosNode other : nodes) {
       if (other.index() == first.index() || victims.size() == Math.min(left, VICTIMS_MAX) || !transfers(other))

@@ -15,7 +15,11 @@ public final class ClassArchive {
 
   /** @param arguments the file to write */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Path archive = Path.of(arguments[0]);
+    write(Path.of(arguments[0]));
+  }
+
+  /** Runs a node once, and blocks for several seconds. */
+  public static void write(Path archive) throws IOException, InterruptedException {
     Path classes = Path.of(archive + ".classes");
     Program program = Program.own(Main.class);
     int port = ChaosPorts.free(1).getFirst().node();

@@ -46,13 +46,20 @@ public record Program(String classPath, String mainClass, List<String> flags) {
     return new Program(classPath.substring(0, classPath.lastIndexOf(".jar") + ".jar".length()), mainClass, flags);
   }
 
+  /** Java refuses a second one. */
+  public boolean hasStartUpCache() {
+    return flags.stream().anyMatch(Program::namesStartUpCache);
+  }
+
+  private static boolean namesStartUpCache(String flag) { return START_UP_CACHES.stream().anyMatch(flag::startsWith); }
+
   /** Another build, as it lies in an unpacked distribution; with the same flags, but for what is valid for one build only. */
   public static Program of(Path distribution) {
     Path lib = distribution.resolve("lib");
     try (Stream<Path> files = Files.list(lib)) {
       List<String> jars = files.map(Path::toString).filter(name -> name.endsWith(".jar")).sorted().toList();
       List<String> flags = new ArrayList<>(ownFlags());
-      flags.removeIf(flag -> START_UP_CACHES.stream().anyMatch(flag::startsWith));
+      flags.removeIf(Program::namesStartUpCache);
       if (Files.isDirectory(lib.resolve("native"))) {
         for (String path : List.of(NATIVE_FOLDER, "java.library.path"))
           flags.add("-D" + path + "=" + lib.resolve("native"));

@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.net.FaultProxy;
 import io.vertikv.proof.chaos.net.Links;
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.ClassArchive;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.EvenSplit;
 import io.vertikv.proof.run.Poll;
@@ -77,6 +78,15 @@ public final class ChaosCluster implements AutoCloseable {
   /** Lets {@link ChaosNode#faults} delay the syncs and shift the clock of every node. Before {@link #start}. */
   public void preloadFaults(FaultLibrary library) throws IOException {
     for (ChaosNode node : nodes) node.preload(library);
+  }
+
+  /** For a trial with many restarts: the nodes load their classes from a {@link ClassArchive}, which is written to this file. */
+  public void shareClasses(Path archive) throws IOException, InterruptedException {
+    if (Program.own(ClassArchive.class).hasStartUpCache()) return;
+    ClassArchive.write(archive);
+    List<String> flags = new ArrayList<>(NodeLauncher.JAVA_FLAGS);
+    flags.add("-XX:SharedArchiveFile=" + archive);
+    for (ChaosNode node : nodes) node.useJavaFlags(flags);
   }
 
   /** Gives each node a SQL port, and returns these in the order of the nodes. Before {@link #start}. */
