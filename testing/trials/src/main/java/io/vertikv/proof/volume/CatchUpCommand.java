@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial catch-up}. */
 @Command(name = "catch-up", header = "Measure what a returning node and a new node receive and write.",
     description = "One of three nodes is away while keys are overwritten, and returns; then a fourth node is filled. "
-        + "The model also keeps a node away beyond the bound of the others' logs. Fails when a count of bytes misses its floor.")
+        + "The model also keeps a node away beyond the bound of the others' logs. "
+        + "Fails when a count of bytes misses its floor, or replicas differ.")
 public final class CatchUpCommand extends TrialCommand {
   private static final int GIGABYTES_MAX = 1000;
 

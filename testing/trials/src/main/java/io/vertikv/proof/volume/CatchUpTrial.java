@@ -1,6 +1,7 @@
 package io.vertikv.proof.volume;
 
 import io.vertikv.proof.chaos.PlacementView;
+import io.vertikv.proof.chaos.ReplicaComparison;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
@@ -69,15 +70,17 @@ final class CatchUpTrial {
 
   /** Returns what has missed its floor. */
   List<String> run(Set<Part> parts) throws IOException, InterruptedException {
+    ReplicaComparison.prepare(cluster);
     cluster.startFounders();
     say("%d nodes, %s; values of %,d random bytes; %d small SETs a second are timed", FOUNDERS, cluster.shape(),
         SeededKeys.LARGE_BYTES, SteadySets.PER_SECOND);
     long beganNanos = System.nanoTime();
-    write(plan.dataBytes, () -> {});
+    write(KEYS, plan.dataBytes, () -> {});
     say("%,d MB loaded in %.0f s", plan.dataBytes / MB, secondsSince(beganNanos));
     await(away, this::isWhole);
     if (parts.contains(Part.RETURN)) missAndReturn();
     if (parts.contains(Part.FILL)) fillNewNode();
+    say("%s", ReplicaComparison.run(cluster, FOUNDERS));
     if (parts.contains(Part.ABSENCE) && plan.boundedBytes > 0) stayAway();
     return problems;
   }
@@ -88,7 +91,7 @@ final class CatchUpTrial {
       withAll = baseline(sets);
     }
     away.kill();
-    write(plan.missedBytes, () -> {});
+    write(KEYS.withValues(2), plan.missedBytes, () -> {});
     try (SteadySets sets = steadySets(); AdminPort admin = away.admin()) {
       double without = baseline(sets);
       away.start();
@@ -138,11 +141,11 @@ final class CatchUpTrial {
   }
 
   /** A node checks its log once a second, so the log may exceed its bound by the writes of a second or two. */
-  private void stayAway() throws InterruptedException {
+  private void stayAway() throws IOException, InterruptedException {
     away.kill();
     long[] mostBytes = new long[1];
     long beganNanos = System.nanoTime();
-    write(plan.boundedBytes, () -> {
+    write(KEYS.withValues(3), plan.boundedBytes, () -> {
       for (ChaosNode node : cluster.nodes())
         if (node.isUp()) mostBytes[0] = Math.max(mostBytes[0], FolderUse.of(node.data().resolve("log")).bytes());
     });
@@ -150,11 +153,14 @@ final class CatchUpTrial {
     say("%s stays away for %,d MB, at %.0f MB a second; the largest log of another node had %d MiB, with a bound of %d MiB",
         away.name(), plan.boundedBytes / MB, perSecond / MB, mostBytes[0] / MIB, plan.logBytesMax / MIB);
     if (mostBytes[0] > plan.logBytesMax + 2 * perSecond) problems.add("a log has outgrown its bound");
+    away.start();
+    away.awaitReady();
+    say("%s", ReplicaComparison.run(cluster, FOUNDERS));
   }
 
   /** Sets the first keys that have large values. */
-  private void write(long bytes, Runnable look) throws InterruptedException {
-    KeyClients.KeyJob job = new KeyClients.KeyJob(KeyPipeline.Verb.SET, KEYS, bytes / KEY_BYTES,
+  private void write(SeededKeys keys, long bytes, Runnable look) throws InterruptedException {
+    KeyClients.KeyJob job = new KeyClients.KeyJob(KeyPipeline.Verb.SET, keys, bytes / KEY_BYTES,
         position -> position + position / 2);
     try (KeyClients clients = KeyClients.start(cluster.node(0).redisPort(), cluster.login(), job, PIPELINING)) {
       while (!clients.endsWithin(LOOK_MILLIS)) look.run();

@@ -7,10 +7,11 @@ import java.nio.ByteOrder;
 /**
  * Numbered keys whose names and values follow from a seed, so that a client can check any key without remembering it.
  *
+ * @param seed of the names
  * @param prefix of each name; {@link #DIGITS} hexadecimal digits follow it
  * @param mixed two of three keys have a large value. False: all values are small
  */
-record SeededKeys(long seed, String prefix, boolean mixed) {
+record SeededKeys(long seed, long valueSeed, String prefix, boolean mixed) {
   static final int DIGITS = 12;
   static final int LARGE_BYTES = 1_000;
   static final int SMALL_BYTES = 16;
@@ -18,6 +19,8 @@ record SeededKeys(long seed, String prefix, boolean mixed) {
   private static final int GROUP = 3;
   private static final long ODD_STEP = 0x9e3779b97f4a7c15L;
   private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+  SeededKeys(long seed, String prefix, boolean mixed) { this(seed, seed, prefix, mixed); }
 
   /** The keys of the load, which are spread over all slots. */
   static SeededKeys spread(long seed) {
@@ -27,6 +30,11 @@ record SeededKeys(long seed, String prefix, boolean mixed) {
   /** Small keys whose hash tag puts them into slot 0, where a SCAN begins. */
   static SeededKeys inFirstSlot(long seed) {
     return new SeededKeys(seed, "{06S}", false);
+  }
+
+  /** The same names with other values. */
+  SeededKeys withValues(long otherSeed) {
+    return new SeededKeys(seed, otherSeed, prefix, mixed);
   }
 
   boolean isLarge(long index) { return mixed && index % GROUP != GROUP - 1; }
@@ -60,7 +68,7 @@ record SeededKeys(long seed, String prefix, boolean mixed) {
   /** Writes a value that cannot be compressed, and returns the offset after it. */
   int putValue(long index, byte[] to, int offset) {
     int end = offset + (isLarge(index) ? LARGE_BYTES : SMALL_BYTES);
-    long state = scramble(scramble(seed) + index);
+    long state = scramble(scramble(valueSeed) + index);
     for (int at = offset; at < end; at += Long.BYTES) {
       state += ODD_STEP;
       LONGS.set(to, at, scramble(state));
