@@ -13,6 +13,8 @@ import java.util.List;
 public final class CountedReads {
   /** The entries that cursors have moved to, also those of snapshots. */
   public long rows;
+  /** Of the keys and values that cursors have returned. */
+  public long bytes;
   /** The names of the files that were read for damage. */
   public final List<String> files = new ArrayList<>();
 
@@ -24,6 +26,7 @@ public final class CountedReads {
       try {
         Object result = method.invoke(whole, arguments);
         if (whole instanceof EngineCursor && Boolean.TRUE.equals(result)) rows++;
+        if (whole instanceof EngineCursor && result instanceof byte[] read) bytes += read.length;
         if (result instanceof EngineSnapshot snapshot) return view(EngineSnapshot.class, snapshot);
         return result instanceof EngineCursor cursor ? view(EngineCursor.class, cursor) : result;
       } catch (InvocationTargetException thrown) {

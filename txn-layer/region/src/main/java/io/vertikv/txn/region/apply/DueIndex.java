@@ -36,12 +36,14 @@ final class DueIndex {
 
   private final long region;
   private final EngineReader engine;
+  private final UncomparedKeys uncompared;
   private volatile DuePartitions partitions;
 
-  DueIndex(long region, EngineReader engine, DuePartitions partitions) {
+  DueIndex(long region, EngineReader engine, DuePartitions partitions, UncomparedKeys uncompared) {
     this.region = region;
     this.engine = engine;
     this.partitions = partitions;
+    this.uncompared = uncompared;
   }
 
   /** Any thread: as they are once the last entry is in the engine. */
@@ -52,11 +54,18 @@ final class DueIndex {
     Bytes name = Bytes.of(key);
     byte[] now = partitions.now().floor(name).array();
     if (oldDueMillis != 0) {
-      out.delete(Family.TTL, RegionKeys.reminder(now, oldDueMillis, key));
+      out.delete(Family.TTL, written(now, oldDueMillis, key));
       Bytes before = partitions.before().floor(name);
-      if (before != null) out.delete(Family.TTL, RegionKeys.reminder(before.array(), oldDueMillis, key));
+      if (before != null) out.delete(Family.TTL, written(before.array(), oldDueMillis, key));
     }
-    if (newDueMillis != 0) out.put(Family.TTL, RegionKeys.reminder(now, newDueMillis, key), NOTHING);
+    if (newDueMillis != 0) out.put(Family.TTL, written(now, newDueMillis, key), NOTHING);
+  }
+
+  /** Returns the reminder's key, and notes it for the next comparison. */
+  private byte[] written(byte[] partition, long dueMillis, byte[] key) {
+    byte[] reminder = RegionKeys.reminder(partition, dueMillis, key);
+    uncompared.reminderWritten(reminder);
+    return reminder;
   }
 
   /**
@@ -69,6 +78,7 @@ final class DueIndex {
   void divide(NavigableSet<Bytes> at, DueDivision.Portion most, EngineBatch out) {
     if (partitions.beginAt(at)) return;
     if (partitions.before().isEmpty()) partitions = partitions.movingTo(at);
+    uncompared.forget();
     partitions = move(most, out);
     out.put(Family.META, RegionKeys.partitions(region), partitions.encode());
   }

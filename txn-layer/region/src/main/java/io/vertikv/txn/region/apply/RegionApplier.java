@@ -73,6 +73,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   private final HistoryGarbage garbage;
   private final DueIndex dues;
+  private final UncomparedKeys uncompared = new UncomparedKeys();
   private final ByteWriter head = new ByteWriter(16);
   private final UnwrittenRows unwritten;
   private final HistoryWriter historyWriter;
@@ -117,7 +118,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.holds = holds;
     this.format = format;
     this.garbage = new HistoryGarbage(config.garbageEntriesMax(), holds::rememberedBytesMax);
-    this.dues = new DueIndex(region, engine, memory.partitions());
+    this.dues = new DueIndex(region, engine, memory.partitions(), uncompared);
     publish();
   }
 
@@ -146,6 +147,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public long rowsTs() {
     return kept.rowsTs;
   }
+
+  public UncomparedKeys uncompared() { return uncompared; }
 
   /** Any thread: whether any transactions over several regions are under way here. */
   public boolean hasTransactions() {
@@ -462,6 +465,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (history.has(key)) keepReplaced(key.toByteArray());
     reportWrite(key, value);
     rowsTs = state.commitTs;
+    uncompared.rowWritten(key);
     out.put(Family.WRITE, key, head, value);
   }
 
@@ -470,6 +474,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (history.has(key)) keepReplaced(key.toByteArray());
     reportWrite(key, null);
     rowsTs = state.commitTs;
+    uncompared.rowWritten(key);
     out.delete(Family.WRITE, key);
   }
 
@@ -532,6 +537,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     CounterDivision listener = division;
     if (listener != null) listener.deleted(index, range);
     rowsTs = state.commitTs;
+    uncompared.forget();
     out.vacate(range);
     if (versions != null) {
       versions.forEach((key, version) -> keep(key.array(), version));

@@ -20,6 +20,7 @@ record CheckAnswer(Kind kind, String text) {
   static final CheckAnswer QUARANTINED = new CheckAnswer(Kind.QUARANTINED, "has quarantined its replica");
   static final CheckAnswer NOTED = new CheckAnswer(Kind.NOTED, "has noted the result");
   static final CheckAnswer ABSENT = failed("has no replica in service");
+  static final CheckAnswer OTHER_KEYS = failed("reads its replica for another leader");
   static final CheckAnswer KEPT = failed("keeps its replica, because the region needs it or has changed");
   private static final int VERSION = 1;
 

@@ -4,7 +4,7 @@ package io.vertikv.txn.region.check;
  * The settings of the consistency check.
  *
  * @param intervalMillis  between two background comparisons of a region that changes; 0: nothing is checked in the background
- * @param unchangedMillis between two of a region that does not change
+ * @param unchangedMillis between two comparisons of all keys of a region, changed or not
  * @param scrubMillis     between two reads of each file
  * @param bytesPerSecond  what a store reads for checks; 0: as much as these periods need
  */

@@ -37,7 +37,8 @@ final class CheckSnapshots {
     final ReplicaChecksum checksum;
     CheckAnswer answer = CheckAnswer.BEHIND;
     int unaskedSeconds;
-    boolean withTables;
+    /** The first request; null: there was none. */
+    CheckRequest.Read asked;
 
     Held(RegionHost.Hosted replica, long index, EngineSnapshot snapshot, ReplicaChecksum checksum) {
       this.replica = replica;
@@ -70,11 +71,14 @@ final class CheckSnapshots {
     });
   }
 
-  CheckAnswer answer(RegionHost.Hosted replica, long index, boolean withTables) {
-    Held found = held.stream().filter(each -> each.replica == replica && each.index == index).findAny().orElse(null);
+  CheckAnswer answer(RegionHost.Hosted replica, CheckRequest.Read read) {
+    Held found = held.stream().filter(each -> each.replica == replica && each.index == read.index()).findAny()
+        .orElse(null);
     if (found == null) return CheckAnswer.BEHIND;
+    if (found.asked == null) found.asked = read;
+    // A former leader may ask about an entry of its own that had the same index.
+    if (!found.asked.keys().equals(read.keys())) return CheckAnswer.OTHER_KEYS;
     found.unaskedSeconds = 0;
-    found.withTables = withTables;
     if (found.answer.isFinal()) drop(found);
     else found.answer = CheckAnswer.READING;
     readNext();
@@ -87,10 +91,10 @@ final class CheckSnapshots {
     if (next == null) return;
     reading = next;
     long sliceBytes = Math.min(SLICE_BYTES_MAX, rate.ofComparisons() / SLICES_PER_SECOND);
-    boolean withTables = next.withTables;
+    CheckRequest.Read asked = next.asked;
     long beganNanos = place.home().nanoTime();
     place.workers().execute(() -> {
-      long bytes = next.checksum.advance(sliceBytes, withTables);
+      long bytes = next.checksum.advance(sliceBytes, asked.withTables(), asked.keys());
       place.home().execute(() -> sliceRead(next, bytes, beganNanos));
     });
   }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * leader knows it too. Used only on the home loop.
  *
  * <pre>
- * META k | r | region u64    version u8 = 1 | version u64 | conf version u64 | commit_ts u64 | ms u64 of the comparison
+ * META k | r | region u64    version u8 = 1 | version u64 | conf version u64 | commit_ts u64 | ms u64 of the last whole comparison
  * </pre>
  */
 final class ComparedRegions {
@@ -29,7 +29,7 @@ final class ComparedRegions {
     NONE,
     /** Its rows, range or members have changed. */
     CHANGED,
-    /** It has not been compared for {@link CheckConfig#unchangedMillis}. */
+    /** It has not been compared whole for {@link CheckConfig#unchangedMillis}. */
     AGED
   }
 
@@ -58,8 +58,20 @@ final class ComparedRegions {
   Need need(long region, RegionEpoch epoch, long rowsTs, long nowMillis) {
     Compared last = byRegion.get(region);
     if (last == null || !last.epoch.equals(epoch) || rowsTs > last.commitTs) return Need.CHANGED;
+    return needsWhole(region, epoch, nowMillis) ? Need.AGED : Need.NONE;
+  }
+
+  /** False: a comparison of the keys that were written since the last one is enough. */
+  boolean needsWhole(long region, RegionEpoch epoch, long nowMillis) {
+    Compared last = byRegion.get(region);
     // The clock may have been ahead.
-    return Math.abs(nowMillis - last.millis) >= unchangedMillis ? Need.AGED : Need.NONE;
+    return last == null || !last.epoch.equals(epoch) || Math.abs(nowMillis - last.millis) >= unchangedMillis;
+  }
+
+  /** As {@link #wasEqual}, but the time of the next whole comparison stays. A store that has missed the last one notes nothing. */
+  void partWasEqual(long region, RegionEpoch epoch, long commitTs) {
+    Compared last = byRegion.get(region);
+    if (last != null && last.epoch.equals(epoch)) wasEqual(region, epoch, commitTs, last.millis);
   }
 
   /** The replicas were equal with all writes up to the timestamp. */

@@ -6,6 +6,7 @@ import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A store's part in the consistency check, which follows CockroachDB's. The store checks the regions that it leads, one
  * at a time ({@link RegionComparison}), on request or by its {@link CheckSchedule}, and reads its replicas for any
- * leader ({@link CheckSnapshots}). In the background, it compares the rows of the regions that have changed
+ * leader ({@link CheckSnapshots}). In the background, it compares the written keys of the regions that have changed
  * ({@link ComparedRegions}), and reads its files apart from that ({@link FileScrub}). Used only on the home loop.
  */
 public final class ConsistencyChecks implements RequestDispatcher.RequestHandler {
@@ -140,8 +142,11 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
     RegionHost.Hosted leader = place.host.region(job.region);
     // A fault may lie in a table's replaced rows, and must not seem to be gone.
     boolean withTables = job.then != null || faults.containsKey(job.region) || !checksChanges();
+    Predicate<RegionEpoch> needsWhole = epoch -> withTables
+        || compared.needsWhole(job.region, epoch, place.home.wallMillis());
     if (leader == null) finish(CheckResult.notChecked("it has left store " + place.store));
-    else new RegionComparison(place.home, this::ask, leader, withTables, () -> suspicions++, this::finish).start();
+    else new RegionComparison(place.home, this::ask, leader, withTables, needsWhole, () -> suspicions++, this::finish)
+        .start();
   }
 
   private void finish(CheckResult result) {
@@ -227,9 +232,10 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
       return;
     }
     switch (request) {
-      case CheckRequest.Read read -> then.accept(snapshots.answer(replica, read.index(), read.withTables()));
+      case CheckRequest.Read read -> then.accept(snapshots.answer(replica, read));
       case CheckRequest.Equal equal -> {
-        compared.wasEqual(replica.id(), equal.epoch(), equal.commitTs(), place.home.wallMillis());
+        if (equal.whole()) compared.wasEqual(replica.id(), equal.epoch(), equal.commitTs(), place.home.wallMillis());
+        else compared.partWasEqual(replica.id(), equal.epoch(), equal.commitTs());
         then.accept(CheckAnswer.NOTED);
       }
       case CheckRequest.Replace replace -> replica.loop().execute(() -> {

@@ -6,6 +6,8 @@ import io.vertikv.store.loop.Backoff;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.apply.CheckEntry;
+import io.vertikv.txn.region.apply.CheckedKeys;
+import io.vertikv.txn.region.apply.UncomparedKeys;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.Set;
 import java.util.SortedMap;
@@ -13,13 +15,15 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The check of one region, at its leader's store. A round proposes a {@link CheckEntry} and collects the checksums at
- * its index. A fault counts only if a second round finds it too. Used only on the home loop.
+ * its index, of the {@link UncomparedKeys} or of all. A fault counts only if a second round finds it too, and that round reads
+ * all keys. Used only on the home loop.
  */
 final class RegionComparison {
   private static final Logger LOG = LoggerFactory.getLogger(RegionComparison.class);
@@ -39,8 +43,12 @@ final class RegionComparison {
    *
    * @param index    of the entry; 0: the leader could not propose it
    * @param commitTs of the last write that the leader had applied
+   * @param keys     taken from {@code source}
    */
-  private record Round(long index, long commitTs, RegionEpoch epoch, Membership members, PeerAddresses addresses) {
+  private record Round(long index, long commitTs, RegionEpoch epoch, Membership members, PeerAddresses addresses,
+      UncomparedKeys source, CheckedKeys keys) {
+    Round ofAllKeys() { return new Round(index, commitTs, epoch, members, addresses, source, CheckedKeys.ALL); }
+
     long peerOn(long store) { return addresses.peerOn(store, members); }
   }
 
@@ -50,11 +58,18 @@ final class RegionComparison {
   private final Consumer<CheckResult> done;
   private final Runnable suspected;
   private final boolean withTables;
+  private final Predicate<RegionEpoch> needsWhole;
 
-  /** @param suspected runs if the first round finds a fault */
-  RegionComparison(Loop home, Stores stores, RegionHost.Hosted leader, boolean withTables, Runnable suspected,
-      Consumer<CheckResult> done) {
+  /**
+   * A check that has not started.
+   *
+   * @param needsWhole whether all keys must be read if the region has this epoch
+   * @param suspected  runs if the first round finds a fault
+   */
+  RegionComparison(Loop home, Stores stores, RegionHost.Hosted leader, boolean withTables,
+      Predicate<RegionEpoch> needsWhole, Runnable suspected, Consumer<CheckResult> done) {
     this.withTables = withTables;
+    this.needsWhole = needsWhole;
     this.home = home;
     this.stores = stores;
     this.leader = leader;
@@ -72,8 +87,11 @@ final class RegionComparison {
 
   /** A store that misses the result only compares the region once more, should it lead it. */
   private void foundEqual(Round round, CheckVerdict verdict) {
+    round.source.wereEqual();
     for (long store : verdict.answers().keySet())
-      stores.ask(store, new CheckRequest.Equal(leader.id(), round.peerOn(store), round.epoch, round.commitTs), _ -> {});
+      stores.ask(store,
+          new CheckRequest.Equal(leader.id(), round.peerOn(store), round.epoch, round.commitTs, round.keys.isAll()),
+          _ -> {});
     int count = verdict.answers().size();
     done.accept(new CheckResult(CheckResult.Outcome.EQUAL,
         (count == 1 ? "the only replica" : count + " replicas") + " read at index " + round.index));
@@ -101,13 +119,17 @@ final class RegionComparison {
 
   private void runRound(BiConsumer<Round, CheckVerdict> then) {
     leader.loop().execute(() -> leader.guard().run(() -> {
+      // In this order, so that the keys include all writes up to the timestamp, and none after the entry.
+      long commitTs = leader.executor().applied().appliedTs();
+      UncomparedKeys source = leader.executor().applied().uncompared();
+      CheckedKeys keys = source.take();
       long index = 0;
       try {
         index = leader.executor().reconfiguration().proposeCheck();
       } finally {
-        Round round = new Round(index, leader.executor().applied().appliedTs(), leader.region().epoch(),
-            leader.group().membership(), leader.group().addresses());
-        home.execute(() -> collect(round, then));
+        Round round = new Round(index, commitTs, leader.region().epoch(), leader.group().membership(),
+            leader.group().addresses(), source, keys);
+        home.execute(() -> collect(needsWhole.test(round.epoch) ? round.ofAllKeys() : round, then));
       }
     }));
   }
@@ -122,7 +144,7 @@ final class RegionComparison {
         .collect(Collectors.toSet());
     SortedMap<Long, CheckAnswer> answers = new TreeMap<>();
     for (long store : all) {
-      CheckRequest read = new CheckRequest.Read(leader.id(), round.peerOn(store), round.index, withTables);
+      CheckRequest read = new CheckRequest.Read(leader.id(), round.peerOn(store), round.index, withTables, round.keys);
       poll(store, read, new Backoff(POLL_MILLIS_MIN, POLL_MILLIS_MAX), home.nanoTime(), answer -> {
         answers.put(store, answer);
         if (answers.size() == all.size()) then.accept(round, new CheckVerdict(answers, voters));

@@ -15,6 +15,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.apply.CheckedKeys;
 import io.vertikv.txn.region.replica.ReplicaData;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
@@ -39,6 +40,7 @@ final class ReplicaChecksum {
   private final Deque<EngineTable> tables = new ArrayDeque<>();
   private final Deque<FamilyRange> rows = new ArrayDeque<>();
   private boolean begun;
+  private boolean whole;
   private long storeBytes;
   private long diskBytes;
   private long rowBytes;
@@ -57,13 +59,13 @@ final class ReplicaChecksum {
   /** Between two slices: tells the rate what has been learned about the sizes. */
   void inform(CheckRate rate) {
     rate.storeHas(storeBytes);
-    if (answer.kind() == CheckAnswer.Kind.CHECKSUM) rate.replicaRead(diskBytes, rowBytes);
+    if (whole && answer.kind() == CheckAnswer.Kind.CHECKSUM) rate.replicaRead(diskBytes, rowBytes);
   }
 
   /** Reads one table, or rows of about so many bytes. Returns the bytes read. */
-  long advance(long bytesMax, boolean withTables) {
+  long advance(long bytesMax, boolean withTables, CheckedKeys keys) {
     try {
-      if (!begun) begin(withTables);
+      if (!begun) begin(withTables, keys);
       if (!tables.isEmpty()) return verify(tables.remove());
       long bytes = 0;
       while (!rows.isEmpty() && bytes < bytesMax) bytes += hashRows(rows.remove(), bytesMax - bytes);
@@ -80,14 +82,16 @@ final class ReplicaChecksum {
     return 0;
   }
 
-  private void begin(boolean withTables) {
+  private void begin(boolean withTables, CheckedKeys keys) {
     begun = true;
+    whole = keys.isAll();
     storeBytes = engine.approximateBytes(Family.WRITE, KeyRange.ALL);
     diskBytes = engine.approximateBytes(Family.WRITE, region.range());
     if (withTables)
       for (Family family : Family.values()) engine.tables(family).stream().filter(this::owns).forEach(tables::add);
-    rows.add(new FamilyRange(Family.WRITE, region.range()));
-    rows.add(new FamilyRange(Family.TTL, RegionKeys.reminders(region.range())));
+    for (KeyRange part : keys.rows().within(region.range())) rows.add(new FamilyRange(Family.WRITE, part));
+    for (KeyRange part : keys.reminders().within(RegionKeys.reminders(region.range())))
+      rows.add(new FamilyRange(Family.TTL, part));
   }
 
   /** A table that regions share is read with the first of them, so that a pass reads it once. */

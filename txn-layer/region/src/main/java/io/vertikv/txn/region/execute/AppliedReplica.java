@@ -10,6 +10,7 @@ import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
+import io.vertikv.txn.region.apply.UncomparedKeys;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -90,6 +91,11 @@ public final class AppliedReplica {
   /** See {@link RegionApplier#rowsTs}. Any thread. */
   public long rowsTs() {
     return applier.rowsTs();
+  }
+
+  /** A snapshot replaces them with others. Any thread. */
+  public UncomparedKeys uncompared() {
+    return applier.uncompared();
   }
 
   /** As this replica has applied them, those that have lapsed since included. */

@@ -228,6 +228,8 @@ public final class Reconfiguration implements ApplyGate {
     splitting.drop();
     merges.drop();
     gathering.drop();
+    // Another leader may find a difference, which a comparison of only the written keys would report as gone.
+    replica.uncompared().forget();
     if (handover.isMove()) runner.leaveRows(List.of(bounds.route()), replica.appliedTs());
     RegionFailure elsewhere = new RegionFailure.NotLeader(handover.leaderStore());
     return merges.successor().orElse(elsewhere);

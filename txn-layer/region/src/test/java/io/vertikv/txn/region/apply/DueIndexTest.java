@@ -48,7 +48,8 @@ class DueIndexTest {
     DueIndex dues = opened();
 
     private DueIndex opened() {
-      return new DueIndex(REGION, engine, DuePartitions.read(engine, REGION, RANGE, ReadTier.DISK));
+      return new DueIndex(REGION, engine, DuePartitions.read(engine, REGION, RANGE, ReadTier.DISK),
+          new UncomparedKeys());
     }
 
     void write() {

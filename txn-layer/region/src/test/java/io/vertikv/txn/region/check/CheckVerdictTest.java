@@ -3,11 +3,15 @@ package io.vertikv.txn.region.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.apply.CheckEntry;
+import io.vertikv.txn.region.apply.CheckedKeys;
+import io.vertikv.txn.region.apply.KeyPrefixes;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -54,14 +58,28 @@ class CheckVerdictTest {
   }
 
   @Test
+  void theBytesOfRequestsAboutWrittenKeysStay() {
+    KeyPrefixes rows = new KeyPrefixes(2, Bytes.of(new byte[]{1, 2, 3, 4}));
+    CheckRequest read = new CheckRequest.Read(1, 2, 3, false, new CheckedKeys(rows, KeyPrefixes.NONE));
+    String head = "1705" + "%016x".repeat(3).formatted(1, 2, 3);
+    assertEquals(head + "020401020304" + "4000", HexFormat.of().formatHex(read.encode()));
+    assertEquals(read, CheckRequest.decode(read.encode()));
+    for (String malformed : List.of("020101", "000101", "4100"))
+      assertThrows(MalformedBytes.class, () -> CheckRequest.decode(HexFormat.of().parseHex(head + malformed + "4000")));
+    CheckRequest equal = new CheckRequest.Equal(1, 2, new RegionEpoch(3, 4), 5, false);
+    assertEquals("1706" + "%016x".repeat(5).formatted(1, 2, 3, 4, 5), HexFormat.of().formatHex(equal.encode()));
+    assertEquals(equal, CheckRequest.decode(equal.encode()));
+  }
+
+  @Test
   void theBytesOfRequestsAnswersAndTheEntryStay() {
-    CheckRequest rows = new CheckRequest.Read(1, 2, 3, false);
+    CheckRequest rows = new CheckRequest.Read(1, 2, 3, false, CheckedKeys.ALL);
     assertEquals("1703" + "%016x".repeat(3).formatted(1, 2, 3), HexFormat.of().formatHex(rows.encode()));
     assertEquals(rows, CheckRequest.decode(rows.encode()));
-    CheckRequest equal = new CheckRequest.Equal(1, 2, new RegionEpoch(3, 4), 5);
+    CheckRequest equal = new CheckRequest.Equal(1, 2, new RegionEpoch(3, 4), 5, true);
     assertEquals("1704" + "%016x".repeat(5).formatted(1, 2, 3, 4, 5), HexFormat.of().formatHex(equal.encode()));
     assertEquals(equal, CheckRequest.decode(equal.encode()));
-    CheckRequest read = new CheckRequest.Read(1, 2, 3, true);
+    CheckRequest read = new CheckRequest.Read(1, 2, 3, true, CheckedKeys.ALL);
     CheckRequest replace = new CheckRequest.Replace(1, 2, new RegionEpoch(3, 4), "x");
     String ids = "0000000000000001" + "0000000000000002" + "0000000000000003";
     assertEquals("1701" + ids, HexFormat.of().formatHex(read.encode()));

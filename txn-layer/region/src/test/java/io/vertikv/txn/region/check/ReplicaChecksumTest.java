@@ -13,6 +13,7 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.mvcc.HistoryKeys;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.apply.CheckedKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,7 +35,7 @@ class ReplicaChecksumTest {
     engine.write(batch);
     ReplicaChecksum checksum = new ReplicaChecksum(engine, engine.snapshot(), REGION, null);
     engine.write(new EngineBatch().put(Family.WRITE, bytes("c"), bytes("after " + sliceBytes)));
-    for (slices = 0; !checksum.answer().isFinal(); slices++) checksum.advance(sliceBytes, true);
+    for (slices = 0; !checksum.answer().isFinal(); slices++) checksum.advance(sliceBytes, true, CheckedKeys.ALL);
     return checksum.answer();
   }
 
