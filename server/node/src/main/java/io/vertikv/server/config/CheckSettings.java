@@ -11,8 +11,8 @@ public record CheckSettings(long intervalMillis, long bytesPerSecond) {
   private static final long RATE_MIN = 64 << 10;
 
   static final Setting<Long> INTERVAL = Setting.of("check.interval", SettingType.time(0, INTERVAL_MILLIS_MAX), "1d",
-      "How often the replicas of each changed region are read from disk and compared, in the background.",
-      "Each file is read for damage once in 7 such intervals, and an unchanged region is compared once in 28.",
+      "How often replicas read the newly written parts of their region from disk and compare them, in the background.",
+      "Each file is read for damage once in 7 such intervals, and each region is compared whole once in 28.",
       "0s: only by `vertikv ctl check`.");
   static final Setting<Long> RATE = Setting.of("check.rate", SettingType.autoSize(0, 1L << 40, _ -> 0), "auto",
       "How much a node reads per second for checks, at least 64KiB. `vertikv ctl check` reads the data twice.",

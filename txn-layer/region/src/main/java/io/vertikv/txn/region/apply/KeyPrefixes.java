@@ -25,8 +25,8 @@ import java.util.List;
 public record KeyPrefixes(int width, Bytes packed) {
   static final int BYTES_MAX = 4096;
   private static final int WIDTH_MAX = 64;
-  public static final KeyPrefixes ALL = new KeyPrefixes(0, Bytes.of(new byte[0]));
-  public static final KeyPrefixes NONE = new KeyPrefixes(WIDTH_MAX, Bytes.of(new byte[0]));
+  public static final KeyPrefixes ALL = new KeyPrefixes(0, Bytes.EMPTY);
+  public static final KeyPrefixes NONE = new KeyPrefixes(WIDTH_MAX, Bytes.EMPTY);
 
   boolean contains(Span key) { return width == 0 || search(key) >= 0; }
 
@@ -39,14 +39,14 @@ public record KeyPrefixes(int width, Bytes packed) {
     System.arraycopy(key.bytes(), key.at(), more, at, Math.min(width, key.length()));
     System.arraycopy(old, at, more, at + width, old.length - at);
     KeyPrefixes grown = new KeyPrefixes(width, Bytes.of(more));
-    while (grown.packed.array().length > BYTES_MAX) grown = grown.shortened();
+    while (grown.packed.length() > BYTES_MAX) grown = grown.shortened();
     return grown;
   }
 
   /** The position of the key's prefix, or the complement of the position at which it belongs. */
   private int search(Span key) {
     int low = 0;
-    int high = packed.array().length / width;
+    int high = packed.length() / width;
     while (low < high) {
       int middle = (low + high) >>> 1;
       int order = compare(middle * width, key);
@@ -59,9 +59,11 @@ public record KeyPrefixes(int width, Bytes packed) {
 
   private int compare(int at, Span key) {
     byte[] all = packed.array();
-    int shared = Math.min(width, key.length());
-    int order = Arrays.compareUnsigned(all, at, at + shared, key.bytes(), key.at(), key.at() + shared);
-    return order != 0 || withoutPadding(at) <= at + shared ? order : 1;
+    for (int i = 0; i < width; i++) {
+      int order = Byte.compareUnsigned(all[at + i], i < key.length() ? key.bytes()[key.at() + i] : 0);
+      if (order != 0) return order;
+    }
+    return 0;
   }
 
   /** Where the prefix that begins at this offset ends, without its trailing zeros. */
