@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
  * The keys that a leader has applied since its region's replicas were last found equal. Only in memory: all keys count until
  * the leader's first comparison, so followers and single replicas note nothing. Any thread.
  *
- * <p>The leader takes the keys before it proposes a {@link CheckEntry}. A key that is noted meanwhile belongs to an earlier entry,
- * so it may go to this comparison or to the next.
+ * <p>The leader takes the keys before it proposes a {@link CheckEntry}. A key that is noted meanwhile belongs to an earlier
+ * entry, so it may go to this comparison or to the next.
  */
 public final class UncomparedKeys {
   private final AtomicReference<KeyPrefixes> rows = new AtomicReference<>(KeyPrefixes.ALL);

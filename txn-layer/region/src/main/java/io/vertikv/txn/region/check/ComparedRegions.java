@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * leader knows it too. Used only on the home loop.
  *
  * <pre>
- * META k | r | region u64    version u8 = 1 | version u64 | conf version u64 | commit_ts u64 | ms u64 of the last whole comparison
+ * META k | r | region u64    version u8 = 1 | version u64 | conf version u64 | commit_ts u64 | ms u64, when compared whole
  * </pre>
  */
 final class ComparedRegions {
@@ -68,7 +68,7 @@ final class ComparedRegions {
     return last == null || !last.epoch.equals(epoch) || Math.abs(nowMillis - last.millis) >= unchangedMillis;
   }
 
-  /** As {@link #wasEqual}, but the time of the next whole comparison stays. A store that has missed the last one notes nothing. */
+  /** As {@link #wasEqual}, but the time of the next whole comparison stays. Ignored without a record of the epoch. */
   void partWasEqual(long region, RegionEpoch epoch, long commitTs) {
     Compared last = byRegion.get(region);
     if (last != null && last.epoch.equals(epoch)) wasEqual(region, epoch, commitTs, last.millis);

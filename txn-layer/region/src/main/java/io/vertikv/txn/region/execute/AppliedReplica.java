@@ -93,7 +93,7 @@ public final class AppliedReplica {
     return applier.rowsTs();
   }
 
-  /** A snapshot replaces them with others. Any thread. */
+  /** Another object after a snapshot. Any thread. */
   public UncomparedKeys uncompared() {
     return applier.uncompared();
   }
