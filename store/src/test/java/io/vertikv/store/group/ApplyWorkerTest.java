@@ -42,17 +42,21 @@ class ApplyWorkerTest {
   private final MemoryEngine memory = new MemoryEngine();
   private final List<Byte> applied = new ArrayList<>();
   private boolean full;
+  private long bytesPerSecond;
+  private int writtenBytes;
   private final ApplyWorker worker = new ApplyWorker(lanes, engine(), new WriteBehind(1000, DELAY_NANOS),
       ApplyWorkerTest::fail);
 
   private static void fail(Throwable failure) { throw new AssertionError(failure); }
 
-  /** Refuses writes when it is full. */
+  /** Refuses writes when it is full, and asks for {@link #bytesPerSecond}. */
   private Engine engine() {
     return (Engine) Proxy.newProxyInstance(Engine.class.getClassLoader(), new Class<?>[]{Engine.class},
         (proxy, method, arguments) -> {
           if (method.getName().equals("write") && full)
             throw new EngineFailure(EngineFailure.Kind.DISK_FULL, "no space left", null);
+          if (method.getName().equals("write")) writtenBytes = ((EngineBatch) arguments[0]).sizeBytes();
+          if (method.getName().equals("writeBytesPerSecond")) return bytesPerSecond;
           try {
             return method.invoke(memory, arguments);
           } catch (InvocationTargetException thrown) {
@@ -222,6 +226,70 @@ class ApplyWorkerTest {
     submitEntry(4, 10);
     assertEquals(DELAY_NANOS, lanes.step("apply"));
     assertApplied(3);
+  }
+
+  /** Each task writes a row of its own, and does not wait for others. */
+  private void submitRows(int count, int bytes) {
+    for (int i = 0; i < count; i++) {
+      byte key = (byte) i;
+      worker.submit(new ApplyTarget() {
+        @Override
+        public void apply(List<LogEntry> entries, EngineBatch batch) {
+          batch.put(Family.META, new byte[]{key}, new byte[bytes]);
+        }
+
+        @Override
+        public void applied(List<LogEntry> entries) { applied.add(key); }
+      }, loop, List.of());
+    }
+  }
+
+  @Test
+  void batchesAreSmallAndKeepTheRateWhileTheEngineAsksForOne() {
+    worker.start("apply");
+    bytesPerSecond = 5_000_000;
+    submitRows(1, 40_000);
+    lanes.step("apply");
+    submitRows(20, 40_000);
+    for (int batches = 1; batches <= 3; batches++) {
+      long restNanos = lanes.step("apply");
+      assertEquals(200L * writtenBytes, restNanos);
+      assertApplied(1 + 3 * batches);
+    }
+    bytesPerSecond = 0;
+    assertEquals(0, lanes.step("apply"));
+    assertApplied(13);
+    assertEquals(0, lanes.step("apply"));
+    assertApplied(21);
+  }
+
+  @Test
+  void aPacedRestIsBoundedAndNoHurryEndsIt() {
+    worker.start("apply");
+    bytesPerSecond = 1_000;
+    submitRows(1, 40_000);
+    assertEquals(250_000_000, lanes.step("apply"));
+    int wakes = lanes.wakes();
+    submitEntry(1, 2_000);
+    worker.hurry();
+    assertEquals(wakes, lanes.wakes());
+    bytesPerSecond = 1_000_000_000;
+    assertEquals(500_000, lanes.step("apply"));
+    assertApplied(2);
+  }
+
+  @Test
+  void aStopIsNotPaced() {
+    worker.start("apply");
+    bytesPerSecond = 5_000_000;
+    submitRows(1, 40_000);
+    lanes.step("apply");
+    submitRows(7, 40_000);
+    worker.close();
+    assertEquals(0, lanes.step("apply"));
+    assertEquals(0, lanes.step("apply"));
+    assertEquals(SerialWork.ENDED, lanes.step("apply"));
+    assertApplied(8);
   }
 
   @Test
