@@ -43,7 +43,7 @@ public final class LogCompactor {
    *
    * @param flushedIndex reads from the engine what of it would survive a crash
    * @param size estimates from the engine what a snapshot would hold
-   * @param pinned entries above it are needed; asked on the loop
+   * @param pinned a snapshot under way needs the entries above it; asked on the loop
    */
   public record Replica(RaftGroup group, Loop loop, ToLongFunction<Engine> flushedIndex,
       Function<Engine, StateSize> size,

@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
  * group's state, which a snapshot would cost. Beyond that, or if the store's log is too large ({@link LogPressure}), the peer is
  * <em>abandoned</em>: nothing is kept for it until it has had a snapshot.
  *
+ * <p>The entries that follow a snapshot under way are kept beyond the state's size, or a busy group would send one snapshot after the other.
+ * The store's bound holds for them too, because a transfer may take any time.
+ *
  * <p>A leader knows what its peers have, and announces the least of it. A follower keeps the log from there on, in case it comes to lead. A
  * replica that does not know, as after a restart or an election, keeps all that it has. Used only on the group's loop, except where a method says
  * otherwise.
@@ -114,16 +117,18 @@ public final class LogRetention {
    * Moves {@link #compacted} as far as the peers allow; true if it has moved.
    *
    * @param removable this replica itself does not need the entries up to this index
-   * @param pressed   the peers are not considered
+   * @param pinned    a snapshot under way needs the entries above this index
+   * @param pressed   neither peers nor snapshots are considered
    */
-  boolean cut(long removable, long applied, boolean pressed) {
-    long upTo = Math.max(compacted, Math.min(removable, unneeded(applied)));
+  boolean cut(long removable, long pinned, long applied, boolean pressed) {
+    long upTo = Math.max(compacted, Math.min(Math.min(removable, pinned), unneeded(applied)));
+    long limit = pressed ? removable : Math.min(removable, pinned);
     long bytesMax = Math.max(host.limits().laggardBytesMin(), size == null ? 0 : size.bytes);
-    if (upTo < removable && (pressed || log.bytes(Math.max(upTo, comparedAfter) + 1, removable + 1) > bytesMax)) {
+    if (upTo < limit && (pressed || log.bytes(Math.max(upTo, comparedAfter) + 1, limit + 1) > bytesMax)) {
       abandonedInTerm = node.term();
       // Without announcements a follower keeps its log on a guess, and the leader counts the peers that are behind.
       if (node.isLeader() || host.wire().announces()) abandonments++;
-      upTo = removable;
+      upTo = limit;
     }
     retained = upTo < removable
         ? new Retained(log.bytes(upTo + 1, removable + 1), removable - upTo, bytesMax, node.isLeader())

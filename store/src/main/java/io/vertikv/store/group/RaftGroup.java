@@ -418,7 +418,7 @@ public final class RaftGroup implements AckTarget {
   /**
    * Entries up to this index survive a crash in the engine: the log may forget them, but for what others may still want.
    *
-   * @param pinned  entries above it stay in any case
+   * @param pinned  a snapshot under way needs the entries above it, which stay unless the log is pressed
    * @param pressed the log has grown too large: who is behind gets a snapshot
    */
   public void compact(long flushed, long pinned, boolean pressed) {
@@ -426,7 +426,7 @@ public final class RaftGroup implements AckTarget {
     // While a snapshot replaces state and log, what the engine has flushed says nothing about the log.
     if (restoring()) return;
     long applied = applyFeed.applied();
-    if (retention.cut(Math.min(applied, Math.min(flushed, pinned)), applied, pressed))
+    if (retention.cut(Math.min(applied, flushed), pinned, applied, pressed))
       logFeed.compact(retention.compacted());
     else if (retention.compacted() >= applied) mayCompact = false;
   }

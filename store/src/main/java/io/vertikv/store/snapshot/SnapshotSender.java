@@ -61,13 +61,11 @@ public final class SnapshotSender {
 
   /**
    * The lowest index that a snapshot under way needs its region's log to go on from: entries above it must stay, or its
-   * receiver will need another snapshot at once.
+   * receiver will need another snapshot at once. A snapshot in line needs no entries, because it will hold a later state.
    */
   public OptionalLong pinnedIndex(long region) {
     long lowest = Long.MAX_VALUE;
     for (OutgoingSnapshot sending : running)
-      if (sending.task().region() == region) lowest = Math.min(lowest, sending.index());
-    for (OutgoingSnapshot sending : waiting)
       if (sending.task().region() == region) lowest = Math.min(lowest, sending.index());
     return lowest == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(lowest);
   }

@@ -55,6 +55,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -449,6 +450,33 @@ class RaftGroupTest {
     assertEquals(63, firstAfterCut(), "nothing more is kept for a peer that needs a snapshot");
     assertEquals(62, announcedIndex());
     assertEquals(1, group.retention().abandonments());
+  }
+
+  @Test
+  void aSnapshotUnderWayKeepsTheLogBeyondTheStatesSizeButNotBeyondTheStoresBound() {
+    leadWithout3();
+    commitWithout3(20);
+    assertEquals(22, firstAfterCut());
+    AtomicLong fileBytesMax = new AtomicLong(Long.MAX_VALUE);
+    LogCompactor compactor = new LogCompactor(engine, Runnable::run, log,
+        () -> new LogBounds(1 << 20, fileBytesMax.get(), 1 << 20, 0, false), () -> true);
+    compactor.add(new LogCompactor.Replica(group, loop, _ -> group.appliedIndex(), _ -> StateSize.SMALL, () -> 25));
+    commitWithout3(40);
+    assertEquals(26, firstAfterCheck(compactor));
+    assertEquals(26, firstAfterCheck(compactor));
+    assertEquals(3_600, compactor.retainedBytes());
+    assertEquals(0, compactor.abandonments());
+    fileBytesMax.set(log.usage().fileBytes());
+    assertEquals(62, firstAfterCheck(compactor));
+    assertEquals(0, compactor.retainedBytes());
+    assertEquals(1, compactor.abandonments());
+  }
+
+  private long firstAfterCheck(LogCompactor compactor) {
+    compactor.check();
+    loop.run();
+    disk();
+    return log.group(GROUP).firstIndex();
   }
 
   @Test

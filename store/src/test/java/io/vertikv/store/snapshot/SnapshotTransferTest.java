@@ -325,7 +325,7 @@ class SnapshotTransferTest {
     assertEquals(OptionalLong.empty(), pair.sender.pinnedIndex(Regions.REGION));
     for (int i = 0; i < 4; i++) pair.send(1);
     pair.loop.runForMillis(20);
-    assertEquals(OptionalLong.of(1), pair.sender.pinnedIndex(Regions.REGION), "two wait and have no state yet");
+    assertEquals(OptionalLong.of(INDEX), pair.sender.pinnedIndex(Regions.REGION), "the two in line need no entries");
     assertEquals(2, fromDisk.names().size());
     pair.loop.until(() -> pair.outcomes.size() == 2);
     pair.loop.runForMillis(20);

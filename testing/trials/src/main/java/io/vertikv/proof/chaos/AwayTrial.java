@@ -37,8 +37,8 @@ public final class AwayTrial {
   private static final int QUIET_MILLIS = 10_000;
   private static final long RETURN_SECONDS = 240;
   private static final String INSTALLED = "vertikv_snapshots_installed_total{group=\"data\"}";
-  private static final List<String> SHORT_LOG = List.of("--log-segment-size", "16MiB", "--log-total-size", "32MiB",
-      "--log-retention-size", "1MiB");
+  /** A short log still has room for what is written during the snapshot, or one snapshot would follow the other. */
+  private static final int SHORT_LOG_PART = 4;
   private static final int LOG_MEGABYTES_MIN = 1024;
   /** Written before the absence, because a region's log is kept only while it is smaller than the region. Too little for a split. */
   private static final int EARLIER_MEGABYTES = 128;
@@ -73,7 +73,8 @@ public final class AwayTrial {
   private static List<String> settings(Way way, int megabytes) {
     return switch (way) {
       case LOG -> List.of("--log-retention-size", Math.max(LOG_MEGABYTES_MIN, 2 * megabytes) + "MiB");
-      case SNAPSHOT -> SHORT_LOG;
+      case SNAPSHOT -> List.of("--log-segment-size", "16MiB", "--log-total-size", "32MiB", "--log-retention-size",
+          Math.max(1, megabytes / SHORT_LOG_PART) + "MiB");
     };
   }
 
