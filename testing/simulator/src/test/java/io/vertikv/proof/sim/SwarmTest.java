@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.SimFeature;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,18 @@ class SwarmTest {
     FeaturePairs pairs = new FeaturePairs();
     for (long seed = 1; seed <= 420; seed++) pairs.add(drawn(SimPlan.of(seed)));
     assertEquals(List.of(), pairs.empty());
+  }
+
+  @Test
+  void rareFeaturesAreDrawnOnlyByRunsThatAskForNothing() {
+    Set<SimFeature> rare = Set.of(SimFeature.SNAPSHOT_FILES, SimFeature.PACED_WRITES);
+    Set<SimFeature> ofFreeRuns = new HashSet<>();
+    for (long seed = 1; seed <= 100; seed++) {
+      ofFreeRuns.addAll(drawn(SimPlan.of(seed)));
+      assertTrue(Collections.disjoint(rare, drawn(SimPlan.of(seed, SimFeature.MERGES))));
+      assertTrue(Collections.disjoint(rare, drawn(SimPlan.of(seed, Mutation.REQUEST_IDS_IGNORED))));
+    }
+    assertTrue(ofFreeRuns.containsAll(rare));
   }
 
   @Test

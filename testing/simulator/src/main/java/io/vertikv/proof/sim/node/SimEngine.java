@@ -34,6 +34,9 @@ public final class SimEngine implements Engine {
   /** As {@code AppliedState} has it: behind a version and three numbers. */
   private static final int CLOCK_AT = 25;
   private static final int INGESTIONS_PER_WAIT = 3;
+  private static final int WRITES_PER_CHANGE_OF_RATE = 20;
+  private static final long PACED_BYTES_PER_SECOND_MIN = 16 << 10;
+  private static final int PACED_RATE_DOUBLINGS = 6;
   private static final KeyRange NOTHING = new KeyRange(new byte[1], new byte[1]);
 
   private final SimStore store;
@@ -48,6 +51,7 @@ public final class SimEngine implements Engine {
   private final Set<Bytes> warm = new TreeSet<>();
   private final ChangedRow changedRow;
   private boolean skipsFlush;
+  private long pacedRate;
 
   SimEngine(SimStore store, RandomGenerator random, SimCluster cluster) {
     this.store = store;
@@ -134,6 +138,15 @@ public final class SimEngine implements Engine {
     engine.writeDurably(batch);
     scope.written(store, batch);
     changedRow.afterWrite();
+  }
+
+  @Override
+  public long writeBytesPerSecond() {
+    if (!swarm.has(SimFeature.PACED_WRITES) || swarm.isHealed()) return 0;
+    if (random.nextInt(WRITES_PER_CHANGE_OF_RATE) == 0)
+      pacedRate = pacedRate > 0 ? 0 : PACED_BYTES_PER_SECOND_MIN << random.nextInt(PACED_RATE_DOUBLINGS);
+    if (pacedRate > 0) swarm.acts(SimFeature.PACED_WRITES);
+    return pacedRate;
   }
 
   @Override

@@ -292,7 +292,7 @@ public final class SimStore {
       timestampLink.asked(fromStore, payload, answer);
       return;
     }
-    if (RequestKind.of(payload) == RequestKind.SNAPSHOT) transfers.asked(fromStore);
+    if (RequestKind.of(payload) == RequestKind.SNAPSHOT) transfers.asked(fromStore, payload);
     int index = core.loops().loopOfRequest(payload);
     deliver(index, mailbox -> mailbox.asked(fromStore, payload, answer));
     if (blocked != null) blocked.asked(loops.get(index), fromStore);

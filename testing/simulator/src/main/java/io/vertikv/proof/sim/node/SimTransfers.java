@@ -9,6 +9,7 @@ import io.vertikv.store.group.LoopGroups;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.snapshot.SnapshotBudget;
 import io.vertikv.store.snapshot.SnapshotConfig;
+import io.vertikv.store.snapshot.SnapshotReceiver;
 import io.vertikv.store.snapshot.SnapshotRecovery;
 import io.vertikv.store.snapshot.SnapshotStore;
 import java.io.IOException;
@@ -66,9 +67,11 @@ final class SimTransfers implements SnapshotTransfer.Factory {
   }
 
   /** A request of a transfer has arrived. */
-  void asked(long fromStore) {
+  void asked(long fromStore, byte[] payload) {
     if (!store.has(SimFeature.SNAPSHOT_FILES)) return;
     store.acts(SimFeature.SNAPSHOT_FILES);
+    store.cluster().retainedLogs().sendsSnapshot(store.cluster().profile(), fromStore,
+        SnapshotReceiver.regionOf(payload));
     store.cluster().faultPoints().snapshotStep(store.id(), "a transfer to it");
     store.cluster().faultPoints().snapshotStep(fromStore, "a transfer from it");
   }

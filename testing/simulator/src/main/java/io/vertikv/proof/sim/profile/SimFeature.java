@@ -28,8 +28,8 @@ public enum SimFeature {
   REPLICA_LOWERING(Kind.CLUSTER, 50, PLACEMENT),
   /** The replicas of each region are compared a few times a second. */
   CONSISTENCY_CHECKS(Kind.CLUSTER, 40, FRONT_END),
-  /** Snapshots travel in files and are ingested in steps, as on a server, instead of in one request. Only when it is asked for. */
-  SNAPSHOT_FILES(Kind.CLUSTER, 0),
+  /** Snapshots travel in files and are ingested in steps, as on a server, instead of in one request. */
+  SNAPSHOT_FILES(Kind.CLUSTER, 12),
   RETENTION(Kind.CLUSTER, 50),
   /** A front end answers short reads itself, as a server does. Without this feature, every read takes a region's queue. */
   DIRECT_READS(Kind.CLUSTER, 50, FRONT_END),
@@ -132,6 +132,8 @@ public enum SimFeature {
   /** The source of timestamps is away, or the placement group gets another leader. */
   ORACLE_OUTAGES(Kind.FAULT, 50),
   SLOW_DISKS(Kind.FAULT, 50),
+  /** Engines ask for a lower write rate at times, as when their compactions are behind. */
+  PACED_WRITES(Kind.FAULT, 5),
   COLD_READS(Kind.FAULT, 50),
   SYNC_FAILURES(Kind.FAULT, 50),
   WRITE_FAILURES(Kind.FAULT, 50),
@@ -175,7 +177,10 @@ public enum SimFeature {
   /** What acts only between nodes, or is corrected only by them: a single node follows its clock, and has no copy of its data. */
   public static final List<SimFeature> NEED_OTHERS = List.of(REPLICA_MOVES, PLACEMENT, CONSISTENCY_CHECKS, BIT_FLIPS,
       OLDER_COPIES, LONG_ABSENCES, PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS, DEMOTIONS, CUT_LINKS, LONG_DELAYS,
-      CLOCK_STEPS);
+      CLOCK_STEPS, SNAPSHOT_FILES);
+
+  /** A run that looks for one thing, or is asked for any feature, has these only if they are named. */
+  static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES);
 
   /** What relies on three copies, or three clocks, from the first moment. */
   public static final List<SimFeature> NEED_FOUNDERS = List.of(UPGRADE, GATEWAY, REPLICA_LOWERING, BIT_FLIPS,
@@ -208,10 +213,10 @@ public enum SimFeature {
 
   public Kind kind() { return kind; }
 
-  /** False: it cannot act beside some other features, or acts after them, so the report counts its seeds, but not its pairs. */
+  /** False: it cannot act beside some other features, acts after them or is rare, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
     return this != WRITE_FENCE && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
-        && this != REPLICA_LOWERING && this != AIMED_FAULTS && this != SNAPSHOT_FILES
+        && this != REPLICA_LOWERING && this != AIMED_FAULTS && this != SNAPSHOT_FILES && this != PACED_WRITES
         && this != CHANGED_ROWS && this != SERVICE_CHECK
         && !prerequisites.contains(SERVICE_CHECK) && !isOfCopies();
   }

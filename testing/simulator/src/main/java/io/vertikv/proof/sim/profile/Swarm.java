@@ -49,7 +49,7 @@ public final class Swarm {
     if (focused || copySite) absent.add(SimFeature.LONG_ABSENCES);
     if (!Collections.disjoint(forced, SimFeature.NEED_OTHERS)) absent.add(SimFeature.SINGLE_NODE);
     if (!Collections.disjoint(forced, SimFeature.NEED_FOUNDERS)) absent.add(SimFeature.GROWTH);
-    if (!forced.isEmpty()) absent.add(SimFeature.SECOND_COPY);
+    if (focused || !forced.isEmpty()) absent.addAll(SimFeature.OF_FREE_RUNS);
     draw(absent);
     if (has(SimFeature.SECOND_COPY)) {
       for (SimFeature each : SimFeature.values())
@@ -145,6 +145,8 @@ public final class Swarm {
   public void heal() {
     healed = true;
   }
+
+  public boolean isHealed() { return healed; }
 
   public Set<SimFeature> acted() { return Collections.unmodifiableSet(acted); }
 
