@@ -35,6 +35,8 @@ public final class CatchUpReports implements RequestDispatcher.RequestHandler {
   private static final int SECONDS_VALID = 4;
   /** The rate is that of so many seconds, which may see only one large snapshot. */
   private static final int RATE_SECONDS = 30;
+  /** A gain of less than this part of an average snapshot gives no estimate. */
+  private static final int SNAPSHOT_PART = 8;
   private static final int LOG_SECONDS = 10;
   /** A shorter lag is common after an election or a split, and is not logged. */
   private static final int FIRST_LOG_SECOND = 3;
@@ -115,8 +117,10 @@ public final class CatchUpReports implements RequestDispatcher.RequestHandler {
     while (!recentBytes.isEmpty() && (recentBytes.getFirst() < lag.bytes() || recentBytes.size() > RATE_SECONDS))
       recentBytes.removeFirst();
     long gained = recentBytes.isEmpty() ? 0 : recentBytes.getFirst() - lag.bytes();
+    // A snapshot counts only when it is installed. Until then, a small gain on the logs says nothing about the rate.
+    boolean known = gained > lag.snapshotBytes() / Math.max(1, lag.snapshots()) / SNAPSHOT_PART;
     progress = new CatchUpProgress(lag,
-        gained == 0 ? CatchUpProgress.UNKNOWN : Math.ceilDiv(lag.bytes() * recentBytes.size(), gained));
+        known ? Math.ceilDiv(lag.bytes() * recentBytes.size(), gained) : CatchUpProgress.UNKNOWN);
     recentBytes.add(lag.bytes());
     if (++secondsBehind % LOG_SECONDS == FIRST_LOG_SECOND) LOG.info("catching up: {}", progress.text());
   }

@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
 
 /** Sets small keys at a fixed rate. A SET's time counts from when it was due, so a pause counts for each SET that it has delayed. */
 final class SteadySets implements AutoCloseable {
-  static final int PER_SECOND = 200;
-  private static final int CONNECTIONS = 8;
+  static final int PER_SECOND = 100;
+  /** A connection falls behind for good if its SETs take longer than its period. */
+  private static final int CONNECTIONS = 32;
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(CONNECTIONS) / PER_SECOND;
   private static final SeededKeys KEYS = new SeededKeys(1, "steady:", false);
   private static final int KEY_COUNT = 10_000;

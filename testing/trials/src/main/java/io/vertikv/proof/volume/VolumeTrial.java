@@ -44,12 +44,13 @@ final class VolumeTrial {
   private boolean has(VolumePart part) { return own.plan().parts().contains(part); }
 
   void runBaseline(Candidate baseline) throws IOException, InterruptedException {
-    run(baseline, "baseline", has(VolumePart.REOPEN));
+    run(baseline, "baseline", has(VolumePart.REOPEN), false);
   }
 
-  void runOwn() throws IOException, InterruptedException { run(own, "own", false); }
+  void runOwn() throws IOException, InterruptedException { run(own, "own", false, has(VolumePart.READ_BACK)); }
 
-  private void run(Candidate candidate, String name, boolean reopened) throws IOException, InterruptedException {
+  private void run(Candidate candidate, String name, boolean reopened, boolean readsBack)
+      throws IOException, InterruptedException {
     VolumePlan plan = candidate.plan();
     VolumeResults results = candidate.results();
     try (VolumeNode node = node(candidate, name)) {
@@ -66,7 +67,7 @@ final class VolumeTrial {
       long largest = plan.sizes().getLast();
       VolumeProbes last = new VolumeProbes(node, plan, largest, results, out);
       if (reopened) reopen(node, largest);
-      if (has(VolumePart.READ_BACK)) last.readBack();
+      if (readsBack) last.readBack();
       if (has(VolumePart.FLUSH)) last.flushAll();
       node.stop();
       Folders.delete(node.data());
