@@ -182,10 +182,13 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
     return limit;
   }
 
-  /** Now and then: ends the transfers whose senders no longer lead. */
+  /** Now and then: ends the transfers whose senders no longer lead, or have cut the log that follows them. */
   public void tick() {
     if (!landings.isEmpty()) landings.removeIf(landing -> landing.isOver(place.loop().nanoTime()));
-    if (sender.underWay() > 0) sender.cancelRegions(id -> groups.group(id) != null && !groups.group(id).leads());
+    if (sender.underWay() > 0) {
+      sender.cancelRegions(id -> groups.group(id) != null && !groups.group(id).leads());
+      sender.cancelOutdated(id -> groups.group(id) == null ? 0 : groups.group(id).retention().compacted());
+    }
     if (receiver.underWay() > 0) receiver.dropOutdated(id -> groups.group(id) == null ? 0 : groups.group(id).term());
   }
 

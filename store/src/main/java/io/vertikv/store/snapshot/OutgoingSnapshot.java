@@ -34,6 +34,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshot.class);
   /** A busy receiver is waited for so many times as long as the export took, which would otherwise have to be repeated. */
   private static final int BUSY_PATIENCE_FACTOR = 10;
+  /** A receiver may be throttled while the sender is not. So it also has the time for other snapshots of this size, at 0.5 MB/s. */
+  private static final long BUSY_NANOS_PER_BYTE = 2_000;
 
   private final SnapshotSender owner;
   private final SnapshotTask task;
@@ -67,6 +69,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   long index() {
     return point == null ? task.atLeast() : point.last().index();
   }
+
+  boolean holdsStateBefore(long index) { return point != null && point.last().index() < index; }
 
   void start() {
     started = true;
@@ -139,7 +143,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     switch (answer) {
       case SnapshotAnswer.Expect expect -> expected(expect, request);
       case SnapshotAnswer.Complete() -> end(new SendOutcome.Sent(manifest.id()));
-      case SnapshotAnswer.Busy() -> again("store " + task.toStore() + " is busy", BUSY_PATIENCE_FACTOR * exportNanos);
+      case SnapshotAnswer.Busy() -> again("store " + task.toStore() + " is busy", 
+          Math.max(BUSY_PATIENCE_FACTOR * exportNanos, BUSY_NANOS_PER_BYTE * manifest.bytes()));
       case SnapshotAnswer.Unknown() -> again("store " + task.toStore() + " has forgotten the transfer");
       case SnapshotAnswer.Refused refused -> failed("refused: " + refused.reason());
     }

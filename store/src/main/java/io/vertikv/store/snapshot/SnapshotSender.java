@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Makes snapshots of regions and sends them to other stores: a few at once, the others wait in line, all of them within the
@@ -57,6 +58,16 @@ public final class SnapshotSender {
   public void cancelRegions(LongPredicate test) {
     for (OutgoingSnapshot sending : new ArrayList<>(running)) if (test.test(sending.task().region())) sending.cancel();
     for (OutgoingSnapshot sending : new ArrayList<>(waiting)) if (test.test(sending.task().region())) sending.cancel();
+  }
+
+  /**
+   * Cancels the transfers of states from which the log no longer goes on, because their receivers would need another snapshot at once.
+   *
+   * @param compacted gives the last index that a region's log has given up
+   */
+  public void cancelOutdated(LongUnaryOperator compacted) {
+    for (OutgoingSnapshot sending : new ArrayList<>(running))
+      if (sending.holdsStateBefore(compacted.applyAsLong(sending.task().region()))) sending.cancel();
   }
 
   /**

@@ -71,7 +71,8 @@ public final class TransferThrottle {
       nextSecond = (nextSecond + 1) % USUAL_SECONDS;
     }
     int usual = Arrays.stream(slowBuckets).sorted().toArray()[USUAL_SECONDS / 2];
-    if (usual == NO_CLIENTS) share = 1;
+    // Clients that have come during a transfer have no usual times yet, and those are learned only at the lowest rates.
+    if (usual == NO_CLIENTS) share = transferring && slowBucket(second) != NO_CLIENTS ? shareMin : 1;
     else if (transferring) share = Math.clamp(share * Math.pow(STEP, steps(second, usual + 1)), shareMin, 1);
     // The next transfer begins slowly, because its first second would otherwise delay clients before anything is measured.
     else share = Math.min(1, 2 * shareMin);

@@ -42,6 +42,14 @@ class CatchUpReportsTest {
   }
 
   @Test
+  void aSmallGainOnTheLogsGivesNoTimeForLargeSnapshots() {
+    first.send(Map.of(3L, new StoreLag(3, 2, 2 * MIB, 500 * MIB)));
+    secondPasses();
+    first.send(Map.of(3L, new StoreLag(3, 2, MIB, 500 * MIB)));
+    assertEquals("3 regions (2 by snapshot), 501 MiB, time left unknown", secondPasses());
+  }
+
+  @Test
   void theReportOfALeaderThatHasDiedExpires() {
     first.send(Map.of(3L, new StoreLag(1, 0, MIB, 0)));
     for (int i = 0; i < 4; i++) assertEquals("1 region, 1 MiB, time left unknown", secondPasses());

@@ -359,6 +359,19 @@ class SnapshotTransferTest {
   }
 
   @Test
+  void aTransferIsCancelledWhenTheLogIsCutBeyondItsState() {
+    SnapshotPair pair = pair();
+    pair.send(1);
+    pair.loop.runForMillis(20);
+    pair.sender.cancelOutdated(_ -> INDEX);
+    pair.loop.runForMillis(1);
+    assertEquals(List.of(), pair.outcomes);
+    pair.sender.cancelOutdated(_ -> INDEX + 1);
+    pair.loop.until(() -> !pair.outcomes.isEmpty());
+    assertInstanceOf(SendOutcome.Cancelled.class, pair.outcomes.getFirst());
+  }
+
+  @Test
   void theRateIsKept() {
     SnapshotConfig fast = SnapshotPair.small();
     SnapshotPair pair = pair(new SnapshotConfig(fast.tableBytesMax(), fast.sliceBytes(), fast.chunkBytes(), 0, 200,

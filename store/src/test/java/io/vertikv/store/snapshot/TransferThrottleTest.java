@@ -57,6 +57,16 @@ class TransferThrottleTest {
   }
 
   @Test
+  void clientsThatComeDuringATransferAreProtectedToo() {
+    seconds(5, true, 0);
+    assertEquals(0.125, throttle.share());
+    seconds(15, true, 0);
+    assertEquals(1, throttle.share());
+    seconds(3, true, 50);
+    assertEquals(0.125, throttle.share());
+  }
+
+  @Test
   void aSlowLoadThatHasEndedIsNotTheUsualOne() {
     seconds(100, false, COMMITS);
     seconds(5, false, 0);

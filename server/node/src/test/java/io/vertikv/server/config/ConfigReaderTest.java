@@ -201,10 +201,10 @@ class ConfigReaderTest {
   void autoFollowsTheMachine() {
     NodeConfig large = ConfigReader.read(ConfigSources.NONE, MACHINE).node();
     assertEquals(4, large.server().eventLoops());
-    assertEquals(new MemoryConfig(4 * GIB, 64L << 20, GIB, 814L << 20, GIB, 45L << 20, GIB / 4), large.memory());
+    assertEquals(new MemoryConfig(4 * GIB, 64L << 20, 2 * GIB, 814L << 20, GIB, 45L << 20, GIB / 4), large.memory());
     NodeConfig small = ConfigReader.read(ConfigSources.NONE, new Machine(1, GIB / 2, GIB / 8)).node();
     assertEquals(1, small.server().eventLoops());
-    assertEquals(new MemoryConfig(GIB / 8, GIB / 32, GIB / 32, 18L << 20, GIB / 32, 1 << 20, 8 << 20), small.memory());
+    assertEquals(new MemoryConfig(GIB / 8, GIB / 32, GIB / 16, 18L << 20, GIB / 32, 1 << 20, 8 << 20), small.memory());
   }
 
   @Test

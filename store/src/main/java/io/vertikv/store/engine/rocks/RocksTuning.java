@@ -59,8 +59,10 @@ final class RocksTuning {
 
   /** About once a second, while the disk has room. */
   void look(TableList tables, long freeBytes) throws RocksDBException {
-    long memtable = steady(choice.memtableBytes, Math.max(memtableBytes(config, tables.sums().dataBytes(), freeBytes),
-        blobMemtableBytes(config, tables.sums(), freeBytes)));
+    long wanted = Math.max(memtableBytes(config, tables.sums().dataBytes(), freeBytes),
+        blobMemtableBytes(config, tables.sums(), freeBytes));
+    // The reserve on a full disk is made for the configured size.
+    long memtable = wanted == config.memtableBytes() ? wanted : steady(choice.memtableBytes, wanted);
     boolean blobs = choice.blobs || wantsBlobs(tables.sums());
     if (blobs && !choice.blobs) LOG.info("the tables have outgrown the cache: large values go to blob files");
     take(new Choice(memtable, steady(choice.levelBytes, levelBytes(memtable, tables.sums())), blobs,
@@ -81,14 +83,17 @@ final class RocksTuning {
     return bounded(dataBytes / MEMTABLES_IN_DATA, config, freeBytes);
   }
 
-  static long blobMemtableBytes(RocksConfig config, TableList.Sums sums, long freeBytes) {
+  private static long blobMemtableBytes(RocksConfig config, TableList.Sums sums, long freeBytes) {
     long grown = BLOB_MEMTABLE_FACTOR * config.memtableBytes();
     boolean mostlyBlobs = sums.blobBytes() > BLOB_MEMTABLE_FACTOR * sums.tableBytes();
     return bounded(mostlyBlobs && sums.dataBytes() >= MEMTABLES_IN_BLOBS * grown ? grown : 0, config, freeBytes);
   }
 
   private static long bounded(long memtableBytes, RocksConfig config, long freeBytes) {
-    long most = Math.min(config.growth().memtablesBytesMax() / 2, freeBytes / MEMTABLES_IN_FREE_SPACE);
+    // While flushes lag, the full memtables and the open one must still fit into the cache.
+    long inMemory = Math.min(config.growth().memtablesBytesMax() / 2,
+        config.cacheBytes() / (WritePacer.MEMTABLES_SLOWEST + 1));
+    long most = Math.min(inMemory, freeBytes / MEMTABLES_IN_FREE_SPACE);
     return Math.max(config.memtableBytes(), Math.min(memtableBytes, most));
   }
 

@@ -36,7 +36,7 @@ public final class CatchUpReports implements RequestDispatcher.RequestHandler {
   /** The rate is that of so many seconds, which may see only one large snapshot. */
   private static final int RATE_SECONDS = 30;
   /** A gain of less than this part of an average snapshot gives no estimate. */
-  private static final int SNAPSHOT_PART = 8;
+  private static final int SNAPSHOT_PART = 16;
   private static final int LOG_SECONDS = 10;
   /** A shorter lag is common after an election or a split, and is not logged. */
   private static final int FIRST_LOG_SECOND = 3;

@@ -6,7 +6,9 @@ final class CompactionWaits {
 
   /** Also waits for the compactions that the running ones, or a flush, make due. Compactions must be on. */
   static void untilNoneIsDue(RocksEngine engine) {
-    do engine.awaitCompactions();
-    while (engine.stats().pendingCompactionBytes() > 0);
+    do {
+      if (Thread.currentThread().isInterrupted()) throw new AssertionError("the compactions have not ended");
+      engine.awaitCompactions();
+    } while (engine.stats().pendingCompactionBytes() > 0);
   }
 }

@@ -18,7 +18,7 @@ class RocksConfigTest {
 
   @Test
   void theDefaultsArePinned() {
-    assertEquals(new RocksConfig(256 * MIB, 64 * MIB, 32 * MIB, 4096, 10, 32 * MIB, 2, 1000),
+    assertEquals(new RocksConfig(256 * MIB, 64 * MIB, 32 * MIB, 4096, 12, 32 * MIB, 2, 1000),
         RocksConfig.defaults(256 * MIB));
   }
 

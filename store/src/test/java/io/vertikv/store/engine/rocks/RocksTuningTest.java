@@ -21,7 +21,7 @@ class RocksTuningTest {
   private static final long MIB = 1 << 20;
   private static final long GIB = 1 << 30;
   private static final long PLENTY = Long.MAX_VALUE;
-  private static final RocksConfig CONFIG = new RocksConfig(64 * MIB, MIB, MIB / 2, 4096, 10, MIB, 2, 200, 0, 1,
+  private static final RocksConfig CONFIG = new RocksConfig(96 * MIB, MIB, MIB / 2, 4096, 10, MIB, 2, 200, 0, 1,
       new RocksConfig.Growth(32 * MIB, 0, 0));
 
   @TempDir
@@ -59,6 +59,13 @@ class RocksTuningTest {
       assertEquals(MIB / 2, memtableBytes(bare));
       assertEquals(List.of(8 * MIB, 32 * MIB, 4 * MIB, MIB), limits);
     }
+  }
+
+  @Test
+  void sixMemtablesFitIntoTheCache() {
+    RocksConfig tight = new RocksConfig(60 * MIB, MIB, MIB / 2, 4096, 10, MIB, 2, 200, 0, 1,
+        new RocksConfig.Growth(30 * MIB, 0, 0));
+    assertEquals(10 * MIB, RocksTuning.memtableBytes(tight, 2048 * GIB, PLENTY));
   }
 
   private static TableList dataInBlobs(long bytes) {
