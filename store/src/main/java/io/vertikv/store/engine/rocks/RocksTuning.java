@@ -21,7 +21,7 @@ final class RocksTuning {
   /** With smaller rows on average, blob files save little, and sampling the tables costs more. */
   private static final int ROW_BYTES_FOR_BLOBS = 256;
   /** The first level below level 0 takes so many of level 0's compactions. */
-  private static final int BASE_LEVEL_FACTOR = 4;
+  private static final int BASE_LEVEL_FACTOR = 6;
   private static final long LEVEL_BYTES_MIN = 8 << 20;
   /**
    * A memtable of large values has few keys, and becomes a small table. The write of a new key searches each table of level 0, so fewer
