@@ -143,7 +143,7 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     switch (answer) {
       case SnapshotAnswer.Expect expect -> expected(expect, request);
       case SnapshotAnswer.Complete() -> end(new SendOutcome.Sent(manifest.id()));
-      case SnapshotAnswer.Busy() -> again("store " + task.toStore() + " is busy", 
+      case SnapshotAnswer.Busy() -> again("store " + task.toStore() + " is busy",
           Math.max(BUSY_PATIENCE_FACTOR * exportNanos, BUSY_NANOS_PER_BYTE * manifest.bytes()));
       case SnapshotAnswer.Unknown() -> again("store " + task.toStore() + " has forgotten the transfer");
       case SnapshotAnswer.Refused refused -> failed("refused: " + refused.reason());

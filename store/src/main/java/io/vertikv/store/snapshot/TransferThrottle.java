@@ -75,7 +75,8 @@ public final class TransferThrottle {
     if (usual == NO_CLIENTS) share = transferring && slowBucket(second) != NO_CLIENTS ? shareMin : 1;
     else if (transferring) share = Math.clamp(share * Math.pow(STEP, steps(second, usual + 1)), shareMin, 1);
     // The next transfer begins slowly, because its first second would otherwise delay clients before anything is measured.
-    else share = Math.min(1, 2 * shareMin);
+    else
+      share = Math.min(1, 2 * shareMin);
   }
 
   /** The bucket of the 99th percentile. */

@@ -35,7 +35,8 @@ class LogReclaimerTest {
 
   private GroupLog group(long id, long segment, int entries) {
     GroupLog group = new GroupLog(id, segments);
-    for (long i = 0; i < entries; i++) group.index().add(1, Segment.place(segment, i * RecordKind.ENTRY_BYTES), 0, null);
+    for (long i = 0; i < entries; i++)
+      group.index().add(1, Segment.place(segment, i * RecordKind.ENTRY_BYTES), 0, null);
     groups.put(id, group);
     return group;
   }

@@ -70,7 +70,8 @@ class BoundCommandTest {
     Args args = Args.of(0, Bytes.utf8("DEL").array(), Bytes.utf8("a").array());
     del.checkRole(withoutKeys(false, settingsMayBeStale), args);
     Tx overSeveral = withoutKeys(true, settingsMayBeStale);
-    assertEquals(Errors.REPLICA.text(), assertThrows(CommandError.class, () -> del.checkRole(overSeveral, args)).text());
+    assertEquals(Errors.REPLICA.text(),
+        assertThrows(CommandError.class, () -> del.checkRole(overSeveral, args)).text());
   }
 
   /** A command with the properties of two kinds would be dispatched as only one of them. */

@@ -21,13 +21,15 @@ import java.util.random.RandomGenerator;
  */
 public record NodePorts(StoreMembership member, ClusterVersion version, StoreStorage storage, StoreLinks links,
     SnapshotTransfer.Factory snapshots, Supplier<RandomGenerator> secureRandom, Supplier<RandomGenerator> fastRandom,
-    Consumer<RuntimeException> fatal, Function<Loop, RegionTimings> timings, TransferThrottle throttle, CoreConfig config,
+    Consumer<RuntimeException> fatal, Function<Loop, RegionTimings> timings, TransferThrottle throttle,
+    CoreConfig config,
     CoreProbe probe) {
 
   long store() { return member.store(); }
 
   NodePorts with(StoreLinks others) {
-    return new NodePorts(member, version, storage, others, snapshots, secureRandom, fastRandom, fatal, timings, throttle,
+    return new NodePorts(member, version, storage, others, snapshots, secureRandom, fastRandom, fatal, timings,
+        throttle,
         config, probe);
   }
 }

@@ -335,7 +335,7 @@ public final class StoreService implements Service {
   public StoreReadings readings() {
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
-        disk.writer().queueBytes(), disk.logBytes(), 
+        disk.writer().queueBytes(), disk.logBytes(),
         disk.retention(core.catchUp(), core.store().ports().throttle().share()), disk.syncs(),
         gauges.forgottenVersions(), host.mergeCounters(),
         wire.counters(),

@@ -103,7 +103,8 @@ class RocksTuningTest {
       bare.parts.flush();
       int rows = 3000;
       for (int row = 0; row < rows; row++) bare.put(Family.WRITE, row, 1000);
-      long held = bare.parts.db.getLongProperty(bare.parts.handle(Family.WRITE), "rocksdb.num-entries-active-mem-table");
+      long held = bare.parts.db.getLongProperty(bare.parts.handle(Family.WRITE),
+          "rocksdb.num-entries-active-mem-table");
       assertEquals(raised, held == rows, held + " rows");
     }
   }

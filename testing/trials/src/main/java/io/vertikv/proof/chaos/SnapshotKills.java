@@ -103,7 +103,8 @@ final class SnapshotKills {
   private void awaitService() throws InterruptedException {
     long goal = stage.meter().acknowledged() + REQUESTS_PER_ROUND;
     if (!Poll.until(RECOVERY, LOOK_MILLIS, () -> stage.meter().acknowledged() >= goal))
-      throw new ChaosFailed("fewer than " + REQUESTS_PER_ROUND + " requests were acknowledged in the minute after a restart");
+      throw new ChaosFailed(
+          "fewer than " + REQUESTS_PER_ROUND + " requests were acknowledged in the minute after a restart");
   }
 
   private void moveReplicas() throws IOException, InterruptedException {

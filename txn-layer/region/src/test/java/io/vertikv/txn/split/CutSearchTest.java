@@ -22,7 +22,9 @@ class CutSearchTest {
     public byte[] endOf(byte[] start) { return KeyRange.successorOfPrefix(start); }
 
     @Override
-    public byte[] record(byte[] start, byte[] name) { throw new AssertionError("the search for a cut needs no record"); }
+    public byte[] record(byte[] start, byte[] name) {
+      throw new AssertionError("the search for a cut needs no record");
+    }
 
     @Override
     public KeyRange walkable() { return KeyRange.ALL; }

@@ -145,8 +145,9 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
     Predicate<RegionEpoch> needsWhole = epoch -> withTables
         || compared.needsWhole(job.region, epoch, place.home.wallMillis());
     if (leader == null) finish(CheckResult.notChecked("it has left store " + place.store));
-    else new RegionComparison(place.home, this::ask, leader, withTables, needsWhole, () -> suspicions++, this::finish)
-        .start();
+    else
+      new RegionComparison(place.home, this::ask, leader, withTables, needsWhole, () -> suspicions++, this::finish)
+          .start();
   }
 
   private void finish(CheckResult result) {

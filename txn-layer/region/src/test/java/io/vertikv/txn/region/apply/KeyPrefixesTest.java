@@ -47,7 +47,8 @@ class KeyPrefixesTest {
     for (long id = 0x10000; id < 0x20000; id++) set = set.with(Span.whole(row(id)));
     assertEquals(List.of(new KeyRange(row(0x10001), Arrays.copyOf(row(0x20000), 7))),
         set.within(new KeyRange(row(0x10001), row(0x30000))));
-    assertEquals(List.of(new KeyRange(row(0x10001), row(0x10005))), set.within(new KeyRange(row(0x10001), row(0x10005))));
+    assertEquals(List.of(new KeyRange(row(0x10001), row(0x10005))),
+        set.within(new KeyRange(row(0x10001), row(0x10005))));
     assertEquals(List.of(), set.within(new KeyRange(row(0), row(0xFFFF))));
   }
 

@@ -217,7 +217,8 @@ class WrittenKeysCheckTest {
     replicas.loop.elapse(100);
     List<CheckAnswer> answers = new ArrayList<>();
     for (CheckedKeys keys : List.of(new CheckedKeys(KeyPrefixes.NONE, KeyPrefixes.NONE), CheckedKeys.ALL)) {
-      atLeader().asked(leader.store, new CheckRequest.Read(TestReplicas.REGION, leader.store, index, false, keys).encode(),
+      atLeader().asked(leader.store,
+          new CheckRequest.Read(TestReplicas.REGION, leader.store, index, false, keys).encode(),
           answer -> answers.add(CheckAnswer.decode(answer)));
       replicas.loop.elapse(100);
     }
