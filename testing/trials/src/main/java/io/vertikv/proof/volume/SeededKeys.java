@@ -32,7 +32,7 @@ record SeededKeys(long seed, long valueSeed, String prefix, boolean mixed) {
     return new SeededKeys(seed, "{06S}", false);
   }
 
-  /** The same names with other values. */
+  /** Keys with these names and other values. */
   SeededKeys withValues(long otherSeed) {
     return new SeededKeys(seed, otherSeed, prefix, mixed);
   }
