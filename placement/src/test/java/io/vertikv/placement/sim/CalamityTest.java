@@ -50,8 +50,7 @@ class CalamityTest {
         case 1 -> cluster.apply(new ClusterCommand.DrainStore(store, cluster.random.nextBoolean()));
         case 2 -> cluster.slowScore(store, cluster.random.nextBoolean() ? 90 : 1);
         case 3 -> cluster.regions().forEach(region -> {
-          if (cluster.random.nextInt(20) == 0)
-            cluster.resize(region, cluster.random.nextLong(400 * SimulatedCluster.MIB));
+          if (cluster.random.nextInt(20) == 0) cluster.resize(region, anySize(cluster));
         });
         case 4 -> cluster.regions().forEach(region -> {
           region.readPerSecond = cluster.random.nextInt(20) == 0 ? 100 * SimulatedCluster.MIB : 0;
@@ -67,6 +66,11 @@ class CalamityTest {
       cluster.run((1 + cluster.random.nextInt(180)) * 1_000L);
     }
     if (dead != 0) cluster.revive(dead);
+  }
+
+  /** Every third size is small enough for a merge. An even spread would leave some seeds without one. */
+  private static long anySize(SimulatedCluster cluster) {
+    return cluster.random.nextLong((cluster.random.nextInt(3) == 0 ? 20 : 400) * SimulatedCluster.MIB);
   }
 
   /** Only while no region has a replica that lags or is missing: who dies then is to blame for what is lost. */
@@ -127,6 +131,7 @@ class CalamityTest {
     assertEquals(one.heartbeats, two.heartbeats);
     assertEquals(one.adds + " " + one.transfers + " " + one.splits + " " + one.merges + " " + one.lastOrderMillis,
         two.adds + " " + two.transfers + " " + two.splits + " " + two.merges + " " + two.lastOrderMillis);
-    assertTrue(one.adds > 0 && one.transfers > 0 && one.splits > 0 && one.merges > 0);
+    assertTrue(one.adds > 0 && one.transfers > 0 && one.splits > 0 && one.merges > 0,
+        one.adds + " adds, " + one.transfers + " transfers, " + one.splits + " splits, " + one.merges + " merges");
   }
 }
