@@ -81,7 +81,17 @@ public enum Feature {
   /** A region's report says that it holds one key, and so cannot be split. */
   ONE_KEY_REGIONS(24),
   /** Stores record which state of a region was compared, and a background comparison reads no table files. */
-  CHECKS_OF_CHANGES(24);
+  CHECKS_OF_CHANGES(24),
+  /** The retention leases are one record of the placement group, and an entry says what it keeps for them. */
+  LEASE_RECORD(25),
+  /** A store answers for the changes of all regions that it leads, with one resolved timestamp. */
+  STORE_FEEDS(25),
+  /** One entry adds a table file of sorted rows to a region. */
+  TABLE_ENTRIES(25),
+  /** The nodes run backups and restores as jobs, which the cluster keeps in its records. */
+  JOBS(25),
+  /** The commands of another server's commits run at the leaders of their keys. */
+  PARALLEL_REPLAY(25);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
