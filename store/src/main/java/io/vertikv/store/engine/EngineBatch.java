@@ -52,6 +52,10 @@ public final class EngineBatch {
   private static final int KEPT_BYTES_MAX = 12 << 20;
   /** A larger batch holds one large entry, which is in memory twice already. */
   private static final int COPIED_BYTES_MAX = 16 << 20;
+  /** A copy of a smaller batch costs little. */
+  private static final int PADDED_BYTES_MIN = 256 << 10;
+  /** RocksDB copies the padding too, so it may be only so many times as long as the changes. */
+  private static final int PADDING_FACTOR_MAX = 8;
   private static final byte LOG_DATA = 0x03;
   private static final int VARINT_BYTES_MAX = 5;
   private static final int PADDING_BYTES_MIN = 1 + VARINT_BYTES_MAX;
@@ -162,14 +166,23 @@ public final class EngineBatch {
 
   /** RocksDB's serialized form; valid until the batch changes. */
   public byte[] toByteArray() {
-    U32_LE.set(records.buffer(), COUNT_AT, count);
-    return records.finish();
+    return counted().finish();
   }
 
   /** RocksDB's serialized form in the first {@link #sizeBytes} bytes, without a copy; valid until the batch changes. */
   public byte[] buffer() {
+    return counted().buffer();
+  }
+
+  /** The records, with their present count in the header. */
+  private ByteWriter counted() {
     U32_LE.set(records.buffer(), COUNT_AT, count);
-    return records.buffer();
+    return records;
+  }
+
+  /** True if the batch is too large to be copied on the heap or in one step. */
+  public boolean isHuge() {
+    return sizeBytes() > COPIED_BYTES_MAX;
   }
 
   /**
@@ -177,9 +190,9 @@ public final class EngineBatch {
    * log data, which RocksDB skips.
    */
   public byte[] serialized() {
+    if (!isPadded()) return toByteArray();
     byte[] buffer = buffer();
     int at = records.length();
-    if (!isPadded(at)) return toByteArray();
     int unused = buffer.length - at - PADDING_BYTES_MIN;
     buffer[at++] = LOG_DATA;
     for (int i = 0; i < VARINT_BYTES_MAX; i++)
@@ -195,7 +208,7 @@ public final class EngineBatch {
 
   /** @param sorted is cleared, and may be the result. Its buffer is used again, since large arrays start cycles of the collector. */
   public EngineBatch sorted(EngineBatch sorted) {
-    if (count < 2 || count > FamilyChanges.CHANGES_MAX || sizeBytes() > COPIED_BYTES_MAX) return this;
+    if (count < 2 || count > FamilyChanges.CHANGES_MAX || isHuge()) return this;
     byte[] bytes = records.buffer();
     FamilyChanges[] families = new FamilyChanges[FAMILIES];
     ByteReader in = new ByteReader(bytes, HEADER_BYTES, records.length() - HEADER_BYTES);
@@ -220,14 +233,15 @@ public final class EngineBatch {
   }
 
   private void clearFor(int bytes) {
-    if (records.buffer().length < bytes) records = new ByteWriter(bytes + bytes / 4);
+    if (records.buffer().length < bytes + PADDING_BYTES_MIN) records = new ByteWriter(bytes + bytes / 4);
     records.clear();
     records.u64(0).u32(0);
     count = 0;
   }
 
-  private boolean isPadded(int bytes) {
-    return bytes > COPIED_BYTES_MAX && records.buffer().length - bytes >= PADDING_BYTES_MIN;
+  private boolean isPadded() {
+    int unused = records.buffer().length - sizeBytes() - PADDING_BYTES_MIN;
+    return unused >= 0 && (isHuge() || (sizeBytes() >= PADDED_BYTES_MIN && unused / PADDING_FACTOR_MAX <= sizeBytes()));
   }
 
   /** Shows every change, in order. */

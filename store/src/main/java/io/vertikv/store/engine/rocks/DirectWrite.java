@@ -13,13 +13,11 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Writes a batch through the C API, which copies the batch once. The Java API copies a whole array three times, which costs a load of
- * large values a twentieth of its CPU. Only if {@link RocksC#AVAILABLE}.
+ * large values about 3 % of its CPU. Only if {@link RocksC#AVAILABLE}.
  */
 final class DirectWrite {
   /** The copies of a smaller batch cost little, and a node that has only such batches never links the functions. */
   static final int BYTES_MIN = 64 << 10;
-  /** The collector cannot begin while the batch is copied from the heap. */
-  static final int BYTES_MAX = 16 << 20;
 
   /** Public for the proxy that implements it. */
   public interface CreateBatch {
@@ -35,8 +33,7 @@ final class DirectWrite {
       FunctionDescriptor.of(JAVA_LONG, ADDRESS, JAVA_LONG), Linker.Option.critical(true));
   private static final Write WRITE = RocksC.typed(Write.class, "rocksdb_write",
       FunctionDescriptor.ofVoid(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
-  private static final MemoryGet.Free DESTROY = RocksC.typed(MemoryGet.Free.class, "rocksdb_writebatch_destroy",
-      FunctionDescriptor.ofVoid(JAVA_LONG));
+  private static final RocksC.Free DESTROY = RocksC.freeing("rocksdb_writebatch_destroy");
 
   private DirectWrite() {}
 
@@ -50,7 +47,7 @@ final class DirectWrite {
       MemorySegment error = arena.allocate(JAVA_LONG);
       WRITE.call(RocksC.database(db, arena).address(), withoutLog.getNativeHandle(), copy, error.address());
       long text = error.get(JAVA_LONG, 0);
-      if (text != 0) MemoryGet.FREE.call(text);
+      if (text != 0) RocksC.FREE.call(text);
       return text == 0;
     } finally {
       DESTROY.call(copy);

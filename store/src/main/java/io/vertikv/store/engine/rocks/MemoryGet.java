@@ -38,15 +38,9 @@ final class MemoryGet {
         long found, long error);
   }
 
-  /** Public for the proxy that implements it. */
-  public interface Free {
-    void call(long address);
-  }
-
   private static final GetIntoBuffer GET = RocksC.typed(GetIntoBuffer.class, "rocksdb_get_into_buffer_cf",
       FunctionDescriptor.of(JAVA_BYTE, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG,
           JAVA_LONG, JAVA_LONG, JAVA_LONG));
-  static final Free FREE = RocksC.typed(Free.class, "rocksdb_free", FunctionDescriptor.ofVoid(JAVA_LONG));
   private static final ThreadLocal<MemorySegment> BUFFER = ThreadLocal
       .withInitial(() -> Arena.ofAuto().allocate(VALUE + VALUE_BYTES_MAX, Long.BYTES));
 
@@ -81,7 +75,7 @@ final class MemoryGet {
     MemorySegment text = MemorySegment.ofAddress(error).reinterpret(INCOMPLETE.length());
     int same = 0;
     while (same < INCOMPLETE.length() && text.get(JAVA_BYTE, same) == INCOMPLETE.charAt(same)) same++;
-    FREE.call(error);
+    RocksC.FREE.call(error);
     return same == INCOMPLETE.length();
   }
 }

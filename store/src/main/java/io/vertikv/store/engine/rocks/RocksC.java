@@ -27,7 +27,17 @@ final class RocksC {
     Object call(Object... arguments);
   }
 
+  /** A function that releases what RocksDB has allocated. Public for the proxy that implements it. */
+  public interface Free {
+    void call(long address);
+  }
+
+  /** Releases a text, such as that of an error. Null unless {@link #AVAILABLE}. */
+  static final Free FREE = AVAILABLE ? freeing("rocksdb_free") : null;
+
   private RocksC() {}
+
+  static Free freeing(String symbol) { return typed(Free.class, symbol, FunctionDescriptor.ofVoid(JAVA_LONG)); }
 
   /** Looking a function up takes milliseconds, so keep one that is called often. */
   static Function function(String name, FunctionDescriptor type) {

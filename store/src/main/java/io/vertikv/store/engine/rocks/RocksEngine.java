@@ -140,8 +140,9 @@ public final class RocksEngine implements Engine {
     });
   }
 
+  /** A huge batch is left to the Java API, because the collector cannot begin while the C API copies a batch from the heap. */
   private static boolean isWorthDirectWrite(EngineBatch batch) {
-    return RocksC.AVAILABLE && batch.sizeBytes() >= DirectWrite.BYTES_MIN && batch.sizeBytes() <= DirectWrite.BYTES_MAX;
+    return RocksC.AVAILABLE && batch.sizeBytes() >= DirectWrite.BYTES_MIN && !batch.isHuge();
   }
 
   @Override

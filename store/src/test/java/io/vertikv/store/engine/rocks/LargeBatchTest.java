@@ -38,6 +38,19 @@ class LargeBatchTest {
     }
   }
 
+  /** A durable write takes the Java API, as all writes do where the C API is missing. */
+  @Test
+  void theJavaApiTakesABatchOfSomeMegabytesWithoutACopy(@TempDir Path folder) {
+    EngineBatch sorted = rows(3).sorted();
+    assertSame(sorted.buffer(), sorted.serialized());
+    try (RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN),
+        HealthListener.DEAF)) {
+      engine.writeDurably(sorted);
+      for (int row = 1; row <= 3; row++)
+        assertArrayEquals(value(row), engine.get(Family.WRITE, new byte[]{(byte) row}, ReadTier.DISK));
+    }
+  }
+
   /** What an earlier batch has left in the buffer is not written. */
   @Test
   void sortedBatchesOfSimilarSizeShareOneBuffer(@TempDir Path folder) {
