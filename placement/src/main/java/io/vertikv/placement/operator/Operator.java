@@ -7,6 +7,7 @@ import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.snapshot.TransferThrottle;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,8 +20,6 @@ import java.util.List;
  * the second it ends.
  */
 public final class Operator {
-  private static final long TRANSFER_BYTES_PER_MILLI_MIN = 1 << 10;
-
   private final long id;
   private final Proposal proposal;
   private final List<Step> steps;
@@ -188,7 +187,7 @@ public final class Operator {
 
   /** The new replica's snapshot may be under way. Stores do not tell whose they transfer, so the region's size bounds the time. */
   void transfers(long now) {
-    transferMillis = Math.min(now - stepMillis, weight.bytes() / TRANSFER_BYTES_PER_MILLI_MIN);
+    transferMillis = Math.min(now - stepMillis, weight.bytes() / TransferThrottle.BYTES_PER_MILLI_MIN);
   }
 
   /** How long the operator has run, without the transfers of snapshots. */

@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
  * <p>Any thread, except {@link #secondPassed}.
  */
 public final class TransferThrottle {
-  public static final int SLOWDOWN_MAX = 64;
+  /** The limit of {@code snapshot.slowdown-max}. It is a constant, because the time limits of other nodes rest on it. */
+  public static final int SLOWDOWN_MAX = 8;
+  /** The time limits of transfers assume this lowest rate: 8 MB/s, which one snapshot gets with the default settings, fully throttled. */
+  public static final long BYTES_PER_MILLI_MIN = (8 << 10) / SLOWDOWN_MAX;
   /** Two for each doubling of the time, from a microsecond to a minute. */
   private static final int BUCKETS = 52;
   private static final double SLOWEST_SHARE = 0.01;

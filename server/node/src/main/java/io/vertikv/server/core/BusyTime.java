@@ -1,7 +1,6 @@
 package io.vertikv.server.core;
 
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.txn.region.RegionTimings;
 import java.util.function.LongSupplier;
 
@@ -17,7 +16,6 @@ final class BusyTime implements RegionTimings {
   private final Loop loop;
   private final LongSupplier busyNanos;
   private final RegionTimings timings;
-  private final TransferThrottle throttle;
   private boolean started;
   private long lastNanos;
   private long lastBusyNanos;
@@ -27,8 +25,7 @@ final class BusyTime implements RegionTimings {
   private volatile double share;
 
   /** @param timings gets all calls too */
-  BusyTime(Loop loop, LongSupplier busyNanos, RegionTimings timings, TransferThrottle throttle) {
-    this.throttle = throttle;
+  BusyTime(Loop loop, LongSupplier busyNanos, RegionTimings timings) {
     this.loop = loop;
     this.busyNanos = busyNanos;
     this.timings = timings;
@@ -42,7 +39,6 @@ final class BusyTime implements RegionTimings {
 
   @Override
   public void committed(int operations, long proposeNanos, long commitNanos) {
-    throttle.committed(commitNanos);
     timings.committed(operations, proposeNanos, commitNanos);
   }
 

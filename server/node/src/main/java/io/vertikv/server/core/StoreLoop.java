@@ -118,7 +118,7 @@ public final class StoreLoop {
     newPeers = new NewPeers(new NewPeers.Environment(loop, transport, groups), host::known, this::createPeer);
     garbage = new GarbagePasses(loop, host);
     merged = new MergedReplicas(loop, host, questions, absorber, destroyer);
-    busyTime = new BusyTime(loop, () -> ports.links().busyNanos(loop), ports.timings().apply(loop), ports.throttle());
+    busyTime = new BusyTime(loop, () -> ports.links().busyNanos(loop), ThrottleFeed.timingsOf(ports, loop));
     handle(RequestKind.SNAPSHOT, snapshots);
     handle(RequestKind.DEPARTURE, notices);
   }

@@ -6,7 +6,6 @@ import io.vertikv.store.group.catchup.CatchUpProgress;
  * What this store's log keeps for replicas that are behind, and what this store lacks itself.
  *
  * @param abandonments how often entries were cut that a replica may have lacked
- * @param transferShare of their configured rates that snapshots and the catching up of other stores may use
  */
 public record RetentionReadings(long fileBytes, long fileBytesMax, long retainedBytes, long abandonments,
-    CatchUpProgress catchUp, double transferShare) {}
+    CatchUpProgress catchUp) {}

@@ -230,7 +230,7 @@ public final class ServerMetrics implements MultiCollector {
       gauge("vertikv_catch_up_seconds", "Estimated time until it has caught up; -1: unknown.",
           now -> now.store().retention().catchUp().secondsLeft()),
       gauge("vertikv_transfer_rate_share", "Share of their rates that snapshots and catching up may use.",
-          now -> now.store().retention().transferShare()));
+          now -> now.store().transferShare()));
 
   private static final List<MetricFamily<?>> ENGINE = List.of(
       gauge("vertikv_engine_memtable_bytes", "RocksDB's memtables.", now -> now.store().engine().memtableBytes()),

@@ -15,11 +15,15 @@ import io.vertikv.txn.region.merge.MergeCounters;
 import java.util.List;
 import java.util.Optional;
 
-/** What a store has to tell metrics at one moment; what lies on its loop, as of a second ago. */
+/**
+ * What a store has to tell metrics at one moment; what lies on its loop, as of a second ago.
+ *
+ * @param transferShare of their configured rates that snapshots and the catching up of other stores may use
+ */
 public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine, LogWriter.Counters log,
     long logQueueBytes,
-    long logLiveBytes, RetentionReadings retention, Durations syncs, long garbageForgotten, MergeCounters merges,
-    RpcCounters wire,
+    long logLiveBytes, RetentionReadings retention, double transferShare, Durations syncs, long garbageForgotten,
+    MergeCounters merges, RpcCounters wire,
     TransactionCounters transactions, long safePointLagMillis, HistoryDemands.Readings history,
     ClusterVersion version, long id, OfDisk disk,
     Optional<PlacementReadings> placement, StoreConditions conditions, HealthReadings health) {

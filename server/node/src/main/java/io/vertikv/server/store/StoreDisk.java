@@ -315,9 +315,9 @@ public final class StoreDisk implements StoreStorage {
   }
 
   /** Any thread. */
-  RetentionReadings retention(CatchUpProgress catchUp, double transferShare) {
+  RetentionReadings retention(CatchUpProgress catchUp) {
     return new RetentionReadings(log.usage().fileBytes(), logBounds().fileBytes(), keeper.retainedBytes(),
-        keeper.abandonments(), catchUp, transferShare);
+        keeper.abandonments(), catchUp);
   }
 
   @Override

@@ -336,7 +336,7 @@ public final class StoreService implements Service {
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
         disk.writer().queueBytes(), disk.logBytes(),
-        disk.retention(core.catchUp(), core.store().ports().throttle().share()), disk.syncs(),
+        disk.retention(core.catchUp()), core.store().ports().throttle().share(), disk.syncs(),
         gauges.forgottenVersions(), host.mergeCounters(),
         wire.counters(),
         core.routing().counters(), host.holds().lagMillis(loop.wallMillis()), core.history().readings(),

@@ -118,12 +118,20 @@ public final class SimStore {
     probe = new SimProbe(this, cluster);
     core = new NodeCore(new NodePorts(membership(), cluster.programs().version(id()), storage, new Links(),
         transfers, node::frontRandom, () -> random, SimStore::stop,
-        at -> RegionTimings.NONE, new TransferThrottle(1), config(), probe));
+        at -> RegionTimings.NONE, new TransferThrottle(slowdownMax()), config(), probe));
     placement = core.placement() == null ? null : new SimPlacement(this, cluster, core);
     core.loops().all().forEach(each -> each.observeWith(cluster.costs()));
     if (front != null) front.open(core, probe.waits());
     if (placement != null || core.store().host().count() > 0) loop.execute(core::start);
     background.schedule(SECOND_MILLIS, this::everySecond);
+  }
+
+  /**
+   * The throttle acts where catching up has a rate, that is in runs with long absences. The number of loops is drawn at each start, so
+   * throttled stores meet others without a further draw.
+   */
+  private int slowdownMax() {
+    return loops.size() % 2 == 0 ? 2 : 1;
   }
 
   private SimLoop newLoop(RandomGenerator random) {
