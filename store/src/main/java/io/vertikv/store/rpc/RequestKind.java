@@ -45,6 +45,8 @@ public enum RequestKind {
   CLIENT_PAUSE(33),
   /** The sums of the counters of the regions that a store leads. */
   COUNTERS(40),
+  /** The oldest lock of TiKV's transactions in the regions that a store leads. */
+  OLDEST_LOCKS(64),
   /** Operations for many regions that a store leads. */
   OPERATION_BATCH(41),
   /** Keys of many regions that a store leads, read without the regions' queues. */

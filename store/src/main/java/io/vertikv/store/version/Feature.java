@@ -82,6 +82,8 @@ public enum Feature {
   ONE_KEY_REGIONS(24),
   /** Stores record which state of a region was compared, and a background comparison reads no table files. */
   CHECKS_OF_CHANGES(24),
+  /** A store reports the oldest lock of TiKV's transactions in the regions that it leads, for the resolved timestamp. */
+  OLDEST_LOCKS(25),
   /** The retention leases are one record of the placement group, and an entry says what it keeps for them. */
   LEASE_RECORD(25),
   /** A store answers for the changes of all regions that it leads, with one resolved timestamp. */

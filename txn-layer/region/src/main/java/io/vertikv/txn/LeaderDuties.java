@@ -66,6 +66,12 @@ public interface LeaderDuties {
    */
   long readTs();
 
+  /**
+   * A timestamp that the oracle had issued before the operation ran, which need not be true of {@link #readTs}. No leader of these keys has
+   * reported its locks for a later one without seeing this operation's writes.
+   */
+  long issuedTs();
+
   /** Such a key space may lack versions below this timestamp. It is stored with the region, and never falls for any key. */
   long safePoint();
 

@@ -39,6 +39,7 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   private final List<Runnable> undo = new ArrayList<>();
   private final RandomGenerator random = new Random(42);
   private long readTs;
+  private long issuedTs;
   private long safePoint;
   private long nowMillis = 1_700_000_000_000L;
   private long uniqueId = 1000;
@@ -598,6 +599,14 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
 
   @Override
   public long readTs() { return readTs; }
+
+  public void noteIssued(long ts) {
+    issuedTs = Math.max(issuedTs, ts);
+    noteRead(ts);
+  }
+
+  @Override
+  public long issuedTs() { return issuedTs; }
 
   @Override
   public long safePoint() { return safePoint; }

@@ -10,6 +10,10 @@ import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.pushdown.LongPlanGate;
+import io.vertikv.tikv.resolved.OldestLockPasses;
+import io.vertikv.tikv.resolved.OldestLockServer;
+import io.vertikv.tikv.resolved.OldestLockSurvey;
+import io.vertikv.tikv.resolved.ResolvedTimestamp;
 import io.vertikv.tikv.service.TikvCalls;
 import io.vertikv.tikv.service.TikvMethods;
 import io.vertikv.txn.coordinate.Coordinator;
@@ -72,6 +76,7 @@ public final class StoreRouting {
   private final Map<Loop, QuietReadServer> quietReadServers = new ConcurrentHashMap<>();
   private final CounterServer counterServer;
   private final OperationBatchServer batchServer;
+  private final OldestLockSurvey lockSurvey;
   private final RemoteRoutes remote;
   private final RelayedLeaders relayedLeaders;
   private Runnable learned = () -> {};
@@ -84,6 +89,7 @@ public final class StoreRouting {
     ports = store.ports();
     Loop loop = ports.links().home();
     tikv = new TikvMethods(loop::nanoTime);
+    lockSurvey = openLockSurvey(loop);
     Transport transport = ports.links().transport(loop);
     replicas = new StoreReplicas(ports.store(), ports.version(), routes,
         (hosted, leader) -> ports.probe().localReplica(hosted,
@@ -137,6 +143,21 @@ public final class StoreRouting {
     return new TikvCalls(tikv, new RegionSender(new RegionSender.Environment(at, router(at), routes,
         new RouteLookup(at, ports.links().transport(at), this::others), told -> timestamp(at, told), ports.version(),
         this::lackingForTikv)), other -> other != ports.store() && servesClients.test(other));
+  }
+
+  /** Creates the source of the resolved timestamp for TiKV's clients on the sender's loop. */
+  public ResolvedTimestamp resolvedTimestamp(RegionSender sender) {
+    return new ResolvedTimestamp(sender, lockSurvey);
+  }
+
+  /** A store answers surveys also if it has no port for TiKV's clients, since it may lead their keys. */
+  private OldestLockSurvey openLockSurvey(Loop home) {
+    Transport transport = ports.links().transport(home);
+    OldestLockServer server = new OldestLockServer(ports.store(), home, transport,
+        loops.all().stream().map(each -> new OldestLockPasses(each.loop(), () -> HostedLeader.servingOn(each))).toList());
+    store.handle(RequestKind.OLDEST_LOCKS, server);
+    return new OldestLockSurvey(
+        new OldestLockSurvey.Environment(home, transport, routes, told -> timestamp(home, told), this::others, server));
   }
 
   /** The way from a loop to the sums of all stores. Call it on that loop. */

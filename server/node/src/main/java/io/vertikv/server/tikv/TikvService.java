@@ -94,7 +94,7 @@ final class TikvService implements Service {
     TikvCalls calls = core.routing().tikvCalls(loop, store -> cluster.view().serves(store));
     if (api == TikvApi.TXN && at.equals(context.loops().getFirst())) collect(calls.sender());
     if (setup != null) calls.sender().onMissingSetup(setup::refused);
-    PdService pd = new PdService(api, cluster, calls.sender());
+    PdService pd = new PdService(api, cluster, calls.sender(), core.routing().resolvedTimestamp(calls.sender()));
     GrpcPort port = new GrpcPort(new GrpcPort.Environment(loop, readings.budget(), guard, readings.newMeter()),
         new TikvRpcs(api, calls, cluster.view().cluster(), cluster.view().self()), pd.rpcs(), pd::page);
     HttpServerOptions options = new HttpServerOptions().setHost(config.listen().bind()).setPort(port());

@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Clients that move money, read all accounts now and in the past, hold snapshots by service safe points, and increment
- * {@link SwapCounters}. A client that dies is replaced. Accounts begin absent and may be overdrawn, so the total is 0 and
+ * Clients that move money, read all accounts now, in the past and at resolved timestamps, hold snapshots by service safe points,
+ * and increment {@link SwapCounters}. A client that dies is replaced. Accounts begin absent and may be overdrawn, so the total is 0 and
  * transfers insert and delete. A value is the balance and the start timestamp of its writer.
  */
 public final class PercolatorBank {
@@ -45,6 +45,8 @@ public final class PercolatorBank {
   private final AtomicLong committed = new AtomicLong();
   private final Set<Long> doubtfulHolds = new TreeSet<>();
   private long acknowledgedTs;
+  /** The newest resolved timestamp that any store has given. */
+  private long resolvedTs;
   private int busy;
   /** Null until the stop. */
   private Runnable whenIdle;
@@ -64,6 +66,7 @@ public final class PercolatorBank {
     for (int i = 0; i < clients; i++) repeat(new ClientLife(world), restMillis, this::anyTask);
     repeat(new ClientLife(world), 2 * restMillis, this::count);
     repeat(new ClientLife(world), 6 * lifeMillis, this::hold);
+    repeat(new ClientLife(world), lifeMillis, this::auditResolved);
   }
 
   /** @param idle runs when all clients have ended their tasks; the locks of dead ones are left */
@@ -159,7 +162,10 @@ public final class PercolatorBank {
         return;
       }
       Map<String, String> writes = move(basis, startTs);
+      long resolvedBefore = resolvedTs;
       new ClientCommit(txn, writes, commitTs -> {
+        check(commitTs <= 0 || commitTs > resolvedBefore, "a commit at %s began after %s was resolved", commitTs,
+            resolvedBefore);
         commits.add(new StampedCommit(startTs, basis, writes, commitTs));
         acknowledgedTs = Math.max(acknowledgedTs, commitTs);
         if (commitTs > 0) committed.incrementAndGet();
@@ -189,8 +195,41 @@ public final class PercolatorBank {
     return read.value() == null ? 0 : Long.parseLong(read.value().substring(0, read.value().indexOf('@')));
   }
 
+  /** The read comes after a pause, in which old transactions may prewrite. A read would itself keep later commits above its timestamp. */
+  private void auditResolved(ClientLife client, Runnable done) {
+    world.port().resolvedTimestamp(ts -> {
+      if (ts == TikvPort.NO_ANSWER) {
+        done.run();
+        return;
+      }
+      resolvedTs = Math.max(resolvedTs, ts);
+      client.after(random.nextLong(world.ttlMillis()), () -> audit(client, ts, true, whole -> {
+        if (whole && commits.stream().anyMatch(each -> each.commitTs() > 0 && each.commitTs() <= ts))
+          client.note("reads commits at a resolved timestamp");
+        done.run();
+      }));
+    });
+  }
+
+  /** Waits until the resolved timestamp has reached a fresh one, which it must once no lock is left. */
+  public void awaitResolved(Runnable done) {
+    ClientLife client = new ClientLife(world);
+    client.timestamp(ts -> awaitResolved(client, ts, done));
+  }
+
+  private void awaitResolved(ClientLife client, long wantedTs, Runnable done) {
+    world.port().resolvedTimestamp(ts -> {
+      if (ts >= wantedTs) done.run();
+      else client.after(lifeMillis, () -> awaitResolved(client, wantedTs, done));
+    });
+  }
+
   /** @param done gets false if the snapshot was refused */
   private void audit(ClientLife client, long ts, Consumer<Boolean> done) {
+    audit(client, ts, false, done);
+  }
+
+  private void audit(ClientLife client, long ts, boolean isResolved, Consumer<Boolean> done) {
     StampedSnapshot snapshot = new StampedSnapshot(client, ts, found -> {
       reads.addAll(found);
       if (found.size() < accounts.size()) {
@@ -202,6 +241,7 @@ public final class PercolatorBank {
       client.note("reads all accounts");
       done.accept(true);
     });
+    if (isResolved) snapshot.expectNoLocks();
     if (client.world().port().runsPlans() && client.oneIn(2)) snapshot.checksum(accounts);
     else if (client.oneIn(3)) snapshot.get(accounts);
     else if (client.oneIn(2)) snapshot.scan(accounts, false);

@@ -31,12 +31,18 @@ public final class StampedSnapshot {
   private final List<StampedRead> reads = new ArrayList<>();
   /** The start timestamps of locks that need not block, each with its field of the context. */
   private final Map<Long, Integer> passable = new TreeMap<>();
+  private boolean resolved;
 
   /** @param done gets a read for each key, except those that were refused as older than the safe point */
   public StampedSnapshot(ClientLife client, long ts, Consumer<List<StampedRead>> done) {
     this.client = client;
     this.ts = ts;
     this.done = done;
+  }
+
+  /** The timestamp is resolved, so a lock that stops the read is a violation. */
+  void expectNoLocks() {
+    resolved = true;
   }
 
   /** With single gets or batches. */
@@ -138,6 +144,10 @@ public final class StampedSnapshot {
   }
 
   private void pass(KeyedCall.Part part) {
+    if (resolved) {
+      client.world().violation().accept("a read at the resolved timestamp " + ts + " has met " + part.error.lock());
+      return;
+    }
     LockResolution.begin(client, part, ts, commitTs -> {
       if (commitTs == LockResolution.PUSHED) client.note("pushes a commit behind its read");
       boolean visible = commitTs != LockResolution.ROLLED_BACK && commitTs <= ts;

@@ -31,6 +31,9 @@ public interface TikvPort {
 
   void timestamp(LongConsumer done);
 
+  /** Asks any store for its resolved timestamp. */
+  void resolvedTimestamp(LongConsumer done);
+
   /** @param done gets null if there is no answer */
   void locate(TikvApi api, String key, Consumer<Located> done);
 

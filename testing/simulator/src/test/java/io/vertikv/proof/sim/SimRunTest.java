@@ -54,6 +54,7 @@ class SimRunTest {
       "becomes a cluster", "has lost unrecorded changes", "lowers the replicas", "has collected all of TiKV's garbage",
       "TiKV client commits in two phases", "TiKV client commits in one phase", "TiKV client commits async",
       "TiKV client commits another client's lock", "TiKV client is refused an old snapshot",
+      "TiKV client reads commits at a resolved timestamp",
       "etcd client owns the election", "etcd client sees a lease expire", "etcd client resumes its watches");
 
   @Test

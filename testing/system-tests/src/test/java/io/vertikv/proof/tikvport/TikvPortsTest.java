@@ -16,6 +16,7 @@ import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -178,12 +179,22 @@ class TikvPortsTest {
     assertTrue(raw.open(method).send(put).status().endsWith("connect to tikv.port"));
     txn.call(method, put);
     assertEquals(ts, txn.call("pdpb.PD/AdvanceGCSafePoint", new ProtoWriter().number(3, ts)).number(3));
-    try (AdminPort pages = new AdminPort(URI.create("http://" + node.tikvAddress()).getPort())) {
-      await(() -> pages.page("/pd/api/v1/min-resolved-ts?scope=1").contains("{\"1\":" + ts + "}"));
-    }
+    assertEquals(ts, txn.call("pdpb.PD/GetGCSafePoint", new ProtoWriter()).number(2));
     assertTrue(txn.open(method).send(put.text(2, Long.toString(2 * ts))).status().endsWith("lies in the future"));
     assertTrue(txn.open(method).send(put.text(2, "x")).status().endsWith("not a decimal number"));
     assertTrue(txn.open(method).send(put.number(3, 1)).status().contains("lease"));
+  }
+
+  @Test
+  void theResolvedTimestampReachesAFreshOne() throws Exception {
+    ProtoMessage now = txn.call("pdpb.PD/Tso", new ProtoWriter().number(2, 1)).message(3);
+    long ts = Timestamps.of(now.number(1), (int) now.number(2));
+    await(() -> txn.call("tikvpb.Tikv/GetStoreSafeTS", new ProtoWriter()).number(1) > ts);
+    try (AdminPort pages = new AdminPort(URI.create("http://" + node.tikvAddress()).getPort())) {
+      JsonObject page = new JsonObject(pages.page("/pd/api/v1/min-resolved-ts?scope=1"));
+      assertTrue(page.getLong("min_resolved_ts") > ts, page::encode);
+      assertEquals(page.getLong("min_resolved_ts"), page.getJsonObject("stores_min_resolved_ts").getLong("1"));
+    }
   }
 
   @Test

@@ -1,9 +1,7 @@
 package io.vertikv.proof.tidb;
 
-import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.TrialFailed;
-import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,7 +39,7 @@ final class TidbGcCommand extends TidbPart {
     try (TidbOnNode servers = TidbOnNode.start(folder, TidbServer.NO_CACHE, TidbOnNode.HEAP_MEGABYTES, SETTINGS);
         TidbSession writer = servers.tidb().connect();
         TidbSession reader = servers.tidb().connect();
-        AdminPort pd = new AdminPort(servers.tikvPort())) {
+        SafePointReader pd = new SafePointReader(servers.tikvPort())) {
       fill(writer);
       long fullMib = mebibytes(servers.data());
       writer.execute("DROP TABLE dropped");
@@ -55,17 +53,17 @@ final class TidbGcCommand extends TidbPart {
       long openedNanos = System.nanoTime();
       await(out, "TiDB's life time has passed", () -> System.nanoTime() - openedNanos > LIFE_TIME.toNanos());
       writer.execute("SET GLOBAL tidb_gc_enable = ON");
-      await(out, "the safe point has reached the open transaction", () -> safePoint(pd) >= startTs);
+      await(out, "the safe point has reached the open transaction", () -> pd.safePoint() >= startTs);
       await(out, "four fifths of the space have returned", () -> mebibytes(servers.data()) < fullMib / 5);
       await(out, "TiDB has marked the range as deleted",
           () -> writer.rows("SELECT 1 FROM mysql.gc_delete_range").isEmpty());
       String sum = reader.value(READ);
-      long beyond = safePoint(pd) - startTs;
+      long beyond = pd.safePoint() - startTs;
       out.printf("the folder has %d MiB; the transaction reads %s (3 at its start); the safe point is %d beyond it%n",
           mebibytes(servers.data()), sum, beyond);
       if (!sum.equals("3") || beyond != 0) return false;
       reader.execute("COMMIT");
-      await(out, "the safe point has passed the ended transaction", () -> safePoint(pd) > startTs);
+      await(out, "the safe point has passed the ended transaction", () -> pd.safePoint() > startTs);
       return reader.value(READ).equals("12");
     }
   }
@@ -85,10 +83,6 @@ final class TidbGcCommand extends TidbPart {
     out.flush();
     if (!Poll.until(PATIENCE, POLL_MILLIS, condition)) throw new TrialFailed("timed out waiting until " + event);
     out.printf("after %d s %s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos), event);
-  }
-
-  private static long safePoint(AdminPort pd) throws IOException, InterruptedException {
-    return new JsonObject(pd.page("/pd/api/v1/min-resolved-ts")).getLong("min_resolved_ts");
   }
 
   private static long mebibytes(Path data) { return bytes(data.toFile()) >> 20; }

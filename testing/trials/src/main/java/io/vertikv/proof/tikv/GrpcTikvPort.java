@@ -52,6 +52,13 @@ final class GrpcTikvPort implements TikvPort {
   }
 
   @Override
+  public void resolvedTimestamp(LongConsumer done) {
+    turn = (turn + 1) % stores.size();
+    send(TikvApi.TXN, turn, "/tikvpb.Tikv/GetStoreSafeTS", new byte[0],
+        response -> done.accept(response == null ? NO_ANSWER : response.number(1)));
+  }
+
+  @Override
   public void locate(TikvApi api, String key, Consumer<Located> done) {
     askPd(api, "GetRegion", new ProtoWriter().bytes(2, api.encodeBound(key.getBytes(StandardCharsets.US_ASCII))),
         response -> done.accept(response == null || !response.has(2) ? null : located(api, response)));

@@ -73,6 +73,11 @@ public record KeyLock(Intent intent, long startTs, long ttlMillis, long forUpdat
 
   public boolean changesValue() { return intent == Intent.PUT || intent == Intent.DELETE; }
 
+  /** The newest timestamp at which a read passes this lock; its transaction commits later. */
+  public long passableTs() {
+    return changesValue() ? Math.max(startTs, minCommitTs) - 1 : Long.MAX_VALUE;
+  }
+
   public boolean isExpiredAt(long ts) { return isExpired(startTs, ttlMillis, ts); }
 
   /** The greatest timestamp ends every lock. */

@@ -3,6 +3,7 @@ package io.vertikv.tikv.pd;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.grpc.PageRequest;
+import io.vertikv.tikv.resolved.ResolvedTimestamp;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -23,6 +24,8 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
     if (request.path().equals(API + "stores"))
       return regions.cluster().storeFigures().map(figures -> JsonObject.of("count", view.stores().size(), "stores",
           array(view.stores().values(), store -> store(store).put("status", status(figures.get(store.id()))))));
+    if (request.path().equals(API + "min-resolved-ts"))
+      return Future.<Long>future(polled -> resolved.poll(polled::complete)).map(this::resolvedAt);
     Object page = at(request.path());
     return page != null ? Future.succeededFuture(page) : new PdRegionPages(regions, regions.now()).answer(request);
   }
@@ -42,7 +45,6 @@ record PdPages(PdCluster.View view, PdRegions regions, ResolvedTimestamp resolve
       case API + "config/cluster-version" ->
         throw CallEnded.unsupported("PD's cluster version, or BR: use `vertikv backup`");
       case API + "config" -> JsonObject.of("replication", JsonObject.of("enable-placement-rules", "false"));
-      case API + "min-resolved-ts" -> resolvedAt(resolved.poll());
       // TiDB warns every minute unless it finds the interval, even without a log backup.
       case "/config" ->
         JsonObject.of("storage", JsonObject.of("api-version", 1, "enable-ttl", regions.api() == TikvApi.RAW),

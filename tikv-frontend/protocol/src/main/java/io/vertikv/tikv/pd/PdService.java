@@ -14,6 +14,7 @@ import io.vertikv.tikv.gc.SafePointMethods;
 import io.vertikv.tikv.grpc.PageRequest;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
+import io.vertikv.tikv.resolved.ResolvedTimestamp;
 import io.vertikv.tikv.service.TikvCalls;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class PdService {
   private final TsoQueue timestamps;
   private final ResolvedTimestamp resolved;
 
-  public PdService(TikvApi api, PdCluster cluster, RegionSender sender) {
+  public PdService(TikvApi api, PdCluster cluster, RegionSender sender, ResolvedTimestamp resolved) {
     this.cluster = cluster;
     this.sender = sender;
     headers = new PdHeaders(cluster.view().cluster());
@@ -50,7 +51,7 @@ public final class PdService {
     etcd = new EtcdService(api, cluster, pdKeys, pdKeys.etcd());
     splits = new SplitQueue(regions, sender.environment().loop());
     timestamps = new TsoQueue(sender.environment().loop(), cluster);
-    resolved = new ResolvedTimestamp(sender);
+    this.resolved = resolved;
   }
 
   public List<Rpc> rpcs() {

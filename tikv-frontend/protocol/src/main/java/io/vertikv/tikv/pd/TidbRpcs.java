@@ -7,6 +7,7 @@ import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.PushSource;
 import io.vertikv.tikv.grpc.Rpc;
 import io.vertikv.tikv.grpc.TikvRpcs;
+import io.vertikv.tikv.resolved.ResolvedTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,7 +26,8 @@ record TidbRpcs(PdHeaders headers, ResolvedTimestamp resolved) {
       headers.requireCluster(request);
       return headers.response();
     }));
-    all.add(Rpc.atOnce(TikvRpcs.SERVICE, "GetStoreSafeTS", _ -> new ProtoWriter().number(1, resolved.poll())));
+    all.add(Rpc.of(TikvRpcs.SERVICE, "GetStoreSafeTS",
+        (_, done) -> resolved.poll(ts -> done.accept(CallResult.of(new ProtoWriter().number(1, ts))))));
     // An ingest call does not show that setup.sql is missing, because IMPORT INTO and Lightning also ingest.
     for (String name : List.of("MultiIngest", "Ingest", "Write"))
       all.add(Rpc.atOnce("import_sstpb.ImportSST", name, _ -> {

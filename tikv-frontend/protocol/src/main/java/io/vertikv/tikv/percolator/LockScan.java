@@ -64,8 +64,8 @@ public final class LockScan {
     });
   }
 
-  /** The lock rows from the start of a range on, and some that are gone. */
-  private static Cursor listed(Tx tx, KeyRange range) {
+  /** The lock rows from the start of a range on, and some that are gone. Only on a worker. */
+  public static Cursor listed(Tx tx, KeyRange range) {
     List<OverlayCursor.Entry> unapplied = LeaderDuties.of(tx).unappliedIn(range).stream()
         .filter(row -> TxnRows.kindOf(row) == TxnRows.LOCK).map(row -> new OverlayCursor.Entry(row, row)).toList();
     return new OverlayCursor(unapplied, tx.region().due(TxnRows.LOCKS, range.start(), TxnRows.LOCKS),

@@ -26,6 +26,9 @@ import java.util.function.Function;
  * <p>An async commit is decided once all its keys are locked, at the greatest least commit timestamp of those locks, and a one-phase
  * commit stores versions at once. Both need a timestamp above every read that has not seen them, which is {@link LeaderDuties#readTs}.
  * If that is too late for the client, the keys get ordinary locks, and the client goes on in two phases.
+ *
+ * <p>A commit in two phases takes its timestamp from the oracle after the prewrite, so that is above {@link LeaderDuties#issuedTs}. The locks
+ * record this bound, and so a late prewrite of an old transaction stops no read at a resolved timestamp.
  */
 final class PrewriteCall implements RegionCall {
   static final int START_VERSION = 4;
@@ -113,9 +116,13 @@ final class PrewriteCall implements RegionCall {
     boolean commits = onePhase && commitTs != 0 && !checked.isRepeated
         && (maxCommitTs == 0 || checked.storedBytes <= LockRelease.PART_BYTES_MAX);
     long asyncTs = async && (commits || !onePhase) ? commitTs : 0;
+    // A least commit timestamp lets readers push the commit, and a client that sends none does not expect that.
+    long leastCommitTs = minCommitTs == 0 || asyncTs != 0
+        ? asyncTs
+        : Math.max(minCommitTs, LeaderDuties.of(tx).issuedTs() + 1);
     for (KeyMutation mutation : checked.toLock) {
       TxnKey key = TxnKey.of(tx, mutation.key().array());
-      KeyLock lock = lockFor(mutation, key.lock(), asyncTs);
+      KeyLock lock = lockFor(mutation, key.lock(), asyncTs, leastCommitTs);
       if (commits) key.commit(lock, commitTs);
       else key.putLock(lock);
     }
@@ -226,10 +233,10 @@ final class PrewriteCall implements RegionCall {
   }
 
   /** @param pessimistic the lock that it replaces, or null */
-  private KeyLock lockFor(KeyMutation mutation, KeyLock pessimistic, long asyncTs) {
+  private KeyLock lockFor(KeyMutation mutation, KeyLock pessimistic, long asyncTs, long leastCommitTs) {
     List<byte[]> others = asyncTs == 0 ? null : mutation.key().equals(primary) ? secondaries : List.of();
     KeyLock lock = new KeyLock(mutation.intent(), startTs, ttlMillis,
-        Math.max(forUpdateTs, pessimistic == null ? 0 : pessimistic.forUpdateTs()), Math.max(minCommitTs, asyncTs),
+        Math.max(forUpdateTs, pessimistic == null ? 0 : pessimistic.forUpdateTs()), leastCommitTs,
         txnSize,
         primary, others, mutation.value());
     return pessimistic == null ? lock : lock.raised(pessimistic.ttlMillis(), pessimistic.minCommitTs());

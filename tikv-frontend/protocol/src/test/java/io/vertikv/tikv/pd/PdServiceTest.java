@@ -49,7 +49,8 @@ class PdServiceTest implements PdCluster {
   private final RouteCache routes = new RouteCache();
   private final Queue<Fetch> fetches = new ArrayDeque<>();
   private final PdService service = new PdService(TikvApi.TXN, this,
-      new RegionSender(new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null)));
+      new RegionSender(new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null)),
+      null);
   private final List<Rpc> rpcs = service.rpcs();
   private final List<Integer> splitSizes = new ArrayList<>();
   private boolean cutOff;

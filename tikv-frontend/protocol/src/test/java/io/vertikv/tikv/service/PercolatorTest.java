@@ -255,4 +255,23 @@ class PercolatorTest {
             .map(row -> hex.formatHex(row.getKey()) + " " + hex.formatHex(row.getValue())).toList());
     assertEquals(List.of(14L, 13L), List.copyOf(region.tx.reminders().values()));
   }
+
+  @Test
+  void aPrewriteAfterASurveyStopsNoReadAtItsTimestamp() {
+    region.tx.noteIssued(50);
+    assertEquals("", region.prewrite("a", "a", 10, "min_commit_ts: 11"));
+    assertEquals("not_found: true", region.get("a", 50));
+    assertHas("locked", region.get("a", 51));
+    assertEquals("", region.commit("a", 10, 51));
+    // A client that sends no least commit timestamp would not repeat a commit that a reader has pushed.
+    assertEquals("", region.prewrite("b", "b", 10, ""));
+    assertHas("locked", region.get("b", 50));
+  }
+
+  @Test
+  void anAsyncCommitAfterASurveyGetsALaterTimestamp() {
+    region.tx.noteIssued(50);
+    assertEquals("min_commit_ts: 51", region.prewrite("a", "a", 10, "use_async_commit: true min_commit_ts: 11"));
+    assertEquals("one_pc_commit_ts: 51", region.prewrite("b", "b", 10, "try_one_pc: true"));
+  }
 }

@@ -553,6 +553,8 @@ public enum Mutation {
   TIKV_SERVICE_SAFE_POINTS_LOST(SimFeature.TIKV),
   /** The collector finds no locks to resolve. */
   TIKV_COLLECTOR_MISSES_LOCKS(SimFeature.TIKV),
+  /** The resolved timestamp is a fresh one, whatever locks there are. */
+  TIKV_RESOLVED_TOO_EARLY(SimFeature.TIKV),
   /** A compare-and-swap of unknown outcome gets a region error. */
   TIKV_UNKNOWN_AS_REGION_ERROR(Focus.DEPOSED_LEADERS, SimFeature.TIKV),
   /** A renewal of a lease is acknowledged and not stored. */

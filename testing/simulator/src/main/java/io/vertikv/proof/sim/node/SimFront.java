@@ -30,6 +30,7 @@ import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.feature.UsersFeature;
+import io.vertikv.tikv.service.TikvCalls;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.RegionGateway;
@@ -111,7 +112,8 @@ public final class SimFront {
     loop.execute(frontLoop::start);
     if (shell != null) loop.execute(() -> shell.start(frontLoop));
     if (cluster.has(SimFeature.TIKV) || cluster.has(SimFeature.ETCD)) {
-      tikv = new SimTikvServer(loop, core.routing().tikvCalls(loop, store::reaches));
+      TikvCalls calls = core.routing().tikvCalls(loop, store::reaches);
+      tikv = new SimTikvServer(loop, calls, core.routing().resolvedTimestamp(calls.sender()));
       tikv.collect(cluster.tikv().lifeMillis());
     }
   }

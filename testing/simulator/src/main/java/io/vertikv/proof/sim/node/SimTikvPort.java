@@ -4,6 +4,7 @@ import io.vertikv.proof.percolator.KvRpc;
 import io.vertikv.proof.percolator.TikvPort;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.mutation.TikvSabotage;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.work.Work;
@@ -11,6 +12,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
+import io.vertikv.store.version.Feature;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
@@ -63,6 +65,12 @@ public final class SimTikvPort implements TikvPort {
     for (SimNode node : cluster.nodes()) if (server(node.id()) != null) server(node.id()).breakConnections();
   }
 
+  /** True if a running store has the cluster version in which it surveys the locks for its resolved timestamp. */
+  public boolean hasSurveys() {
+    return cluster.nodes().stream().map(node -> server(node.id())).filter(Objects::nonNull)
+        .anyMatch(server -> server.supports(Feature.OLDEST_LOCKS));
+  }
+
   long lifeMillis() { return lifeMillis; }
 
   /** The latest that a running collector knows. */
@@ -93,6 +101,18 @@ public final class SimTikvPort implements TikvPort {
   @Override
   public void timestamp(LongConsumer done) {
     askForTimestamp((calls, reply) -> calls.sender().environment().timestamps().accept(reply::accept), done);
+  }
+
+  @Override
+  public void resolvedTimestamp(LongConsumer done) {
+    if (cluster.mutation() == Mutation.TIKV_RESOLVED_TOO_EARLY) {
+      timestamp(done);
+      return;
+    }
+    long store = anyStore();
+    SimTikvServer server = server(store);
+    this.<Long>ask(store, cluster.profile().clientPatienceMillis(), (_, reply) -> server.pollResolved(reply),
+        ts -> done.accept(ts == null ? NO_ANSWER : ts));
   }
 
   @Override

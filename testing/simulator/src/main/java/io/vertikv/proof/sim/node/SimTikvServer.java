@@ -3,9 +3,11 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.proof.sim.kernel.FastLoop;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.etcd.EtcdSender;
 import io.vertikv.tikv.gc.TxnCollector;
+import io.vertikv.tikv.resolved.ResolvedTimestamp;
 import io.vertikv.tikv.service.TikvCalls;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -17,13 +19,16 @@ final class SimTikvServer {
   final SimTikvPort.EtcdNode etcd;
   private final SimLoop loop;
   private final TikvCalls calls;
+  private final ResolvedTimestamp resolved;
   /** For each open call, what tells its client that the connection has broken. */
   private final Set<Runnable> open = new LinkedHashSet<>();
   /** Null: none runs. */
   private TxnCollector collector;
+  private long lastResolvedTs;
 
-  SimTikvServer(SimLoop loop, TikvCalls calls) {
+  SimTikvServer(SimLoop loop, TikvCalls calls, ResolvedTimestamp resolved) {
     this.loop = loop;
+    this.resolved = resolved;
     this.calls = calls;
     RegionSender.Environment node = calls.sender().environment();
     Loop fast = new FastLoop(loop, SimTikvPort.ETCD_SPEED);
@@ -51,6 +56,17 @@ final class SimTikvServer {
       reply.accept(result);
     }));
   }
+
+  /** On the loop. */
+  void pollResolved(Consumer<Long> reply) {
+    resolved.poll(ts -> {
+      SimViolation.check(ts >= lastResolvedTs, "the resolved timestamp has fallen from %s to %s", lastResolvedTs, ts);
+      lastResolvedTs = ts;
+      reply.accept(ts);
+    });
+  }
+
+  boolean supports(Feature feature) { return calls.sender().environment().version().supports(feature); }
 
   long safePoint() { return collector == null ? 0 : collector.safePoint(); }
 

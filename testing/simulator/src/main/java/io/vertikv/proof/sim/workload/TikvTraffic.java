@@ -98,7 +98,9 @@ final class TikvTraffic implements SimTraffic {
         .filter(row -> TxnRows.kindOf(row.getKey()) != TxnRows.HEAD || KeyVersion.decode(row.getValue()).hasGarbage())
         .map(row -> Work.text(TxnRows.KEYS.keyOf(row.getKey())) + "/" + TxnRows.kindOf(row.getKey())).toList();
     if (left.isEmpty()) {
-      finish("has collected all of TiKV's garbage");
+      awaited = "the resolved timestamp";
+      port.collect(0);
+      awaitResolved(() -> finish("has collected all of TiKV's garbage"));
       return;
     }
     awaited = "the collection of the rows " + left;
@@ -112,6 +114,12 @@ final class TikvTraffic implements SimTraffic {
         finish("keeps TiKV's garbage while timestamps stand still");
       else awaitCollection(looks + 1, Math.max(ts, lastTs));
     }));
+  }
+
+  /** Below the version of surveys, the resolved timestamp is the safe point, which stays behind. */
+  private void awaitResolved(Runnable then) {
+    if (port.hasSurveys()) bank.awaitResolved(then);
+    else then.run();
   }
 
   private boolean hasWrongClocks() {

@@ -184,6 +184,7 @@ final class DetachedRuns {
         tx.duties().keepsHistory(), tx.duties().safePoint(), parts.version());
     DetachedTx detached = new DetachedTx(snapshot, pending, unreadable, moment, parts.work());
     detached.tally().recordUsageIn(tx.tally().usage());
+    detached.noteIssued(tx.duties().issuedTs());
     return new Detached(detached, snapshot);
   }
 

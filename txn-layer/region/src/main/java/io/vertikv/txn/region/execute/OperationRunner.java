@@ -207,7 +207,7 @@ public final class OperationRunner implements MergeIntake {
     clockMillis = Math.max(table.shared().advanceClock(ExpiryTime.of(loop)), state.clockMillis);
     table.shared().raiseClock(clockMillis);
     tx.state().restore(state, ended);
-    tx.duties().noteRead(freshTs);
+    noteIssued(freshTs);
     long byClock = Timestamps.of(state.clockMillis + 1, 0);
     tx.raiseUniqueId(Math.max(Math.max(batches.maxTs(), byClock), state.lastUniqueId));
     reign++;
@@ -425,6 +425,16 @@ public final class OperationRunner implements MergeIntake {
     boolean settled = table.shared().openSequence() != SharedRows.CLOSED && quiet() && batches.open().isEmpty()
         && tx.locks().isIdle();
     return settled ? tx.state().counters() : null;
+  }
+
+  /** Between tasks: raises {@link io.vertikv.txn.LeaderDuties#issuedTs} and the newest read to a timestamp of the oracle. */
+  public void noteIssued(long ts) {
+    tx.duties().noteIssued(ts);
+  }
+
+  /** Between tasks: true if this replica certainly leads now, and an operation would read nothing but committed rows. */
+  public boolean isSettledUnderLease() {
+    return settledCounters() != null && group.leaseHolds(loop.nanoTime());
   }
 
   SharedSettings agreedSettings() { return tx.state().agreed(); }

@@ -53,6 +53,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   private final WorkMemory memory;
   private ReadTier scanTier = ReadTier.DISK;
   private long uniqueIds;
+  private long issuedTs;
   /** The engine has no row here; null: no such range is known. */
   private KeyRange gap;
   private byte[] held;
@@ -342,6 +343,14 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public long readTs() { return Long.MAX_VALUE; }
+
+  /** Sets {@link #issuedTs}, before the operation leaves the loop. */
+  public void noteIssued(long ts) {
+    issuedTs = ts;
+  }
+
+  @Override
+  public long issuedTs() { return issuedTs; }
 
   @Override
   public long safePoint() { return moment.safePoint(); }

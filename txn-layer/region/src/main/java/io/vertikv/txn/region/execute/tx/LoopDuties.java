@@ -36,6 +36,7 @@ public final class LoopDuties implements LeaderDuties {
   /** Null: the operation does not wait for anybody. */
   private Waiter waiter;
   private long readTs;
+  private long issuedTs;
 
   LoopDuties(RegionTx tx, RegionBounds bounds, HistoryHolds holds, Predicate<RequestId> isNew,
       Predicate<byte[]> isAwaited) {
@@ -87,6 +88,15 @@ public final class LoopDuties implements LeaderDuties {
 
   @Override
   public long readTs() { return readTs; }
+
+  /** The timestamp comes from the oracle. It also counts as a read. */
+  public void noteIssued(long ts) {
+    issuedTs = Math.max(issuedTs, ts);
+    noteRead(ts);
+  }
+
+  @Override
+  public long issuedTs() { return issuedTs; }
 
   @Override
   public long safePoint() { return state.safePoint(); }
