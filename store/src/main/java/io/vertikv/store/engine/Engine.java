@@ -8,7 +8,7 @@ import java.util.Optional;
  * An ordered key-value engine with families. Promises: a batch is atomic, visible as a whole to every read that starts
  * after {@link #write} returned, and lost as a whole or not at all in a crash; a crash keeps a prefix of the batches
  * (everything before some point in write order, all families alike). Only {@link #flush} moves that point for certain.
- * What {@link #writeDurably} and {@link #ingest} add is kept beyond that point.
+ * What {@link #writeDurably}, {@link #ingest} and {@link #ingestRun} add is kept beyond that point.
  */
 public interface Engine extends EngineReader, AutoCloseable {
   EngineSnapshot snapshot();
@@ -56,6 +56,22 @@ public interface Engine extends EngineReader, AutoCloseable {
    * @return how many of the tables were added, from the first one on; 0: compactions are behind, so try again later
    */
   int ingest(FamilyRange place, TableFolder from, List<String> tables);
+
+  /** False: {@link #ingestRun} would harm the engine at present, as on a disk that is nearly full. */
+  default boolean hasRoomForTable() {
+    return false;
+  }
+
+  /**
+   * Adds the rows of a run as one table file, to a range that is empty and has no other writer. The rows survive a crash when this returns,
+   * and have no place in the order of batches; {@link TableIngestion} gives them one. No earlier snapshot sees them. Blocks, but waits for no
+   * flush or compaction. After an {@link EngineFailure} the engine has all of the rows or none.
+   *
+   * @return false: nothing was added. That is certain if a crash could bring back a row of the range.
+   */
+  default boolean ingestRun(EngineBatch batch, SortedRun run) {
+    return false;
+  }
 
   /** Blocks until the compactions that are running have ended. */
   default void awaitCompactions() {}

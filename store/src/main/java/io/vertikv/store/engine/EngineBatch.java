@@ -11,6 +11,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Changes that happen together, in order. Kept as the bytes of RocksDB's own write batch, so that a batch of any size
@@ -59,6 +60,7 @@ public final class EngineBatch {
   private ByteWriter records;
   private int count;
   private final List<KeyRange> vacated = new ArrayList<>(0);
+  private final List<SortedRun> runs = new ArrayList<>(0);
   private final List<Runnable> whenCleared = new ArrayList<>(0);
 
   public EngineBatch() { records = new ByteWriter(INITIAL_BYTES).u64(0).u32(0); }
@@ -77,6 +79,7 @@ public final class EngineBatch {
   public void clear() {
     whenCleared.forEach(Runnable::run);
     whenCleared.clear();
+    runs.clear();
     vacated.clear();
     if (records.buffer().length > KEPT_BYTES_MAX) records = new ByteWriter(INITIAL_BYTES);
     records.clear();
@@ -137,6 +140,36 @@ public final class EngineBatch {
     return vacated;
   }
 
+  /** A hint that puts of this batch may become a table file. Runs are offered in their order. */
+  public void offerRun(SortedRun run) {
+    runs.add(run);
+  }
+
+  /** The runs that were offered since the last call. */
+  List<SortedRun> takeRuns() {
+    List<SortedRun> taken = List.copyOf(runs);
+    runs.clear();
+    return taken;
+  }
+
+  /** Shows the key and the value of each put of a run. */
+  public void forEachRow(SortedRun run, BiConsumer<byte[], byte[]> each) {
+    ByteReader in = new ByteReader(records.buffer(), run.fromSizeBytes(), run.toSizeBytes() - run.fromSizeBytes());
+    while (in.remaining() > 0) {
+      if (in.u8() != Tag.PUT.inFamily || in.varint() != Family.WRITE.id())
+        throw new IllegalStateException("a sorted run has a change that is no put of a row");
+      each.accept(in.sized(), in.sized());
+    }
+  }
+
+  /** Takes the puts of a run out. Later changes move forward. */
+  void remove(SortedRun run) {
+    int laterBytes = records.length() - run.toSizeBytes();
+    System.arraycopy(records.buffer(), run.toSizeBytes(), records.buffer(), run.fromSizeBytes(), laterBytes);
+    records.cutBack(run.fromSizeBytes() + laterBytes);
+    count -= run.count();
+  }
+
   /** All changes of the other batch, after those of this one. */
   public EngineBatch append(EngineBatch other) {
     records.raw(other.records.buffer(), HEADER_BYTES, other.records.length() - HEADER_BYTES);
@@ -149,6 +182,7 @@ public final class EngineBatch {
   public void cutBack(int toSizeBytes, int toCount) {
     // The engine drops the files of a vacated range, so no hint may outlive its deletion. Without a hint, space only returns later.
     vacated.clear();
+    runs.removeIf(run -> run.toSizeBytes() > toSizeBytes);
     records.cutBack(toSizeBytes);
     count = toCount;
   }

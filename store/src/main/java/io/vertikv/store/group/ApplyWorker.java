@@ -4,6 +4,7 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.TableIngestion;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.loop.Loop;
@@ -328,6 +329,7 @@ public final class ApplyWorker {
     writtenBytes = batch.sizeBytes();
     // A write may stall for long, so its last entry stays marked only if that has made the batch large.
     if (writtenBytes < 2 * BATCH_BYTES_MAX) marks.clear();
+    TableIngestion.ingestRuns(engine, batch);
     hold(!tookBatch());
     marks.clear();
     if (held) return;

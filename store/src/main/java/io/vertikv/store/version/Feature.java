@@ -86,7 +86,7 @@ public enum Feature {
   LEASE_RECORD(25),
   /** A store answers for the changes of all regions that it leads, with one resolved timestamp. */
   STORE_FEEDS(25),
-  /** One entry adds a table file of sorted rows to a region. */
+  /** An entry says that its sorted rows fill a gap, so replicas ingest them as a table file. RESTORE-KEYS takes commands. */
   TABLE_ENTRIES(25),
   /** The nodes run backups and restores as jobs, which the cluster keeps in its records. */
   JOBS(25),

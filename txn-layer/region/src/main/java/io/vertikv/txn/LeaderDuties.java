@@ -45,6 +45,12 @@ public interface LeaderDuties {
   /** True if old versions are retained for a while; then a transaction's writes have one commit_ts in all regions. */
   boolean keepsHistory();
 
+  /**
+   * An operation that would write so many bytes into a range without rows should {@linkplain Execution#takeTime move to a worker}, and begin
+   * with a scan of that range: its rows then become a table file.
+   */
+  int gapBytesMin();
+
   /** False if this key, which is absent, was certainly not deleted after the timestamp. Only on the loop. */
   boolean mayHaveDeleted(byte[] key, long afterTs);
 

@@ -138,6 +138,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public boolean keepsHistory() { return keepsHistory; }
 
   @Override
+  public int gapBytesMin() { return Integer.MAX_VALUE; }
+
+  @Override
   public boolean isHeld(byte[] unit) { return Arrays.equals(unit, held); }
 
   @Override

@@ -91,7 +91,9 @@ public final class CommandSpec {
     /** As {@link #ALL_KEYS}, unless a rule names the command: the user of a Redis replica has +psync and no keys. */
     ALL_KEYS_OR_NAMED,
     /** As {@link #ALL_KEYS}, and each command that it carries. */
-    REPLAYED_COMMANDS, CHANNEL, CHANNELS, CHANNEL_PATTERNS
+    REPLAYED_COMMANDS,
+    /** As {@link #ALL_KEYS}, and each command in its batch. */
+    BATCHED_COMMANDS, CHANNEL, CHANNELS, CHANNEL_PATTERNS
   }
 
   /** The groups of the command reference, with the ACL category that their commands have by default. */

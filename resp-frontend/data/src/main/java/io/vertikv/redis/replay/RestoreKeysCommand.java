@@ -10,7 +10,12 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Execution;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -18,19 +23,25 @@ import java.util.function.IntConsumer;
  * {@code RESTORE-KEYS batch}: does {@code RESTORE-PART key NEW expire-at payload} for many keys in one operation. It runs in the region of the first
  * key, stops at the first key of another region, and replies with the number of keys that it has stored. So a client that sorts its keys as the
  * store does needs no list of regions, and no batch needs a transaction over several regions. After an error nothing is stored.
- * The batch is a sequence of {@link BatchedKey}s.
+ * The batch is a sequence of {@link BatchedKey}s, or else of {@link BatchedCommand}s.
  *
- * <p>It stops after {@link #KEYS_MAX} keys, unless they fall into a <em>gap</em>, a range without rows. Then it runs on a worker up to the gap's end.
- * There it needs no look-up for a key, and so many rows do not pass through the cache.
+ * <p>It stops after {@link #KEYS_MAX} keys or {@link #BYTES_MAX}, unless the keys fall into a <em>gap</em>, a range without rows. Then it runs on a
+ * worker up to the gap's end. There it needs no look-up for a key, the rows do not pass through the cache, and the replicas ingest them as a
+ * table file.
  */
 public final class RestoreKeysCommand implements Keys {
   public static final String NAME = "RESTORE-KEYS";
   public static final RestoreKeysCommand KEYS = new RestoreKeysCommand();
   /** Of one operation, which occupies its event loop for a millisecond or two. Further keys are left for the next command. */
   public static final int KEYS_MAX = 1_000;
-
+  private static final int BYTES_MAX = 512 << 10;
   /** The same on a worker, during which the region's other writes wait. */
-  public static final int GAP_KEYS_MAX = 20_000;
+  public static final int GAP_KEYS_MAX = 1 << 16;
+  /** A collection may take a row for every few bytes, so on an event loop its bytes count so many times. */
+  private static final int COLLECTION_WEIGHT = 8;
+  /** What a row that is read or written may take in memory, beside its bytes. */
+  private static final int ROW_BYTES = 64;
+
   private static final CommandError MALFORMED = new CommandError("ERR the batch of keys is malformed");
 
   private RestoreKeysCommand() {}
@@ -46,62 +57,106 @@ public final class RestoreKeysCommand implements Keys {
   public void routingPlaces(Args args, Consumer<byte[]> each) { places(args, 1, each); }
 
   private static void places(Args args, int keysMax, Consumer<byte[]> each) {
-    ByteReader batch = batch(args);
-    for (int i = 0; i < keysMax && batch.remaining() > 0; i++) {
-      BatchedKey next = next(batch);
-      if (next == null) return;
-      each.accept(new Key(args.db(), next.key()).header());
-    }
+    BatchCursor batch = new BatchCursor(args);
+    for (int i = 0; i < keysMax && batch.next(); i++) each.accept(batch.place);
   }
 
-  private static ByteReader batch(Args args) { return new ByteReader(args.buffer(), args.offset(1), args.length(1)); }
+  public static boolean hasCommands(Args args) {
+    return args.count() > 1 && args.length(1) > 0 && args.byteAt(1, 0) == BatchedCommand.KIND;
+  }
 
-  /** Null if the batch is malformed. */
-  private static BatchedKey next(ByteReader batch) {
-    try {
-      BatchedKey next = BatchedKey.readFrom(batch);
-      return next.expireAtMillis() < 0 ? null : next;
-    } catch (MalformedBytes malformed) {
-      return null;
-    }
+  /** All {@link BatchedCommand}s that the batch can run, for the check of permissions. */
+  public static List<Args> commands(Args args) {
+    if (!hasCommands(args)) return List.of();
+    List<Args> commands = new ArrayList<>();
+    BatchCursor batch = new BatchCursor(args);
+    while (commands.size() < GAP_KEYS_MAX && batch.next()) commands.add(batch.command.args());
+    return commands;
   }
 
   public static RespReply run(Tx region, Args args) {
+    KeyRange gap = gap(region, args);
+    if (gap != null) region.execution().takeTime();
     Tx tx = FixedExpiry.none(region);
-    KeyRange range = region.region().range();
-    KeyRange gap = gap(tx, args);
-    if (gap != null) tx.execution().takeTime();
-    ByteReader batch = batch(args);
+    KeyRange range = gap == null ? region.region().range() : gap;
+    Execution execution = region.execution();
+    long rowsBefore = execution.spentRows();
+    BatchCursor batch = new BatchCursor(args);
     int stored = 0;
+    boolean hasRoom;
     do {
-      BatchedKey next = next(batch);
-      if (next == null) throw MALFORMED;
-      Key key = new Key(args.db(), next.key());
+      if (!batch.next()) throw MALFORMED;
       // If the first key is outside of the region, touching it makes the router try another region.
-      if (stored > 0 && !range.contains(key.header())) break;
-      if (stored >= KEYS_MAX && !gap.contains(key.header())) break;
-      RestorePartCommand.replace(tx, key, next.decoded(tx), next.expireAtMillis());
-    } while (++stored < (gap == null ? KEYS_MAX : GAP_KEYS_MAX) && batch.remaining() > 0);
+      if (stored > 0 && !range.contains(batch.place)) break;
+      batch.store(tx);
+      stored++;
+      hasRoom = gap == null
+          ? stored < KEYS_MAX && batch.weight < BYTES_MAX
+          : stored < GAP_KEYS_MAX && batch.bytes() + ROW_BYTES * (execution.spentRows() - rowsBefore) < execution.bytesAtOnceMax();
+    } while (hasRoom && batch.in.remaining() > 0);
     return RespReply.integer(stored);
   }
 
-  /** The gap that begins with the first key; null unless it reaches beyond {@link #KEYS_MAX} keys. */
+  /** The gap that begins with the first key; null unless it takes more than {@link #KEYS_MAX} keys, or enough bytes for a table. */
   private static KeyRange gap(Tx tx, Args args) {
-    if (tx.region().leader().isEmpty()) return null;
-    ByteReader batch = batch(args);
-    BatchedKey first = next(batch);
-    BatchedKey beyond = first;
-    for (int i = 0; i < KEYS_MAX && beyond != null; i++) beyond = batch.remaining() == 0 ? null : next(batch);
-    if (beyond == null) return null;
-    byte[] last = new Key(args.db(), beyond.key()).header();
-    KeyRange rest = new KeyRange(new Key(args.db(), first.key()).header(), tx.region().range().end());
-    if (!tx.region().range().contains(rest.start()) || !rest.contains(last)) return null;
+    Optional<LeaderDuties> leader = tx.region().leader();
+    BatchCursor batch = new BatchCursor(args);
+    if (leader.isEmpty() || !batch.next()) return null;
+    KeyRange rest = new KeyRange(batch.place, tx.region().range().end());
+    // A gap that ends after a few keys would cost a round trip for those keys alone.
+    int bytesMin = leader.get().gapBytesMin();
+    for (int keys = 1; keys <= KEYS_MAX && batch.bytes() < bytesMin; keys++) if (!batch.next()) return null;
+    if (!tx.region().range().contains(rest.start()) || !rest.contains(batch.place)) return null;
     try (Cursor rows = tx.region().scanBounded(rest)) {
       KeyRange gap = rows.next() ? new KeyRange(rest.start(), rows.key()) : rest;
-      return gap.contains(last) ? gap : null;
+      return gap.contains(batch.place) ? gap : null;
     } catch (NotInMemory slow) {
       if (slow != NotInMemory.TOMBSTONES) throw slow;
       return null;
+    }
+  }
+
+  /** Reads the keys or the commands of a batch. */
+  private static final class BatchCursor {
+    private final Args args;
+    private final boolean hasCommands;
+    final ByteReader in;
+    /** The first row of the present key. */
+    byte[] place;
+    /** The bytes so far, with {@link #COLLECTION_WEIGHT}. */
+    long weight;
+    BatchedCommand command;
+    private BatchedKey value;
+    private Key key;
+
+    BatchCursor(Args args) {
+      this.args = args;
+      hasCommands = hasCommands(args);
+      in = new ByteReader(args.buffer(), args.offset(1), args.length(1));
+    }
+
+    /** False at the end, or if the batch is malformed. */
+    boolean next() {
+      if (in.remaining() == 0) return false;
+      int start = in.position();
+      try {
+        if (hasCommands) command = BatchedCommand.read(in, args);
+        else value = BatchedKey.readFrom(in);
+      } catch (MalformedBytes malformed) {
+        return false;
+      }
+      weight += (long) (in.position() - start) * (hasCommands || value.isString() ? 1 : COLLECTION_WEIGHT);
+      if (!hasCommands) key = new Key(args.db(), value.key());
+      place = hasCommands ? command.place() : key.header();
+      return hasCommands || value.expireAtMillis() >= 0;
+    }
+
+    /** Up to the end of the present key. */
+    int bytes() { return in.position() - args.offset(1); }
+
+    void store(Tx tx) {
+      if (hasCommands) command.run(tx);
+      else RestorePartCommand.replace(tx, key, value.decoded(tx), value.expireAtMillis());
     }
   }
 }

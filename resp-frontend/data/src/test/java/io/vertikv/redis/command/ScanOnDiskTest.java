@@ -68,7 +68,7 @@ class ScanOnDiskTest {
     DetachedTx.Moment moment = new DetachedTx.Moment(new Region(1, range, RegionEpoch.FIRST, Membership.UNINITIALISED),
         nowMillis,
         1000, new SplittableRandom(1), new long[]{1}, SharedSettings.NONE, 0, RetentionLeases.NONE, false, 0,
-        ClusterVersion.newest());
+        ClusterVersion.newest(), Integer.MAX_VALUE);
     return new DetachedTx(engine, new PendingRows(List.of()), new TreeMap<>(Arrays::compareUnsigned), moment,
         new WorkBudget(1 << 30));
   }

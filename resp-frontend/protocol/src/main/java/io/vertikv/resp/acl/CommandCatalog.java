@@ -56,7 +56,8 @@ public final class CommandCatalog {
     Subject subject = command.subject();
     return switch (subject) {
       case NOTHING, CHANNEL, CHANNELS, CHANNEL_PATTERNS -> new Line(subject, 0, Keys.NONE);
-      case ALL_KEYS, ALL_KEYS_OR_NAMED -> new Line(subject, command.mayWrite() ? WRITE : READ, Keys.NONE);
+      case ALL_KEYS, ALL_KEYS_OR_NAMED, BATCHED_COMMANDS ->
+        new Line(subject, command.mayWrite() ? WRITE : READ, Keys.NONE);
       case REPLAYED_COMMANDS -> new Line(subject, READ | WRITE, Keys.NONE);
       case KEYS, LOCKED_KEYS -> {
         KeyUse use = command.useOfAllKeys();

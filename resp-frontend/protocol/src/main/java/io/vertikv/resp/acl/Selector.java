@@ -3,6 +3,7 @@ package io.vertikv.resp.acl;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.replay.ReplayCommand;
+import io.vertikv.redis.replay.RestoreKeysCommand;
 import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.table.BoundCommand;
@@ -118,15 +119,21 @@ final class Selector {
       case LOCKED_KEYS -> commands.allowsWritingKeys() ? checkKeys(command, line, args) : Denial.OF_COMMAND;
       case ALL_KEYS -> allowsAllKeys(line.access()) ? null : Denial.OF_ALL_KEYS;
       case ALL_KEYS_OR_NAMED -> allowsAllKeys(line.access()) || commands.names(command) ? null : Denial.OF_ALL_KEYS;
-      case REPLAYED_COMMANDS -> allowsAllKeys(line.access()) ? checkReplayed(args) : Denial.OF_ALL_KEYS;
+      case REPLAYED_COMMANDS ->
+        allowsAllKeys(line.access()) ? checkCarried(ReplayCommand.inAnyDatabase(args)) : Denial.OF_ALL_KEYS;
+      case BATCHED_COMMANDS -> allowsAllKeys(line.access()) ? checkBatched(args) : Denial.OF_ALL_KEYS;
       case CHANNEL -> checkChannels(args, 2, false);
       case CHANNELS -> checkChannels(args, args.count(), false);
       case CHANNEL_PATTERNS -> checkChannels(args, args.count(), true);
     };
   }
 
-  private Denial checkReplayed(Args args) {
-    for (Args each : ReplayCommand.inAnyDatabase(args)) {
+  private Denial checkBatched(Args args) {
+    return commands.allowsAll() ? null : checkCarried(RestoreKeysCommand.commands(args));
+  }
+
+  private Denial checkCarried(List<Args> carried) {
+    for (Args each : carried) {
       BoundCommand command = catalog.find(each);
       if (command != null && !commands.allows(command, each)) return Denial.OF_COMMAND;
     }

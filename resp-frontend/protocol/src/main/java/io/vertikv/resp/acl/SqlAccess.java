@@ -5,8 +5,10 @@ import io.vertikv.redis.command.CommandSpec.Subject;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.replay.ReplayCommand;
+import io.vertikv.redis.replay.RestoreKeysCommand;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.txn.ordered.SqlRange;
+import java.util.List;
 
 /**
  * Refuses the commands that name SQL's raw keys to a user without the right to SQL. A range that only overlaps those
@@ -17,7 +19,9 @@ final class SqlAccess {
 
   /** Null: the command names no key of SQL. */
   static Denial check(CommandCatalog catalog, BoundCommand command, Args args) {
-    if (catalog.line(command).subject() == Subject.REPLAYED_COMMANDS) return checkReplayed(catalog, args);
+    Subject subject = catalog.line(command).subject();
+    if (subject == Subject.REPLAYED_COMMANDS) return checkCarried(catalog, ReplayCommand.inAnyDatabase(args));
+    if (subject == Subject.BATCHED_COMMANDS) return checkCarried(catalog, RestoreKeysCommand.commands(args));
     if (command.space != KeySpaces.RAW) return null;
     if (command.scope == Scope.RANGE)
       return SqlRange.contains(args.bytes(1), args.bytes(2)) ? new Denial(Denial.Reason.SQL_KEY, 1) : null;
@@ -28,8 +32,8 @@ final class SqlAccess {
     return denied[0] == 0 ? null : new Denial(Denial.Reason.SQL_KEY, denied[0]);
   }
 
-  private static Denial checkReplayed(CommandCatalog catalog, Args args) {
-    for (Args each : ReplayCommand.inAnyDatabase(args)) {
+  private static Denial checkCarried(CommandCatalog catalog, List<Args> carried) {
+    for (Args each : carried) {
       BoundCommand command = catalog.find(each);
       // REPLAY runs no REPLAY, and no command with a wrong number of arguments.
       boolean runs = command != null && command.space == KeySpaces.RAW

@@ -8,6 +8,7 @@ import io.vertikv.server.store.StoreVolume;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.HealthListener;
+import io.vertikv.store.engine.TableIngestion;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
 import io.vertikv.store.engine.rocks.RocksNatives;
@@ -53,6 +54,7 @@ public record OfflineStore(long id, SegmentedLog log, Engine engine) {
             RaftLogConfig.defaults());
         RocksEngine engine = RocksEngine.open(data.resolve(StoreDisk.ENGINE_FOLDER),
             RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN), HealthListener.DEAF)) {
+      TableIngestion.recover(engine);
       SnapshotStore snapshots = new SnapshotStore(DiskSnapshots.open(data.resolve(StoreDisk.SNAPSHOT_FOLDER)));
       boolean whole = log.recovery().damage().isEmpty() && SnapshotRecovery.run(engine, snapshots).broken().isEmpty();
       if (!whole)

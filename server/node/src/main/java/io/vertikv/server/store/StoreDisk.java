@@ -22,6 +22,7 @@ import io.vertikv.store.engine.EngineStats;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.ReclaimOutcome;
+import io.vertikv.store.engine.TableIngestion;
 import io.vertikv.store.engine.rocks.RocksEngine;
 import io.vertikv.store.engine.rocks.RocksNatives;
 import io.vertikv.store.group.ApplyMarks;
@@ -159,6 +160,7 @@ public final class StoreDisk implements StoreStorage {
       RocksEngine engine = RocksEngine.open(data.resolve(ENGINE_FOLDER), ModuleConfigs.engine(context.config()),
           new Health(context));
       undo.push(engine::close);
+      TableIngestion.recover(engine);
       SnapshotStore snapshots = new SnapshotStore(DiskSnapshots.open(data.resolve(SNAPSHOT_FOLDER)));
       refuseBroken(SnapshotRecovery.run(engine, snapshots), lost);
       undo.clear();

@@ -32,6 +32,8 @@ public final class BulkLoader implements Closeable {
   private static final int FIRST_BUFFER_BYTES = 128 << 10;
   private static final int LARGE_BUFFER_BYTES_MAX = 32 << 20;
   private static final int HEAP_PER_BUFFER = 16;
+  /** A buffer is divided into one share for so many bytes. */
+  private static final int SHARE_BYTES = 2 << 20;
   /** More are no exceptions any more. */
   private static final int REFUSED_KEYS_MAX = 10_000;
 
@@ -61,8 +63,9 @@ public final class BulkLoader implements Closeable {
     this.lost = lost;
     this.bufferBytesMax = bufferBytesMax;
     limits = LoadLimits.of(link);
+    long batchBytesMax = Math.min(limits.wordBytesMax(), limits.commandBytesMax());
     for (int i = 0; i < connections; i++)
-      senders.add(new ShareSender(new ClusterLink(LoadLimits.lifted(cluster)), limits.wordBytesMax(), this::refuse));
+      senders.add(new ShareSender(new ClusterLink(LoadLimits.lifted(cluster)), batchBytesMax, this::refuse));
     buffer = new SortBuffer(Math.min(FIRST_BUFFER_BYTES, bufferBytesMax));
   }
 
@@ -171,8 +174,9 @@ public final class BulkLoader implements Closeable {
     SortBuffer full = buffer;
     full.sort();
     awaitSent();
-    // A gap lies in one region, which fills it batch by batch. In one order, the engine's tables do not overlap and need no compaction.
-    List<SortBuffer.Share> shares = full.divide(senders.getFirst().fillsGaps() ? 1 : senders.size());
+    // Each share becomes table files of its own, which must not be small.
+    int shareBytes = Math.min(SHARE_BYTES, Math.ceilDiv(bufferBytesMax, 2));
+    List<SortBuffer.Share> shares = full.divide(Math.clamp(Math.ceilDiv(full.bytes(), shareBytes), 1, senders.size()));
     for (int i = 0; i < shares.size(); i++) sending.add(senders.get(i).start(full, shares.get(i)));
     buffer = new SortBuffer(
         Math.clamp(2L * full.bytes(), Math.min(FIRST_BUFFER_BYTES, bufferBytesMax), bufferBytesMax));

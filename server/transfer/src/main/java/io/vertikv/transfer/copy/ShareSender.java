@@ -1,9 +1,9 @@
 package io.vertikv.transfer.copy;
 
+import io.vertikv.redis.replay.BatchedCommand;
 import io.vertikv.redis.replay.RestoreKeysCommand;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteWriter;
 import java.io.Closeable;
@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One connection of a {@link BulkLoader}. It sends small keys in batches ({@link RestoreKeysCommand}), and everything else as pipelined commands. The
+ * One connection of a {@link BulkLoader}. It sends small keys, and those of ordered key spaces, in batches ({@link RestoreKeysCommand}), and everything else as pipelined commands. The
  * keys of a refused batch are sent again as commands: that works with older nodes and narrower permissions, and gives each key its own error. Each
  * share is sent by a thread of its own.
  */
@@ -28,36 +28,36 @@ final class ShareSender implements Closeable {
 
   private static final int PIPELINE_COMMANDS = 500;
   private static final long PIPELINE_BYTES = 1 << 20;
-  private static final int BATCH_BYTES = 512 << 10;
-  private static final int BATCH_KEYS_MIN = 16;
-  private static final int BETWEEN_LARGE_MAX = 255;
-  /** A collection may take a row for every few bytes, so its bytes count so many times. */
-  private static final int COLLECTION_WEIGHT = 8;
+  private static final int BATCH_BYTES_MAX = 4 << 20;
+  private static final int BATCH_BYTES_MIN = 4 << 10;
+  /** A collection may take a row for every few bytes, so a larger one than this is sent alone. */
+  private static final int COLLECTION_BYTES_MAX = 256 << 10;
+  /** The next batch is longer by this part than what a region has taken, so that it finds out if the next region takes more. */
+  private static final int SPARE_PART = 4;
 
   private final ClusterLink link;
   private final Refusals refusals;
-  private final long batchBytesMax;
-  private final ByteWriter batch = new ByteWriter();
-  /** Of each key in {@link #batch}, its index in the buffer. */
+  private final int batchBytesMax;
+  /** Of each key of the batch, its index in the buffer. */
   private final int[] batched = new int[RestoreKeysCommand.GAP_KEYS_MAX];
   private final List<WriteCommand> pipeline = new ArrayList<>();
   private int batchKeys;
   private long pipelineBytes;
-  /** Twice what the last batch has stored: keys beyond a region's end are sent in the next batch again. */
-  private int batchKeysMax = RestoreKeysCommand.KEYS_MAX;
-  /** So many batches are sent before the next one that is large enough to fill a gap; and so many after that, if it finds none. */
-  private int untilLarge;
-  private int betweenLarge;
+  /** The length of the next batch. Keys beyond the end of a region or a gap must be sent again, so it follows what is stored. */
+  private long batchBytes;
+  /** What was stored since the cluster last stopped inside of a batch. */
+  private long unbrokenBytes;
   private boolean mayBatch = true;
-  /** Of the last share: the keys that have filled gaps, less all other commands. */
-  private long gapBalance;
+  /** False once the cluster has refused a batch of {@link BatchedCommand}s, as it does below version 25. */
+  private boolean mayBatchCommands = true;
   /** Sends the latest share; null: there was none, or the sender is closed. */
   private CopyJob sending;
 
-  ShareSender(ClusterLink link, long wordBytesMax, Refusals refusals) {
+  ShareSender(ClusterLink link, long batchBytesMax, Refusals refusals) {
     this.link = link;
     this.refusals = refusals;
-    batchBytesMax = Math.min(BATCH_BYTES, wordBytesMax);
+    this.batchBytesMax = (int) Math.min(BATCH_BYTES_MAX, batchBytesMax);
+    batchBytes = this.batchBytesMax;
   }
 
   /**
@@ -69,18 +69,12 @@ final class ShareSender implements Closeable {
     return sending;
   }
 
-  /** After a share has ended: most of it has gone into ranges without rows. */
-  boolean fillsGaps() {
-    return gapBalance > 0;
-  }
-
   private void send(SortBuffer buffer, SortBuffer.Share share) throws IOException {
-    gapBalance = share.from() - share.to();
     for (int at = share.from(); at < share.to();) {
-      int end = fillBatch(buffer, at, share.to());
-      int stored = batchKeys == 0 ? 0 : sendBatch(buffer.db());
-      if (stored > RestoreKeysCommand.KEYS_MAX) gapBalance += 2L * stored;
+      int end = buffer.isOrdered(at) ? chooseCommands(buffer, at, share.to()) : chooseKeys(buffer, at, share.to());
+      int stored = batchKeys == 0 ? 0 : sendBatch(buffer);
       if (stored > 0 && stored < batchKeys) end = batched[stored];
+      if (stored == end - at) at = end;
       for (int next = 0; at < end; at++) {
         if (next < stored && batched[next] == at) next++;
         else add(buffer.command(at));
@@ -90,54 +84,81 @@ final class ShareSender implements Closeable {
   }
 
   /** Takes the keys that fit, from an index on. Returns the index after the last command that it has taken or passed over. */
-  private int fillBatch(SortBuffer buffer, int from, int to) {
-    batch.clear();
+  private int chooseKeys(SortBuffer buffer, int from, int to) {
     batchKeys = 0;
-    if (!mayBatch) return to;
-    int keysMax = untilLarge == 0 ? RestoreKeysCommand.GAP_KEYS_MAX : batchKeysMax;
-    long batchWeight = 0;
+    long bytes = 0;
     for (int at = from; at < to; at++) {
-      if (!buffer.isLoneFirstPart(at)) continue;
-      Slice entry = buffer.entry(at);
-      long weight = (long) entry.length() * (buffer.isString(at) ? 1 : COLLECTION_WEIGHT);
-      if (weight > batchBytesMax) continue;
-      batchWeight += weight;
-      if (batchWeight > batchBytesMax || batchKeys == keysMax) return at;
-      batch.raw(entry.array(), entry.offset(), entry.length());
+      if (buffer.isOrdered(at)) return at;
+      int length = buffer.entryBytes(at);
+      if (!mayBatch || !buffer.isLoneFirstPart(at) || length > batchBytesMax
+          || length > COLLECTION_BYTES_MAX && buffer.isCollection(at))
+        continue;
+      bytes += length;
+      if (isFull(bytes)) return at;
       batched[batchKeys++] = at;
     }
     return to;
   }
 
+  /** The same for ordered commands, which keep their order. So none is passed over, unless it is the only one. */
+  private int chooseCommands(SortBuffer buffer, int from, int to) {
+    batchKeys = 0;
+    if (!mayBatch || !mayBatchCommands || buffer.entryBytes(from) > batchBytesMax) return from + 1;
+    long bytes = 0;
+    for (int at = from; at < to; at++) {
+      bytes += buffer.entryBytes(at);
+      if (!buffer.isOrdered(at) || isFull(bytes)) return at;
+      batched[batchKeys++] = at;
+    }
+    return to;
+  }
+
+  /** @param bytes of the batch with one more key */
+  private boolean isFull(long bytes) {
+    return batchKeys == batched.length || batchKeys > 0 && bytes > batchBytes;
+  }
+
   /** Returns how many keys were stored, from the first on; 0 if the batch was refused. */
-  private int sendBatch(int db) throws IOException {
+  private int sendBatch(SortBuffer buffer) throws IOException {
+    boolean hasCommands = buffer.isOrdered(batched[0]);
+    // The pipeline may hold earlier commands on the same keys.
+    if (hasCommands) flush();
     checkInterrupt();
-    List<WriteCommand> command = List.of(WriteCommand.of(db, RestoreKeysCommand.NAME, batch.toByteArray()));
-    RespReply reply = link.patiently(() -> link.once(command)).getFirst();
+    ByteWriter batch = new ByteWriter(bytesOf(buffer, batchKeys));
+    for (int i = 0; i < batchKeys; i++) buffer.writeEntry(batched[i], batch);
+    RespReply reply = link.pipeline(List.of(WriteCommand.of(buffer.db(), RestoreKeysCommand.NAME, batch.finish())))
+        .getFirst();
     if (reply instanceof RespReply.Failure) {
-      mayBatch = !reply.is(ErrorKind.UNKNOWN_COMMAND) && !reply.is(ErrorKind.NO_PERMISSION)
+      if (hasCommands) mayBatchCommands = false;
+      else mayBatch = !reply.is(ErrorKind.UNKNOWN_COMMAND) && !reply.is(ErrorKind.NO_PERMISSION)
           && !reply.is(ErrorKind.UNKNOWN_TO_SOME);
+      // Only one key may be at fault, or the size of the batch.
+      resize(batch.length() / 2);
       return 0;
     }
     long stored = ReplyParts.integer(reply);
     if (stored < 1 || stored > batchKeys)
       throw new ProtocolException(stored + " of " + batchKeys + " keys were stored");
-    batchKeysMax = Math.clamp(2 * stored, BATCH_KEYS_MIN, RestoreKeysCommand.KEYS_MAX);
-    planLarge(stored > RestoreKeysCommand.KEYS_MAX || stored == batchKeys);
+    if (stored == batchKeys) {
+      unbrokenBytes += batch.length();
+      resize(Math.max(batchBytes, unbrokenBytes));
+    } else {
+      unbrokenBytes += bytesOf(buffer, (int) stored);
+      // A short rest of a region says little about the next region, so the length falls by half at most.
+      resize(Math.max(Math.min(batchBytes, batch.length()) / 2, unbrokenBytes + unbrokenBytes / SPARE_PART));
+      unbrokenBytes = 0;
+    }
     return (int) stored;
   }
 
-  /** Most of a large batch that finds no gap must be sent again. */
-  private void planLarge(boolean wasUseful) {
-    if (untilLarge > 0) {
-      untilLarge--;
-    } else if (wasUseful) {
-      betweenLarge = 0;
-    } else {
-      untilLarge = betweenLarge;
-      betweenLarge = Math.min(2 * betweenLarge + 1, BETWEEN_LARGE_MAX);
-    }
+  /** Of the first so many keys of the batch. */
+  private int bytesOf(SortBuffer buffer, int keys) {
+    int bytes = 0;
+    for (int i = 0; i < keys; i++) bytes += buffer.entryBytes(batched[i]);
+    return bytes;
   }
+
+  private void resize(long bytes) { batchBytes = Math.min(Math.max(bytes, BATCH_BYTES_MIN), batchBytesMax); }
 
   private void add(WriteCommand command) throws IOException {
     pipeline.add(command);

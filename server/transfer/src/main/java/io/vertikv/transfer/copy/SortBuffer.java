@@ -1,10 +1,12 @@
 package io.vertikv.transfer.copy;
 
+import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.replay.BatchedCommand;
 import io.vertikv.redis.replay.BatchedKey;
 import io.vertikv.redis.replay.RestoreKeysCommand;
 import io.vertikv.redis.type.KeyHash;
-import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -28,10 +30,13 @@ final class SortBuffer {
   private static final int FIRST_COMMANDS = 1024;
   /** What a packed command takes beside its key and value, at most. */
   static final int OVERHEAD_BYTES = 32;
-  /** The first byte of a packed command. A {@link BatchedKey} follows it, or else a {@link WriteCommand}. */
+  /** The place of all commands of ordered key spaces. A snapshot has those in the store's order, which they keep. */
+  private static final long ORDERED_PLACE = 0;
+  /** The first byte of a packed command. A {@link BatchedKey} follows it, a {@link BatchedCommand}, or else a {@link WriteCommand}. */
   private static final int STRING = 0;
   private static final int COLLECTION = 1;
-  private static final int OTHER = 2;
+  private static final int ORDERED = 2;
+  private static final int OTHER = 3;
 
   private final int capacityBytes;
   private final ByteWriter packed;
@@ -80,9 +85,13 @@ final class SortBuffer {
     KeyPart part = KeyPart.of(command);
     if (part != null && part.isFirst()) {
       add(part.db(), BatchedKey.of(part));
+    } else if (part == null && BatchedCommand.takes(command)) {
+      BatchedCommand.write(command, packed.u8(ORDERED));
+      added(command.db(), ORDERED_PLACE);
     } else {
       command.writeTo(packed.u8(OTHER));
-      added(command.db(), command.words().get(1));
+      boolean isOrdered = part == null && KeySpaces.ofCommand(command.name()) instanceof OrderedKeySpace;
+      added(command.db(), isOrdered ? ORDERED_PLACE : placeOf(command.words().get(1)));
     }
   }
 
@@ -123,23 +132,31 @@ final class SortBuffer {
 
   /** The command is the first part of a key, and no other command here is on that key. So it may be sent in any order. */
   boolean isLoneFirstPart(int index) {
-    return kind(index) != OTHER && !mayRepeatKey(index) && !mayRepeatKey(index + 1);
+    return kind(index) <= COLLECTION && !mayRepeatKey(index) && !mayRepeatKey(index + 1);
   }
 
-  boolean isString(int index) { return kind(index) == STRING; }
+  boolean isCollection(int index) { return kind(index) == COLLECTION; }
+
+  /** The command is a {@link BatchedCommand}. */
+  boolean isOrdered(int index) { return kind(index) == ORDERED; }
 
   private int kind(int index) { return packed.buffer()[offsets[arrival(index)]]; }
 
-  /** Of a first part: its entry in a batch of {@link RestoreKeysCommand}. */
-  Slice entry(int index) {
-    int start = offsets[arrival(index)] + 1;
-    return new Slice(packed.buffer(), start, offsets[arrival(index) + 1] - start);
+  /** Of a first part or an ordered command: its entry in a batch of {@link RestoreKeysCommand}. */
+  void writeEntry(int index, ByteWriter batch) {
+    batch.raw(packed.buffer(), offsets[arrival(index)] + 1, entryBytes(index));
   }
+
+  int entryBytes(int index) { return offsets[arrival(index) + 1] - offsets[arrival(index)] - 1; }
 
   WriteCommand command(int index) {
     int start = offsets[arrival(index)];
     ByteReader in = new ByteReader(packed.buffer(), start, packed.length() - start);
-    return in.u8() == OTHER ? WriteCommand.readFrom(in) : BatchedKey.readFrom(in).toPart(db).toCommand();
+    return switch (in.u8()) {
+      case OTHER -> WriteCommand.readFrom(in);
+      case ORDERED -> BatchedCommand.readCommand(in);
+      default -> BatchedKey.readFrom(in).toPart(db).toCommand();
+    };
   }
 
   /** In which of so many equal ranges of slots a sorted command lies. */

@@ -12,11 +12,15 @@ import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ProtocolException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stores the RDB file with which a master begins. Blocks. */
 record FullCopy(MasterShard shard, BulkLoader loader, CommandStream stream, Losses losses)
     implements
       RdbReader.Listener {
+  private static final Logger LOG = LoggerFactory.getLogger(FullCopy.class);
   private static final String END_MARK = "$EOF:";
   private static final int LOADERS = 2;
 
@@ -29,12 +33,26 @@ record FullCopy(MasterShard shard, BulkLoader loader, CommandStream stream, Loss
     return announcement.startsWith(END_MARK) ? announcement.length() - END_MARK.length() : 0;
   }
 
-  static void store(ByteSource bytes, RespLink.Opener cluster, MasterShard shard, CommandStream stream, Losses losses)
-      throws IOException {
+  static void store(ByteSource bytes, RespLink.Opener cluster, Path scratch, MasterShard shard, CommandStream stream,
+      Losses losses) throws IOException {
     try (BulkLoader loader = new BulkLoader(cluster, LOADERS, BulkLoader.SMALL_BUFFER_BYTES, losses::add)) {
+      sortIn(scratch, loader);
       RdbReader.read(bytes, DataTypes::module, new FullCopy(shard, loader, stream, losses));
       loader.finish();
     }
+  }
+
+  /** Only sorted keys become table files. The master does not wait while they are sent, because the {@link Spool} takes its writes. */
+  private static void sortIn(Path scratch, BulkLoader loader) {
+    try {
+      loader.sortIn(scratch, _ -> {}, FullCopy::cannotSort);
+    } catch (IOException refused) {
+      cannotSort(refused);
+    }
+  }
+
+  private static void cannotSort(IOException cause) {
+    LOG.warn("the full copy is slower, because its keys cannot be sorted in a file: {}", cause.toString());
   }
 
   @Override

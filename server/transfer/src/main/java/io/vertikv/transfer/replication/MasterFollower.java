@@ -216,7 +216,7 @@ final class MasterFollower {
     replayer.flush();
     source.beginCopy();
     shard.clear(node.cluster());
-    FullCopy.store(bytes, node.cluster(), shard, stream, losses);
+    FullCopy.store(bytes, node.cluster(), node.scratch(), shard, stream, losses);
     bytes.next(trailingBytes);
     LOG.info("master {}: the full copy is complete, {} bytes", shard.master(), bytes.position());
   }

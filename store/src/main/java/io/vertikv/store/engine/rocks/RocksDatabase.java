@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongSupplier;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
@@ -50,6 +52,9 @@ final class RocksDatabase {
   private final LongSupplier freeBytes;
   private final RocksFamilies handles;
   private final RocksTuning tuning;
+  final RunTables runs;
+  /** Runs are ingested under the read lock. The write lock is for code that lists tables, and then drops or compacts them. */
+  private final ReadWriteLock tableSet = new ReentrantReadWriteLock();
   /** By family: a damaged table of level 0. Any compaction would read it and stop the store, so there is none. */
   private final Map<Family, String> damagedAtTop = new ConcurrentHashMap<>();
 
@@ -64,6 +69,7 @@ final class RocksDatabase {
     for (Family family : Family.values())
       catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling()));
     ingestion = new RocksIngestion(db, this::flush);
+    runs = new RunTables(db, families, handle(Family.WRITE), options, folder, freeBytes, tableSet.readLock());
     blobFiles = new BlobFiles(db, folder);
     blobRepair = new BlobRepair(db, handle(Family.WRITE), folder, blobFiles);
     readahead = new BlobReadahead(folder, options.sampling(), catalogs.get(Family.WRITE),
@@ -108,8 +114,22 @@ final class RocksDatabase {
     }
   }
 
+  /** See {@link RocksEngine#hasRoomForTable}. */
+  boolean hasRoomForTable() throws RocksDBException {
+    return !reclaimer.picks() && damagedAtTop.isEmpty() && runs.hasRoom(catalogs.get(Family.WRITE).known());
+  }
+
   /** See {@link RocksEngine#giveBack}. */
   ReclaimOutcome giveBack() throws RocksDBException {
+    tableSet.writeLock().lock();
+    try {
+      return reclaim();
+    } finally {
+      tableSet.writeLock().unlock();
+    }
+  }
+
+  private ReclaimOutcome reclaim() throws RocksDBException {
     pool.dropIdle();
     reclaimer.pick(true);
     if (!reclaimer.isAlone()) return ReclaimOutcome.NOTHING;
@@ -150,13 +170,22 @@ final class RocksDatabase {
 
   /** One compaction at most, so that the other work of a look goes on. */
   private void clearVacated() throws RocksDBException {
-    synchronized (reclaimer) {
-      vacated.dropTables(this::flush);
-    }
+    if (vacated.hasWaiting()) dropVacatedTables();
     for (KeyRange range = vacated.nextDropped(); range != null; range = vacated.nextDropped()) {
       if (!tombstones.get(Family.WRITE).isWorthClearing(range, sizes(Family.WRITE), freeBytes)) continue;
       compact(Family.WRITE, range);
       return;
+    }
+  }
+
+  private void dropVacatedTables() throws RocksDBException {
+    synchronized (reclaimer) {
+      tableSet.writeLock().lock();
+      try {
+        vacated.dropTables(this::flush);
+      } finally {
+        tableSet.writeLock().unlock();
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.ReclaimOutcome;
+import io.vertikv.store.engine.SortedRun;
 import io.vertikv.store.engine.TableFolder;
 import io.vertikv.store.engine.TableFormat;
 import java.io.IOException;
@@ -90,6 +91,7 @@ public final class RocksEngine implements Engine {
     open = new RocksDatabase(folder, options, freeBytes);
     health = new RocksHealth(listener, () -> open.db.write(options.probe(), options.nothing()),
         () -> open.blobRepair.suspect());
+    open.runs.deleteLeftovers();
     if (!room) open.reclaimer.pick(true);
   }
 
@@ -173,6 +175,12 @@ public final class RocksEngine implements Engine {
     insideOrStop("ingest", () -> taken.set(open.ingest(place.family(), from, tables)));
     return taken.get();
   }
+
+  @Override
+  public boolean hasRoomForTable() { return query("room for a table", () -> open.hasRoomForTable()); }
+
+  @Override
+  public boolean ingestRun(EngineBatch batch, SortedRun run) { return query("ingest", () -> open.runs.ingest(batch, run)); }
 
   @Override
   public void awaitCompactions() {

@@ -29,10 +29,12 @@ final class RocksTables implements SlicedExport.Tables {
   }
 
   @Override
-  public SlicedExport.Writer create(Family family, String name) {
+  public SlicedExport.Writer create(Family family, String name) { return writer(options, family, folder.path(name)); }
+
+  static SlicedExport.Writer writer(RocksOptions options, Family family, Path file) {
     Table table = new Table(options, family);
     try {
-      table.writer.open(folder.path(name).toString());
+      table.writer.open(file.toString());
       return table;
     } catch (RocksDBException e) {
       table.close();

@@ -82,6 +82,8 @@ final class VacatedRanges {
     return dropped.poll();
   }
 
+  boolean hasWaiting() { return !waiting.isEmpty(); }
+
   /** About once a second. No other thread may ingest or compact tables meanwhile. */
   void dropTables(RocksCall flush) throws RocksDBException {
     if (waiting.isEmpty()) return;

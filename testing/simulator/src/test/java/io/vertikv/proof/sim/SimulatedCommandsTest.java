@@ -20,7 +20,7 @@ class SimulatedCommandsTest {
   static final List<String> OF_OTHER_WORKLOADS = names(
       """
           ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO INFO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE REPLAY
-          RETENTION ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE STANDBY SUBSCRIBE SWAPDB WAITAOF WATCH""");
+          RESTORE-KEYS RETENTION ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE STANDBY SUBSCRIBE SWAPDB WAITAOF WATCH""");
   private static final Map<String, List<String>> NOT_SIMULATED = Map.of(
       "they report or change the process, its sockets or its files, which a simulated store lacks", names("""
           ASKING BGSAVE CLUSTER COMMAND DEBUG LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT RAW.LEADS ROLE SAVE
@@ -31,7 +31,7 @@ class SimulatedCommandsTest {
       "only the copy of WholeCopy gets it, which has no faults", names("RESTORE-PART"),
       "no workload has a check for them yet", names("""
           ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO LOCK MONITOR PUBSUB PUNSUBSCRIBE QUIT RESET
-          RESTORE-KEYS SCRIPT SQL.LOGIN SQL.SESSION SQL.USERS SUNSUBSCRIBE UNSUBSCRIBE"""));
+          SCRIPT SQL.LOGIN SQL.SESSION SQL.USERS SUNSUBSCRIBE UNSUBSCRIBE"""));
 
   private final CommandLines table = new CommandLines();
 

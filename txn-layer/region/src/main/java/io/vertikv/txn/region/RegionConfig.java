@@ -25,6 +25,7 @@ public record RegionConfig(long versionCacheBytesMax, int batchBytesMax, int ent
   /** How long operations are held back for a transfer of leadership that does not come about. */
   public static final long HANDOVER_NANOS_MAX = 2_000_000_000L;
 
+  private static final int BATCH_PER_TABLE = 4;
   private static final int REMINDERS_PER_ENTRY = 2_000;
   private static final long WORK_BYTES_MAX = 256L << 20;
 
@@ -38,6 +39,11 @@ public record RegionConfig(long versionCacheBytesMax, int batchBytesMax, int ent
     this(versionCacheBytesMax, batchBytesMax, entryBytesMax, unappliedBytesMax, runOperationsMax, loadRoundsMax,
         leaderWaitNanos, retentionMillis, garbageEntriesMax, RequestLimits.DEFAULT, REMINDERS_PER_ENTRY,
         WORK_BYTES_MAX);
+  }
+
+  /** Sorted rows of this size that fill a range without rows become a table file. Smaller tables would cost more than they save. */
+  public int tableBytesMin() {
+    return batchBytesMax / BATCH_PER_TABLE;
   }
 
   public RegionConfig withWork(long bytesMax) {

@@ -6,9 +6,9 @@ import io.vertikv.placement.timeline.FeedReport;
 import io.vertikv.placement.timeline.Timeline;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Category;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.CommandSpec.Subject;
-import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Parse;
@@ -27,6 +27,7 @@ import io.vertikv.resp.session.operation.TaskRun;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.LoopPromise;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.lease.RetentionLease;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -129,7 +130,8 @@ public final class CopyCommands {
                   + "expiring keys. With only a name, returns the checkpoint."));
 
   private static final CommandSpec RESTORE_KEYS = CommandSpec
-      .write(RestoreKeysCommand.NAME, 2, RestoreKeysCommand.KEYS, RestoreKeysCommand::run).checking(Subject.ALL_KEYS)
+      .write(RestoreKeysCommand.NAME, 2, RestoreKeysCommand.KEYS, RestoreKeysCommand::run)
+      .checking(Subject.BATCHED_COMMANDS).needing(Feature.TABLE_ENTRIES, RestoreKeysCommand::hasCommands)
       .in(Category.KEYSPACE).denyOom().with(Flag.ADMIN, Flag.NOSCRIPT, Flag.SKIP_SLOWLOG).syntax("batch")
       .doc(SERVER, SINCE, "O(N) with N keys and elements",
           "Creates the keys of a batch, up to the end of the first key's region, and returns their number.");

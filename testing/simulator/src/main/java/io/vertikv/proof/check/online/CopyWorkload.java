@@ -7,9 +7,14 @@ import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.replay.BatchedKey;
+import io.vertikv.redis.replay.RestoreKeysCommand;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.store.bytes.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +25,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Writers append to lists, and set pairs of keys at once. An observer takes a snapshot, as a backup does, and follows the changes from there. Its copy
+ * Writers append to lists, set pairs of keys at once, and load sorted batches of keys, which become table files.
+ * An observer takes a snapshot, as a backup does, and follows the changes from there. Its copy
  * must never hold half of a pair, a value twice or one that was refused; in the end it must have all that was acknowledged, and equal the lists.
  * Now and then a writer drops the lease, as a node does at its size limit. The observer must then be refused and start over, and never see a gap.
  */
@@ -34,6 +40,8 @@ public final class CopyWorkload extends CheckingWorkload {
   private static final int FILLER_MAX = 300;
   private static final int PAGE_MAX = 20;
   private static final int WRITES_PER_DROP = 40;
+  private static final int WRITES_PER_LOAD = 8;
+  private static final int LOADED_KEYS_MAX = 8;
 
   private final LeaseLosses losses;
   private final boolean drops;
@@ -85,6 +93,7 @@ public final class CopyWorkload extends CheckingWorkload {
       dropped = leases;
       return ask(_ -> {}, "RETENTION", "DROP", lease());
     }
+    if (random.nextInt(WRITES_PER_LOAD) == 0) return load(random);
     String value = "v" + ++values;
     List<String> command = random.nextBoolean()
         ? List.of("MSET", LEFT + value, value, RIGHT + value, value)
@@ -98,10 +107,45 @@ public final class CopyWorkload extends CheckingWorkload {
       acknowledged.add(value);
     }, mayHappen -> {
       writing--;
-      if (!mayHappen && possible.remove(value) && copied.contains(value))
-        violation.accept(value + " was copied, and then refused");
+      if (!mayHappen) refused(value);
     });
   }
+
+  private void refused(String value) {
+    if (possible.remove(value) && copied.contains(value)) violation.accept(value + " was copied, and then refused");
+  }
+
+  /** The keys share a slot, so they mostly fall into a gap. */
+  private Question load(RandomGenerator random) {
+    String prefix = "copy:load:{" + values + "}";
+    Map<byte[], String> sorted = new TreeMap<>(Arrays::compareUnsigned);
+    for (int left = 1 + random.nextInt(LOADED_KEYS_MAX); left > 0; left--) {
+      String value = "v" + ++values;
+      sorted.put(RedisKeys.header(0, bytes(prefix + value)), value);
+    }
+    List<String> loaded = List.copyOf(sorted.values());
+    ByteWriter batch = new ByteWriter();
+    for (String value : loaded)
+      new BatchedKey(bytes(prefix + value), 0, false, bytes(value + " " + "x".repeat(random.nextInt(FILLER_MAX))))
+          .writeTo(batch);
+    possible.addAll(loaded);
+    writing++;
+    return new Question(List.of(RestoreKeysCommand.NAME, new String(batch.toByteArray(), StandardCharsets.ISO_8859_1)),
+        reply -> {
+          writing--;
+          if (reply instanceof WireReply.Number(long stored)) {
+            acknowledged.addAll(loaded.subList(0, (int) stored));
+            loaded.subList((int) stored, loaded.size()).forEach(this::refused);
+          } else {
+            violation.accept(RestoreKeysCommand.NAME + " was answered: " + reply);
+          }
+        }, mayHappen -> {
+          writing--;
+          if (!mayHappen) loaded.forEach(this::refused);
+        });
+  }
+
+  private static byte[] bytes(String text) { return text.getBytes(StandardCharsets.ISO_8859_1); }
 
   private String lease() { return "copy" + leases; }
 

@@ -9,6 +9,7 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.SlicedExport;
+import io.vertikv.store.engine.SortedRun;
 import io.vertikv.store.engine.TableExport;
 import io.vertikv.store.engine.TableFolder;
 import io.vertikv.store.engine.TableFormat;
@@ -112,6 +113,23 @@ public final class MemoryEngine implements Engine {
     for (String table : tables) PlainTable.read(place, from, table, all);
     writeDurably(all);
     return tables.size();
+  }
+
+  @Override
+  public boolean hasRoomForTable() { return true; }
+
+  @Override
+  public boolean ingestRun(EngineBatch batch, SortedRun run) {
+    if (hasRows(flushed, run.range()) || unflushed.stream().anyMatch(state -> hasRows(state, run.range()))) return false;
+    EngineBatch rows = new EngineBatch();
+    batch.forEachRow(run, (key, value) -> rows.put(Family.WRITE, key, value));
+    writeDurably(rows);
+    return true;
+  }
+
+  private static boolean hasRows(EngineState state, KeyRange range) {
+    SortedTree root = state.root(Family.WRITE);
+    return SortedTree.sumBelow(root, range.end()) != SortedTree.sumBelow(root, range.start());
   }
 
   /**

@@ -15,6 +15,7 @@ import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.repair.OfflineStore;
 import io.vertikv.server.repair.UnsafeRecovery;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.TableIngestion;
 import io.vertikv.store.raftlog.SegmentedLog;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -207,6 +208,7 @@ final class Site {
 
   private void recover(SimNode survivor, Set<Long> lost) throws IOException {
     try (SegmentedLog log = SegmentedLog.open(survivor.device(), cluster.profile().log())) {
+      TableIngestion.recover(survivor.engine());
       UnsafeRecovery.run(new OfflineStore(survivor.id(), log, survivor.engine()),
           new UnsafeRecovery.Order(lost, Set.of(), true), survivor.clock().wallMillis(),
           new PrintWriter(Writer.nullWriter()));

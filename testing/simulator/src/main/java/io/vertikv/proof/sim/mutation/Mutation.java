@@ -164,6 +164,8 @@ public enum Mutation {
   APPLIED_INDEX_WRITTEN_LATER(CRASHES),
   /** Of the rows of one key that gather for the engine, the first is written instead of the newest. */
   WRITE_BEHIND_LOSES_NEWEST_ROW,
+  /** A start keeps the table files of entries that the engine has lost. */
+  TABLES_OF_LOST_BATCHES_KEPT(CRASHES, SimFeature.CHANGE_FEED),
   /** The log is cut below what is applied rather than what is flushed. */
   LOG_CUT_BEFORE_FLUSH(CRASHES),
   /** The log is reset to a snapshot that a crash can still take away. */

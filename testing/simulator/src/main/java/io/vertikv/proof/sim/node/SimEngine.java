@@ -14,6 +14,7 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.engine.SortedRun;
 import io.vertikv.store.engine.TableFolder;
 import io.vertikv.store.engine.TableFormat;
 import java.util.Arrays;
@@ -34,6 +35,7 @@ public final class SimEngine implements Engine {
   /** As {@code AppliedState} has it: behind a version and three numbers. */
   private static final int CLOCK_AT = 25;
   private static final int INGESTIONS_PER_WAIT = 3;
+  private static final int TABLES_PER_REFUSAL = 6;
   private static final int WRITES_PER_CHANGE_OF_RATE = 20;
   private static final long PACED_BYTES_PER_SECOND_MIN = 16 << 10;
   private static final int PACED_RATE_DOUBLINGS = 6;
@@ -168,6 +170,17 @@ public final class SimEngine implements Engine {
       return engine.ingest(place, from, tables.subList(0, 1 + random.nextInt(tables.size())));
     store.cluster().faultPoints().snapshotStep(store.id(), FaultPoints.INGESTION);
     return 0;
+  }
+
+  /** The replicas of a region decide differently, and must agree all the same. */
+  @Override
+  public boolean hasRoomForTable() { return random.nextInt(TABLES_PER_REFUSAL) != 0; }
+
+  @Override
+  public boolean ingestRun(EngineBatch batch, SortedRun run) {
+    boolean ingested = random.nextInt(TABLES_PER_REFUSAL) != 0 && engine.ingestRun(batch, run);
+    if (ingested) store.trace("ingests a table of rows:", run.count(), 0);
+    return ingested;
   }
 
   @Override

@@ -23,6 +23,7 @@ import io.vertikv.server.core.StoreGroups;
 import io.vertikv.server.core.StoreHealth;
 import io.vertikv.server.core.StoreLinks;
 import io.vertikv.server.core.StoreMembership;
+import io.vertikv.store.engine.TableIngestion;
 import io.vertikv.store.health.ClusterClock;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.WallClock;
@@ -105,6 +106,7 @@ public final class SimStore {
     wallClock = cluster.mutation().clock(cluster.trueTime().watch(clock), node.clock()::wallMillis,
         node.clock()::nanoTime);
     engine = new SimEngine(this, random, cluster);
+    if (cluster.mutation() != Mutation.TABLES_OF_LOST_BATCHES_KEPT) TableIngestion.recover(node.engine());
     for (int i = cluster.drawLoops(); i > 0; i--) loops.add(newLoop(random));
     timestampLink = cluster.isSingle() || !cluster.profile().placement().present()
         ? null

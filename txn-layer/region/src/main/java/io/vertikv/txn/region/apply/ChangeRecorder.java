@@ -62,7 +62,7 @@ final class ChangeRecorder {
   }
 
   private void describe(EntryParts effects, KeyRange region, EngineBatch out) {
-    List<KeyRange> deleted = new ArrayList<>(0);
+    List<KeyRange> deleted = new ArrayList<>(effects.gaps);
     for (Part part : effects.parts.values()) {
       if (part.ts <= state.changesFloor) continue;
       deleted.addAll(part.deleted);
@@ -130,6 +130,8 @@ final class ChangeRecorder {
 
   private static final class EntryParts implements RegionWrite.Visitor {
     final Map<Long, Part> parts = new TreeMap<>();
+    /** The ranges that the entry declares empty. They are not read, which saves a look-up for each row. */
+    final List<KeyRange> gaps = new ArrayList<>(0);
     long clockMillis;
     private long entryTs;
     private Part part;
@@ -155,6 +157,9 @@ final class ChangeRecorder {
 
     @Override
     public void settle(SharedSettings settings) { part.settings = settings; }
+
+    @Override
+    public void fills(KeyRange gap) { gaps.add(gap); }
 
     @Override
     public void regionVersion(long version) {}

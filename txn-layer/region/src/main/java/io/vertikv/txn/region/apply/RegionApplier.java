@@ -95,6 +95,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private long writtenTs;
   private long rowsTs;
   private boolean floorsChanged;
+  /** Null unless a table entry is being applied. */
+  private FilledGap gap;
   private long index;
   private EngineBatch out;
 
@@ -240,6 +242,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     // An entry writes each key once, after its deleted ranges, so it never reads a row of its own.
     unwritten.beginWrites();
     RegionWrite.decode(entry, this);
+    endGap();
     unwritten.publishWrites();
     if (!logged) recorder.dropUpTo(state.commitTs, record.range(), out);
     if (historyWriter.finish()) return;
@@ -461,12 +464,22 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public void count(int counter, long delta) { state.count(counter, delta); }
 
   @Override
+  public void fills(KeyRange range) { gap = new FilledGap(range); }
+
+  private void endGap() {
+    // A division would count the rows twice if its snapshot had the table without the applied index.
+    if (gap != null && division == null) gap.offerAsTable(head, out);
+    gap = null;
+  }
+
+  @Override
   public void put(Span key, Span value) {
-    if (history.has(key)) keepReplaced(key.toByteArray());
+    if (gap == null && history.has(key)) keepReplaced(key.toByteArray());
     reportWrite(key, value);
     rowsTs = state.commitTs;
     uncompared.rowWritten(key);
-    out.put(Family.WRITE, key, head, value);
+    if (gap == null) out.put(Family.WRITE, key, head, value);
+    else gap.put(key, head, value, out);
   }
 
   @Override
@@ -483,7 +496,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (listener == null) return;
     byte[] row = key.toByteArray();
     if (listener.follows(row))
-      listener.replaced(index, row, unwritten.get(row), value == null ? null : value.toByteArray());
+      listener.replaced(index, row, gap == null ? unwritten.get(row) : null, value == null ? null : value.toByteArray());
   }
 
   private void keepReplaced(byte[] key) {

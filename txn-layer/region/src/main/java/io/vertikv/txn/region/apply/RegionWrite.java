@@ -1,10 +1,13 @@
 package io.vertikv.txn.region.apply;
 
+import io.vertikv.raft.log.EntryKind;
+import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
@@ -13,6 +16,7 @@ import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.RequestGroup;
 import io.vertikv.txn.region.once.RequestCodec;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -33,13 +37,19 @@ import java.util.List;
  *         UNIQUE_ID    u8 = 8 | the greatest unique id so far u64, if it is above commit_ts
  *         SAFE_POINT   u8 = 9 | the new safe point u64
  * sized: length varint | bytes
+ *
+ * table entry: u8 = 0x4D | start sized | end sized | a write as above
  * </pre>
+ *
+ * In a <em>table entry</em>, the only changes of rows are PUTs with ascending keys. They fill the range, in which the region has no row, and
+ * the first key is the range's start. See {@link FilledGap}.
  */
 public final class RegionWrite {
   private static final int VERSION = 3;
   /** Written for as long as the region was never split, so that older builds can read it. */
   private static final int OF_FIRST_EPOCH = 2;
   private static final int WITHOUT_REQUESTS = 1;
+  private static final int TABLE_ENTRY = 0x4D;
   private static final int PUT = 1;
   private static final int DELETE = 2;
   private static final int REMIND = 3;
@@ -54,7 +64,10 @@ public final class RegionWrite {
 
   /** Receives the effects in order. Spans are valid during the call. */
   interface Visitor {
-    /** Comes first. */
+    /** Only in a table entry, before all else. */
+    default void fills(KeyRange gap) {}
+
+    /** Comes first in other entries. */
     void regionVersion(long version);
 
     void begin(long commitTs, long clockMillis, KeptHistory kept);
@@ -85,6 +98,7 @@ public final class RegionWrite {
   }
 
   public static void encode(Batch batch, long regionVersion, long clockMillis, KeptHistory kept, ByteWriter out) {
+    if (batch.bulk.isTable() && batch.states.isEmpty() && batch.deletedRanges.isEmpty()) encodeGap(batch.bulk.rows(), out);
     if (regionVersion == RegionEpoch.FIRST.version()) out.u8(OF_FIRST_EPOCH);
     else out.u8(VERSION).varint(regionVersion);
     out.u64(batch.commitTs).u64(clockMillis).u8(kept.ordinal());
@@ -113,6 +127,16 @@ public final class RegionWrite {
     if (batch.safePoint != 0) out.u8(SAFE_POINT).u64(batch.safePoint);
   }
 
+  private static void encodeGap(List<OverlayCursor.Entry> rows, ByteWriter out) {
+    byte[] last = rows.getLast().key();
+    out.u8(TABLE_ENTRY).sized(rows.getFirst().key()).sized(Arrays.copyOf(last, last.length + 1));
+  }
+
+  public static boolean isTableEntry(LogEntry entry) {
+    return entry.kind() == EntryKind.COMMAND && entry.payload() instanceof EntryBytes command && command.sizeBytes() > 0
+        && command.bytes().array()[0] == TABLE_ENTRY;
+  }
+
   private static void encodeCounters(long[] deltas, ByteWriter out) {
     int used = 0;
     for (long delta : deltas) if (delta != 0) used++;
@@ -123,6 +147,10 @@ public final class RegionWrite {
   static void decode(byte[] bytes, Visitor to) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
+    if (version == TABLE_ENTRY) {
+      to.fills(new KeyRange(in.sized(), in.sized()));
+      version = in.u8();
+    }
     if (version > VERSION || version < WITHOUT_REQUESTS)
       throw new MalformedBytes("region write of version " + version + ", this build knows " + VERSION);
     to.regionVersion(version == VERSION ? in.varint() : RegionEpoch.FIRST.version());

@@ -143,7 +143,8 @@ final class UnwrittenRows implements CommittedWrite.Rows {
     return new CommittedWrite.Rows() {
       @Override
       public byte[] get(byte[] key) {
-        return gone.stream().anyMatch(range -> range.contains(key)) ? null : UnwrittenRows.this.get(key);
+        for (KeyRange range : gone) if (range.contains(key)) return null;
+        return UnwrittenRows.this.get(key);
       }
 
       @Override

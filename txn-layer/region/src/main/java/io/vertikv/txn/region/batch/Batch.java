@@ -20,9 +20,13 @@ public final class Batch implements Version, CommitTimes {
   /** A moved reminder. */
   public record Reminder(byte[] key, long oldDueMillis, long newDueMillis) {}
 
-  /** Values of keys, none of them null. */
-  public record Bulk(List<OverlayCursor.Entry> rows, long loggedBytes) {
-    public static final Bulk NONE = new Bulk(List.of(), 0);
+  /**
+   * Values of keys in ascending order, none of them null.
+   *
+   * @param isTable the region has no row from the first key to the last, and the rows are worth a table file
+   */
+  public record Bulk(List<OverlayCursor.Entry> rows, long loggedBytes, boolean isTable) {
+    public static final Bulk NONE = new Bulk(List.of(), 0, false);
 
     /** {@link #NONE} if a key is deleted. */
     public static Bulk of(List<OverlayCursor.Entry> rows) {
@@ -31,8 +35,10 @@ public final class Batch implements Version, CommitTimes {
         if (row.value() == null) return NONE;
         bytes += KeyState.loggedBytes(row.key(), row.value());
       }
-      return new Bulk(rows, bytes);
+      return new Bulk(rows, bytes, false);
     }
+
+    public Bulk asTable() { return new Bulk(rows, loggedBytes, true); }
   }
 
   /** Rises by one per batch of the region; what a gate compares. */

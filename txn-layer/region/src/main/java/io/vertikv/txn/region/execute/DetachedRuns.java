@@ -124,7 +124,7 @@ final class DetachedRuns {
         AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
         DetachedTx.Moment moment = new DetachedTx.Moment(region, time.after(state.clockMillis), 0,
             random, state.counters, state.settings, 0, state.leases.at(time.wallMillis()), false, state.safePoint,
-            parts.version());
+            parts.version(), Integer.MAX_VALUE);
         for (RegionOperation operation : operations) {
           if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment, time));
           else
@@ -181,7 +181,7 @@ final class DetachedRuns {
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     DetachedTx.Moment moment = new DetachedTx.Moment(bounds.region(), tx.nowMillis(), tx.uniqueId(), random,
         tx.state().counters().clone(), tx.state().agreed(), tx.locks().closedSince(), tx.state().leasesNow(),
-        tx.duties().keepsHistory(), tx.duties().safePoint(), parts.version());
+        tx.duties().keepsHistory(), tx.duties().safePoint(), parts.version(), tx.duties().gapBytesMin());
     DetachedTx detached = new DetachedTx(snapshot, pending, unreadable, moment, parts.work());
     detached.tally().recordUsageIn(tx.tally().usage());
     return new Detached(detached, snapshot);

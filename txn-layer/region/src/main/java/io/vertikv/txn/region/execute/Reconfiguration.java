@@ -14,6 +14,7 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.apply.DueDivision;
 import io.vertikv.txn.region.apply.RegionChange;
+import io.vertikv.txn.region.apply.RegionWrite;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.region.split.SplitListener;
@@ -175,12 +176,16 @@ public final class Reconfiguration implements ApplyGate {
   public void beforeCheck(LongConsumer task) { beforeCheck = task; }
 
   @Override
-  public boolean stopsAt(LogEntry entry) { return CheckEntry.isOne(entry) || merges.stopsAt(entry); }
+  public boolean stopsAt(LogEntry entry) {
+    return CheckEntry.isOne(entry) || RegionWrite.isTableEntry(entry) || merges.stopsAt(entry);
+  }
 
   @Override
   public void prepare(LogEntry entry, Runnable ready) {
     if (CheckEntry.isOne(entry)) {
       beforeCheck.accept(entry.index());
+      ready.run();
+    } else if (RegionWrite.isTableEntry(entry)) {
       ready.run();
     } else {
       merges.prepare(entry, ready);

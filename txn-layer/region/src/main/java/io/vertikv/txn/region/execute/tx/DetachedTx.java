@@ -44,7 +44,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   /** What only the region's loop can hand out; taken before the operation leaves it. */
   public record Moment(Region region, long nowMillis, long firstUniqueId, RandomGenerator random, long[] counters,
       SharedSettings settings, long closedSince, RetentionLeases leases, boolean keepsHistory,
-      long safePoint, ClusterVersion version) {}
+      long safePoint, ClusterVersion version, int gapBytesMin) {}
 
   private final EngineReader engine;
   private final PendingRows pending;
@@ -316,6 +316,9 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public boolean keepsHistory() { return moment.keepsHistory(); }
+
+  @Override
+  public int gapBytesMin() { return moment.gapBytesMin(); }
 
   /** Other locks are met when the writes are installed. */
   @Override

@@ -31,6 +31,7 @@ public final class LoopDuties implements LeaderDuties {
   private final LeaderRows rows;
   private final LeaderState state;
   private final LongSupplier uniqueId;
+  private final int tableBytesMin;
   private final ArrayList<Participant.Request> remembered = new ArrayList<>(0);
   private final RecentDeletes deletes = new RecentDeletes();
   /** Null: the operation does not wait for anybody. */
@@ -38,7 +39,8 @@ public final class LoopDuties implements LeaderDuties {
   private long readTs;
 
   LoopDuties(RegionTx tx, RegionBounds bounds, HistoryHolds holds, Predicate<RequestId> isNew,
-      Predicate<byte[]> isAwaited) {
+      Predicate<byte[]> isAwaited, int tableBytesMin) {
+    this.tableBytesMin = tableBytesMin;
     this.locks = tx.locks();
     this.run = tx.run();
     this.rows = tx.rows();
@@ -69,6 +71,9 @@ public final class LoopDuties implements LeaderDuties {
 
   @Override
   public boolean keepsHistory() { return holds.keepsHistory(bounds.range(), state.leasesNow(), run.nowMillis()); }
+
+  @Override
+  public int gapBytesMin() { return tableBytesMin; }
 
   @Override
   public boolean mayHaveDeleted(byte[] key, long afterTs) {

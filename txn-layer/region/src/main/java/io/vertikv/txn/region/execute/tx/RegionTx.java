@@ -96,7 +96,7 @@ public final class RegionTx extends AbstractTx {
     this.rows = new LeaderRows(layers, locks, drafts, run, meter, undo);
     this.scans = new LeaderScans(layers, locks, run, meter);
     this.state = new LeaderState(layers, locks, run, undo, rows);
-    this.duties = new LoopDuties(this, bounds, holds, isNew, isAwaited);
+    this.duties = new LoopDuties(this, bounds, holds, isNew, isAwaited, config.tableBytesMin());
   }
 
   // For the executor.
@@ -188,16 +188,19 @@ public final class RegionTx extends AbstractTx {
   }
 
   /**
-   * Puts the values into the batch without making rows of them, if they are many. As after {@link LeaderState#dropRange}, nothing may read until the
+   * Puts the values into the batch without making rows of them, if they are many or make a table. As after {@link LeaderState#dropRange}, nothing may read until the
    * batch is applied and the table is cleared.
    *
    * @param isLoad they fill a gap, and more will follow; other values must outnumber what the table loses
    * @return false: nothing was done
    */
   boolean putInBulk(List<OverlayCursor.Entry> values, boolean isLoad) {
-    if (values.size() < bulkRowsMin || !isLoad && values.size() < table.count() || !locks.isIdle()) return false;
-    run.batch().bulk = Batch.Bulk.of(values);
-    if (run.batch().bulk.rows().isEmpty()) return false;
+    if (!locks.isIdle()) return false;
+    boolean many = values.size() >= bulkRowsMin && (isLoad || values.size() >= table.count());
+    Batch.Bulk bulk = many || isLoad ? Batch.Bulk.of(values) : Batch.Bulk.NONE;
+    boolean isTable = isLoad && bulk.loggedBytes() >= duties.gapBytesMin() && supports(Feature.TABLE_ENTRIES);
+    if (bulk.rows().isEmpty() || !many && !isTable) return false;
+    run.batch().bulk = isTable ? bulk.asTable() : bulk;
     undo.add(UndoStack.Kind.BULK);
     run.gateOnOpen();
     return true;
