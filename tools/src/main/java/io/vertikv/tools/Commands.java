@@ -12,6 +12,7 @@ import io.vertikv.tools.support.SupportCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -51,6 +52,15 @@ public final class Commands implements Runnable {
 
   private Commands() {}
 
+  /**
+   * The program for one command line. Describing all commands would be a large part of a short import, so an import gets a program without
+   * the other commands.
+   */
+  static CommandLine toRun(String[] arguments, NodeServices services, Supplier<List<?>> more) {
+    if (arguments.length == 0 || !arguments[0].equals("import")) return of(services, more.get());
+    return configured(new CommandLine(new Commands()).addSubcommand(new ImportCommand()));
+  }
+
   /** The services are what {@code start} runs. A new command is one more line here. */
   public static CommandLine of(NodeServices services, List<?> more) {
     CommandLine commands = new CommandLine(new Commands());
@@ -70,6 +80,10 @@ public final class Commands implements Runnable {
     commands.addSubcommand(new BackupCommand());
     commands.addSubcommand(withHelp(new RestoreCommand()));
     commands.addSubcommand(new AutoComplete.GenerateCompletion());
+    return configured(commands);
+  }
+
+  private static CommandLine configured(CommandLine commands) {
     commands.getCommandSpec().usageMessage().header(lines(HEADER)).optionListHeading("%n")
         .commandListHeading("%nCommands:%n")
         .footer(lines(FOOTER));

@@ -44,7 +44,7 @@ public final class Main {
   private static int run(String[] arguments, NodeServices services, Supplier<List<?>> more) {
     Optional<Map<String, String>> plainStart = PlainStart.flags(arguments);
     boolean warmUp = arguments.length == 1 && arguments[0].equals(WarmUp.NAME);
-    if (plainStart.isEmpty() && !warmUp) return Commands.of(services, more.get()).execute(arguments);
+    if (plainStart.isEmpty() && !warmUp) return Commands.toRun(arguments, services, more).execute(arguments);
     PrintWriter out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
     PrintWriter err = TerminalWriter.around(new OutputStreamWriter(System.err, StandardCharsets.UTF_8));
     try {

@@ -18,8 +18,7 @@ public abstract class BufferedTx extends AbstractTx {
   /** A moved reminder, see {@link Tx#remind}. */
   public record Reminder(byte[] key, long oldDueMillis, long newDueMillis) {}
 
-  /** By identity. */
-  private static final byte[] DELETED = new byte[0];
+  private static final byte[] DELETED = SortedWrites.DELETED;
 
   private final SortedWrites written = new SortedWrites();
   /** Keys that were written again since the last savepoint: {@link #undo} has what they held there. */
@@ -33,6 +32,20 @@ public abstract class BufferedTx extends AbstractTx {
   private final List<Runnable> undo = new ArrayList<>();
   private final List<Runnable> following = new ArrayList<>(0);
   private long spentRows;
+  /** Since the last savepoint, {@link #undo} has got a step that drops all keys from a rising one on. Later rising keys need no step. */
+  private boolean undoesRising;
+  /** The last change of a counter since the last savepoint, which further changes of that counter join; null: there is none. */
+  private CountUndo lastCount;
+
+  private final class CountUndo implements Runnable {
+    final int counter;
+    long delta;
+
+    CountUndo(int counter) { this.counter = counter; }
+
+    @Override
+    public void run() { counts[counter] -= delta; }
+  }
 
   /** What the state has under the key, which lies in no deleted range; null: nothing. */
   protected abstract byte[] stored(byte[] key);
@@ -56,6 +69,16 @@ public abstract class BufferedTx extends AbstractTx {
     for (int i = 0; i < all.size(); i++)
       if (all.get(i).value() == DELETED) all.set(i, new OverlayCursor.Entry(all.get(i).key(), null));
     return all;
+  }
+
+  /** Before the first write: many rows with rising keys may follow. */
+  protected final void expectLoad() {
+    written.packFromHere();
+  }
+
+  /** All rows that were written; null unless there are some, all lie in the range, and none is deleted. */
+  protected final PackedRows packedWithin(KeyRange range) {
+    return written.packedWithin(range);
   }
 
   public final List<Reminder> reminders() { return reminders; }
@@ -88,7 +111,7 @@ public abstract class BufferedTx extends AbstractTx {
   /** The next run begins with nothing written. */
   protected final void clear() {
     written.clear();
-    forgetRewritten();
+    endUndoSteps();
     reminders.clear();
     counts = new long[0];
     deletedRanges.clear();
@@ -160,6 +183,11 @@ public abstract class BufferedTx extends AbstractTx {
     }
     writes(key, value);
     byte[] before = written.put(key, value);
+    if (before == null && written.isRising()) {
+      if (!undoesRising) undo.add(() -> written.tree().tailMap(key, true).clear());
+      undoesRising = true;
+      return;
+    }
     if (before != null) rewritten.add(Bytes.of(key));
     undo.add(() -> {
       if (before == null) written.tree().remove(key);
@@ -235,7 +263,11 @@ public abstract class BufferedTx extends AbstractTx {
   public final void count(int counter, long delta) {
     if (counter >= counts.length) counts = Arrays.copyOf(counts, counter + 8);
     counts[counter] += delta;
-    undo.add(() -> counts[counter] -= delta);
+    if (lastCount == null || lastCount.counter != counter) {
+      lastCount = new CountUndo(counter);
+      undo.add(lastCount);
+    }
+    lastCount.delta += delta;
   }
 
   @Override
@@ -251,7 +283,7 @@ public abstract class BufferedTx extends AbstractTx {
   /** All that is there is gone, and what was written there so far is as if it had never been. */
   protected final void deleteAllIn(KeyRange range) {
     forget(range);
-    forgetRewritten();
+    endUndoSteps();
     deletedRanges.add(range);
     undo.add(deletedRanges::removeLast);
   }
@@ -271,17 +303,20 @@ public abstract class BufferedTx extends AbstractTx {
 
   @Override
   public final int savepoint() {
-    forgetRewritten();
+    endUndoSteps();
     return undo.size();
   }
 
-  private void forgetRewritten() {
+  /** Later changes get steps of their own in {@link #undo}. */
+  private void endUndoSteps() {
     if (!rewritten.isEmpty()) rewritten = new HashSet<>();
+    undoesRising = false;
+    lastCount = null;
   }
 
   @Override
   public final void rollbackTo(int savepoint) {
-    forgetRewritten();
+    endUndoSteps();
     while (undo.size() > savepoint) undo.removeLast().run();
   }
 

@@ -28,6 +28,10 @@ final class SortBuffer {
   /** As many of the position's 32 bits as fit into a positive long between slot and index. */
   private static final int POSITION_BITS = 29;
   private static final int FIRST_COMMANDS = 1024;
+  /** A bucket of {@link #sort} has about 2 to the power of this many commands. */
+  private static final int BUCKET_SIZE_BITS = 3;
+  /** Up to this size a bucket is sorted by insertion. A short import would spend more time in compiling the JDK's sort than in running it. */
+  private static final int INSERTED_MAX = 64;
   /** What a packed command takes beside its key and value, at most. */
   static final int OVERHEAD_BYTES = 32;
   /** The place of all commands of ordered key spaces. A snapshot has those in the store's order, which they keep. */
@@ -112,7 +116,43 @@ final class SortBuffer {
         | KeyHash.position(key, 0, key.length) >>> Integer.SIZE - POSITION_BITS;
   }
 
-  void sort() { Arrays.sort(order, 0, count); }
+  /**
+   * Places are hashes, so a distribution by their leading bits leaves a few commands in each bucket. Keys with one hash tag share a bucket,
+   * which is then sorted as a whole.
+   */
+  void sort() {
+    int bits = Math.clamp(Integer.SIZE - Integer.numberOfLeadingZeros(count) - BUCKET_SIZE_BITS, 1, Short.SIZE);
+    int shift = Long.SIZE - 1 - bits;
+    int[] ends = bucketStarts(shift, 1 << bits);
+    long[] sorted = new long[order.length];
+    for (int i = 0; i < count; i++) sorted[ends[(int) (order[i] >>> shift)]++] = order[i];
+    order = sorted;
+    for (int bucket = 0; bucket < ends.length; bucket++) sort(bucket == 0 ? 0 : ends[bucket - 1], ends[bucket]);
+  }
+
+  private int[] bucketStarts(int shift, int buckets) {
+    int[] starts = new int[buckets];
+    for (int i = 0; i < count; i++) starts[(int) (order[i] >>> shift)]++;
+    for (int bucket = 0, start = 0; bucket < buckets; bucket++) {
+      int size = starts[bucket];
+      starts[bucket] = start;
+      start += size;
+    }
+    return starts;
+  }
+
+  private void sort(int from, int to) {
+    if (to - from > INSERTED_MAX) {
+      Arrays.sort(order, from, to);
+      return;
+    }
+    for (int i = from + 1; i < to; i++) {
+      long next = order[i];
+      int at = i;
+      for (; at > from && order[at - 1] > next; at--) order[at] = order[at - 1];
+      order[at] = next;
+    }
+  }
 
   /** Divides the sorted commands into at most so many shares of equal length. No key is in two shares. */
   List<Share> divide(int sharesMax) {

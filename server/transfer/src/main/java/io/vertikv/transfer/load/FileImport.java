@@ -36,6 +36,8 @@ public final class FileImport implements RdbReader.Listener, Closeable {
   private static final Pattern END_MARK = Pattern.compile("[0-9a-f]{40}");
   private static final Pattern WITHOUT_CRLF = Pattern.compile("(#[^\r\n]*+[\r\n]++)*+\\*\\d+(\n|\r[^\n])");
   private static final int TRAILER_BYTES_READ = 41;
+  /** A look at the clock for each short string would slow the import down. */
+  private static final int KEYS_PER_PROGRESS = 64;
   private static final Set<String> ON_ALL_KEYS = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
 
   private final RespLink.Opener cluster;
@@ -186,7 +188,7 @@ public final class FileImport implements RdbReader.Listener, Closeable {
   public void string(int db, byte[] key, byte[] value, long expireAtMillis) {
     try {
       loader.addString(db, key, value, expireAtMillis);
-      report.progress(this::progress);
+      if (keys % KEYS_PER_PROGRESS == 0) report.progress(this::progress);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

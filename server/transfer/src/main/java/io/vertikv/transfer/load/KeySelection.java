@@ -20,13 +20,17 @@ import java.util.stream.Collectors;
 
 /** Which keys of a file or a server are wanted. Each option that is given must hold; where it is given several times, one of them. */
 public final class KeySelection {
-  private static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
   /** Each of their keys stands for itself; so many words belong to it. */
   private static final Map<String, Integer> DIVISIBLE = Map.of("DEL", 1, "UNLINK", 1, "MSET", 2, "MSETNX", 2);
-  /** By the names of their commands. */
-  private static final Map<String, ValueType> TYPES = DataTypes.ALL.stream()
-      .flatMap(type -> type.commands().stream().map(command -> Map.entry(command.name(), type.tag())))
-      .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
+  /** A class of its own, so that the import of an RDB file does not build the table of all commands. */
+  private static final class Known {
+    static final CommandTable COMMANDS = new CommandTable(DataCommands.TABLE);
+    /** By the names of their commands. */
+    static final Map<String, ValueType> TYPES = DataTypes.ALL.stream()
+        .flatMap(type -> type.commands().stream().map(command -> Map.entry(command.name(), type.tag())))
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
 
   private final Set<Integer> databases;
   private final List<Glob> patterns;
@@ -63,7 +67,7 @@ public final class KeySelection {
    */
   WriteCommand of(WriteCommand command, Consumer<String> lost) {
     if (takesAll() || command.name().equals("FLUSHALL")) return command;
-    CommandSpec spec = COMMANDS.find(command.name());
+    CommandSpec spec = Known.COMMANDS.find(command.name());
     boolean betweenDatabases = command.name().matches("SWAPDB|MOVE")
         || command.name().equals("COPY") && command.words().size() > 4;
     if (command.name().equals("EVAL") || betweenDatabases && !databases.isEmpty()) return mixed(command, lost);
@@ -73,7 +77,7 @@ public final class KeySelection {
     Args args = Args.of(command.db(), command.words().toArray(byte[][]::new));
     spec.chosenBy(args).keys().each(args, keys::add);
     List<Integer> wanted = keys.stream()
-        .filter(at -> takes(command.db(), command.words().get(at), TYPES.get(spec.name()))).toList();
+        .filter(at -> takes(command.db(), command.words().get(at), Known.TYPES.get(spec.name()))).toList();
     if (wanted.size() == keys.size()) return takes(command.db()) ? command : null;
     if (wanted.isEmpty()) return replaced(command, spec, keys);
     Integer step = DIVISIBLE.get(spec.name());

@@ -13,19 +13,27 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.replay.BatchedCommand;
 import io.vertikv.redis.replay.RestoreKeysCommand;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.copy.TimelinePosition;
+import io.vertikv.txn.ordered.SqlRange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -142,6 +150,70 @@ class BulkLoaderTest {
     try (Stream<Path> left = Files.list(folder)) {
       assertEquals(List.of(), left.toList());
     }
+  }
+
+  /** Fewer keys than an event loop takes, but enough bytes for table entries. */
+  @Test
+  void theChangeFeedHasTheKeysOfTableEntries() throws IOException {
+    LocalServer server = new LocalServer(node);
+    String value = "v".repeat(8_000);
+    try (ClusterLink link = new ClusterLink(server)) {
+      long fromTs = ReplyParts.integer(link.call("RETENTION", "CREATE", "tables", 60, "CHANGES"));
+      load(server, BulkLoader.SMALL_BUFFER_BYTES,
+          IntStream.range(0, 900).mapToObj(i -> string(0, "{one slot}" + i, value, 0)).toList());
+      List<String> changed = new ArrayList<>();
+      PastReader.changes(link, TimelinePosition.withoutId(fromTs), link.now(),
+          commit -> commit.commands().forEach(command -> changed.add(command.text(1))));
+      assertEquals(IntStream.range(0, 900).mapToObj(i -> "{one slot}" + i).sorted().toList(),
+          changed.stream().sorted().toList());
+    } finally {
+      server.call("RETENTION", "DROP", "tables");
+    }
+    assertEquals(value, server.text("GET", "{one slot}7"));
+  }
+
+  @Test
+  void rawKeysComeInBatchesAndKeepTheirOrder() throws IOException {
+    LocalServer server = new LocalServer(node);
+    List<WriteCommand> commands = new ArrayList<>();
+    for (int i = 0; i < KEYS; i++) commands.add(raw("RAW.SET", "row" + (KEYS + i), "v".repeat(200) + i));
+    commands.addAll(List.of(raw("RAW.DEL", "row" + KEYS), raw("RAW.DEL", "row" + (KEYS + 1)),
+        raw("RAW.SET", "row" + (KEYS + 1), "again", "PXAT", FUTURE_MILLIS)));
+    long before = calls(server, "raw.set");
+    load(server, BulkLoader.SMALL_BUFFER_BYTES, commands);
+    assertEquals(before, calls(server, "raw.set"));
+    assertEquals(RespReply.NIL, server.call("RAW.GET", "row" + KEYS));
+    assertEquals("again", server.text("RAW.GET", "row" + (KEYS + 1)));
+    assertTrue(server.number("RAW.PTTL", "row" + (KEYS + 1)) > 0);
+    for (int i = 2; i < KEYS; i += 97) assertEquals("v".repeat(200) + i, server.text("RAW.GET", "row" + (KEYS + i)));
+  }
+
+  @Test
+  void aBatchOfCommandsNeedsThePermissionForEachAndCarriesOnlyWritesOfOneOrderedKey() throws IOException {
+    LocalServer server = new LocalServer(node);
+    assertEquals("0203075241572e534554016b0176", HexFormat.of().formatHex(batch(raw("RAW.SET", "k", "v"))));
+    for (WriteCommand other : List.of(raw("SET", "k", "v"), raw("RAW.DELRANGE", "a", "z"), raw("RAW.SET", "k")))
+      assertThrows(Refusal.class, () -> server.call(RestoreKeysCommand.NAME, batch(other)), other.name());
+    server.call("ACL", "SETUSER", "noraw", "on", ">secret", "~*", "+@all", "-raw.set");
+    server.call("ACL", "SETUSER", "nosql", "on", ">secret", "~*", "+@all", "-sql.login");
+    try (RespLink noRaw = new RedisServer(LocalServer.HOST, node.port(), "noraw", "secret", null).open();
+        RespLink noSql = new RedisServer(LocalServer.HOST, node.port(), "nosql", "secret", null).open()) {
+      byte[] ofSql = batch(raw("RAW.SET", SqlRange.versionKey(), "v"));
+      byte[] plain = batch(raw("RAW.SET", "k", "v"));
+      assertTrue(assertThrows(Refusal.class, () -> noRaw.call(RestoreKeysCommand.NAME, plain)).is(ErrorKind.NO_PERMISSION));
+      assertTrue(assertThrows(Refusal.class, () -> noSql.call(RestoreKeysCommand.NAME, ofSql)).is(ErrorKind.NO_PERMISSION));
+      assertEquals(RespReply.integer(1), noSql.call(RestoreKeysCommand.NAME, plain));
+    } finally {
+      server.call("ACL", "DELUSER", "noraw", "nosql");
+    }
+  }
+
+  private static WriteCommand raw(Object... words) { return WriteCommand.of(WriteCommand.NO_DATABASE, words); }
+
+  private static byte[] batch(WriteCommand command) {
+    ByteWriter batch = new ByteWriter();
+    BatchedCommand.write(command, batch);
+    return batch.toByteArray();
   }
 
   @Test

@@ -10,13 +10,13 @@ import io.vertikv.store.bytes.Span;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.PackedRows;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.RequestGroup;
 import io.vertikv.txn.region.once.RequestCodec;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -28,6 +28,7 @@ import java.util.List;
  * requests: those that are remembered, with their outcomes ({@link RequestCodec}); not in version 1
  * keep: what goes to the history of the versions that the effects replace ({@link KeptHistory})
  * effect: PUT          u8 = 1 | key sized | value sized
+ *         ROWS         u8 = 11 | a chunk of {@link PackedRows}, sized: a PUT of each row
  *         DELETE       u8 = 2 | key sized
  *         REMIND       u8 = 3 | key sized | old due ms u64 | new due ms u64
  *         DELETE_RANGE u8 = 4 | start sized | end sized
@@ -41,7 +42,7 @@ import java.util.List;
  * table entry: u8 = 0x4D | start sized | end sized | a write as above
  * </pre>
  *
- * In a <em>table entry</em>, the only changes of rows are PUTs with ascending keys. They fill the range, in which the region has no row, and
+ * In a <em>table entry</em>, the only changes of rows are ROWS with ascending keys. They fill the range, in which the region has no row, and
  * the first key is the range's start. See {@link FilledGap}.
  */
 public final class RegionWrite {
@@ -50,6 +51,7 @@ public final class RegionWrite {
   private static final int OF_FIRST_EPOCH = 2;
   private static final int WITHOUT_REQUESTS = 1;
   private static final int TABLE_ENTRY = 0x4D;
+  private static final int ROWS = 11;
   private static final int PUT = 1;
   private static final int DELETE = 2;
   private static final int REMIND = 3;
@@ -98,12 +100,14 @@ public final class RegionWrite {
   }
 
   public static void encode(Batch batch, long regionVersion, long clockMillis, KeptHistory kept, ByteWriter out) {
-    if (batch.bulk.isTable() && batch.states.isEmpty() && batch.deletedRanges.isEmpty()) encodeGap(batch.bulk.rows(), out);
+    PackedRows gapRows = batch.bulk.gapRows();
+    if (gapRows != null && batch.states.isEmpty() && batch.deletedRanges.isEmpty()) encodeGap(gapRows.range(), out);
     if (regionVersion == RegionEpoch.FIRST.version()) out.u8(OF_FIRST_EPOCH);
     else out.u8(VERSION).varint(regionVersion);
     out.u64(batch.commitTs).u64(clockMillis).u8(kept.ordinal());
     RequestCodec.encode(batch.requests, out);
     encodeCounters(batch.counterDeltas, out);
+    if (gapRows != null) for (byte[] chunk : gapRows.chunks()) out.u8(ROWS).sized(chunk);
     for (OverlayCursor.Entry row : batch.bulk.rows()) out.u8(PUT).sized(row.key()).sized(row.value());
     long asOf = batch.deletedRanges.isEmpty() ? 0 : batch.deletedAsOf;
     if (asOf != 0) out.u8(AS_OF).u64(asOf);
@@ -127,10 +131,7 @@ public final class RegionWrite {
     if (batch.safePoint != 0) out.u8(SAFE_POINT).u64(batch.safePoint);
   }
 
-  private static void encodeGap(List<OverlayCursor.Entry> rows, ByteWriter out) {
-    byte[] last = rows.getLast().key();
-    out.u8(TABLE_ENTRY).sized(rows.getFirst().key()).sized(Arrays.copyOf(last, last.length + 1));
-  }
+  private static void encodeGap(KeyRange gap, ByteWriter out) { out.u8(TABLE_ENTRY).sized(gap.start()).sized(gap.end()); }
 
   public static boolean isTableEntry(LogEntry entry) {
     return entry.kind() == EntryKind.COMMAND && entry.payload() instanceof EntryBytes command && command.sizeBytes() > 0
@@ -163,6 +164,7 @@ public final class RegionWrite {
       int effect = in.u8();
       switch (effect) {
         case PUT -> to.put(in.sized(key), in.sized(value));
+        case ROWS -> PackedRows.forEach(in.sized(value), to::put);
         case DELETE -> to.delete(in.sized(key));
         case AS_OF -> to.asOf(in.u64());
         case REMIND -> to.remind(in.sized(), in.u64(), in.u64());

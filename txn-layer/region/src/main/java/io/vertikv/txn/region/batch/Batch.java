@@ -3,6 +3,7 @@ package io.vertikv.txn.region.batch;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.PackedRows;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -11,6 +12,7 @@ import io.vertikv.txn.region.RegionOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * What one run of the inbox wrote: one Raft entry, one commit timestamp, one write to the engine. Operations whose replies
@@ -21,12 +23,12 @@ public final class Batch implements Version, CommitTimes {
   public record Reminder(byte[] key, long oldDueMillis, long newDueMillis) {}
 
   /**
-   * Values of keys in ascending order, none of them null.
+   * Values of keys, none of them null.
    *
-   * @param isTable the region has no row from the first key to the last, and the rows are worth a table file
+   * @param gapRows in place of {@code rows}, for a table entry: the region has no row in their range. Otherwise null.
    */
-  public record Bulk(List<OverlayCursor.Entry> rows, long loggedBytes, boolean isTable) {
-    public static final Bulk NONE = new Bulk(List.of(), 0, false);
+  public record Bulk(List<OverlayCursor.Entry> rows, PackedRows gapRows, long loggedBytes) {
+    public static final Bulk NONE = new Bulk(List.of(), null, 0);
 
     /** {@link #NONE} if a key is deleted. */
     public static Bulk of(List<OverlayCursor.Entry> rows) {
@@ -35,10 +37,17 @@ public final class Batch implements Version, CommitTimes {
         if (row.value() == null) return NONE;
         bytes += KeyState.loggedBytes(row.key(), row.value());
       }
-      return new Bulk(rows, bytes, false);
+      return new Bulk(rows, null, bytes);
     }
 
-    public Bulk asTable() { return new Bulk(rows, loggedBytes, true); }
+    public static Bulk filling(PackedRows gapRows) { return new Bulk(List.of(), gapRows, gapRows.sizeBytes()); }
+
+    public boolean isEmpty() { return rows.isEmpty() && gapRows == null; }
+
+    public void forEachKey(Consumer<byte[]> each) {
+      for (OverlayCursor.Entry row : rows) each.accept(row.key());
+      if (gapRows != null) gapRows.forEach((key, _) -> each.accept(key.toByteArray()));
+    }
   }
 
   /** Rises by one per batch of the region; what a gate compares. */
@@ -117,7 +126,7 @@ public final class Batch implements Version, CommitTimes {
 
   /** True if rows of the table may be wrong once it is applied. */
   public boolean bypassesTable() {
-    return !deletedRanges.isEmpty() || !bulk.rows.isEmpty();
+    return !deletedRanges.isEmpty() || !bulk.isEmpty();
   }
 
   public boolean isEmpty() {

@@ -716,7 +716,7 @@ public final class OperationRunner implements MergeIntake {
     open.deletedRanges.forEach(waiters::deleted);
     tx.undo().eachWritten(row -> waiters.written(row.key, row.value == null));
     // Bulk values have no rows in the table. Nothing runs until the engine has them, and then the waiters run first.
-    open.bulk.rows().forEach(row -> waiters.written(row.key(), false));
+    if (!open.bulk.isEmpty()) open.bulk.forEachKey(key -> waiters.written(key, false));
   }
 
   /** Those whose keys do not lie in the region any more look for them elsewhere. */

@@ -11,6 +11,8 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.PackedRows;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.RegionKeys;
@@ -79,6 +81,19 @@ class RegionWriteTest {
     String hex = HexFormat.of().formatHex(out.toByteArray());
     assertEquals("03ac02" + plain(WITH_REQUESTS).substring(2), hex);
     assertEquals("version 300", read(hex).split(", ")[0]);
+  }
+
+  @Test
+  void theBytesOfATableEntryAreThese() {
+    Batch batch = new Batch(1);
+    batch.commitTs = 7;
+    batch.bulk = Batch.Bulk.filling(new PackedRows().add(List.of(new OverlayCursor.Entry(bytes("a"), bytes("x"))))
+        .add(List.of(new OverlayCursor.Entry(bytes("b"), bytes("y")), new OverlayCursor.Entry(bytes("c"), bytes("z")))));
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(batch, 1, 9, KeptHistory.NOTHING, out);
+    String hex = "4d 0161 026300 02 0000000000000007 0000000000000009 00 00 00 0b 04 01610178 0b 08 01620179 0163017a";
+    assertEquals(plain(hex), HexFormat.of().formatHex(out.toByteArray()));
+    assertEquals("begin 7 9 false, put a x, put b y, put c z", read(hex));
   }
 
   @Test

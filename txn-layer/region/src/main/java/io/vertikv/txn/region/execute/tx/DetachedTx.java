@@ -14,6 +14,7 @@ import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.PackedRows;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StagedWrite;
@@ -79,15 +80,9 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
    */
   public boolean installOn(RegionTx tx, boolean mayBypassTable) {
     deletedRanges().forEach(tx.state()::dropRange);
-    List<OverlayCursor.Entry> rows = written();
-    boolean isLoad = gap != null && !rows.isEmpty() && gap.contains(rows.getFirst().key())
-        && gap.contains(rows.getLast().key());
-    boolean inBulk = mayBypassTable && deletedRanges().isEmpty() && tx.putInBulk(rows, isLoad);
-    for (int i = 0; i < rows.size() && !inBulk; i++) {
-      OverlayCursor.Entry entry = rows.get(i);
-      if (entry.value() == null) tx.delete(entry.key());
-      else tx.put(entry.key(), entry.value());
-    }
+    boolean mayBypass = mayBypassTable && deletedRanges().isEmpty();
+    PackedRows load = mayBypass && gap != null && supports(Feature.TABLE_ENTRIES) ? packedWithin(gap) : null;
+    boolean inBulk = load != null && tx.putAsTableFile(load) || installRowsOn(tx, mayBypass);
     for (Reminder reminder : reminders()) {
       tx.remind(reminder.key(), reminder.oldDueMillis(), reminder.newDueMillis());
     }
@@ -97,6 +92,19 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
     tx.raiseUniqueId(moment.firstUniqueId() + uniqueIds);
     following().forEach(tx::afterCommit);
     return inBulk || !deletedRanges().isEmpty();
+  }
+
+  /** True: they are the batch's bulk. */
+  private boolean installRowsOn(RegionTx tx, boolean mayBypassTable) {
+    List<OverlayCursor.Entry> rows = written();
+    boolean isLoad = gap != null && !rows.isEmpty() && gap.contains(rows.getFirst().key())
+        && gap.contains(rows.getLast().key());
+    if (mayBypassTable && tx.putInBulk(rows, isLoad)) return true;
+    for (OverlayCursor.Entry entry : rows) {
+      if (entry.value() == null) tx.delete(entry.key());
+      else tx.put(entry.key(), entry.value());
+    }
+    return false;
   }
 
   /** The unit at which the run ended because somebody holds it; null: none. */
@@ -187,6 +195,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   /** An operation that fills an empty range then reads nothing from the engine for its keys. */
   private Cursor findingGap(KeyRange range, Cursor rows) {
+    boolean bounded = scanTier == ReadTier.DISK_BOUNDED;
     return new Cursor() {
       private boolean started;
       /** The first key, which the engine's cursor gives only once. */
@@ -196,7 +205,11 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
       public boolean next() {
         boolean found = rows.next();
         first = found && !started ? rows.key() : null;
-        if (!started && gap == null) gap = found ? new KeyRange(range.start(), first.clone()) : range;
+        if (!started && gap == null) {
+          gap = found ? new KeyRange(range.start(), first.clone()) : range;
+          // A load looks for its gap with a bounded scan, and few other writes begin with one.
+          if (bounded && supports(Feature.TABLE_ENTRIES)) expectLoad();
+        }
         started = true;
         return found;
       }

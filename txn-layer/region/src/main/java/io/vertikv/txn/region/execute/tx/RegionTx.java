@@ -10,6 +10,7 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.Draft;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.PackedRows;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Version;
@@ -157,7 +158,7 @@ public final class RegionTx extends AbstractTx {
     } else {
       keys = new ArrayList<>();
       undo.eachWritten(row -> keys.add(row.key));
-      run.batch().bulk.rows().forEach(row -> keys.add(row.key()));
+      run.batch().bulk.forEachKey(keys::add);
       ranges = deletedRanges();
     }
     boolean settled = settled();
@@ -188,19 +189,25 @@ public final class RegionTx extends AbstractTx {
   }
 
   /**
-   * Puts the values into the batch without making rows of them, if they are many or make a table. As after {@link LeaderState#dropRange}, nothing may read until the
+   * Puts the values into the batch without making rows of them, if they are many. As after {@link LeaderState#dropRange}, nothing may read until the
    * batch is applied and the table is cleared.
    *
    * @param isLoad they fill a gap, and more will follow; other values must outnumber what the table loses
    * @return false: nothing was done
    */
   boolean putInBulk(List<OverlayCursor.Entry> values, boolean isLoad) {
-    if (!locks.isIdle()) return false;
-    boolean many = values.size() >= bulkRowsMin && (isLoad || values.size() >= table.count());
-    Batch.Bulk bulk = many || isLoad ? Batch.Bulk.of(values) : Batch.Bulk.NONE;
-    boolean isTable = isLoad && bulk.loggedBytes() >= duties.gapBytesMin() && supports(Feature.TABLE_ENTRIES);
-    if (bulk.rows().isEmpty() || !many && !isTable) return false;
-    run.batch().bulk = isTable ? bulk.asTable() : bulk;
+    if (values.size() < bulkRowsMin || !isLoad && values.size() < table.count() || !locks.isIdle()) return false;
+    return put(Batch.Bulk.of(values));
+  }
+
+  /** As {@link #putInBulk}, for rows that fill a gap, if they are enough for a table file. The cluster must support table entries. */
+  boolean putAsTableFile(PackedRows load) {
+    return load.sizeBytes() >= duties.gapBytesMin() && locks.isIdle() && put(Batch.Bulk.filling(load));
+  }
+
+  private boolean put(Batch.Bulk bulk) {
+    if (bulk.isEmpty()) return false;
+    run.batch().bulk = bulk;
     undo.add(UndoStack.Kind.BULK);
     run.gateOnOpen();
     return true;
