@@ -23,7 +23,7 @@ public final class PackedRows {
   private byte[] lastKey;
   private long sizeBytes;
 
-  /** @param rows not empty; their keys ascend behind those that are here, and they all have values */
+  /** Adds one chunk. There must be a row, each must have a value, and the keys must ascend behind the earlier ones. */
   public PackedRows add(List<OverlayCursor.Entry> rows) {
     int bytes = 0;
     for (OverlayCursor.Entry row : rows) bytes = Math.addExact(bytes, sizedBytes(row.key()) + sizedBytes(row.value()));

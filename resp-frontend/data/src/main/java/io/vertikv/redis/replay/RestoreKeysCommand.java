@@ -90,9 +90,10 @@ public final class RestoreKeysCommand implements Keys {
       if (stored > 0 && !range.contains(batch.place)) break;
       batch.store(tx);
       stored++;
+      long heldBytes = batch.bytes() + ROW_BYTES * (execution.spentRows() - rowsBefore);
       hasRoom = gap == null
           ? stored < KEYS_MAX && batch.weight < BYTES_MAX
-          : stored < GAP_KEYS_MAX && batch.bytes() + ROW_BYTES * (execution.spentRows() - rowsBefore) < execution.bytesAtOnceMax();
+          : stored < GAP_KEYS_MAX && heldBytes < execution.bytesAtOnceMax();
     } while (hasRoom && batch.in.remaining() > 0);
     return RespReply.integer(stored);
   }

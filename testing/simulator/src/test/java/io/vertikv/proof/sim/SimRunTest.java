@@ -198,6 +198,21 @@ class SimRunTest {
   }
 
   @Test
+  @Tag("slow")
+  void tableEntriesSurviveCrashesOnlyBecauseAStartRemovesTablesThatAreAhead() throws InterruptedException {
+    Set<SimFeature> with = Set.of(SimFeature.CHANGE_FEED, SimFeature.CRASHES, SimFeature.REGIONS);
+    for (long seed = 1; seed <= 6; seed++) {
+      SimResult result = SimRun
+          .once(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, with, EnumSet.allOf(SimFeature.class)));
+      assertTrue(result.held(), result::violation);
+    }
+    SeedSearch.Failure noticed = search(
+        LongStream.rangeClosed(1, 40).mapToObj(seed -> SimPlan.of(seed, Mutation.TABLES_OF_LOST_BATCHES_KEPT))).run(1)
+        .orElseThrow();
+    assertTrue(noticed.result().violation().contains("does not hold what the log"), noticed.result().violation());
+  }
+
+  @Test
   void aRunThatFailsSaysWhatHappenedAndHowToSeeItAgain() {
     SimPlan plan = SimPlan.of(1, Mutation.WRITE_BEHIND_LOSES_NEWEST_ROW);
     SimResult result = SimRun.run(plan);

@@ -40,7 +40,7 @@ public final class CopyWorkload extends CheckingWorkload {
   private static final int FILLER_MAX = 300;
   private static final int PAGE_MAX = 20;
   private static final int WRITES_PER_DROP = 40;
-  private static final int WRITES_PER_LOAD = 8;
+  private static final int WRITES_PER_LOAD = 4;
   private static final int LOADED_KEYS_MAX = 8;
 
   private final LeaseLosses losses;

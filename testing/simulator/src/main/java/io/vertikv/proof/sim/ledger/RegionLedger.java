@@ -12,6 +12,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.txn.region.apply.CheckEntry;
+import io.vertikv.txn.region.apply.RegionWrite;
 import io.vertikv.txn.region.merge.MergeEntry;
 import io.vertikv.txn.region.split.RegionSplit;
 import java.util.ArrayList;
@@ -145,6 +146,12 @@ public final class RegionLedger {
     int version = in.u8();
     if (RegionSplit.isSplit(bytes(entry).array()) || version == DIVISION || version == WEIGHED_DIVISION) return;
     if (MergeEntry.isOne(bytes(entry).array()) || CheckEntry.isOne(entry)) return;
+    if (RegionWrite.isTableEntry(entry)) {
+      // The bounds of the gap come before the write.
+      in.sized();
+      in.sized();
+      version = in.u8();
+    }
     if (version == WITH_REGION_VERSION) in.varint();
     long commitTs = in.u64();
     check(commitTs > lastCommitTs, "entry %s has timestamp %s, an earlier one %s", entry.index(), commitTs,

@@ -192,7 +192,7 @@ public final class SimFront {
           .collect(Collectors.toSet());
       return ServerCommands.table(databases).stream().filter(
           command -> handled.contains(command.name())
-              || command.name().matches("SWAPDB|ACL|SQL.SESSION|SQL.USERS|CONFIG|REPLAY|RESTORE-PART"))
+              || command.name().matches("SWAPDB|ACL|SQL.SESSION|SQL.USERS|CONFIG|REPLAY|RESTORE-PART|RESTORE-KEYS"))
           .toList();
     }
 

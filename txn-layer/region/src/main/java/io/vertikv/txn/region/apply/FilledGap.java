@@ -22,16 +22,18 @@ final class FilledGap {
   private int fromSizeBytes;
   private int toSizeBytes;
   private int count;
+  /** The head of the rows' records. It has the entry's timestamp, which no other entry that writes these keys has. */
+  private Bytes stamp;
 
   FilledGap(KeyRange range) { this.range = range; }
 
   void put(Span key, ByteWriter head, Span value, EngineBatch out) {
-    if (count++ == 0) fromSizeBytes = out.sizeBytes();
+    if (count++ == 0) {
+      fromSizeBytes = out.sizeBytes();
+      stamp = Bytes.of(head.toByteArray());
+    }
     toSizeBytes = out.put(Family.WRITE, key, head, value).sizeBytes();
   }
 
-  /** @param head of the rows' records; it has the entry's timestamp, which no other entry of the region has */
-  void offerAsTable(ByteWriter head, EngineBatch out) {
-    out.offerRun(new SortedRun(fromSizeBytes, toSizeBytes, count, range, Bytes.of(head.toByteArray())));
-  }
+  void offerAsTable(EngineBatch out) { out.offerRun(new SortedRun(fromSizeBytes, toSizeBytes, count, range, stamp)); }
 }

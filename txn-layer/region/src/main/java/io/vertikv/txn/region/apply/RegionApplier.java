@@ -468,7 +468,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   private void endGap() {
     // A division would count the rows twice if its snapshot had the table without the applied index.
-    if (gap != null && division == null) gap.offerAsTable(head, out);
+    if (gap != null && division == null) gap.offerAsTable(out);
     gap = null;
   }
 
