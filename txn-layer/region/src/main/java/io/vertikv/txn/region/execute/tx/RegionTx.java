@@ -10,6 +10,7 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.Draft;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.PackedRows;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Version;
@@ -96,7 +97,7 @@ public final class RegionTx extends AbstractTx {
     this.rows = new LeaderRows(layers, locks, drafts, run, meter, undo);
     this.scans = new LeaderScans(layers, locks, run, meter);
     this.state = new LeaderState(layers, locks, run, undo, rows);
-    this.duties = new LoopDuties(this, bounds, holds, isNew, isAwaited);
+    this.duties = new LoopDuties(this, bounds, holds, isNew, isAwaited, config.tableBytesMin());
   }
 
   // For the executor.
@@ -157,7 +158,7 @@ public final class RegionTx extends AbstractTx {
     } else {
       keys = new ArrayList<>();
       undo.eachWritten(row -> keys.add(row.key));
-      run.batch().bulk.rows().forEach(row -> keys.add(row.key()));
+      run.batch().bulk.forEachKey(keys::add);
       ranges = deletedRanges();
     }
     boolean settled = settled();
@@ -196,8 +197,17 @@ public final class RegionTx extends AbstractTx {
    */
   boolean putInBulk(List<OverlayCursor.Entry> values, boolean isLoad) {
     if (values.size() < bulkRowsMin || !isLoad && values.size() < table.count() || !locks.isIdle()) return false;
-    run.batch().bulk = Batch.Bulk.of(values);
-    if (run.batch().bulk.rows().isEmpty()) return false;
+    return put(Batch.Bulk.of(values));
+  }
+
+  /** As {@link #putInBulk}, for rows that fill a gap, if they are enough for a table file. The cluster must support table entries. */
+  boolean putAsTableFile(PackedRows load) {
+    return load.sizeBytes() >= duties.gapBytesMin() && locks.isIdle() && put(Batch.Bulk.filling(load));
+  }
+
+  private boolean put(Batch.Bulk bulk) {
+    if (bulk.isEmpty()) return false;
+    run.batch().bulk = bulk;
     undo.add(UndoStack.Kind.BULK);
     run.gateOnOpen();
     return true;
