@@ -3,6 +3,7 @@ package io.vertikv.placement.host;
 import io.vertikv.placement.driver.RegionAnswer;
 import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.placement.report.LedRegion;
+import io.vertikv.store.bytes.Bytes;
 import java.util.List;
 
 /** What comes of a {@link PlacementRequest}. */
@@ -40,6 +41,9 @@ public sealed interface PlacementAnswer {
 
   /** The consumer's position does not belong to this history. */
   record OffTimeline() implements PlacementAnswer {}
+
+  /** To a command on the retention leases, in the transaction layer's encoding. */
+  record Leases(Bytes answer) implements PlacementAnswer {}
 
   /** To a question. */
   record Text(String text) implements PlacementAnswer {}

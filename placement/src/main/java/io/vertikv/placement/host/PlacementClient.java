@@ -104,7 +104,7 @@ public final class PlacementClient {
         }
         case PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _, PlacementAnswer.Done _, PlacementAnswer.Text _,
             PlacementAnswer.Refused _, PlacementAnswer.NameWanted _, PlacementAnswer.OnTimeline _,
-            PlacementAnswer.OffTimeline _, PlacementAnswer.Routes _ -> {
+            PlacementAnswer.OffTimeline _, PlacementAnswer.Routes _, PlacementAnswer.Leases _ -> {
           identity.sighting.see(store);
           done.accept(answer);
         }

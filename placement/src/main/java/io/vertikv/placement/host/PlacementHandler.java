@@ -5,6 +5,7 @@ import io.vertikv.placement.cluster.CommandResult;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.timeline.FeedReport;
 import io.vertikv.placement.timeline.Timelines;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
@@ -21,12 +22,19 @@ public final class PlacementHandler implements RequestDispatcher.RequestHandler 
     void asked(String text, Consumer<String> answer);
   }
 
+  /** Runs a command on the retention leases where the group is led. */
+  @FunctionalInterface
+  public interface LeaseCommands {
+    void asked(Bytes command, Consumer<PlacementAnswer> answer);
+  }
+
   private final PlacementHost host;
   private final LongSupplier leaderStore;
   private final Consumer<List<Order>> obey;
   private final Questions questions;
   private final Timelines timeline;
   private final Transport transport;
+  private LeaseCommands leases = (_, answer) -> answer.accept(new PlacementAnswer.Refused("this store keeps no leases"));
 
   /**
    * @param leaderStore where the group is led, 0: not known
@@ -43,6 +51,9 @@ public final class PlacementHandler implements RequestDispatcher.RequestHandler 
     this.timeline = timeline;
     this.transport = transport;
   }
+
+  /** Before the start. */
+  public void keepLeasesWith(LeaseCommands keeper) { leases = keeper; }
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
@@ -81,6 +92,10 @@ public final class PlacementHandler implements RequestDispatcher.RequestHandler 
       }
       case PlacementRequest.Confirm(FeedReport report) -> {
         if (host.leads()) timeline.confirm(report, outcome -> reply.accept(told(outcome)));
+        else reply.accept(elsewhere());
+      }
+      case PlacementRequest.Leases(Bytes command) -> {
+        if (host.leads()) leases.asked(command, reply);
         else reply.accept(elsewhere());
       }
       case PlacementRequest.Question(String text) -> {

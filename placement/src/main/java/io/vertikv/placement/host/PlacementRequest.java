@@ -5,6 +5,7 @@ import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.timeline.FeedReport;
+import io.vertikv.store.bytes.Bytes;
 import java.util.List;
 
 /** What stores ask the placement leader, and what it asks them. */
@@ -54,6 +55,9 @@ public sealed interface PlacementRequest {
     /** While nothing changes, the request is answered with the leader's first tick after this time. */
     public static final long WAIT_MILLIS = 2_000;
   }
+
+  /** A command on the retention leases, in the transaction layer's encoding; only from cluster version 25. */
+  record Leases(Bytes command) implements PlacementRequest {}
 
   /** Of an operator; what the text means is the administration interface's. */
   record Question(String text) implements PlacementRequest {}

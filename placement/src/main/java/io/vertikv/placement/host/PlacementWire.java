@@ -12,6 +12,7 @@ import io.vertikv.placement.report.ReportCodec;
 import io.vertikv.placement.timeline.FeedReport;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.function.Function;
  *   7 STOPPING  as STORE
  *   8 CONFIRM   {@link FeedReport}
  *  45 ROUTES    term u64 | position u64
+ *  56 LEASES    command sized
  * answer   version u8 = 1 | what u8 | ...
  *   1 STORE     term u64 | store's answer | keep from u64
  *   2 REGIONS   term u64 | count u8 | region's answer*
@@ -44,6 +46,7 @@ import java.util.function.Function;
  *  10 ON_TIMELINE id u64
  *  11 OFF_TIMELINE
  *  45 ROUTES    term u64 | position u64 | count u16 | (region's descriptor | leader's store varint | leader's term varint)*
+ *  56 LEASES    answer sized
  * </pre>
  */
 public final class PlacementWire {
@@ -58,6 +61,8 @@ public final class PlacementWire {
   private static final int CONFIRM = 8;
   /** Of the request and of its answer. */
   private static final int ROUTES = 45;
+  /** Of the request and of its answer. */
+  private static final int LEASES = 56;
   private static final int OF_STORE = 1;
   private static final int OF_REGIONS = 2;
   private static final int DONE = 3;
@@ -90,6 +95,7 @@ public final class PlacementWire {
       }
       case PlacementRequest.Confirm confirm -> confirm.report().writeTo(out.u8(CONFIRM));
       case PlacementRequest.Routes routes -> out.u8(ROUTES).u64(routes.term()).u64(routes.position());
+      case PlacementRequest.Leases leases -> out.u8(LEASES).sized(leases.command().array());
       case PlacementRequest.Question question -> out.u8(QUESTION).text(question.text());
     }
     return out.toByteArray();
@@ -109,6 +115,7 @@ public final class PlacementWire {
       case ORDERS -> new PlacementRequest.Orders(list(in, each -> OrderCodec.decode(each.sized())));
       case CONFIRM -> new PlacementRequest.Confirm(FeedReport.readFrom(in));
       case ROUTES -> new PlacementRequest.Routes(in.u64(), in.u64());
+      case LEASES -> new PlacementRequest.Leases(Bytes.of(in.sized()));
       case QUESTION -> new PlacementRequest.Question(in.text());
       default -> throw new MalformedBytes("placement request " + what);
     };
@@ -143,6 +150,7 @@ public final class PlacementWire {
       }
       case PlacementAnswer.OnTimeline on -> out.u8(ON_TIMELINE).u64(on.id());
       case PlacementAnswer.OffTimeline _ -> out.u8(OFF_TIMELINE);
+      case PlacementAnswer.Leases leases -> out.u8(LEASES).sized(leases.answer().array());
       case PlacementAnswer.Done _ -> out.u8(DONE);
       case PlacementAnswer.Text told -> out.u8(TOLD).text(told.text());
       case PlacementAnswer.Elsewhere elsewhere -> out.u8(ELSEWHERE).u64(elsewhere.leaderStore());
@@ -164,6 +172,7 @@ public final class PlacementWire {
       case ROUTES -> new PlacementAnswer.Routes(in.u64(), in.u64(), ledRegions(in));
       case ON_TIMELINE -> new PlacementAnswer.OnTimeline(in.u64());
       case OFF_TIMELINE -> new PlacementAnswer.OffTimeline();
+      case LEASES -> new PlacementAnswer.Leases(Bytes.of(in.sized()));
       case DONE -> new PlacementAnswer.Done();
       case TOLD -> new PlacementAnswer.Text(in.text());
       case ELSEWHERE -> new PlacementAnswer.Elsewhere(in.u64());

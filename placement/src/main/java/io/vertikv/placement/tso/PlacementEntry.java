@@ -3,6 +3,7 @@ package io.vertikv.placement.tso;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterCommandCodec;
 import io.vertikv.placement.ids.RequestKey;
+import io.vertikv.placement.lease.StoredLeases;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -18,6 +19,7 @@ import java.util.List;
  *   3 CLUSTER command sized, in {@link ClusterCommandCodec}'s bytes
  *   4 BRANCH  id u64 | start ts u64
  *   5 REACHED count varint | ts u64*
+ *   6 LEASES  {@link StoredLeases}
  * version u8 = 1 | limit ms u64          written before there were ids, still read
  * </pre>
  */
@@ -29,6 +31,7 @@ sealed interface PlacementEntry {
   int CLUSTER = 3;
   int BRANCH = 4;
   int REACHED = 5;
+  int LEASES = 6;
 
   /** Timestamps below this may be given out. */
   record Limit(long limitMillis) implements PlacementEntry {}
@@ -45,6 +48,9 @@ sealed interface PlacementEntry {
   /** A consumer of the change feed will get these positions. */
   record Reached(List<Long> timestamps) implements PlacementEntry {}
 
+  /** The record of retention leases is replaced. */
+  record Leases(StoredLeases record) implements PlacementEntry {}
+
   static byte[] encode(PlacementEntry entry) {
     ByteWriter out = new ByteWriter().u8(VERSION);
     switch (entry) {
@@ -52,6 +58,7 @@ sealed interface PlacementEntry {
       case NewId wish -> wish.key().write(out.u8(NEW_ID));
       case Cluster change -> out.u8(CLUSTER).sized(ClusterCommandCodec.encode(change.command()));
       case NewBranch branch -> out.u8(BRANCH).u64(branch.id()).u64(branch.startTs());
+      case Leases leases -> leases.record().writeTo(out.u8(LEASES));
       case Reached reached -> {
         out.u8(REACHED).varint(reached.timestamps().size());
         for (long ts : reached.timestamps()) out.u64(ts);
@@ -79,6 +86,7 @@ sealed interface PlacementEntry {
       case CLUSTER -> new Cluster(ClusterCommandCodec.decode(in.sized()));
       case BRANCH -> new NewBranch(in.u64(), in.u64());
       case REACHED -> new Reached(in.list(in.count(), ByteReader::u64));
+      case LEASES -> new Leases(StoredLeases.readFrom(in));
       default -> throw new MalformedBytes("placement entry of kind " + kind);
     };
   }

@@ -6,6 +6,7 @@ import io.vertikv.placement.cluster.ClusterWatcher;
 import io.vertikv.placement.cluster.PendingCommands;
 import io.vertikv.placement.ids.IdSource;
 import io.vertikv.placement.ids.PendingIds;
+import io.vertikv.placement.lease.LeaseLog;
 import io.vertikv.placement.timeline.FeedReport;
 import io.vertikv.placement.timeline.Timeline;
 import io.vertikv.placement.timeline.TimelineKeeper;
@@ -70,6 +71,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
   private final PendingIds ids;
   private final PendingCommands commands;
   private final TimelineKeeper timeline;
+  private final LeaseLog leases;
   private ClusterWatcher watcher = ClusterWatcher.NOBODY;
   private PlacementReplica replica;
   private PlacementState applied;
@@ -97,6 +99,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     this.commands = new PendingCommands(command -> replica.propose(payload(new PlacementEntry.Cluster(command))),
         this::leaderStore);
     this.timeline = new TimelineKeeper(found.timeline(), reached -> proposes(new PlacementEntry.Reached(reached)));
+    this.leases = new LeaseLog(found.leases(), next -> proposes(new PlacementEntry.Leases(next)));
   }
 
   /** Before the start; see {@link TimelineKeeper#enable}. */
@@ -210,6 +213,11 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     return commands;
   }
 
+  /** The record of retention leases. Any thread. */
+  public LeaseLog leases() {
+    return leases;
+  }
+
   /** The cluster's record as this replica has it, which may be behind. */
   public ClusterState cluster() {
     return applied.cluster();
@@ -295,6 +303,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     ids.leadershipLost();
     commands.leadershipLost();
     timeline.leadershipLost();
+    leases.leadershipLost();
     if (!serving) watcher.ended();
   }
 
@@ -320,6 +329,8 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
         (index, term, result) -> decided.add(() -> commands.decided(index, term, result)));
     replica.applied(applied.index());
     boolean begins = !serving && opensMyTerm(entries);
+    // Before the first timestamp of the term.
+    leases.applied(applied.leases(), serving || begins);
     if (begins) {
       oracle.restart(applied.limitMillis());
       serving = true;
@@ -328,6 +339,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     timeline.applied(applied.timeline());
     tell(begins, before);
     decided.forEach(Runnable::run);
+    leases.answerApplied();
     if (!serving) return;
     oracle.limitDurable(applied.limitMillis());
     if (begins) extend();
@@ -365,6 +377,7 @@ public final class PlacementGroup implements GroupListener, ApplyTarget, Timesta
     written = found;
     ids.applied(found.ids());
     timeline.applied(found.timeline());
+    leases.applied(found.leases(), false);
   }
 
   private void wakeWaiting() {

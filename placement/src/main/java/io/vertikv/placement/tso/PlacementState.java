@@ -4,6 +4,7 @@ import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.ClusterStateCodec;
 import io.vertikv.placement.cluster.CommandResult;
 import io.vertikv.placement.ids.IdWindow;
+import io.vertikv.placement.lease.StoredLeases;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.placement.timeline.Timeline;
 import io.vertikv.raft.log.EntryKind;
@@ -23,19 +24,22 @@ import java.util.List;
  * have their own, and come to the same.
  *
  * <pre>
- * META p | 01      version u8 = 4 | as 3, with the {@link Timeline} before the cluster; once that has a branch
+ * META p | 01      version u8 = 5 | {@link StoredLeases} | the rest in version 3 or 4; once there is a record of leases
+ *                  version u8 = 4 | as 3, with the {@link Timeline} before the cluster; once that has a branch
  *                  version u8 = 3 | applied index u64 | term u64 | limit ms u64 | cluster, in {@link ClusterStateCodec}'s bytes
  *                  version u8 = 2 | applied index u64 | term u64 | limit ms u64 | ids ({@link IdWindow})     still read
  *                  version u8 = 1 | applied index u64 | term u64 | limit ms u64                              still read
  * </pre>
  */
-public record PlacementState(long index, long term, long limitMillis, ClusterState cluster, Timeline timeline) {
+public record PlacementState(long index, long term, long limitMillis, ClusterState cluster, Timeline timeline,
+    StoredLeases leases) {
   static final byte[] KEY = {'p', 1};
   /**
    * Founders have a record from the beginning ({@link #found}). One of an earlier version may have none yet, and its log begins with
    * schedulers that nobody has switched on.
    */
   private static final PlacementState NOTHING = new PlacementState(0, 0, 0, ClusterState.PAUSED);
+  private static final int VERSION_OF_LEASES = 5;
   private static final int VERSION_OF_TIMELINES = 4;
   private static final int VERSION = 3;
   private static final int VERSION_OF_IDS = 2;
@@ -44,6 +48,11 @@ public record PlacementState(long index, long term, long limitMillis, ClusterSta
   /** A state without a timeline. */
   PlacementState(long index, long term, long limitMillis, ClusterState cluster) {
     this(index, term, limitMillis, cluster, Timeline.NONE);
+  }
+
+  /** A state without a record of leases. */
+  PlacementState(long index, long term, long limitMillis, ClusterState cluster, Timeline timeline) {
+    this(index, term, limitMillis, cluster, timeline, StoredLeases.NONE);
   }
 
   /** Hears what became of commands, in the order of the log. */
@@ -84,7 +93,7 @@ public record PlacementState(long index, long term, long limitMillis, ClusterSta
   }
 
   private PlacementState with(ClusterState next) {
-    return new PlacementState(index, term, limitMillis, next, timeline);
+    return new PlacementState(index, term, limitMillis, next, timeline, leases);
   }
 
   IdWindow ids() { return cluster.ids(); }
@@ -108,21 +117,25 @@ public record PlacementState(long index, long term, long limitMillis, ClusterSta
       case PlacementEntry.NewBranch(long id, long startTs) ->
         at(entry, timeline.withBranch(id, startTs, Timestamps.of(limitMillis, 0)));
       case PlacementEntry.Reached reached -> at(entry, timeline.with(reached.timestamps()));
+      case PlacementEntry.Leases(StoredLeases next) ->
+        new PlacementState(entry.index(), entry.term(), limitMillis, cluster, timeline, next);
     };
   }
 
   private PlacementState at(LogEntry entry, long limitMillis, ClusterState cluster) {
-    return new PlacementState(entry.index(), entry.term(), limitMillis, cluster, timeline);
+    return new PlacementState(entry.index(), entry.term(), limitMillis, cluster, timeline, leases);
   }
 
   private PlacementState at(LogEntry entry, Timeline next) {
-    return new PlacementState(entry.index(), entry.term(), limitMillis, cluster, next);
+    return new PlacementState(entry.index(), entry.term(), limitMillis, cluster, next, leases);
   }
 
   static byte[] encode(PlacementState state) {
     byte[] cluster = ClusterStateCodec.encode(state.cluster);
-    ByteWriter out = new ByteWriter(32 + cluster.length).u8(state.timeline.isEmpty() ? VERSION : VERSION_OF_TIMELINES)
-        .u64(state.index).u64(state.term).u64(state.limitMillis);
+    ByteWriter out = new ByteWriter(32 + cluster.length);
+    if (state.leases.exists()) state.leases.writeTo(out.u8(VERSION_OF_LEASES));
+    out.u8(state.timeline.isEmpty() ? VERSION : VERSION_OF_TIMELINES).u64(state.index).u64(state.term)
+        .u64(state.limitMillis);
     if (!state.timeline.isEmpty()) state.timeline.writeTo(out);
     return out.raw(cluster).toByteArray();
   }
@@ -130,11 +143,16 @@ public record PlacementState(long index, long term, long limitMillis, ClusterSta
   static PlacementState decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
+    StoredLeases leases = StoredLeases.NONE;
+    if (version == VERSION_OF_LEASES) {
+      leases = StoredLeases.readFrom(in);
+      version = in.u8();
+    }
     long index = in.u64();
     long term = in.u64();
     long limitMillis = in.u64();
     Timeline timeline = version == VERSION_OF_TIMELINES ? Timeline.readFrom(in) : Timeline.NONE;
-    PlacementState state = new PlacementState(index, term, limitMillis, cluster(version, in), timeline);
+    PlacementState state = new PlacementState(index, term, limitMillis, cluster(version, in), timeline, leases);
     in.expectEnd();
     return state;
   }

@@ -1,5 +1,6 @@
 package io.vertikv.placement.tso;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
@@ -235,7 +236,10 @@ public final class TimestampClient implements TimestampSource {
       patienceMillis = Math.clamp(2 * (loop.nanoTime() - sentNanos) / NANOS_PER_MILLI, PATIENCE_MILLIS,
           PATIENCE_MILLIS_MAX);
       switch (answer) {
-        case TimestampWire.Answer.Given(TimestampRun run) -> deliver(run);
+        case TimestampWire.Answer.Given(TimestampRun run, LeaseNotice leases) -> {
+          oracle.leases().announce(leases);
+          deliver(run);
+        }
         case TimestampWire.Answer.Elsewhere elsewhere -> goTo(elsewhere.leaderStore());
         case TimestampWire.Answer.NotNow() -> again();
         case TimestampWire.Answer.Refused refused -> {

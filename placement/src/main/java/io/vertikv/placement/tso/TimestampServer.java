@@ -24,6 +24,8 @@ public final class TimestampServer implements RequestDispatcher.RequestHandler {
     }
     if (!oracle.leads()) return new TimestampWire.Answer.Elsewhere(oracle.leaderStore());
     TimestampRun run = oracle.next(count);
-    return run.count() == 0 ? new TimestampWire.Answer.NotNow() : new TimestampWire.Answer.Given(run);
+    if (run.count() == 0) return new TimestampWire.Answer.NotNow();
+    // Read after the allocation, so that the notice covers every lease that is older than these timestamps.
+    return new TimestampWire.Answer.Given(run, oracle.leases().stored().notice());
   }
 }

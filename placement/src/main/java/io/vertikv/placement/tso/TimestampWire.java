@@ -1,5 +1,6 @@
 package io.vertikv.placement.tso;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -15,6 +16,7 @@ import io.vertikv.store.rpc.RequestKind;
  *   2 ELSEWHERE  the leader's store u64, 0: not known
  *   3 NOT_NOW                               the leader, but it has none
  *   4 REFUSED    reason sized, UTF-8
+ *   5 LEASED     as GIVEN | {@link LeaseNotice}: in its place while the record has retention leases
  * </pre>
  */
 public final class TimestampWire {
@@ -27,10 +29,13 @@ public final class TimestampWire {
   private static final int ELSEWHERE = 2;
   private static final int NOT_NOW = 3;
   private static final int REFUSED = 4;
+  private static final int LEASED = 5;
 
   /** What the asked store says. */
   public sealed interface Answer {
-    record Given(TimestampRun run) implements Answer {}
+    record Given(TimestampRun run, LeaseNotice leases) implements Answer {
+      public Given(TimestampRun run) { this(run, LeaseNotice.NONE); }
+    }
 
     record Elsewhere(long leaderStore) implements Answer {}
 
@@ -58,7 +63,10 @@ public final class TimestampWire {
   static byte[] encode(Answer answer) {
     ByteWriter out = new ByteWriter(16).u8(VERSION);
     switch (answer) {
-      case Answer.Given(TimestampRun run) -> out.u8(GIVEN).u64(run.first()).u16(run.count());
+      case Answer.Given(TimestampRun run, LeaseNotice leases) -> {
+        out.u8(leases.isNone() ? GIVEN : LEASED).u64(run.first()).u16(run.count());
+        if (!leases.isNone()) leases.writeTo(out);
+      }
       case Answer.Elsewhere elsewhere -> out.u8(ELSEWHERE).u64(elsewhere.leaderStore());
       case Answer.NotNow() -> out.u8(NOT_NOW);
       case Answer.Refused refused -> out.u8(REFUSED).text(refused.reason());
@@ -72,7 +80,8 @@ public final class TimestampWire {
     in.expectVersion(VERSION, "timestamp message");
     int kind = in.u8();
     Answer answer = switch (kind) {
-      case GIVEN -> given(in);
+      case GIVEN -> new Answer.Given(run(in));
+      case LEASED -> new Answer.Given(run(in), LeaseNotice.readFrom(in));
       case ELSEWHERE -> new Answer.Elsewhere(in.u64());
       case NOT_NOW -> new Answer.NotNow();
       case REFUSED -> new Answer.Refused(in.text());
@@ -82,11 +91,11 @@ public final class TimestampWire {
     return answer;
   }
 
-  private static Answer.Given given(ByteReader in) {
+  private static TimestampRun run(ByteReader in) {
     long first = in.u64();
     int count = checked(in.u16());
     if (first <= 0 || first > Long.MAX_VALUE - count) throw new MalformedBytes("timestamps from " + first);
-    return new Answer.Given(new TimestampRun(first, count));
+    return new TimestampRun(first, count);
   }
 
   private static int checked(int count) {

@@ -34,7 +34,7 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   private final Executor workers;
   private final Loop loop;
   private final Transport transport;
-  private int ready;
+  private volatile int ready;
   private boolean writing;
 
   /** @param ready what was told to {@link Disk#refuseOlder} last */
@@ -48,6 +48,9 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   }
 
   ClusterVersion cluster() { return cluster; }
+
+  /** False: the cluster cannot have this feature yet, because the version rises only when all stores are ready. Any thread. */
+  public boolean isReadyFor(Feature feature) { return ready >= feature.since(); }
 
   /**
    * There is a new connection with the store. On data from below the floor, this store has waited for a peer to write anything with:

@@ -11,8 +11,11 @@ import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.ids.IdWindow;
 import io.vertikv.placement.ids.RequestKey;
+import io.vertikv.placement.lease.LeaseNotice;
+import io.vertikv.placement.lease.StoredLeases;
 import io.vertikv.placement.timeline.Timeline;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.ReadTier;
 import java.util.Arrays;
@@ -49,7 +52,20 @@ class OracleFormatTest {
     assertArrayEquals(hex(STATE), PlacementState.encode(APPLIED));
     assertEquals(APPLIED, PlacementState.decode(hex(STATE)));
     refusesOtherLengths(hex(STATE), PlacementState::decode);
-    assertThrows(MalformedBytes.class, () -> PlacementState.decode(hex("05" + STATE.substring(2))));
+    assertThrows(MalformedBytes.class, () -> PlacementState.decode(hex("06" + STATE.substring(2))));
+  }
+
+  @Test
+  void theBytesOfTheRecordOfLeasesArePinned() {
+    String leases = "0000000000000007 03 02 abcd";
+    StoredLeases stored = new StoredLeases(new LeaseNotice(7, 3), Bytes.of(hex("abcd")));
+    PlacementState state = new PlacementState(9, 2, APPLIED.limitMillis(), APPLIED.cluster(), Timeline.NONE, stored);
+    assertArrayEquals(hex("05" + leases + STATE), PlacementState.encode(state));
+    assertEquals(state, PlacementState.decode(hex("05" + leases + STATE)));
+    assertArrayEquals(hex("02 06" + leases), PlacementEntry.encode(new PlacementEntry.Leases(stored)));
+    assertEquals(new PlacementEntry.Leases(stored), PlacementEntry.decode(hex("02 06" + leases)));
+    pinned("02 05 0000000000000009 0002 0000000000000007 03",
+        new TimestampWire.Answer.Given(new TimestampRun(9, 2), stored.notice()));
   }
 
   @Test

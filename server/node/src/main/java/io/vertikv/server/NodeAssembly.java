@@ -82,7 +82,7 @@ public final class NodeAssembly implements NodeServices {
     AtomicReference<FrontEndService> served = new AtomicReference<>();
     ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(),
         context.data(), member.store(), () -> served.get().loops(), store::appliedSettings,
-        () -> store.appliedSettings().map(_ -> store.leases().fromTsByName()));
+        () -> store.seesLeases() ? Optional.of(store.leases().fromTsByName()) : Optional.empty());
     TikvPorts tikv = new TikvPorts(context);
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         () -> tikv.withAccount(store.memoryAccounts()));
@@ -164,7 +164,7 @@ public final class NodeAssembly implements NodeServices {
   /** @param copy null: the data is complete */
   private static Readiness.Check copyReadiness(IncompleteCopy copy, StoreService store) {
     if (copy == null) return Readiness.Check.pass("no copy is incomplete");
-    // A restore opens connections as it goes, which a load balancer passes only to ready nodes. A gateway sees no leases.
+    // A restore opens connections as it goes, which a load balancer passes only to ready nodes. A gateway is always ready for it.
     boolean mayBeRestoring = copy == IncompleteCopy.OF_BACKUP && (store.appliedSettings().isEmpty()
         || store.leases().fromTsByName().keySet().stream().anyMatch(Restore::isLease));
     return mayBeRestoring

@@ -51,6 +51,8 @@ public enum RequestKind {
   QUIET_READ(54),
   /** What the receiver lacks of the regions that the sender leads. */
   CATCH_UP(55),
+  /** The record of retention leases, after a change. */
+  LEASES(56),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

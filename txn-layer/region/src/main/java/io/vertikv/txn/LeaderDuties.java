@@ -1,5 +1,6 @@
 package io.vertikv.txn;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -74,8 +75,17 @@ public interface LeaderDuties {
   /** In order, the keys of a range whose last writes {@link RegionAccess#due} may not show yet. Only on a worker. */
   List<byte[]> unappliedIn(KeyRange range);
 
-  /** Replaces {@link RegionAccess#leases}, from the next log entry on. */
+  /** Replaces the region's own leases, from the next log entry on. Only while they are not {@linkplain #leasesAreSealed sealed}. */
   void retain(RetentionLeases next);
+
+  /** True if the cluster's record has replaced the region's own leases, or is about to. */
+  boolean leasesAreSealed();
+
+  /** Ends all changes of the region's own leases, and returns these leases for the cluster's record. They hold until that exists. */
+  RetentionLeases sealLeases();
+
+  /** Tells this leader's store of a new lease. The operation ends only when all that has run before is committed. */
+  void announceLeases(LeaseNotice notice);
 
   /** True if a blocked client waits for the key. False on a worker. */
   boolean isAwaited(byte[] key);

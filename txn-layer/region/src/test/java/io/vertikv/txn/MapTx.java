@@ -1,5 +1,6 @@
 package io.vertikv.txn;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -610,6 +611,15 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
 
   @Override
   public void retain(RetentionLeases next) { throw new UnsupportedOperationException(); }
+
+  @Override
+  public boolean leasesAreSealed() { return false; }
+
+  @Override
+  public RetentionLeases sealLeases() { throw new UnsupportedOperationException(); }
+
+  @Override
+  public void announceLeases(LeaseNotice notice) { throw new UnsupportedOperationException(); }
 
   @Override
   public void forceEntry() { throw new UnsupportedOperationException(); }

@@ -1,6 +1,6 @@
 package io.vertikv.resp.change;
 
-import io.vertikv.redis.command.Errors;
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
@@ -12,7 +12,6 @@ import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
-import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import java.util.ArrayList;
@@ -39,12 +38,18 @@ import java.util.stream.IntStream;
  * 12 kept    {@link SnapshotCursor} | lease sized | count varint | stored database u16*
  * 13 verify  databases u16 ({@link CounterTask})
  * 14 correct count varint | (counter varint | delta i64)*
+ * 18 seal    ({@link LeaseTask})
+ * 19 announce {@link LeaseNotice}
  * </pre>
  */
-public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
+public sealed interface RegionTask permits LeaseTask, RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
     RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask,
     CounterTask {
-  int LEASES_MAX = 64;
+  CommandError NAME_TAKEN = new CommandError("BUSYLEASE there is a lease of this name");
+  CommandError TOO_MANY_LEASES = new CommandError(
+      "ERR there are " + RetentionLeases.COUNT_MAX + " leases, which is the limit");
+  /** The first region's answer to a command on its own leases, which the node then sends to the cluster's record. */
+  CommandError SEALED = new CommandError(ErrorKind.TRY_AGAIN, "the leases have moved to the cluster's record");
   CommandError NO_LEASE = new CommandError(ErrorKind.NO_LEASE,
       "there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
 
@@ -79,8 +84,17 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
       case 12 -> ScanKept.readFrom(in);
       case 13 -> new CounterTask.Verify(in.u16());
       case 14 -> CounterTask.Correct.readFrom(in);
+      case 18 -> new LeaseTask.Seal();
+      case 19 -> new LeaseTask.Announce(LeaseNotice.readFrom(in));
       default -> throw new MalformedBytes("a task of unknown kind " + kind);
     };
+  }
+
+  /** True if the region has nothing to do for a command that passed the first region before that was sealed: the record has its effect. */
+  private static boolean isLeftToRecord(Tx tx, byte[] from) {
+    if (!LeaderDuties.of(tx).leasesAreSealed()) return false;
+    if (from.length == 0) throw SEALED;
+    return true;
   }
 
   /** The first region says whether the name is taken; others may have what is left of a lease that was dropped in part. */
@@ -90,15 +104,13 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
     @Override
     public RespReply run(Tx tx, byte[] from) {
-      // A standby drops all leases before it erases its data, and the client's node may not know of the copy yet.
-      if (IncompleteCopy.of(tx.region().settings()) == IncompleteCopy.OF_PRIMARY)
-        throw Errors.loading(IncompleteCopy.OF_PRIMARY);
+      LeaseTask.requireLastingData(tx);
       RetentionLeases leases = tx.region().leases();
+      if (isLeftToRecord(tx, from)) return RespReply.OK;
       if (from.length == 0) {
         if (leases.find(lease.name()).filter(other -> other.fromTs() != lease.fromTs()).isPresent())
-          throw new CommandError("BUSYLEASE there is a lease of this name");
-        if (leases.all().size() >= LEASES_MAX)
-          throw new CommandError("ERR there are " + LEASES_MAX + " leases, which is the limit");
+          throw NAME_TAKEN;
+        if (leases.all().size() >= RetentionLeases.COUNT_MAX) throw TOO_MANY_LEASES;
       }
       LeaderDuties.of(tx).retain(leases.with(lease.renewed(0, tx.nowMillis())));
       return RespReply.OK;
@@ -114,8 +126,9 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
     @Override
     public RespReply run(Tx tx, byte[] from) {
-      LeaderDuties.of(tx).retain(tx.region().leases()
-          .with(tx.region().leases().find(name).orElseThrow(() -> NO_LEASE).renewed(ts, tx.nowMillis())));
+      RetentionLeases leases = tx.region().leases();
+      if (isLeftToRecord(tx, from)) return RespReply.OK;
+      LeaderDuties.of(tx).retain(leases.with(leases.find(name).orElseThrow(() -> NO_LEASE).renewed(ts, tx.nowMillis())));
       return RespReply.OK;
     }
 
@@ -130,8 +143,9 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
     @Override
     public RespReply run(Tx tx, byte[] from) {
-      if (tx.region().leases().find(name).isEmpty()) return RespReply.integer(0);
-      LeaderDuties.of(tx).retain(tx.region().leases().without(name));
+      RetentionLeases leases = tx.region().leases();
+      if (isLeftToRecord(tx, from) || leases.find(name).isEmpty()) return RespReply.integer(0);
+      LeaderDuties.of(tx).retain(leases.without(name));
       return RespReply.integer(1);
     }
 
@@ -145,16 +159,22 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
     @Override
     public RespReply run(Tx tx, byte[] from) {
-      return RespReply.array(tx.region().leases().all().stream().map(lease -> shown(lease, tx)).toList());
+      return replyOf(tx.region().leases(), tx.nowMillis());
     }
 
-    private static RespReply shown(RetentionLease lease, Tx tx) {
+    /** The reply of RETENTION LIST. */
+    public static RespReply replyOf(RetentionLeases leases, long nowMillis) {
+      return RespReply.array(
+          leases.all().stream().filter(lease -> !lease.isUnknown()).map(lease -> shown(lease, nowMillis)).toList());
+    }
+
+    private static RespReply shown(RetentionLease lease, long nowMillis) {
       List<RespReply> kinds = lease.kinds().stream().map(kind -> RespReply.bulk(kind.name().toLowerCase(Locale.ROOT)))
           .toList();
       return RespReply
           .map(List.of(RespReply.bulk("name"), RespReply.bulk(lease.name().array()), RespReply.bulk("keeps"),
               RespReply.array(kinds), RespReply.bulk("from"), RespReply.integer(lease.fromTs()), RespReply.bulk("ttl"),
-              RespReply.integer(Math.ceilDiv(lease.untilMillis() - tx.nowMillis(), 1000))));
+              RespReply.integer(Math.ceilDiv(Math.min(lease.untilMillis() - nowMillis, lease.millis()), 1000))));
     }
 
     @Override

@@ -32,10 +32,12 @@ import io.vertikv.resp.tracking.Tracking;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.fanout.StoreCounters;
+import io.vertikv.txn.retention.ClusterLeases;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -53,6 +55,7 @@ public final class FrontEnd {
   private final BoundCommands routes;
   private final Access access;
   private final FrontPorts ports;
+  private Optional<ClusterLeases> clusterLeases = Optional.empty();
   /** By {@link BoundCommand#index}; null for a data command. */
   private final SessionCommand[] code;
   private final Function<FrontLoop, Dispatch> dispatch;
@@ -144,6 +147,12 @@ public final class FrontEnd {
   public ClusterClients clusterClients() { return ports.clusterClients(); }
 
   public Timelines timelines() { return ports.timelines(); }
+
+  /** Before the start. */
+  public void keepLeasesIn(ClusterLeases record) { clusterLeases = Optional.of(record); }
+
+  /** Empty at a node without a placement group, as in tests: the regions keep their own leases there. */
+  public Optional<ClusterLeases> clusterLeases() { return clusterLeases; }
 
   /** What the node knows of the regions. */
   public RouteCache regionRoutes() { return ports.routes().get(); }

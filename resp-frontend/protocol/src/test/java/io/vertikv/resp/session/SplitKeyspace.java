@@ -370,6 +370,7 @@ public final class SplitKeyspace implements RegionGateway {
     public Optional<LeaderDuties> leader() {
       if (leases.isEmpty()) return data.leader();
       InvocationHandler retains = (_, method, arguments) -> {
+        if (method.getName().equals("leasesAreSealed")) return false;
         if (!method.getName().equals("retain")) throw new UnsupportedOperationException(method.getName());
         leases = (RetentionLeases) arguments[0];
         return null;

@@ -178,7 +178,8 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
         case PlacementAnswer.NotNow(String why) -> promise.complete(answer("working", why));
         case PlacementAnswer.Text _, PlacementAnswer.Refused _, PlacementAnswer.Elsewhere _, PlacementAnswer.Done _,
             PlacementAnswer.OfStore _, PlacementAnswer.OfRegions _, PlacementAnswer.NameWanted _,
-            PlacementAnswer.OnTimeline _, PlacementAnswer.OffTimeline _, PlacementAnswer.Routes _ ->
+            PlacementAnswer.OnTimeline _, PlacementAnswer.OffTimeline _, PlacementAnswer.Routes _,
+            PlacementAnswer.Leases _ ->
           agreed.run();
       }
     });

@@ -57,7 +57,7 @@ public final class PlacementPages {
       case PlacementAnswer.Refused(String why) -> error(503, why);
       case PlacementAnswer.Elsewhere _, PlacementAnswer.Done _, PlacementAnswer.OfStore _,
           PlacementAnswer.OfRegions _, PlacementAnswer.NameWanted _, PlacementAnswer.OnTimeline _,
-          PlacementAnswer.OffTimeline _, PlacementAnswer.Routes _ ->
+          PlacementAnswer.OffTimeline _, PlacementAnswer.Routes _, PlacementAnswer.Leases _ ->
         error(503, "the placement leader's answer is not understood");
     };
   }

@@ -53,6 +53,8 @@ public final class NodeCore {
   private final StorePlacement placement;
   /** Null if the node has no placement. */
   private final StoreCatchUp catchUp;
+  /** Null if the node has no placement. */
+  private final LeaseRecordService leases;
   private final StoreRouting routing;
   /** Null if the node has no use for routes of other stores. */
   private final StreamedRoutes streamedRoutes;
@@ -91,6 +93,7 @@ public final class NodeCore {
     loops.openFound();
     placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes, this::progresses);
     catchUp = placement == null ? null : new StoreCatchUp(store, loops, placement, probes);
+    leases = placement == null ? null : new LeaseRecordService(store, loops, peer, placement);
     boolean streams = placement != null && routing != null && !ports.member().isAlone()
         && ports.probe().performs(CoreProbe.Duty.STREAM_ROUTES);
     streamedRoutes = streams ? routing.streamFrom(placement.client()) : null;
@@ -170,6 +173,7 @@ public final class NodeCore {
   public FrontEnd openFrontEnd(List<NodeFeature> features) {
     CoreConfig.Front config = ports.config().frontEnd().orElseThrow();
     frontEnd = new NodeFrontEnd(store, routing, config, features, timelines(config), damagedTables::awaitsEngine);
+    if (leases != null) frontEnd.frontEnd().keepLeasesIn(leases.client());
     return frontEnd.frontEnd();
   }
 
@@ -227,6 +231,7 @@ public final class NodeCore {
     checks.everySecond();
     long placementTerm = placement == null ? 0 : placement.everySecond();
     if (catchUp != null) catchUp.everySecond();
+    if (leases != null) leases.everySecond();
     if (routing != null) frontEnd.tick();
     if (streamedRoutes != null && ports.version().supports(Feature.STREAMED_ROUTES)) streamedRoutes.everySecond();
     if (history != null) history.everySecond();
@@ -322,6 +327,7 @@ public final class NodeCore {
       if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().announce(other);
       groups.connected(other);
       if (placement != null) placement.connected(other);
+      if (leases != null) leases.client().connected();
       connectFeatures(other);
     }
 

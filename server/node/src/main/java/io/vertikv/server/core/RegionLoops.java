@@ -1,5 +1,6 @@
 package io.vertikv.server.core;
 
+import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -161,5 +163,13 @@ public final class RegionLoops implements LoopPlacement {
       of(replica).gone(replica);
       release(of(replica));
     }
+  }
+
+  /** Runs the task on the home loop, once the batches that have run so far have their timestamps. A loop serves such needs in order. */
+  void afterTimestamps(Runnable task) {
+    AtomicInteger open = new AtomicInteger(all().size());
+    onEach(each -> TimestampRequest.of(each.timestamps(), _ -> {
+      if (open.decrementAndGet() == 0) home().loop().execute(task);
+    }));
   }
 }

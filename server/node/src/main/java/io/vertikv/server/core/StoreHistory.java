@@ -1,7 +1,6 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.report.StoreReport;
-import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
@@ -11,7 +10,6 @@ import io.vertikv.txn.history.HistoryBudget;
 import io.vertikv.txn.history.HistoryDemands;
 import io.vertikv.txn.region.RegionRoute;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Connects {@link HistoryDemands} to a node. */
 final class StoreHistory implements HistoryDemands.Host {
@@ -59,14 +57,8 @@ final class StoreHistory implements HistoryDemands.Host {
   @Override
   public boolean keepsInDoubt() { return ports.probe().performs(CoreProbe.Duty.KEEP_HISTORY_IN_DOUBT); }
 
-  /** A loop serves the needs of timestamps in order. */
   @Override
-  public void afterTimestamps(Runnable task) {
-    AtomicInteger open = new AtomicInteger(loops.all().size());
-    loops.onEach(each -> TimestampRequest.of(each.timestamps(), ts -> {
-      if (open.decrementAndGet() == 0) ports.links().home().execute(task);
-    }));
-  }
+  public void afterTimestamps(Runnable task) { loops.afterTimestamps(task); }
 
   @Override
   public long bytesMax() {

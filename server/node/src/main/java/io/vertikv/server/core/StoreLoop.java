@@ -23,6 +23,8 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.lease.KnownLeases;
+import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.region.replica.EmptyReplicas;
 import io.vertikv.txn.region.replica.GarbagePasses;
 import io.vertikv.txn.region.replica.MergeQuestions;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
@@ -59,6 +62,9 @@ public final class StoreLoop {
   /** The unchanged replicas that are visited in a second while the cache is nearly full, so that idle replicas give back their rows. */
   private static final int TRIMMED_PER_SECOND = 500;
   private static final int COLLECTED_PER_SECOND = 500;
+
+  /** What decides how much of the change logs must stay. */
+  private record ChangeLeases(long generation, long fromTs) {}
 
   private final SharedStore store;
   private final NodePorts ports;
@@ -83,6 +89,10 @@ public final class StoreLoop {
   private final ReplicaTurns<RegionHost.Hosted> turns = new ReplicaTurns<>();
   /** The replicas that have replaced versions or request ids to drop. */
   private final SequencedSet<RegionHost.Hosted> withGarbage = new LinkedHashSet<>();
+  /** The replicas whose change logs had entries at their last visit. */
+  private final Set<RegionHost.Hosted> withChanges = new LinkedHashSet<>();
+  /** The leases for which those logs were last checked. */
+  private ChangeLeases checkedLeases = new ChangeLeases(0, Long.MAX_VALUE);
   private final List<ReplicaObserver> observers = new ArrayList<>();
   private long secondsSinceCollection;
   private TimestampSource timestamps;
@@ -205,6 +215,7 @@ public final class StoreLoop {
     regions.remove(replica.id());
     turns.remove(replica);
     withGarbage.remove(replica);
+    withChanges.remove(replica);
     garbage.forget(replica);
     observers.forEach(observer -> observer.gone(this, replica));
     ports.storage().forget(replica.group());
@@ -279,12 +290,24 @@ public final class StoreLoop {
   private void visit(RegionHost.Hosted region) {
     region.executor().reconfiguration().gatherReminders();
     if (region.executor().hasGarbage()) withGarbage.add(region);
+    if (region.executor().applied().hasChanges()) withChanges.add(region);
     RaftGroup group = region.group();
     // What is under way may need another visit, and may end without a further change.
     if (region.executor().wantsTicks() || group.leads() && !group.peers().untold().isEmpty()) turns.repeat(region);
   }
 
+  /** A change of the leases wakes no region, so the replicas that may have changes to drop are found here. */
+  private void findReleasedChanges() {
+    KnownLeases.View known = host.holds().leases().view();
+    ChangeLeases now = new ChangeLeases(known.notice().generation(), known.leases().keptFrom(RetentionLease.Kind.CHANGES));
+    if (now.equals(checkedLeases)) return;
+    checkedLeases = now;
+    withChanges.removeIf(region -> !region.executor().applied().hasChanges());
+    withGarbage.addAll(withChanges);
+  }
+
   void collectGarbage() {
+    findReleasedChanges();
     long most = COLLECTED_PER_SECOND * Math.max(1, secondsSinceCollection);
     secondsSinceCollection = 0;
     for (long left = Math.min(most, withGarbage.size()); left > 0; left--) {

@@ -21,6 +21,7 @@ import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -50,6 +51,7 @@ public final class StorePlacement {
   private final StoreHealth health;
   private final Loop loop;
   private final PlacementHost host;
+  private final PlacementHandler handler;
   private final PlacementClient client;
   private final StoreReporter reporter;
   private final PlacementRepair repair;
@@ -84,7 +86,7 @@ public final class StorePlacement {
     store.handle(RequestKind.CLUSTER_VERSION, version);
     upgrade = new ClusterUpgrade(loop, transport, oracle.commands(), version,
         new ClusterUpgrade.Members(ports.store(), ports.links()::versionOf, this::placing));
-    PlacementHandler handler = new PlacementHandler(host, oracle::leaderStore, this::obey,
+    handler = new PlacementHandler(host, oracle::leaderStore, this::obey,
         (text, answer) -> questions.asked(text, answer), oracle::confirm, transport);
     store.handle(RequestKind.PLACEMENT, handler);
     client = new PlacementClient(loop, transport,
@@ -121,6 +123,12 @@ public final class StorePlacement {
   public void answerWith(PlacementHandler.Questions handler) {
     questions = handler;
   }
+
+  /** Before the start. */
+  void keepLeasesWith(PlacementHandler.LeaseCommands keeper) { handler.keepLeasesWith(keeper); }
+
+  /** See {@link StoreVersion#isReadyFor}. Any thread. */
+  boolean isReadyFor(Feature feature) { return version.isReadyFor(feature); }
 
   private Collection<Long> placing() {
     RaftGroup group = peer.group();

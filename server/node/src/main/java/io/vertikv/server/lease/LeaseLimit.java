@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Drops a lease that keeps more on this node's disk than {@code disk.lease-max}, as PostgreSQL gives up a replication slot. Only a node knows its
- * disk, and a limit for each region would not bound it. The drop is an ordinary {@code RETENTION DROP}, so all replicas of a region end the lease at
- * the same log entry, and its consumer gets TOOOLD instead of a gap. On a thread of its own.
+ * disk, and a limit for each region would not bound it. The drop is an ordinary {@code RETENTION DROP}, so the lease ends in the whole
+ * cluster, and its consumer gets TOOOLD instead of a gap. On a thread of its own.
  */
 public final class LeaseLimit implements Service {
   private static final Logger LOG = LoggerFactory.getLogger(LeaseLimit.class);
@@ -26,7 +26,7 @@ public final class LeaseLimit implements Service {
   private final Supplier<LeaseReadings> readings;
   private final RespLink.Opener cluster;
   private final Thread thread = Thread.ofPlatform().daemon().name("lease limit").unstarted(this::run);
-  /** The timestamps of dropped leases that a lagging replica still shows. A new lease of the same name must not be dropped for them. */
+  /** The timestamps of dropped leases that the readings still show. A new lease of the same name must not be dropped for them. */
   private final Map<Bytes, Long> ended = new HashMap<>();
   private final AtomicLong dropped = new AtomicLong();
 

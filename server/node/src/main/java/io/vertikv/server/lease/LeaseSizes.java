@@ -9,9 +9,11 @@ import io.vertikv.txn.mvcc.HistoryKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
@@ -33,6 +35,8 @@ public final class LeaseSizes {
   private static final class Total {
     /** The number of shares with each timestamp. */
     final NavigableMap<Long, Integer> fromTs = new TreeMap<>();
+    /** The regions that keep changes for the lease. */
+    final Set<Long> withChanges = new HashSet<>();
     long untilMillis;
     long changeBytes;
     long versionBytes;
@@ -40,7 +44,9 @@ public final class LeaseSizes {
     long versionBytesBefore = Long.MAX_VALUE;
 
     /** @param sign 1 adds the share, and -1 takes it away */
-    void count(Share share, int sign) {
+    void count(long region, Share share, int sign) {
+      if (sign > 0 && share.changeBytes > 0) withChanges.add(region);
+      else withChanges.remove(region);
       fromTs.merge(share.lease.fromTs(), sign, (before, more) -> before + more == 0 ? null : before + more);
       untilMillis = Math.max(untilMillis, share.lease.untilMillis());
       changeBytes += sign * share.changeBytes;
@@ -76,16 +82,36 @@ public final class LeaseSizes {
         lease.kinds().contains(RetentionLease.Kind.SNAPSHOT) ? versionBytes : 0)).toList();
     remove(region);
     shares.put(region, own);
-    for (Share share : own) totals.computeIfAbsent(share.lease.name(), _ -> new Total()).count(share, 1);
+    for (Share share : own) totals.computeIfAbsent(share.lease.name(), _ -> new Total()).count(region, share, 1);
   }
 
   /** The region has no replica here, or no lease. */
   public void remove(long region) {
     List<Share> own = shares.remove(region);
-    if (own != null) for (Share share : own) totals.get(share.lease.name()).count(share, -1);
+    if (own != null) for (Share share : own) totals.get(share.lease.name()).count(region, share, -1);
   }
 
-  /** The leases that have not lapsed, the largest first. */
+  /** The regions whose share of the lease a renewal can lower. */
+  public Set<Long> regionsWithChanges(Bytes lease) {
+    return totals.containsKey(lease) ? Set.copyOf(totals.get(lease).withChanges) : Set.of();
+  }
+
+  /** Forgets all replicas, but not what the versions of these leases took at their start. The caller measures all replicas again. */
+  public void reset(Set<Bytes> continued) {
+    List.copyOf(shares.keySet()).forEach(this::remove);
+    totals.keySet().retainAll(continued);
+  }
+
+  /** The leases of the cluster's record, the largest first. A replica that was measured before a renewal has the earlier timestamp. */
+  public List<LeaseReadings.Usage> usages(RetentionLeases record) {
+    Map<Bytes, Long> bytes = new HashMap<>();
+    for (LeaseReadings.Usage measured : usages(0)) bytes.put(measured.name(), measured.bytes());
+    return record.all().stream()
+        .map(lease -> new LeaseReadings.Usage(lease.name(), lease.fromTs(), bytes.getOrDefault(lease.name(), 0L)))
+        .sorted(Comparator.comparingLong(LeaseReadings.Usage::bytes).reversed()).toList();
+  }
+
+  /** The regions' own leases that have not lapsed, the largest first. */
   public List<LeaseReadings.Usage> usages(long nowMillis) {
     totals.values().removeIf(total -> total.fromTs.isEmpty());
     List<LeaseReadings.Usage> usages = new ArrayList<>();

@@ -374,7 +374,7 @@ public final class ServerMetrics implements MultiCollector {
 
   /** Names of leases are no labels: most are random, and each would leave a series behind. */
   private static final List<MetricFamily<?>> LEASES = List.of(
-      gauge("vertikv_leases", "Retention leases of this node's replicas.", now -> now.leases().leases().size()),
+      gauge("vertikv_leases", "Retention leases that this node knows.", now -> now.leases().leases().size()),
       gauge("vertikv_lease_bytes", "Estimated disk space that the largest lease retains on this node.",
           now -> now.leases().largestBytes()),
       gauge("vertikv_lease_max_bytes", "The size at which this node drops a lease: disk.lease-max.",

@@ -8,6 +8,8 @@ import io.vertikv.server.lease.LeaseSizes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.transfer.copy.BackupMarks;
+import io.vertikv.txn.lease.LeaseRecord;
+import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -15,10 +17,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the {@link LeaseReadings} of a store from its own replicas, so it wakes no region and needs no leader. */
+/** Takes the {@link LeaseReadings} of a store from its replicas and its copy of the cluster's record, so it wakes no region and needs no leader. */
 final class StoreLeases implements ReplicaObserver {
   private static final Logger LOG = LoggerFactory.getLogger(StoreLeases.class);
 
@@ -30,6 +33,8 @@ final class StoreLeases implements ReplicaObserver {
   /** The regions whose replicas may have changed since they were measured. */
   private final Set<Long> changed = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean measuring = new AtomicBoolean();
+  /** The record by which the replicas were measured. Of the worker that measures. */
+  private LeaseRecord record = LeaseRecord.NONE;
   private volatile LeaseReadings readings = LeaseReadings.NONE;
 
   StoreLeases(StoreDisk disk, RegionHost host, StorageConfig config) {
@@ -60,24 +65,45 @@ final class StoreLeases implements ReplicaObserver {
 
   private void measure(long nowMillis) {
     try {
+      follow(host.holds().leases().view().copy().record());
       for (long region : List.copyOf(changed)) {
         changed.remove(region);
         measure(region, nowMillis);
       }
       long spareBytes = disk.space().available() - config.freeBytesMin();
-      readings = new LeaseReadings(sizes.usages(nowMillis), LeaseSizes.bytesMax(config.leaseBytesMax(), spareBytes),
-          lastBackupTs());
+      readings = new LeaseReadings(record.exists() ? sizes.usages(record.leases()) : sizes.usages(nowMillis),
+          LeaseSizes.bytesMax(config.leaseBytesMax(), spareBytes), lastBackupTs());
       disk.explainFullWith(readings.diskFullHint());
     } finally {
       measuring.set(false);
     }
   }
 
+  /** Marks the replicas whose shares differ under this record: all for a new lease, and for a renewed one those that have its changes. */
+  private void follow(LeaseRecord next) {
+    if (next.generation() != record.generation()) {
+      sizes.reset(next.registered().stream().filter(this::continues).map(each -> each.lease().name())
+          .collect(Collectors.toSet()));
+      if (!next.registered().isEmpty()) host.all().forEach(replica -> changed.add(replica.id()));
+    }
+    for (RetentionLease lease : next.leases().all()) {
+      if (record.find(lease.name()).filter(before -> before.lease().fromTs() != lease.fromTs()).isPresent())
+        changed.addAll(sizes.regionsWithChanges(lease.name()));
+    }
+    record = next;
+  }
+
+  /** False for a new lease that has the name of an earlier one. */
+  private boolean continues(LeaseRecord.Registered lease) {
+    return !record.exists()
+        || record.find(lease.lease().name()).filter(before -> before.createdTs() == lease.createdTs()).isPresent();
+  }
+
   private void measure(long region, long nowMillis) {
     RegionHost.Hosted replica = host.region(region);
     RetentionLeases leases = replica == null
         ? RetentionLeases.NONE
-        : replica.executor().applied().leases().at(nowMillis);
+        : record.exists() ? record.leases() : replica.executor().applied().leases().at(nowMillis);
     if (leases.isEmpty()) sizes.remove(region);
     else
       sizes.put(region,

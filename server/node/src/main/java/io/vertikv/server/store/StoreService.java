@@ -348,6 +348,11 @@ public final class StoreService implements Service {
   /** As of a moment ago. Any thread. */
   public LeaseReadings leases() { return leases.readings(); }
 
+  /** False if {@link #leases} may lack some: the store has neither a replica nor the cluster's record. Any thread. */
+  public boolean seesLeases() {
+    return core.store().host().holds().leases().view().copy().record().exists() || appliedSettings().isPresent();
+  }
+
   /** Any thread. */
   public Optional<SharedSettings> appliedSettings() { return core.store().appliedSettings(); }
 

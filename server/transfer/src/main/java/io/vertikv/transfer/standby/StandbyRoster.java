@@ -25,7 +25,7 @@ public final class StandbyRoster {
   private static final long LOOK_MILLIS = 1_000;
   /** An older report does not say that the standby still follows. */
   private static final long FRESH_MILLIS = 10_000;
-  /** A node without replicas has to list the leases, which asks every region. */
+  /** A node without replicas has to list the leases until it knows the cluster's record. Below version 25 that asks every region. */
   private static final int LOOKS_PER_LIST = 60;
   private static final int FIRST_LIST_LOOK = 5;
 
@@ -38,7 +38,7 @@ public final class StandbyRoster {
   private CopyRuntime.Task thread;
   private boolean stopped;
 
-  /** @param ofReplicas from when each lease of this node's replicas keeps, by name; empty: the node has no replica */
+  /** @param ofReplicas from when each lease that this node's store knows keeps, by name; empty: the store sees no leases */
   public StandbyRoster(StandbyNode node, Supplier<Optional<Map<String, Long>>> ofReplicas) {
     this.node = node;
     this.ofReplicas = ofReplicas;

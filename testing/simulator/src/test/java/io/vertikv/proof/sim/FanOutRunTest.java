@@ -78,7 +78,7 @@ class FanOutRunTest {
         WireReply.number(WireReply.items(assertOneRequestForEachStore(1, "RAW.AGGREGATE a z COUNT")).getLast()));
     assertEquals(OK, assertOneRequestForEachStore(1, "FLUSHALL"));
     assertEquals(List.of(), WireReply.items(assertOneRequestForEachStore(1, "KEYS *")));
-    // CREATE writes in one tour, waits for older commits in two, and records its timestamp.
+    // CREATE asks one region, waits for older commits in two tours, and records its timestamp.
     assertOneRequestForEachStore(4, "RETENTION CREATE lease%d 600 CHANGES");
     assertEquals(OK, assertOneRequestForEachStore(1, "RETENTION RENEW lease%d"));
     assertEquals(1, WireReply.number(assertOneRequestForEachStore(1, "RETENTION DROP lease%d")));

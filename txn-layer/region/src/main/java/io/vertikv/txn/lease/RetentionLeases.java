@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The leases of one region. They are replicated with its data and handed on when it splits, so they hold from the entry that brings them, whoever
- * leads. Immutable.
+ * A list of leases: those of the cluster's {@link LeaseRecord}, or a region's own. Below cluster version 25 each region has all leases in its
+ * replicated state, and hands them on when it splits. Immutable.
  *
  * <pre>
  * count varint | (name sized | kinds u8 | from ts u64 | ms varint | until ms u64)*
@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  */
 public record RetentionLeases(List<RetentionLease> all) {
   public static final RetentionLeases NONE = new RetentionLeases(List.of());
+
+  /** The most leases that a cluster can have. */
+  public static final int COUNT_MAX = 64;
 
   public boolean isEmpty() { return all.isEmpty(); }
 
@@ -29,6 +32,13 @@ public record RetentionLeases(List<RetentionLease> all) {
 
   public boolean keep(RetentionLease.Kind kind) {
     return !all.isEmpty() && keptFrom(kind) != Long.MAX_VALUE;
+  }
+
+  /** A bit for each kind that some lease keeps; see {@link RetentionLease.Kind#isIn}. */
+  public int kindBits() {
+    int bits = 0;
+    for (RetentionLease lease : all) bits |= lease.kindBits();
+    return bits;
   }
 
   /** The oldest timestamp that anybody wants; Long.MAX_VALUE: nobody wants any. */

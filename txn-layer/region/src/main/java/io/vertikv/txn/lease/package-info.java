@@ -1,2 +1,2 @@
-/** Leases that make a region keep its history for backups and replicas. Begin with {@code RetentionLeases}. */
+/** Leases that make the regions keep their history for backups and replicas. Begin with {@code KnownLeases}. */
 package io.vertikv.txn.lease;

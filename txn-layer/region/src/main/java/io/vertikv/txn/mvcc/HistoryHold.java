@@ -38,7 +38,7 @@ public record HistoryHold(Reason reason, HistoryScope scope, HistoryRanges range
     return new HistoryHold(Reason.SNAPSHOTS, scope, ranges, fromTs, 0);
   }
 
-  /** The leases of one region at this time. Allocates nothing if none of them keeps a snapshot. */
+  /** The leases that hold in one region at this time. Allocates nothing if none of them keeps a snapshot. */
   public static HistoryHold ofLeases(RetentionLeases leases, long nowMillis) {
     long fromTs = leases.snapshotsFrom(nowMillis);
     return fromTs == Long.MAX_VALUE

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 public final class CopyCommands {
   private static final String SINCE = "VertiKV";
   private static final String PER_REGION = "O(N) with N regions";
+  private static final String PER_STORE = "O(N) with N stores";
   private static final int NAME_BYTES_MAX = 128;
   private static final long SECONDS_MAX = TimeUnit.DAYS.toSeconds(31);
   private static final long COMMITS = 1_000;
@@ -83,12 +84,12 @@ public final class CopyCommands {
 
   private static final List<CommandSpec> WITH_RETENTION = List.of(
       CommandSpec.session("RETENTION", -2).containing(List.of(
-          admin("CREATE", -5).syntax("name seconds <CHANGES | SNAPSHOT | EXPIRED>...").doc(SERVER, SINCE, PER_REGION,
+          admin("CREATE", -5).syntax("name seconds <CHANGES | SNAPSHOT | EXPIRED>...").doc(SERVER, SINCE, PER_STORE,
               "Keeps the changes, the present state or expired keys from here on; returns the timestamp."),
-          admin("DROP", 3).syntax("name").doc(SERVER, SINCE, PER_REGION, "Ends a lease."),
+          admin("DROP", 3).syntax("name").doc(SERVER, SINCE, PER_STORE, "Ends a lease."),
           help(),
-          admin("LIST", 2).doc(SERVER, SINCE, PER_REGION, "Lists the leases."),
-          admin("RENEW", -3).syntax("name [timestamp]").doc(SERVER, SINCE, PER_REGION,
+          admin("LIST", 2).doc(SERVER, SINCE, "O(1)", "Lists the leases."),
+          admin("RENEW", -3).syntax("name [timestamp]").doc(SERVER, SINCE, PER_STORE,
               "Renews a lease, and releases what is older than the timestamp."),
           admin("TIMELINE", -2).syntax("[timestamp id]").doc(SERVER, SINCE, PER_REGION,
               "Returns a fresh timestamp and the id of its timeline; fails if the given position is on another one.")))
@@ -164,7 +165,7 @@ public final class CopyCommands {
     code.putAll(Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew,
         "RETENTION|DROP",
         CopyCommands::drop,
-        "RETENTION|LIST", (session, args) -> RegionTour.answer(session, LeaseListing::answer),
+        "RETENTION|LIST", (session, args) -> RegionTour.answer(session, tour -> new LeaseSteps(tour).list()),
         "CHANGES", CopyCommands::changes, "SNAPSHOT|CURSORS", CopyCommands::cursors, "SNAPSHOT|SCAN",
         CopyCommands::scan, "RETENTION|HELP", RETENTION_HELP, "SNAPSHOT|HELP", SNAPSHOT_HELP));
     return code;
@@ -192,7 +193,7 @@ public final class CopyCommands {
     for (int i = 4; i < args.count(); i++) kinds.add(kind(args, i));
     long millis = TimeUnit.SECONDS.toMillis(seconds);
     return RegionTour.answer(session, tour -> tour.now()
-        .then(fromTs -> tour.all(new RegionTask.Grant(new RetentionLease(name, kinds, fromTs, millis, 0))))
+        .then(fromTs -> new LeaseSteps(tour).create(new RetentionLease(name, kinds, fromTs, millis, 0)))
         .then(_ -> tour.settledNow())
         .then(_ -> tour.settledNow())
         .then(ts -> tour.confirm(new FeedReport(FeedReport.NO_POSITION, Timeline.UNKNOWN, List.of(ts)))
@@ -224,14 +225,15 @@ public final class CopyCommands {
 
   private static RespReply renew(Session session, Args args) {
     if (args.count() > 4) throw CommandError.SYNTAX;
-    RegionTask.Renew renew = new RegionTask.Renew(name(args),
-        args.count() == 3 ? 0 : Parse.atLeastOne(args, 3, BAD_TIMESTAMP));
-    return RegionTour.answer(session, tour -> tour.at(renew.ts()).then(_ -> tour.all(renew)).map(_ -> RespReply.OK));
+    Bytes name = name(args);
+    long ts = args.count() == 3 ? 0 : Parse.atLeastOne(args, 3, BAD_TIMESTAMP);
+    return RegionTour.answer(session,
+        tour -> tour.at(ts).then(_ -> new LeaseSteps(tour).renew(name, ts)).map(_ -> RespReply.OK));
   }
 
   private static RespReply drop(Session session, Args args) {
-    RegionTask drop = new RegionTask.Drop(name(args));
-    return RegionTour.answer(session, tour -> tour.changesAny(drop).map(found -> RespReply.integer(found ? 1 : 0)));
+    Bytes name = name(args);
+    return RegionTour.answer(session, tour -> new LeaseSteps(tour).drop(name).map(found -> RespReply.integer(found ? 1 : 0)));
   }
 
   private static RespReply changes(Session session, Args args) {

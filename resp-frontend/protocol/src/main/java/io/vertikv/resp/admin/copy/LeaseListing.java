@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The reply of RETENTION LIST: every lease that any region holds. CREATE and DROP change each region on its own, so a failure can leave a lease
+ * The reply of RETENTION LIST below cluster version 25: every lease that any region holds. CREATE and DROP change each region on its own, so a failure can leave a lease
  * in only some regions, where it still takes disk space.
  *
  * <p>A lease is shown as its leftmost region has it. Commands begin at the left, so that region has seen the latest CREATE or RENEW.

@@ -4,6 +4,8 @@ import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.wire.WireReply;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,13 +13,14 @@ import java.util.random.RandomGenerator;
  * each of them first, even if only some regions hold it.
  */
 public final class LeaseRemoval implements OnlineWorkload {
-  private final ReferenceStore reference;
+  private final Supplier<Optional<String>> anyLease;
   /** The lease that is dropped next. */
   private String name;
   /** The reply of RETENTION LIST since that lease was chosen; null: there is none yet. */
   private WireReply listing;
 
-  public LeaseRemoval(ReferenceStore reference) { this.reference = reference; }
+  /** @param anyLease gives the name of a lease that the cluster has */
+  public LeaseRemoval(Supplier<Optional<String>> anyLease) { this.anyLease = anyLease; }
 
   @Override
   public int clients() { return 1; }
@@ -25,7 +28,7 @@ public final class LeaseRemoval implements OnlineWorkload {
   @Override
   public Question next(int client, int node, RandomGenerator random) {
     if (listing != null) return drop();
-    name = reference.anyLease().orElse(null);
+    name = anyLease.get().orElse(null);
     return name == null ? null : new Question(List.of("RETENTION", "LIST"), reply -> listing = reply, _ -> {});
   }
 
@@ -35,7 +38,7 @@ public final class LeaseRemoval implements OnlineWorkload {
     return new Question(List.of("RETENTION", "DROP", name), reply -> {
       SimViolation.check(reply instanceof WireReply.Number, "RETENTION DROP was answered %s", reply);
       SimViolation.check(reply.equals(new WireReply.Number(0)) || shows(listed),
-          "a region held the lease %s, but RETENTION LIST was %s", name, listed);
+          "the cluster had the lease %s, but RETENTION LIST was %s", name, listed);
     }, _ -> {});
   }
 
@@ -48,8 +51,8 @@ public final class LeaseRemoval implements OnlineWorkload {
   public void stop() {}
 
   @Override
-  public boolean isOver() { return reference.anyLease().isEmpty(); }
+  public boolean isOver() { return anyLease.get().isEmpty(); }
 
   @Override
-  public String summary() { return "a lease is left: " + reference.anyLease().orElse("none"); }
+  public String summary() { return "a lease is left: " + anyLease.get().orElse("none"); }
 }

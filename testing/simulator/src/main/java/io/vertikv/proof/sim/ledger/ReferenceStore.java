@@ -185,7 +185,7 @@ public final class ReferenceStore {
 
   public LeaseLosses losses() { return format; }
 
-  /** The name of a lease that some region has. */
+  /** The name of a lease that some region has in its own state. */
   public Optional<String> anyLease() {
     return copies.keySet().stream()
         .flatMap(region -> AppliedState.read(engine, region, ReadTier.DISK).leases.all().stream())

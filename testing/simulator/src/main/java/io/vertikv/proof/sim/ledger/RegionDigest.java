@@ -58,6 +58,8 @@ public record RegionDigest(long hash, long changesFloor, long lastChangeTs) {
   private static byte[] withoutOldEnds(AppliedState state) {
     state.historyFloor = 0;
     state.rawHistoryFloor = 0;
+    state.versionsFloor = 0;
+    state.storesVersionsFloor = false;
     state.changesFloor = 0;
     state.lastChangeTs = 0;
     return state.encode();

@@ -44,7 +44,7 @@ public final class TimestampLedger {
   /** What a store answers others who ask it for timestamps. */
   public RequestDispatcher.RequestHandler watch(long store, RequestDispatcher.RequestHandler server) {
     return (from, payload, answer) -> server.asked(from, payload, said -> {
-      if (TimestampWire.answer(said) instanceof TimestampWire.Answer.Given(var run)) {
+      if (TimestampWire.answer(said) instanceof TimestampWire.Answer.Given(var run, _)) {
         given(store, run.first(), run.last());
         trace.note(store, "gives timestamps to others", run.count(), 0);
       }

@@ -438,6 +438,8 @@ public enum Mutation {
       };
     }
   },
+  /** A store that starts a replica takes its empty copy of the lease record for recent, and so collects what leases need. */
+  STALE_LEASE_RECORD_TRUSTED(CHANGE_FEED, SimFeature.PLACEMENT, CRASHES),
   /** The change feed takes a position of any history. */
   TIMELINE_IGNORED(SimFeature.FOLDERS_PUT_BACK) {
     @Override

@@ -25,6 +25,9 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.fanout.CounterReport;
+import io.vertikv.txn.lease.DatedLeases;
+import io.vertikv.txn.lease.KnownLeases;
+import io.vertikv.txn.lease.LeaseRecord;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.Lane;
@@ -222,6 +225,9 @@ final class SimProbe implements CoreProbe {
   public void starting(RegionHost.Hosted replica) {
     if (replica.id() != StoreGroups.FIRST_REGION) store.acts(SimFeature.REGIONS);
     store.replicas().add(replica);
+    if (mutation != Mutation.STALE_LEASE_RECORD_TRUSTED) return;
+    KnownLeases known = store.core().store().host().holds().leases();
+    if (!known.view().hasRecord()) known.learn(new DatedLeases(replica.executor().applied().appliedTs(), LeaseRecord.NONE));
   }
 
   @Override

@@ -176,7 +176,7 @@ public final class Workloads implements SimTraffic {
     if (!dropsLeases) return;
     for (Running each : running) if (each.feature() == CHANGE_FEED && !each.traffic().idle()) return;
     dropsLeases = false;
-    online(CHANGE_FEED, "CHANGES", _ -> new LeaseRemoval(reference()));
+    online(CHANGE_FEED, "CHANGES", _ -> new LeaseRemoval(new LeftLeases(cluster, reference())));
     running.getLast().traffic().stop();
   }
 

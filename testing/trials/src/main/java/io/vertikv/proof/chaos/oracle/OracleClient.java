@@ -77,7 +77,7 @@ final class OracleClient {
     @Override
     public void answered(byte[] payload) {
       switch (TimestampWire.answer(payload)) {
-        case TimestampWire.Answer.Given(TimestampRun run) -> given(run);
+        case TimestampWire.Answer.Given(TimestampRun run, _) -> given(run);
         case TimestampWire.Answer.Elsewhere(long there) -> elsewhere(there);
         case TimestampWire.Answer.NotNow() -> loop.schedule(PAUSE_MILLIS, OracleClient.this::ask);
         case TimestampWire.Answer.Refused(String reason) -> throw new MalformedBytes("refused: " + reason);

@@ -23,6 +23,7 @@ import java.util.Arrays;
  * version 4, while raw keys have a longer history than others: as 3, and behind the last change: history floor of raw keys u64
  * version 5, while unique ids are above the last commit_ts: as 4, and behind that floor: last unique id u64
  * version 6, once there is a safe point: safe point u64 | the rest in one of the versions 1 to 5
+ * version 7, once the record of leases concerns the region: generation u64 | floor of versions u64 | the rest in one of the versions 3 to 6
  * </pre>
  */
 public final class AppliedState {
@@ -32,6 +33,7 @@ public final class AppliedState {
   private static final int RAW_HISTORY = 4;
   private static final int UNIQUE_IDS = 5;
   private static final int SAFE_POINT = 6;
+  private static final int LEASE_RECORD = 7;
 
   public long index;
   public long term;
@@ -45,8 +47,15 @@ public final class AppliedState {
   public long historyFloor;
   /** The same for readers of raw keys; never above {@link #historyFloor}. */
   public long rawHistoryFloor;
+  /** The same for readers who ignore deleted ranges and new settings; never above {@link #historyFloor}. */
+  public long versionsFloor;
+  /** The replica has collected by the cluster's record, so the region's own {@link #leases} do not imply {@link #versionsFloor}. */
+  public boolean storesVersionsFloor;
   public SharedSettings settings = SharedSettings.NONE;
+  /** The region's own leases, from below cluster version 25. The first entry that names a generation of the record ends them. */
   public RetentionLeases leases = RetentionLeases.NONE;
+  /** The greatest generation of the cluster's leases that an entry has named; see {@link io.vertikv.txn.lease.KnownLeases}. */
+  public long leaseGeneration;
   /** The log of changes has all that was committed behind this timestamp, and nothing else. */
   public long changesFloor;
   /** The greatest timestamp in that log; 0: it is empty. */
@@ -62,12 +71,15 @@ public final class AppliedState {
   void raiseFloors(long ts) {
     historyFloor = Math.max(historyFloor, ts);
     rawHistoryFloor = Math.max(rawHistoryFloor, ts);
+    versionsFloor = Math.max(versionsFloor, ts);
   }
 
   /** For a region that takes over the keys of another one. */
   void raiseFloors(AppliedState other) {
-    raiseFloors(other.rawHistoryFloor);
+    rawHistoryFloor = Math.max(rawHistoryFloor, other.rawHistoryFloor);
     historyFloor = Math.max(historyFloor, other.historyFloor);
+    versionsFloor = Math.max(versionsFloor, other.versionsFloor);
+    storesVersionsFloor |= other.storesVersionsFloor;
   }
 
   /** How a region begins that split off this one: see {@code SplitEffects}. */
@@ -81,16 +93,19 @@ public final class AppliedState {
     child.raiseFloors(this);
     child.settings = settings;
     child.leases = leases;
+    child.leaseGeneration = leaseGeneration;
     child.changesFloor = changesFloor;
     return child;
   }
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter(64 + 8 * counters.length);
+    boolean ofRecord = leaseGeneration != 0 || storesVersionsFloor;
+    if (ofRecord) out.u8(LEASE_RECORD).u64(leaseGeneration).u64(versionsFloor);
     if (safePoint != 0) out.u8(SAFE_POINT).u64(safePoint);
     boolean ids = lastUniqueId > commitTs;
     boolean raw = ids || rawHistoryFloor < historyFloor;
-    boolean leased = raw || !leases.isEmpty() || changesFloor < lastChangeTs || changesFloor > commitTs;
+    boolean leased = ofRecord || raw || !leases.isEmpty() || changesFloor < lastChangeTs || changesFloor > commitTs;
     boolean settled = leased || settings.number() != 0;
     out.u8(ids ? UNIQUE_IDS : raw ? RAW_HISTORY : leased ? LEASED : settled ? SETTLED : VERSION).u64(index).u64(term)
         .u64(commitTs).u64(clockMillis).u64(historyFloor);
@@ -112,6 +127,12 @@ public final class AppliedState {
     if (bytes == null) return state;
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
+    if (version == LEASE_RECORD) {
+      state.leaseGeneration = in.u64();
+      state.versionsFloor = in.u64();
+      state.storesVersionsFloor = true;
+      version = in.u8();
+    }
     if (version == SAFE_POINT) {
       state.safePoint = in.u64();
       version = in.u8();
@@ -134,11 +155,17 @@ public final class AppliedState {
     // Earlier releases let a clock that was ahead raise the floors. No version was replaced after the last commit.
     state.historyFloor = Math.min(state.historyFloor, state.commitTs);
     state.rawHistoryFloor = Math.min(state.rawHistoryFloor, state.commitTs);
+    if (!state.storesVersionsFloor) state.versionsFloor = state.impliedVersionsFloor();
     long count = in.varint();
     if (count < 0 || count * 8 != in.remaining()) throw new MalformedBytes(count + " counters");
     state.counters = new long[(int) count];
     for (int i = 0; i < count; i++) state.counters[i] = in.u64();
     return state;
+  }
+
+  /** While a region has its own lease that outlasts deletions, and that lease's changes, nothing else raises the floors above it. */
+  private long impliedVersionsFloor() {
+    return Math.min(historyFloor, Math.max(changesFloor, leases.snapshotsFrom(Long.MAX_VALUE)));
   }
 
   /** What the engine holds for a region; {@link ReadTier#FLUSHED}: what would survive a crash. Blocks. */

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.apply;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
@@ -9,6 +10,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.change.ChangeLog;
 import io.vertikv.txn.change.CommittedWrite;
+import io.vertikv.txn.lease.KnownLeases;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.batch.RequestGroup;
@@ -22,7 +24,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a region's {@link ChangeLog} as its leases want it. It reads an entry before the applier does. Of the apply thread. */
+/** Keeps a region's {@link ChangeLog} as the leases want it. It reads an entry before the applier does. Of the apply thread. */
 final class ChangeRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeRecorder.class);
 
@@ -30,11 +32,13 @@ final class ChangeRecorder {
   private final AppliedState state;
   private final UnwrittenRows before;
   private final HistoryWriter history;
+  private final KnownLeases known;
   private final long id;
   private volatile InheritedLogs inherited;
 
   ChangeRecorder(long id, ChangeFormat format, AppliedState state, InheritedLogs inherited, UnwrittenRows before,
-      HistoryWriter history) {
+      HistoryWriter history, KnownLeases known) {
+    this.known = known;
     this.history = history;
     this.id = id;
     this.inherited = inherited;
@@ -43,12 +47,13 @@ final class ChangeRecorder {
     this.before = before;
   }
 
-  /** False: the entry is missing in the log. */
-  boolean record(byte[] entry, KeyRange region, EngineBatch out) {
-    if (!state.leases.keep(RetentionLease.Kind.CHANGES)) return false;
+  /** False: the entry is missing in the log. @param leased the entry's notice */
+  boolean record(byte[] entry, LeaseNotice leased, KeyRange region, EngineBatch out) {
+    boolean ordered = RetentionLease.Kind.CHANGES.isIn(leased.kinds());
+    if (!ordered && !state.leases.keep(RetentionLease.Kind.CHANGES)) return false;
     EntryParts effects = new EntryParts();
     RegionWrite.decode(entry, effects);
-    if (!state.leases.at(effects.clockMillis).keep(RetentionLease.Kind.CHANGES)) return false;
+    if (!ordered && !state.leases.at(effects.clockMillis).keep(RetentionLease.Kind.CHANGES)) return false;
     try {
       describe(effects, region, out);
     } catch (EngineFailure damage) {
@@ -76,8 +81,8 @@ final class ChangeRecorder {
   }
 
   private boolean giveUp(String reason, Throwable defect) {
-    List<String> names = state.leases.all().stream()
-        .filter(lease -> lease.kinds().contains(RetentionLease.Kind.CHANGES))
+    List<String> names = known.inForce(state.leases, state.clockMillis).all().stream()
+        .filter(lease -> !lease.isUnknown() && lease.kinds().contains(RetentionLease.Kind.CHANGES))
         .map(lease -> KeyUnits.printable(lease.name().array())).toList();
     LOG.error("the changes of entry {} of region {} cannot be recorded: {}. The leases {} lose all changes up to it, "
         + "so their consumers get TOOOLD, and the next backup is a full one", state.index, id, reason, names, defect);

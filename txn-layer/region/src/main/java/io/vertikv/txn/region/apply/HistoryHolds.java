@@ -2,6 +2,7 @@ package io.vertikv.txn.region.apply;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.lease.KnownLeases;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.HistoryHold;
@@ -17,11 +18,12 @@ import java.util.function.LongSupplier;
 
 /**
  * Combines all holds on a store's history, and decides what an entry keeps and which versions may be collected. A source {@linkplain #put puts}
- * its hold here; leases belong to a region's replicated state, so they come with each question. Unlike in TiKV, every replica has its own safe
- * point, and the region's floor says what can be read. Any thread; questions take no lock.
+ * its hold here; which {@link #leases} hold depends on what a region has applied, so they come with each question. Unlike in TiKV, every replica
+ * has its own safe point, and the region's floor says what can be read. Any thread; questions take no lock.
  */
 public final class HistoryHolds {
   private final Map<Reason, HistoryHold> byReason = new EnumMap<>(Reason.class);
+  private final KnownLeases leases = new KnownLeases();
   private final LongSupplier rememberedBytesMax;
   private final AtomicLong keptBytes = new AtomicLong();
   private final AtomicLong keptUntilTs = new AtomicLong();
@@ -40,6 +42,21 @@ public final class HistoryHolds {
   public HistoryHolds(long retentionMillis, LongSupplier rememberedBytesMax) {
     this.rememberedBytesMax = rememberedBytesMax;
     put(HistoryHold.ofRetention(retentionMillis));
+  }
+
+  /** What this store knows of the cluster's retention leases. */
+  public KnownLeases leases() { return leases; }
+
+  /**
+   * Puts the leases that hold into a state that was read from the engine for a read of the past. Changes that the record has released
+   * count as dropped at once, so a consumer's reply does not depend on when the replica collects them.
+   */
+  public void adjustForReader(AppliedState state) {
+    boolean hasRecord = leases.view().hasRecord();
+    state.leases = leases.holding(state.leases, state.leaseGeneration, 0);
+    if (hasRecord)
+      state.changesFloor = Math.max(state.changesFloor,
+          Math.min(state.leases.keptFrom(RetentionLease.Kind.CHANGES), state.commitTs));
   }
 
   /** Replaces the hold that has the same reason. */

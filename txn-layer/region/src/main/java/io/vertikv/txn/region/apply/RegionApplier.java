@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.apply;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
@@ -88,6 +89,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private volatile CounterDivision division;
   /** The keys whose versions the entry that is being applied keeps. */
   private HistoryScope history = HistoryScope.NONE;
+  /** What that entry keeps for the leases of the record. */
+  private LeaseNotice leased = LeaseNotice.NONE;
   private boolean keepsDeletedRanges;
   /** Of the versions kept since the holds were last told. */
   private long keptBytes;
@@ -114,7 +117,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.ended = memory.ended();
     this.unwritten = new UnwrittenRows(engine);
     this.historyWriter = new HistoryWriter(engine);
-    this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten, historyWriter);
+    this.recorder = new ChangeRecorder(region, format, state, memory.logs(), unwritten, historyWriter, holds.leases());
     this.holds = holds;
     this.format = format;
     this.garbage = new HistoryGarbage(config.garbageEntriesMax(), holds::rememberedBytesMax);
@@ -123,11 +126,11 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private record Kept(RetentionLeases leases, long commitTs, long rowsTs, long changesFloor, long lastChangeTs,
-      long forgotten, SharedSettings settings) {}
+      long forgotten, SharedSettings settings, long leaseGeneration) {}
 
   private void publish() {
     kept = new Kept(state.leases, state.commitTs, rowsTs, state.changesFloor, state.lastChangeTs, garbage.forgotten(),
-        state.settings);
+        state.settings, state.leaseGeneration);
   }
 
   /** Of the apply thread; the loop may look at it only while nothing is being applied. */
@@ -170,7 +173,17 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private boolean hasUnleasedChanges(long nowMillis) {
     Kept now = kept;
     return now.lastChangeTs > now.changesFloor
-        && now.leases.at(nowMillis).keptFrom(RetentionLease.Kind.CHANGES) > now.changesFloor;
+        && changesWantedFrom(now.leases, now.leaseGeneration, nowMillis) > now.changesFloor;
+  }
+
+  private long changesWantedFrom(RetentionLeases own, long generation, long nowMillis) {
+    return holds.leases().holding(own, generation, nowMillis).at(nowMillis).keptFrom(RetentionLease.Kind.CHANGES);
+  }
+
+  /** Any thread: whether the change log has entries, which a renewal or the end of a lease may release. */
+  public boolean hasChanges() {
+    Kept now = kept;
+    return now.lastChangeTs > now.changesFloor;
   }
 
   /** Any thread: the last collection stopped at its limit. */
@@ -178,7 +191,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     return garbage.hasMoreDue();
   }
 
-  /** Any thread: as applied last, those that have lapsed since included. */
+  /** Any thread: the region's own leases as applied last, those that have lapsed since included. */
   public RetentionLeases leases() {
     return kept.leases;
   }
@@ -189,7 +202,12 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Any thread: up to here history may go. */
   public long safePoint(long nowTs) {
     Kept now = kept;
-    return holds.safePoint(record.range(), now.leases, now.commitTs, nowTs);
+    return safePoint(now.leases, now.leaseGeneration, now.commitTs, nowTs);
+  }
+
+  private long safePoint(RetentionLeases own, long generation, long commitTs, long nowTs) {
+    RetentionLeases holding = holds.leases().holding(own, generation, Timestamps.millis(nowTs));
+    return holds.safePoint(record.range(), holding, commitTs, nowTs);
   }
 
   public void apply(List<LogEntry> entries, EngineBatch batch) {
@@ -234,19 +252,22 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private void write(byte[] entry) {
-    boolean logged = recorder.record(entry, record.range(), out);
+    leased = RegionWrite.noticeOf(entry);
+    state.leaseGeneration = Math.max(state.leaseGeneration, leased.generation());
+    boolean logged = recorder.record(entry, leased, record.range(), out);
     // Each key and value comes again, with a few bytes more.
     if (entry.length > LARGE_BYTES) out.expect(entry.length + entry.length / 8);
     // An entry writes each key once, after its deleted ranges, so it never reads a row of its own.
     unwritten.beginWrites();
     RegionWrite.decode(entry, this);
     unwritten.publishWrites();
+    if (leased.generation() > RegionWrite.SEAL.generation()) state.leases = RetentionLeases.NONE;
     if (!logged) recorder.dropUpTo(state.commitTs, record.range(), out);
     if (historyWriter.finish()) return;
     LOG.error("the disk has no room for the versions that entry {} of region {} replaces: its snapshots end", index,
         region);
     loseHistory(state.commitTs, true);
-    // A reader that ignores deletions does not look at the floors of the history, but at that of the changes.
+    // Under a region's own lease, the floor of the changes implies that of the versions.
     if (state.leases.outlastDeletions()) recorder.dropUpTo(state.commitTs, record.range(), out);
   }
 
@@ -375,21 +396,26 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private void dropChanges(EngineBatch batch) {
-    long wanted = state.leases.at(Timestamps.millis(clockTs)).keptFrom(RetentionLease.Kind.CHANGES);
+    long wanted = changesWantedFrom(state.leases, state.leaseGeneration, Timestamps.millis(clockTs));
     recorder.dropUpTo(Math.min(wanted, state.commitTs), record.range(), batch);
   }
 
   /** Up to here history may go. */
   private long raiseFloor() {
-    long goes = holds.safePoint(record.range(), state.leases, state.commitTs, clockTs);
-    state.raiseFloors(goes);
+    long goes = safePoint(state.leases, state.leaseGeneration, state.commitTs, clockTs);
+    collectedUpTo(goes);
     return goes;
+  }
+
+  private void collectedUpTo(long ts) {
+    state.raiseFloors(ts);
+    if (!state.leases.isEmpty() && holds.leases().view().hasRecord()) state.storesVersionsFloor = true;
   }
 
   /** The history is whole from that safe point on. What belongs to another region by now is left to its scan. */
   public void drop(KeyRange scanned, long safePoint, EngineBatch drops, EngineBatch batch) {
     if (!scanned.equals(record.range())) return;
-    state.raiseFloors(safePoint);
+    collectedUpTo(safePoint);
     batch.append(drops).put(Family.META, stateKey, state.encode());
   }
 
@@ -403,15 +429,23 @@ public final class RegionApplier implements RegionWrite.Visitor {
     state.commitTs = commitTs;
     state.clockMillis = clockMillis;
     state.leases = state.leases.at(clockMillis);
-    history = HistoryHolds.keptAtApply(keep, state.leases, clockMillis);
+    history = RetentionLease.Kind.SNAPSHOT.isIn(leased.kinds())
+        ? HistoryScope.ALL
+        : HistoryHolds.keptAtApply(keep, state.leases, clockMillis);
     keepsDeletedRanges = keep.isOnDemand();
     if (history != HistoryScope.ALL) loseHistory(commitTs, history == HistoryScope.NONE);
     asOf(commitTs);
   }
 
   private void loseHistory(long beforeTs, boolean alsoOfRawKeys) {
-    if (alsoOfRawKeys) state.raiseFloors(beforeTs);
-    else state.historyFloor = Math.max(state.historyFloor, beforeTs);
+    endSnapshots(beforeTs, alsoOfRawKeys);
+    state.versionsFloor = Math.max(state.versionsFloor, beforeTs);
+  }
+
+  /** For a deleted range or new settings. Readers who ignore those can go on. */
+  private void endSnapshots(long beforeTs, boolean alsoOfRawKeys) {
+    state.historyFloor = Math.max(state.historyFloor, beforeTs);
+    if (alsoOfRawKeys) state.rawHistoryFloor = Math.max(state.rawHistoryFloor, beforeTs);
   }
 
   @Override
@@ -511,7 +545,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Earlier settings are not kept, so the history of keys that the new ones place elsewhere ends here. */
   @Override
   public void settle(SharedSettings settings) {
-    if (!format.haveSameLayout(state.settings, settings)) loseHistory(writtenTs, !keepsDeletedRanges);
+    if (!format.haveSameLayout(state.settings, settings)) endSnapshots(writtenTs, !keepsDeletedRanges);
     state.settings = settings;
   }
 
@@ -544,7 +578,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     } else {
       for (KeyRange part : recorder.inherited().versionsOf(range)) out.deleteRange(Family.HISTORY, part);
       // A transaction over several regions ends here later than it was committed: who reads the moment after that finds nothing missing.
-      loseHistory(writtenTs, !keepsDeletedRanges || HistoryScope.RAW.within(range) == HistoryScope.RAW);
+      endSnapshots(writtenTs, !keepsDeletedRanges || HistoryScope.RAW.within(range) == HistoryScope.RAW);
     }
     unwritten.publishWrites();
   }

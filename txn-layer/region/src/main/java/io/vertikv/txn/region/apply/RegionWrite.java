@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.apply;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -22,7 +23,8 @@ import java.util.List;
  * version u8 = 3 | region version varint | commit_ts u64 | clock ms u64 | keep u8 | requests | counters varint, (counter varint, delta i64)* | effect*
  * region version: of the epoch that it was written in; not in versions 1 and 2, which are of the first one
  * requests: those that are remembered, with their outcomes ({@link RequestCodec}); not in version 1
- * keep: what goes to the history of the versions that the effects replace ({@link KeptHistory})
+ * keep: what goes to the history of the versions that the effects replace ({@link KeptHistory}). If its highest bit is set, a {@link LeaseNotice}
+ *       follows: what the entry keeps for the cluster's leases
  * effect: PUT          u8 = 1 | key sized | value sized
  *         DELETE       u8 = 2 | key sized
  *         REMIND       u8 = 3 | key sized | old due ms u64 | new due ms u64
@@ -36,7 +38,10 @@ import java.util.List;
  * </pre>
  */
 public final class RegionWrite {
+  /** The notice of an entry that seals the region's own leases. Any greater generation is one of the record, and ends them. */
+  public static final LeaseNotice SEAL = new LeaseNotice(1, 0);
   private static final int VERSION = 3;
+  private static final int HAS_NOTICE = 0x80;
   /** Written for as long as the region was never split, so that older builds can read it. */
   private static final int OF_FIRST_EPOCH = 2;
   private static final int WITHOUT_REQUESTS = 1;
@@ -87,7 +92,8 @@ public final class RegionWrite {
   public static void encode(Batch batch, long regionVersion, long clockMillis, KeptHistory kept, ByteWriter out) {
     if (regionVersion == RegionEpoch.FIRST.version()) out.u8(OF_FIRST_EPOCH);
     else out.u8(VERSION).varint(regionVersion);
-    out.u64(batch.commitTs).u64(clockMillis).u8(kept.ordinal());
+    out.u64(batch.commitTs).u64(clockMillis).u8(kept.ordinal() | (batch.leased.isNone() ? 0 : HAS_NOTICE));
+    if (!batch.leased.isNone()) batch.leased.writeTo(out);
     RequestCodec.encode(batch.requests, out);
     encodeCounters(batch.counterDeltas, out);
     for (OverlayCursor.Entry row : batch.bulk.rows()) out.u8(PUT).sized(row.key()).sized(row.value());
@@ -120,13 +126,27 @@ public final class RegionWrite {
     for (int i = 0; i < deltas.length; i++) if (deltas[i] != 0) out.varint(i).u64(deltas[i]);
   }
 
-  static void decode(byte[] bytes, Visitor to) {
+  /** Reads only the head of the entry. */
+  static LeaseNotice noticeOf(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
+    if (version(in) == VERSION) in.varint();
+    in.skip(2 * Long.BYTES);
+    return (in.u8() & HAS_NOTICE) == 0 ? LeaseNotice.NONE : LeaseNotice.readFrom(in);
+  }
+
+  private static int version(ByteReader in) {
     int version = in.u8();
     if (version > VERSION || version < WITHOUT_REQUESTS)
       throw new MalformedBytes("region write of version " + version + ", this build knows " + VERSION);
+    return version;
+  }
+
+  static void decode(byte[] bytes, Visitor to) {
+    ByteReader in = new ByteReader(bytes);
+    int version = version(in);
     to.regionVersion(version == VERSION ? in.varint() : RegionEpoch.FIRST.version());
-    to.begin(in.u64(), in.u64(), KeptHistory.decode(in.u8()));
+    to.begin(in.u64(), in.u64(), KeptHistory.decode(in.peek() & ~HAS_NOTICE));
+    if ((in.u8() & HAS_NOTICE) != 0) LeaseNotice.readFrom(in);
     to.requests(version == WITHOUT_REQUESTS ? List.of() : RequestCodec.decode(in));
     for (long n = in.varint(); n > 0; n--) to.count((int) in.varint(), in.u64());
     Span key = new Span();

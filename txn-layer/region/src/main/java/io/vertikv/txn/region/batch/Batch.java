@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.batch;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.OverlayCursor;
@@ -53,6 +54,10 @@ public final class Batch implements Version, CommitTimes {
   public long settledAsOf;
   /** Null: they stay as they are. */
   public RetentionLeases leases;
+  /** The region's own leases cannot be changed after this batch, because the cluster's record is about to adopt them. */
+  public boolean sealsLeases;
+  /** What its entry keeps for the leases of the cluster's record. Set when the entry is encoded. */
+  public LeaseNotice leased = LeaseNotice.NONE;
   /** The greatest that the region had given out when the batch ended; 0: the entry does not record it. */
   public long lastUniqueId;
   /** To which it raises the region's safe point; 0: it does not. */
@@ -116,7 +121,7 @@ public final class Batch implements Version, CommitTimes {
 
   public boolean isEmpty() {
     // What was written and taken back again has been done all the same.
-    if (tellsTime || settings != null || leases != null || !requests.isEmpty() || !reminders.isEmpty()
+    if (tellsTime || settings != null || leases != null || sealsLeases || !requests.isEmpty() || !reminders.isEmpty()
         || safePoint != 0 || bypassesTable())
       return false;
     for (KeyState state : states) if (state.batch == this && state.changes()) return false;

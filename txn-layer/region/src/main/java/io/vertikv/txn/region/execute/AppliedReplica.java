@@ -98,7 +98,10 @@ public final class AppliedReplica {
     return applier.uncompared();
   }
 
-  /** As this replica has applied them, those that have lapsed since included. */
+  /** See {@link RegionApplier#hasChanges}. Any thread. */
+  public boolean hasChanges() { return applier.hasChanges(); }
+
+  /** The region's own leases as this replica has applied them, those that have lapsed since included. */
   public RetentionLeases leases() {
     return applier.leases();
   }

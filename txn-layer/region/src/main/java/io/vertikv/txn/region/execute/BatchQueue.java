@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.bytes.ByteWriter;
@@ -24,6 +25,7 @@ import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +54,7 @@ public final class BatchQueue {
   private final OutcomeNotifier outcomes;
   private final Runnable flush;
   private final Consumer<Batch> onProposed;
+  private final Function<Batch, LeaseNotice> leased;
   private ByteWriter encoder = new ByteWriter();
   private RaftGroup group;
   private Batch open;
@@ -77,7 +80,9 @@ public final class BatchQueue {
    * @param flush lets the region run again
    */
   BatchQueue(RegionExecutor.Parts parts, RegionBounds bounds, RegionConfig config, ReadConfirmation reads,
-      UnappliedBatches pending, PendingIndex index, Runnable flush, Consumer<Batch> onProposed) {
+      UnappliedBatches pending, PendingIndex index, Runnable flush, Consumer<Batch> onProposed,
+      Function<Batch, LeaseNotice> leased) {
+    this.leased = leased;
     this.onProposed = onProposed;
     this.pending = pending;
     this.index = index;
@@ -213,6 +218,7 @@ public final class BatchQueue {
   private Bytes encodeHeld(long clockMillis) {
     long version = bounds.region().epoch().version();
     KeptHistory kept = holds.keptByEntry(bounds.range(), held.commitsLate);
+    held.leased = leased.apply(held);
     long expected = held.loggedBytes();
     if (expected > ByteWriter.LARGE_BYTES)
       return Bytes.of(ByteWriter.measured(out -> RegionWrite.encode(held, version, clockMillis, kept, out)));

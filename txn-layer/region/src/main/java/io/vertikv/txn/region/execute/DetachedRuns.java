@@ -123,8 +123,9 @@ final class DetachedRuns {
             DuePartitions.read(snapshot, region.id(), region.range(), ReadTier.DISK));
         AppliedState state = AppliedState.read(snapshot, bounds.region().id(), ReadTier.DISK);
         DetachedTx.Moment moment = new DetachedTx.Moment(region, time.after(state.clockMillis), 0,
-            random, state.counters, state.settings, 0, state.leases.at(time.wallMillis()), false, state.safePoint,
-            parts.version());
+            random, state.counters, state.settings, 0, parts.holds().leases().inForce(state.leases, time.wallMillis()),
+            false, state.safePoint, parts.version());
+        parts.holds().adjustForReader(state);
         for (RegionOperation operation : operations) {
           if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment, time));
           else

@@ -104,6 +104,12 @@ final class ExclusiveRun {
       runner.flush();
       return;
     }
+    if (failure == null && effects.hasMissed(tx.state().leasesNow())) {
+      // A lease has begun meanwhile, and may forbid what the operation has done, such as the removal of an expired key.
+      stage = Stage.WAITING;
+      advance();
+      return;
+    }
     stage = Stage.INSTALLED;
     if (failure != null) runner.outcomes().failed(parked.operation, failure);
     else install(effects);

@@ -143,7 +143,8 @@ public final class OperationRunner implements MergeIntake {
     this.tx = new RegionTx(new RegionTx.Layers(bounds, table, index, unapplied, parts.engine(), preload::missed),
         config, memory, version, parts.random(), parts.holds(), turns, this::isNew, waiters::isAwaited);
     this.detached = new DetachedRuns(parts, bounds, index);
-    this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteDeletes);
+    this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::proposed,
+        tx.state()::noticeFor);
     this.afterCommit = new AfterCommitQueue(loop, batches, outcomes, this::flushIfFenced);
     this.once = new Deduplicator(batches, outcomes);
     this.parking = new ParkedOperations(tx, loop, parts.coldReader(), config.loadRoundsMax(), outcomes, flush);
@@ -493,6 +494,11 @@ public final class OperationRunner implements MergeIntake {
     cut();
     reads.settle();
     group.pump();
+  }
+
+  private void proposed(Batch batch) {
+    noteDeletes(batch);
+    tx.state().proposed(batch);
   }
 
   private void noteDeletes(Batch proposed) {

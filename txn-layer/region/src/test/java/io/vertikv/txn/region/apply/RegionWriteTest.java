@@ -5,6 +5,7 @@ import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
@@ -59,6 +60,29 @@ class RegionWriteTest {
     row.batch = batch;
     row.value = value == null ? null : bytes(value);
     return row;
+  }
+
+  @Test
+  void whatIsKeptForTheRecordOfLeasesIsInTheHeadOfTheEntryAndInTheState() {
+    Batch batch = new Batch(1);
+    batch.commitTs = 7;
+    batch.leased = new LeaseNotice(5, 3);
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(batch, 1, 9, KeptHistory.RETAINED, out);
+    String hex = "02 0000000000000007 0000000000000009 81 0000000000000005 03 00 00";
+    assertEquals(plain(hex), HexFormat.of().formatHex(out.toByteArray()));
+    assertEquals(batch.leased, RegionWrite.noticeOf(out.toByteArray()));
+    assertEquals("begin 7 9 true", read(hex));
+
+    AppliedState state = new AppliedState();
+    state.commitTs = 9;
+    state.leaseGeneration = 5;
+    state.changesFloor = 4;
+    String zero = "0000000000000000 ";
+    assertEquals(plain("07 0000000000000005 " + zero + "03 " + zero.repeat(2) + "0000000000000009" + zero.repeat(2)
+        + "00 00 00 0000000000000004" + zero + "00"), HexFormat.of().formatHex(state.encode()));
+    assertEquals(5, AppliedState.decode(state.encode()).leaseGeneration);
+    assertEquals(4, AppliedState.decode(state.encode()).changesFloor);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute.tx;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
@@ -57,6 +58,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   private KeyRange gap;
   private byte[] held;
   private boolean sawExpiry;
+  private boolean sawLeases;
   /** Written by the worker, read by the region's loop. */
   private volatile String busy;
   private volatile boolean cancelled;
@@ -126,7 +128,15 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   public SharedSettings agreed() { return moment.settings(); }
 
   @Override
-  public RetentionLeases leases() { return moment.leases(); }
+  public RetentionLeases leases() {
+    sawLeases = true;
+    return moment.leases();
+  }
+
+  /** True if the operation has relied on leases that keep fewer kinds of data than these. */
+  public boolean hasMissed(RetentionLeases now) {
+    return sawLeases && (now.kindBits() & ~moment.leases().kindBits()) != 0;
+  }
 
   /** Other regions would not hear of it. */
   @Override
@@ -354,6 +364,15 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public void retain(RetentionLeases next) { throw onlyOnLoop(); }
+
+  @Override
+  public boolean leasesAreSealed() { throw onlyOnLoop(); }
+
+  @Override
+  public RetentionLeases sealLeases() { throw onlyOnLoop(); }
+
+  @Override
+  public void announceLeases(LeaseNotice notice) { throw onlyOnLoop(); }
 
   @Override
   public void forceEntry() { throw onlyOnLoop(); }

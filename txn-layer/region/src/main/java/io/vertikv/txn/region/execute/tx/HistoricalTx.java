@@ -38,7 +38,7 @@ public final class HistoricalTx extends ReadOnlyTx {
   private final RandomGenerator random;
   private boolean ignoresDeletions;
 
-  /** @param state as the engine has it */
+  /** @param state as the engine has it, and {@linkplain io.vertikv.txn.region.apply.HistoryHolds#adjustForReader adjusted} */
   public HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, long nowMillis,
       RandomGenerator random) {
     this.engine = engine;
@@ -59,12 +59,12 @@ public final class HistoricalTx extends ReadOnlyTx {
     if (!ignoresDeletions && ts < (ofRawKeys ? state.rawHistoryFloor : state.historyFloor)) throw new Gone();
   }
 
-  /** While the region has such a lease and its changes, only deleted ranges and new settings raise the floors above it. */
+  /** The floors alone make the read safe, so a store that does not know the lease's name yet need not refuse it. */
   @Override
   public boolean ignoreDeletions(Bytes lease) {
-    if (ts < state.changesFloor
-        || state.leases.find(lease).filter(kept -> kept.outlastsDeletions() && kept.fromTs() <= ts).isEmpty())
-      throw new Gone();
+    boolean isLeased = state.leases.all().stream().anyMatch(
+        kept -> (kept.name().equals(lease) || kept.isUnknown()) && kept.outlastsDeletions() && kept.fromTs() <= ts);
+    if (!isLeased || ts < state.changesFloor || ts < state.versionsFloor) throw new Gone();
     ignoresDeletions = true;
     return ts < state.historyFloor;
   }

@@ -1,14 +1,18 @@
 package io.vertikv.txn.region.execute.tx;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.lease.KnownLeases;
+import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.DueCursor;
+import io.vertikv.txn.region.apply.RegionWrite;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.lock.EndedTransactions;
@@ -33,6 +37,7 @@ public final class LeaderState {
   private final OpenRun run;
   private final UndoStack undo;
   private final LeaderRows rows;
+  private final KnownLeases known;
   private final UndoStack.Counters adding = this::addToCounter;
   private EndedTransactions ended;
   /** Records of transactions that have ended and of which {@link #ended} may not tell yet; some more than once. */
@@ -43,12 +48,15 @@ public final class LeaderState {
   private SharedSettings settings = SharedSettings.NONE;
   /** The batch that has changed them, while that may be uncommitted. */
   private Batch settledIn;
+  /** The region's own leases, from below cluster version 25. */
   private RetentionLeases leases = RetentionLeases.NONE;
+  private boolean leasesAreSealed;
   private long safePoint;
   /** The batch that has raised it, while that may be uncommitted. */
   private Batch safePointIn;
 
-  LeaderState(RegionTx.Layers layers, LockTable locks, OpenRun run, UndoStack undo, LeaderRows rows) {
+  LeaderState(RegionTx.Layers layers, LockTable locks, OpenRun run, UndoStack undo, LeaderRows rows, KnownLeases known) {
+    this.known = known;
     this.engine = layers.engine();
     this.bounds = layers.bounds();
     this.locks = locks;
@@ -65,6 +73,7 @@ public final class LeaderState {
     settings = applied.settings;
     settledIn = null;
     leases = applied.leases;
+    leasesAreSealed = applied.leaseGeneration != 0;
     safePoint = applied.safePoint;
     safePointIn = null;
   }
@@ -205,7 +214,38 @@ public final class LeaderState {
   }
 
   /** For an operation that leaves the loop. */
-  public RetentionLeases leasesNow() { return leases.at(run.nowMillis()); }
+  public RetentionLeases leasesNow() { return known.inForce(leases, run.nowMillis()); }
+
+  /** What the batch's entry says of the cluster's leases: nothing, unless it keeps data for them or concerns the region's own. */
+  public LeaseNotice noticeFor(Batch batch) {
+    LeaseNotice notice = known.view().notice();
+    if (notice.isNone()) return batch.sealsLeases ? RegionWrite.SEAL : LeaseNotice.NONE;
+    boolean keeps = RetentionLease.Kind.CHANGES.isIn(notice.kinds()) || RetentionLease.Kind.SNAPSHOT.isIn(notice.kinds());
+    return keeps || batch.sealsLeases || !leases.isEmpty() ? notice : LeaseNotice.NONE;
+  }
+
+  /** The batch is in the log. If its entry names the record, it ends the region's own leases. */
+  public void proposed(Batch batch) {
+    if (batch.leased.generation() <= RegionWrite.SEAL.generation()) return;
+    leases = RetentionLeases.NONE;
+    leasesAreSealed = true;
+  }
+
+  boolean leasesAreSealed() { return leasesAreSealed || known.view().hasRecord(); }
+
+  RetentionLeases sealLeases() {
+    Batch batch = run.batch();
+    boolean before = leasesAreSealed;
+    boolean ofBatch = batch.sealsLeases;
+    undo.add(UndoStack.Kind.LEASES, () -> {
+      leasesAreSealed = before;
+      batch.sealsLeases = ofBatch;
+    });
+    leasesAreSealed = true;
+    batch.sealsLeases = true;
+    run.gateOnOpen();
+    return leases;
+  }
 
   RetentionLeases leases() {
     if (run.batch().leases != null) run.gateOnOpen();

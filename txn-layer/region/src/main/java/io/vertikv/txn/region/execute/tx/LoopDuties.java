@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute.tx;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.LeaderDuties;
@@ -101,6 +102,18 @@ public final class LoopDuties implements LeaderDuties {
 
   @Override
   public void retain(RetentionLeases next) { state.retain(next); }
+
+  @Override
+  public boolean leasesAreSealed() { return state.leasesAreSealed(); }
+
+  @Override
+  public RetentionLeases sealLeases() { return state.sealLeases(); }
+
+  @Override
+  public void announceLeases(LeaseNotice notice) {
+    holds.leases().hear(notice);
+    run.gateOnEverything();
+  }
 
   @Override
   public void forceEntry() {

@@ -95,7 +95,7 @@ public final class RegionTx extends AbstractTx {
     this.undo = new UndoStack(table, drafts, run, memory);
     this.rows = new LeaderRows(layers, locks, drafts, run, meter, undo);
     this.scans = new LeaderScans(layers, locks, run, meter);
-    this.state = new LeaderState(layers, locks, run, undo, rows);
+    this.state = new LeaderState(layers, locks, run, undo, rows, holds.leases());
     this.duties = new LoopDuties(this, bounds, holds, isNew, isAwaited);
   }
 
