@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.TestTransport;
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.RequestFailure;
@@ -41,6 +42,17 @@ class TimestampClientTest {
   }
 
   private void endTurn() { here.loop.pass(0); }
+
+  @Test
+  void aStoreHearsOfANewLeaseBeforeItUsesTheTimestampThatAnnouncedIt() {
+    LeaseNotice notice = new LeaseNotice(5, 1);
+    List<Object> heard = new ArrayList<>();
+    here.oracle.leases().announceTo(heard::add);
+    TimestampClient asking = new TimestampClient(here.loop, wire, here.oracle, () -> 2);
+    TimestampRequest.of(asking, heard::add);
+    take().reply().answered(TimestampWire.encode(new TimestampWire.Answer.Given(new TimestampRun(7, 1), notice)));
+    assertEquals(List.of(notice, 7L), heard);
+  }
 
   private TestTransport.Asked take() {
     endTurn();

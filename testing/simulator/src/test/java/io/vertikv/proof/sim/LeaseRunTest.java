@@ -114,11 +114,13 @@ class LeaseRunTest {
     long ts = WireReply.number(quiet.ask(1, "RETENTION CREATE feed 600 CHANGES"));
     writeKeys(1, "v");
     cluster.restart(cluster.node(3));
-    quiet.pass(500);
-    cluster.crash(cluster.node(1), false);
     quiet.pass(QuietCluster.SETTLING_MILLIS);
+    for (SimReplica leader : leaders()) {
+      long peer = cluster.replica(3, leader.region()).group().peer();
+      if (leader.store().id() != 3) leader.loop().execute(() -> leader.executor().reconfiguration().transferLeader(peer));
+    }
+    quiet.runUntil(() -> leaders().stream().filter(leader -> leader.store().id() == 3).count() > 4);
     writeKeys(3, "w");
-    assertTrue(cluster.node(3).leadsAnything());
     assertEquals(2 * KEYS, commitsAfter(3, ts));
   }
 

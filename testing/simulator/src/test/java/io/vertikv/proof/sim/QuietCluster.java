@@ -10,6 +10,7 @@ import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
+import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.ClusterSize;
 import io.vertikv.proof.sim.workload.ReplyParser;
@@ -86,7 +87,7 @@ public final class QuietCluster implements AutoCloseable {
   }
 
   @Override
-  public void close() { cluster.nodes().forEach(node -> node.store().close()); }
+  public void close() { cluster.nodes().stream().filter(SimNode::up).forEach(node -> node.store().close()); }
 
   /** A connection that sends one pipeline. */
   public final class Pipeline implements SimConnection.Peer {
@@ -117,6 +118,6 @@ public final class QuietCluster implements AutoCloseable {
     public void ended() { broken(); }
 
     @Override
-    public void broken() { throw new AssertionError("the connection was closed"); }
+    public void broken() { assertTrue(isAnswered(), "the connection was closed"); }
   }
 }

@@ -16,6 +16,9 @@ public interface ClusterLeases {
   /** False while, as far as this node knows, the cluster's version is too old for the record. */
   boolean isSupported();
 
+  /** {@link io.vertikv.txn.lease.LeaseRecord#releasedTs} of this store's copy. */
+  long releasedTs();
+
   /** @param done is called once, on any thread */
   void run(LeaseCommand command, Consumer<Outcome> done);
 }

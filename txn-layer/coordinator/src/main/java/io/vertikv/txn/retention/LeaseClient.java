@@ -3,7 +3,6 @@ package io.vertikv.txn.retention;
 import io.vertikv.placement.host.PlacementAnswer;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementRequest;
-import io.vertikv.proof.check.Outcome;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Backoff;
@@ -51,6 +50,9 @@ public final class LeaseClient implements ClusterLeases {
   public boolean isSupported() {
     return environment.version.supports(Feature.LEASE_RECORD) || known.view().hasRecord();
   }
+
+  @Override
+  public long releasedTs() { return known.view().copy().record().releasedTs(); }
 
   @Override
   public void run(LeaseCommand command, Consumer<Outcome> done) {

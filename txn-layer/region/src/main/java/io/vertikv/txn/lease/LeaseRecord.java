@@ -45,6 +45,9 @@ public record LeaseRecord(long changedTs, long generation, List<Registered> regi
 
   public RetentionLeases leases() { return new RetentionLeases(registered.stream().map(Registered::lease).toList()); }
 
+  /** The changes up to this timestamp are kept for no lease, and for none that is created later. */
+  public long releasedTs() { return Math.min(changedTs, leases().keptFrom(RetentionLease.Kind.CHANGES)); }
+
   public Optional<Registered> find(Bytes name) {
     return registered.stream().filter(each -> each.lease.name().equals(name)).findFirst();
   }

@@ -28,6 +28,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.retention.ClusterLeases;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -252,6 +253,8 @@ public final class CopyCommands {
     }
     FeedRequest request = new FeedRequest(afterTs, timeline == null ? Timeline.UNKNOWN : TimelineIds.parse(timeline),
         timeline != null, cursor != null);
+    // Regions drop released changes in their own time, and an idle one has none. A consumer learns at once that its lease has ended.
+    if (afterTs < session.frontEnd().clusterLeases().map(ClusterLeases::releasedTs).orElse(0L)) return RegionTour.TOO_OLD;
     if (cursor != null && !cursor.equals(CommitCursor.NONE)) return continueCommit(session, request, cursor);
     long commits = Math.min(count, COMMITS_MAX);
     long millis = Math.min(blockMillis, BLOCK_MILLIS_MAX);

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class RegionTour {
   private static final Logger LOG = LoggerFactory.getLogger(RegionTour.class);
   private static final RespReply NOT_YET = RespReply.error("ERR that time is in the future");
-  private static final RespReply TOO_OLD = RespReply.error(
+  static final RespReply TOO_OLD = RespReply.error(
       ErrorKind.TOO_OLD.text("That data is not kept: no lease has covered it continuously (a node drops a lease that "
           + "exceeds disk.lease-max), unsafe-recover has given up writes, or a flush, SWAPDB or FUNCTION has ended the "
           + "snapshot. Start over."));

@@ -47,18 +47,6 @@ public final class HistoryHolds {
   /** What this store knows of the cluster's retention leases. */
   public KnownLeases leases() { return leases; }
 
-  /**
-   * Puts the leases that hold into a state that was read from the engine for a read of the past. Changes that the record has released
-   * count as dropped at once, so a consumer's reply does not depend on when the replica collects them.
-   */
-  public void adjustForReader(AppliedState state) {
-    boolean hasRecord = leases.view().hasRecord();
-    state.leases = leases.holding(state.leases, state.leaseGeneration, 0);
-    if (hasRecord)
-      state.changesFloor = Math.max(state.changesFloor,
-          Math.min(state.leases.keptFrom(RetentionLease.Kind.CHANGES), state.commitTs));
-  }
-
   /** Replaces the hold that has the same reason. */
   public synchronized void put(HistoryHold hold) {
     byReason.put(hold.reason(), hold);

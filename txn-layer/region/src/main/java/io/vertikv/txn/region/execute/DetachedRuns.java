@@ -125,7 +125,7 @@ final class DetachedRuns {
         DetachedTx.Moment moment = new DetachedTx.Moment(region, time.after(state.clockMillis), 0,
             random, state.counters, state.settings, 0, parts.holds().leases().inForce(state.leases, time.wallMillis()),
             false, state.safePoint, parts.version());
-        parts.holds().adjustForReader(state);
+        state.leases = parts.holds().leases().holding(state.leases, state.leaseGeneration, 0);
         for (RegionOperation operation : operations) {
           if (operation.asOf() != 0) outcomes.add(readPast(operation, snapshot, state, moment, time));
           else

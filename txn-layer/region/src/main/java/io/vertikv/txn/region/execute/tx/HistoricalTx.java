@@ -38,7 +38,7 @@ public final class HistoricalTx extends ReadOnlyTx {
   private final RandomGenerator random;
   private boolean ignoresDeletions;
 
-  /** @param state as the engine has it, and {@linkplain io.vertikv.txn.region.apply.HistoryHolds#adjustForReader adjusted} */
+  /** @param state as the engine has it, but with the leases that {@linkplain io.vertikv.txn.lease.KnownLeases#holding hold} */
   public HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, long nowMillis,
       RandomGenerator random) {
     this.engine = engine;
