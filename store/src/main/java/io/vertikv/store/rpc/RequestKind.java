@@ -51,6 +51,10 @@ public enum RequestKind {
   QUIET_READ(54),
   /** What the receiver lacks of the regions that the sender leads. */
   CATCH_UP(55),
+  /** The changes of the regions that a store leads, up to a resolved timestamp. */
+  FEED(58),
+  /** The next commit of any region that a store leads. */
+  FEED_WATCH(59),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

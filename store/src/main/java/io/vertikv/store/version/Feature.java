@@ -84,7 +84,7 @@ public enum Feature {
   CHECKS_OF_CHANGES(24),
   /** The retention leases are one record of the placement group, and an entry says what it keeps for them. */
   LEASE_RECORD(25),
-  /** A store answers for the changes of all regions that it leads, with one resolved timestamp. */
+  /** A store answers for the changes of all regions that it leads, with one resolved timestamp. A consumer may take a share. */
   STORE_FEEDS(25),
   /** One entry adds a table file of sorted rows to a region. */
   TABLE_ENTRIES(25),

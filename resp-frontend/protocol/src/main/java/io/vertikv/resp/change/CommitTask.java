@@ -11,7 +11,7 @@ import java.util.List;
 /** Reads a region's share of a commit that is too large for one reply. Runs as of the commit's timestamp. */
 public sealed interface CommitTask extends RegionTask {
   /** Answers the number of commands, the bytes of all records, and a {@link ChangeRecord} of the staged values alone. */
-  record Measure(long ts) implements CommitTask {
+  record Measure(long ts, KeyShare share) implements CommitTask {
     @Override
     public RespReply run(Tx tx, byte[] from) {
       List<StagedChange> staged = new ArrayList<>();
@@ -19,7 +19,8 @@ public sealed interface CommitTask extends RegionTask {
       long bytes = 0;
       try (Cursor log = tx.region().changes(ChangePosition.before(from), ts - 1)) {
         while (log.next()) {
-          byte[] record = log.value();
+          byte[] record = ChangeRecord.partOf(log.value(), share);
+          if (record == null) continue;
           bytes += record.length;
           ChangeRecord.read(record, staged::add, _ -> commands[0]++);
         }
@@ -29,11 +30,14 @@ public sealed interface CommitTask extends RegionTask {
     }
 
     @Override
-    public void writeTo(ByteWriter out) { out.u8(9).u64(ts); }
+    public void writeTo(ByteWriter out) {
+      if (share.isAll()) out.u8(9).u64(ts);
+      else share.writeTo(out.u8(16).u64(ts));
+    }
   }
 
   /** Answers records of about so many bytes, and then the text of the next cursor, or nil at the region's end. */
-  record Page(CommitCursor cursor, long bytesMax) implements CommitTask {
+  record Page(CommitCursor cursor, long bytesMax, KeyShare share) implements CommitTask {
     @Override
     public RespReply run(Tx tx, byte[] from) {
       List<RespReply> found = new ArrayList<>();
@@ -44,7 +48,8 @@ public sealed interface CommitTask extends RegionTask {
         if (cursor.position().rest().length > 0 && !same) throw CommitCursor.OTHER_FORM;
         for (long bytes = 0; more && bytes < bytesMax; more = log.next()) {
           byte[] record = log.value();
-          found.add(RespReply.bulk(record));
+          byte[] kept = ChangeRecord.partOf(record, share);
+          if (kept != null) found.add(RespReply.bulk(kept));
           bytes += record.length;
         }
         if (more) next = RespReply.bulk(CommitCursor.at(log).text());
@@ -54,6 +59,9 @@ public sealed interface CommitTask extends RegionTask {
     }
 
     @Override
-    public void writeTo(ByteWriter out) { cursor.writeTo(out.u8(10)).varint(bytesMax); }
+    public void writeTo(ByteWriter out) {
+      cursor.writeTo(out.u8(share.isAll() ? 10 : 17)).varint(bytesMax);
+      if (!share.isAll()) share.writeTo(out);
+    }
   }
 }

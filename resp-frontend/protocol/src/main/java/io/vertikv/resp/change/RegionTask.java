@@ -39,11 +39,13 @@ import java.util.stream.IntStream;
  * 12 kept    {@link SnapshotCursor} | lease sized | count varint | stored database u16*
  * 13 verify  databases u16 ({@link CounterTask})
  * 14 correct count varint | (counter varint | delta i64)*
+ * 15 feed    after ts u64 | {@link KeyShare} | {@link FeedPage.Limits}
+ * 16, 17     as 9 and 10, and then {@link KeyShare}
  * </pre>
  */
 public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
     RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask,
-    CounterTask {
+    CounterTask, RegionTask.ReadPage {
   int LEASES_MAX = 64;
   CommandError NO_LEASE = new CommandError(ErrorKind.NO_LEASE,
       "there is no such lease: it was dropped, has lapsed, or exceeded disk.lease-max");
@@ -73,12 +75,15 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
       case 8 -> new ReadChanges(in.u64(), in.varint(), in.varint());
       case 6 -> new Scan(SnapshotCursor.readFrom(in));
       case 7 -> new KeyCounts(in.u16());
-      case 9 -> new CommitTask.Measure(in.u64());
-      case 10 -> new CommitTask.Page(CommitCursor.readFrom(in), in.varint());
+      case 9 -> new CommitTask.Measure(in.u64(), KeyShare.ALL);
+      case 10 -> new CommitTask.Page(CommitCursor.readFrom(in), in.varint(), KeyShare.ALL);
       case 11 -> new ReadDatabases();
       case 12 -> ScanKept.readFrom(in);
       case 13 -> new CounterTask.Verify(in.u16());
       case 14 -> CounterTask.Correct.readFrom(in);
+      case 15 -> new ReadPage(in.u64(), KeyShare.readFrom(in), FeedPage.Limits.readFrom(in));
+      case 16 -> new CommitTask.Measure(in.u64(), KeyShare.readFrom(in));
+      case 17 -> new CommitTask.Page(CommitCursor.readFrom(in), in.varint(), KeyShare.readFrom(in));
       default -> throw new MalformedBytes("a task of unknown kind " + kind);
     };
   }
@@ -198,6 +203,23 @@ public sealed interface RegionTask permits RegionTask.Grant, RegionTask.Renew, R
 
     @Override
     public void writeTo(ByteWriter out) { out.u8(8).u64(afterTs).varint(commitsMax).varint(bytesMax); }
+  }
+
+  /** As of a timestamp: an encoded {@link FeedPage}. It replaces {@link ReadChanges} from cluster version 25 on. */
+  record ReadPage(long afterTs, KeyShare share, FeedPage.Limits limits) implements RegionTask {
+    /** The cursor ends at the timestamp of the read, so the page needs no end of its own. */
+    private static final long NO_END = Long.MAX_VALUE - 1;
+
+    @Override
+    public RespReply run(Tx tx, byte[] from) {
+      FeedPage page = new FeedPage(NO_END, limits);
+      LogMerge.Source logs = ts -> tx.region().changes(ChangePosition.before(from), ts);
+      LogMerge.fill(page, List.of(logs), afterTs, share);
+      return RespReply.bulk(page.writeTo(new ByteWriter()).finish());
+    }
+
+    @Override
+    public void writeTo(ByteWriter out) { limits.writeTo(share.writeTo(out.u8(15).u64(afterTs))); }
   }
 
   /** As of a timestamp: a {@link SnapshotPage}. */

@@ -27,12 +27,13 @@ record StagedChange(WriteCommand origin, int db, byte[] key) {
   }
 
   /** All read the state before the commit. One may replace the source of another, so several are made under temporary names. */
-  static List<WriteCommand> commands(long ts, List<StagedChange> all) {
+  static List<WriteCommand> commands(long ts, List<StagedChange> all, KeyShare share) {
     if (all.size() == 1 && all.getFirst().isOneCommand()) return List.of(all.getFirst().into(all.getFirst().key));
     List<WriteCommand> commands = new ArrayList<>();
     List<WriteCommand> renames = new ArrayList<>();
     for (StagedChange change : all) {
-      String temporary = "vertikv:staged:" + ts + ":" + renames.size();
+      // Several shares may be applied to one server at once, so their names differ.
+      String temporary = "vertikv:staged:" + ts + ":" + ((long) renames.size() * share.count() + share.index());
       commands.add(change.into(temporary));
       if (!change.isCopy() && change.db != change.origin.db())
         commands.add(WriteCommand.of(change.origin.db(), "MOVE", temporary, change.db));

@@ -2,6 +2,7 @@ package io.vertikv.resp.node;
 
 import io.vertikv.placement.timeline.Timelines;
 import io.vertikv.resp.cluster.ClusterClients;
+import io.vertikv.resp.feed.StoreFeeds;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.session.stats.ScriptReport;
@@ -23,30 +24,36 @@ import java.util.function.Supplier;
  */
 public record FrontPorts(Predicate<Feature> supported, DiskRoom diskRoom, Supplier<RouteCache> routes,
     ScriptReport scripts, RedisReplication replication, ClusterClients clusterClients,
-    Supplier<List<MemoryAccount>> storeAccounts, Timelines timelines, Function<Loop, StoreCounters> counters) {
+    Supplier<List<MemoryAccount>> storeAccounts, Timelines timelines, Function<Loop, StoreCounters> counters,
+    Function<Loop, StoreFeeds> feeds) {
   /** The ports of a store. Features add theirs with the methods below. */
   public static FrontPorts of(Predicate<Feature> supported, DiskRoom diskRoom, Supplier<RouteCache> routes) {
     return new FrontPorts(supported, diskRoom, routes, ScriptReport.NONE, RedisReplication.NONE, ClusterClients.NONE,
-        List::of, Timelines.NONE, _ -> StoreCounters.NONE);
+        List::of, Timelines.NONE, _ -> StoreCounters.NONE, _ -> StoreFeeds.NONE);
   }
 
   public FrontPorts withTimelines(Timelines record) {
     return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, record,
-        counters);
+        counters, feeds);
   }
 
   public FrontPorts withCounters(Function<Loop, StoreCounters> ofStores) {
     return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, timelines,
-        ofStores);
+        ofStores, feeds);
+  }
+
+  public FrontPorts withFeeds(Function<Loop, StoreFeeds> ofStores) {
+    return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, timelines,
+        counters, ofStores);
   }
 
   public FrontPorts withScripts(ScriptReport report) {
     return new FrontPorts(supported, diskRoom, routes, report, replication, clusterClients, storeAccounts, timelines,
-        counters);
+        counters, feeds);
   }
 
   /** Adds the ports that only a server process has. */
   public FrontPorts withServer(RedisReplication redis, ClusterClients clients, Supplier<List<MemoryAccount>> accounts) {
-    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts, timelines, counters);
+    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts, timelines, counters, feeds);
   }
 }

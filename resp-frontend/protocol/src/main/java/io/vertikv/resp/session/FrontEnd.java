@@ -13,6 +13,7 @@ import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.ExpiredKeys;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.evict.Eviction;
+import io.vertikv.resp.feed.StoreFeeds;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.pubsub.Channels;
@@ -151,6 +152,11 @@ public final class FrontEnd {
   /** Call it on the loop that is to use the result. */
   public StoreCounters storeCounters(Loop loop) {
     return ports.counters().apply(loop);
+  }
+
+  /** Call it on the loop that is to use the result. */
+  public StoreFeeds storeFeeds(Loop loop) {
+    return ports.feeds().apply(loop);
   }
 
   public ScriptReport scripts() { return ports.scripts(); }

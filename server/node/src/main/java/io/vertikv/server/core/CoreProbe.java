@@ -14,6 +14,7 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
@@ -110,6 +111,8 @@ public interface CoreProbe {
   default ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return rounds; }
 
   default OperationReader reader(OperationReader reader) { return reader; }
+
+  default LeaderLogs leaderLogs(LeaderLogs logs) { return logs; }
 
   default CommittedChanges changes(CommittedChanges changes) { return changes; }
 

@@ -176,7 +176,8 @@ public final class NodeCore {
   private Timelines timelines(CoreConfig.Front config) {
     if (placement == null) return Timelines.NONE;
     return new TimelineClient(new TimelineClient.Environment(loops.home().loop(), ports.version(),
-        ports.storage().syncsLater(), TimeUnit.NANOSECONDS.toMillis(config.route().answerWaitNanos())),
+        ports.storage().syncsLater(), TimeUnit.NANOSECONDS.toMillis(config.route().answerWaitNanos()),
+        routing::allStores),
         placement.client(), routing.home());
   }
 

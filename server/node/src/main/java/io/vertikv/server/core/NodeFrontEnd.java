@@ -50,7 +50,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     Map<String, SessionCommand> handlers = new HashMap<>();
     features.forEach(each -> handlers.putAll(each.sessionCommands()));
     FrontPorts frontPorts = FrontPorts.of(ports.version()::supports, routing.room(), routing::routes)
-        .withTimelines(timelines).withCounters(routing::storeCounters);
+        .withTimelines(timelines).withCounters(routing::storeCounters).withFeeds(routing.changes()::feeds);
     for (NodeFeature feature : features) frontPorts = feature.addPorts(frontPorts);
     frontEnd = FrontEnds.create(config.resp(), new CommandTable(commands), handlers, databases, frontPorts);
     frontEnd.databases().regionFollowed();
@@ -99,6 +99,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     if (DatabaseMap.isIn(region.region().range())) frontEnd.databases().regionLed(region.loop());
     if (probe.performs(CoreProbe.Duty.HOUSEKEEPING)) housekeeping.begins(region);
     routing.loopCounters(region).begins(region);
+    routing.changes().begins(region);
     eviction.begins(region, probe.housekeeping(routing.whereLed(region)));
   }
 
@@ -107,6 +108,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     if (DatabaseMap.isIn(region.region().range())) frontEnd.databases().regionFollowed();
     housekeeping.ends(region);
     routing.loopCounters(region).ends(region);
+    routing.changes().ends(region);
     eviction.ends(region);
   }
 

@@ -45,6 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /** How a node's commands reach regions, here or on other stores: routes, routers and coordinators of transactions. */
 public final class StoreRouting {
@@ -71,6 +72,7 @@ public final class StoreRouting {
   /** One for each loop. A loop of the front end adds its own, on its thread. */
   private final Map<Loop, QuietReadServer> quietReadServers = new ConcurrentHashMap<>();
   private final CounterServer counterServer;
+  private final StoreChanges changes;
   private final OperationBatchServer batchServer;
   private final RemoteRoutes remote;
   private final RelayedLeaders relayedLeaders;
@@ -98,6 +100,7 @@ public final class StoreRouting {
     relayedLeaders = new RelayedLeaders(loop, transport, replicas::ledRoutes, replicas::ledBehindRelay);
     for (StoreLoop each : loops.all()) loopCounters.add(new LoopCounters(each));
     counterServer = new CounterServer(ports.store(), loop, transport, loopCounters);
+    changes = new StoreChanges(store, loops, routes);
     store.handle(RequestKind.COUNTERS, counterServer);
     store.handle(RequestKind.LEADERS, relayedLeaders);
     store.handle(RequestKind.OPERATION_BATCH, batchServer);
@@ -205,6 +208,10 @@ public final class StoreRouting {
   }
 
   List<Long> others() { return ports.member().otherStores(); }
+
+  List<Long> allStores() { return Stream.concat(Stream.of(ports.store()), others().stream()).toList(); }
+
+  StoreChanges changes() { return changes; }
 
   /** The leader's disk decides whether data can be added, so a full store refuses only while it leads a region; see {@link FullDisk}. */
   DiskRoom room() {

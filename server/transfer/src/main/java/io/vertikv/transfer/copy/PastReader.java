@@ -4,6 +4,7 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.CommitCursor;
+import io.vertikv.resp.change.FeedPage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,17 @@ public final class PastReader {
 
   /** The changes that follow the last ones, without waiting for any. A large commit comes in pages. */
   public static Changes next(ClusterLink link, Changes last) throws IOException {
+    return link.patiently(() -> {
+      Changes changes = read(link, last);
+      // Without BLOCK, a node repeats the position only if it has waited in vain for a region.
+      if (changes.untilTs == last.untilTs && changes.commits.isEmpty())
+        throw new Refusal(ErrorKind.TRY_AGAIN,
+            "the change feed does not advance: a region or the placement group has no leader, or does not answer");
+      return changes;
+    });
+  }
+
+  private static Changes read(ClusterLink link, Changes last) throws IOException {
     List<RespReply> reply = ReplyParts.items(ask(link, last));
     List<Commit> commits = new ArrayList<>();
     for (RespReply each : ReplyParts.items(reply.get(1))) {
@@ -82,7 +94,8 @@ public final class PastReader {
   /** A node of an earlier release knows no timeline, and a still earlier one no cursor. */
   private static RespReply ask(ClusterLink link, Changes last) throws IOException {
     try {
-      return link.call("CHANGES", last.untilTs, "CURSOR", last.cursor, "TIMELINE", last.timeline);
+      return link.call("CHANGES", last.untilTs, "CURSOR", last.cursor, "TIMELINE", last.timeline, "COUNT",
+          FeedPage.Limits.MAX.commits());
     } catch (Refusal refusal) {
       if (!refusal.is(ErrorKind.SYNTAX)) throw refusal;
       last.position().requireNoId();

@@ -199,6 +199,18 @@ class EventBusTest {
   }
 
   @Test
+  void eachShareOfTheChangesHasItsOwnKeys() throws Exception {
+    long start = await(client.changes().create("shares", Duration.ofMinutes(1)));
+    await(client.command("MSET", "{b}lower", "1", "{a}upper", "2"));
+    for (int index = 0; index < 2; index++) {
+      ChangePage page = await(client.changes().share(index, 2).read(start));
+      assertEquals(List.of(index == 0 ? "[SET, {b}lower, 1]" : "[SET, {a}upper, 2]"), page.commits().stream()
+          .flatMap(commit -> commit.changes().stream()).map(change -> change.words().toString()).toList());
+    }
+    await(client.changes().drop("shares"));
+  }
+
+  @Test
   void aCommitAboveTheLimitOfRepliesIsReadWhole() throws Exception {
     long start = await(client.changes().create("large", Duration.ofMinutes(1)));
     await(client.command("EVAL", "for i = 1, 30 do redis.call('SET', 'large' .. i, string.rep('x', 200000)) end", "0"));

@@ -208,7 +208,13 @@ public final class RegionRouter implements RegionGateway {
   }
 
   /** Waits until all that any region has committed is on the disks of a majority of its replicas. */
-  public ReplicationWaitHandle awaitDurable(Runnable done) {
+  public ReplicationWaitHandle awaitDurable(List<Long> allStores, Runnable done) {
+    DurableWait wait = new DurableWait(loop, this::awaitDurableRegions, done);
+    wait.begin(syncs, allStores);
+    return wait;
+  }
+
+  private ReplicationWaitHandle awaitDurableRegions(Runnable done) {
     SyncedWait wait = new SyncedWait(loop, this, syncs, SyncedWait.MAJORITY, _ -> done.run());
     wait.begin(List.of(KeyRange.ALL), cache);
     return wait;

@@ -12,7 +12,9 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.ReplicationWaitHandle;
 import io.vertikv.txn.route.RegionRouter;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Has the placement leader check and record a reply of the change feed.
@@ -33,7 +35,8 @@ public final class TimelineClient implements Timelines {
    * @param syncsLater     this store acknowledges writes before it syncs them; the others are taken to do the same
    * @param patienceMillis after which a report is {@link Unconfirmed}
    */
-  public record Environment(Loop loop, ClusterVersion version, boolean syncsLater, long patienceMillis) {}
+  public record Environment(Loop loop, ClusterVersion version, boolean syncsLater, long patienceMillis,
+      Supplier<List<Long>> allStores) {}
 
   private final Environment environment;
   private final PlacementClient placement;
@@ -97,7 +100,7 @@ public final class TimelineClient implements Timelines {
         return;
       }
       obstacle = "some regions are not on the disks of a majority yet";
-      syncs = router.awaitDurable(() -> end(confirmed));
+      syncs = router.awaitDurable(environment.allStores.get(), () -> end(confirmed));
     }
 
     private void end(Outcome outcome) {

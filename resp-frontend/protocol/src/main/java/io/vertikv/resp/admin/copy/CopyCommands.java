@@ -19,6 +19,8 @@ import io.vertikv.redis.replay.RestorePartCommand;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.change.CommitCursor;
+import io.vertikv.resp.change.FeedPage;
+import io.vertikv.resp.change.KeyShare;
 import io.vertikv.resp.change.RegionTask;
 import io.vertikv.resp.change.SnapshotCursor;
 import io.vertikv.resp.session.Session;
@@ -27,6 +29,7 @@ import io.vertikv.resp.session.operation.TaskRun;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.LoopPromise;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.lease.RetentionLease;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -44,9 +47,10 @@ public final class CopyCommands {
   private static final int NAME_BYTES_MAX = 128;
   private static final long SECONDS_MAX = TimeUnit.DAYS.toSeconds(31);
   private static final long COMMITS = 1_000;
-  private static final long COMMITS_MAX = 10_000;
   private static final long BLOCK_MILLIS_MAX = 60_000;
   private static final int DATABASES_MAX = 0xFFFF;
+  /** With more regions, a cursor covers several. */
+  private static final int CURSORS_MAX = 1 << 16;
   private static final CommandError BAD_DATABASES = new CommandError(
       "ERR the databases must be the reply of SNAPSHOT DATABASES");
   private static final CommandError BAD_NAME = new CommandError(
@@ -54,6 +58,10 @@ public final class CopyCommands {
   private static final CommandError BAD_SECONDS = new CommandError(
       "ERR a lease lasts from 1 to " + SECONDS_MAX + " seconds");
   private static final CommandError BAD_TIMESTAMP = new CommandError("ERR a timestamp is a positive integer");
+  private static final CommandError BAD_SHARE = new CommandError(
+      "ERR SHARE takes an index from 0, and a greater count of at most " + KeyShare.COUNT_MAX);
+  private static final CommandError SHARES_UNKNOWN = new CommandError(
+      "ERR SHARE needs cluster version " + Feature.STORE_FEEDS.since() + ": upgrade all nodes first");
   private static final SessionCommand RETENTION_HELP = SessionCommand.help(
       "RETENTION <subcommand> [<arg> ...]. Subcommands are:",
       "CREATE <name> <seconds> <CHANGES | SNAPSHOT | EXPIRED> [...]",
@@ -94,9 +102,8 @@ public final class CopyCommands {
               "Returns a fresh timestamp and the id of its timeline; fails if the given position is on another one.")))
           .doc(SERVER, SINCE, "Depends on subcommand.", "A container for retention lease commands."),
       admin("CHANGES", -2).checking(Subject.ALL_KEYS)
-          .syntax("timestamp [COUNT count] [BLOCK milliseconds] [CURSOR cursor] [TIMELINE id]").doc(SERVER,
-              SINCE,
-              "O(N+M) with N regions and M changes",
+          .syntax("timestamp [COUNT count] [BLOCK milliseconds] [CURSOR cursor] [TIMELINE id] [SHARE index count]")
+          .doc(SERVER, SINCE, "O(N+M) with N stores and M changes",
               "Returns the timestamp up to which the reply is complete, and "
                   + "the commits after the given timestamp as commands."),
       CommandSpec.session("SNAPSHOT", -2).containing(List.of(
@@ -240,20 +247,30 @@ public final class CopyCommands {
     long blockMillis = 0;
     String cursor = null;
     String timeline = null;
+    KeyShare share = KeyShare.ALL;
     for (int i = 2; i < args.count(); i += 2) {
       if (i + 1 == args.count()) throw CommandError.SYNTAX;
       if (args.is(i, "COUNT")) count = Parse.atLeastOne(args, i + 1, Parse.MUST_BE_POSITIVE);
       else if (args.is(i, "BLOCK")) blockMillis = Parse.atLeastOne(args, i + 1, Parse.MUST_BE_POSITIVE);
       else if (args.is(i, "CURSOR")) cursor = args.text(i + 1);
       else if (args.is(i, "TIMELINE")) timeline = args.text(i + 1);
+      else if (args.is(i, "SHARE") && i + 2 < args.count()) share = share(session, args, ++i);
       else throw CommandError.SYNTAX;
     }
     FeedRequest request = new FeedRequest(afterTs, timeline == null ? Timeline.UNKNOWN : TimelineIds.parse(timeline),
-        timeline != null, cursor != null);
+        timeline != null, cursor != null, share);
     if (cursor != null && !cursor.equals(CommitCursor.NONE)) return continueCommit(session, request, cursor);
-    long commits = Math.min(count, COMMITS_MAX);
+    long commits = Math.min(count, FeedPage.Limits.MAX.commits());
     long millis = Math.min(blockMillis, BLOCK_MILLIS_MAX);
-    return RegionTour.begin(session, tour -> new ChangeRead(tour, request, commits, millis).look());
+    return RegionTour.begin(session, tour -> new ChangeRead(tour, request, commits, millis).begin());
+  }
+
+  private static KeyShare share(Session session, Args args, int at) {
+    long index = Parse.atLeastZero(args, at, BAD_SHARE);
+    long count = Parse.atLeastOne(args, at + 1, BAD_SHARE);
+    if (!KeyShare.exists(index, count)) throw BAD_SHARE;
+    if (count > 1 && !session.frontEnd().supports(Feature.STORE_FEEDS)) throw SHARES_UNKNOWN;
+    return new KeyShare((int) index, (int) count);
   }
 
   private static RespReply continueCommit(Session session, FeedRequest request, String text) {
@@ -264,10 +281,10 @@ public final class CopyCommands {
             .start(_ -> new LargeCommit(tour, request, cursor.ts()).resume(cursor), tour::reply));
   }
 
+  /** The routes may be old. The cursors cover all keys all the same, and a scan goes on from region to region. */
   private static RespReply cursors(Session session, Args args) {
-    List<RespReply> cursors = new ArrayList<>();
-    return RegionTour.answer(session, tour -> tour.all(() -> 0, new RegionTask.ListLeases(),
-        (_, range) -> cursors.add(SnapshotCursor.at(range).toReply())).map(_ -> RespReply.array(cursors)));
+    List<KeyRange> ranges = session.frontEnd().regionRoutes().map().divide(KeyRange.ALL, CURSORS_MAX, Integer.MAX_VALUE);
+    return RespReply.array(ranges.stream().map(range -> SnapshotCursor.at(range).toReply()).toList());
   }
 
   private static RespReply scan(Session session, Args args) {

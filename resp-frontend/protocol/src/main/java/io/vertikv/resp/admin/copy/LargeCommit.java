@@ -12,6 +12,7 @@ import io.vertikv.resp.session.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Answers CHANGES with one commit that is too large to hold in memory, reading it page by page. A client with a cursor
@@ -45,36 +46,39 @@ final class LargeCommit {
 
   /** All regions must have been read at the commit's timestamp or a later one. */
   void begin() {
-    confirm(this::measure);
+    confirm(this::measure, this::failedToBegin);
   }
 
   /** Answers with a further page. */
-  void resume(CommitCursor from) { confirm(() -> replyWithPage(from)); }
+  void resume(CommitCursor from) { confirm(() -> replyWithPage(from), tour::reply); }
 
-  private void confirm(Runnable then) {
+  private void failedToBegin(RespReply failure) { tour.reply(request.unchangedIfPassing(failure)); }
+
+  private void confirm(Runnable then, Consumer<RespReply> failed) {
     tour.confirm(request.report(List.of(ts))).start(id -> {
       timeline = id;
       then.run();
-    }, tour::reply);
+    }, failed);
   }
 
   private void measure() {
     List<byte[]> staged = new ArrayList<>();
-    tour.all(() -> ts, new CommitTask.Measure(ts), (share, _) -> {
-      List<RespReply> items = ((RespReply.Array) share).items();
+    tour.all(() -> ts, new CommitTask.Measure(ts, request.share()), (measured, _) -> {
+      List<RespReply> items = ((RespReply.Array) measured).items();
       count += ((RespReply.Int) items.get(0)).value();
       bytes += ((RespReply.Int) items.get(1)).value();
       staged.add(bytesOf(items.get(2)));
     }).start(_ -> {
-      commands.addAll(ChangeRecord.decode(ts, staged));
+      commands.addAll(ChangeRecord.decode(ts, staged, request.share()));
       count += commands.size();
       next = CommitCursor.before(ts, FIRST_KEY)
           .withStaged(staged.stream().mapToLong(record -> ChangeRecord.readCommands(record, _ -> {})).sum());
-      if (request.withCursor()) replyWithPage(next);
+      if (count == 0) tour.reply(request.reply(ts, List.of(), CommitCursor.NONE, timeline));
+      else if (request.withCursor()) replyWithPage(next);
       else if (session.takesStreams()) tour.stream(this::streamHead);
       else if (bytes <= session.frontEnd().config().limits().outputBytesMax()) replyWithAll();
       else tour.reply(RespReply.error(NEEDS_CURSOR.text()));
-    }, tour::reply);
+    }, this::failedToBegin);
   }
 
   private void replyWithPage(CommitCursor from) {
@@ -115,7 +119,8 @@ final class LargeCommit {
 
   /** Goes on to the next regions while there is no record. */
   private void readPage(Runnable then) {
-    tour.one(next.position().log(), ts, new CommitTask.Page(next, ChangeRead.bytesMax(session) / 4)).start(page -> {
+    CommitTask.Page task = new CommitTask.Page(next, ChangeRead.bytesMax(session) / 4, request.share());
+    tour.one(next.position().log(), ts, task).start(page -> {
       List<RespReply> items = ((RespReply.Array) page.reply()).items();
       long staged = next.staged();
       for (RespReply record : items.subList(0, items.size() - 1))

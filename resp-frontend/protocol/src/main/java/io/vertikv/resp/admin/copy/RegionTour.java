@@ -6,6 +6,7 @@ import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.change.RegionTask;
+import io.vertikv.resp.feed.StoreFeeds;
 import io.vertikv.resp.protocol.LongReply;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.PendingReply;
@@ -23,6 +24,7 @@ import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -143,7 +145,27 @@ final class RegionTour {
 
   /** Gives a fresh timestamp, once all regions have ended the commits that are older. */
   LoopPromise<Long, RespReply> settledNow() {
-    return now().then(ts -> all(() -> ts, new RegionTask.ListLeases(), (_, _) -> {}).map(_ -> ts));
+    return now().then(ts -> survey(StoreFeeds.Wanted.resolving(ts), Set.of())
+        .then(found -> over(found.gaps(), () -> ts, new RegionTask.ListLeases(), () -> WINDOW_MAX, (_, _) -> {}))
+        .map(_ -> ts));
+  }
+
+  StoreFeeds feeds() { return session.frontEnd().storeFeeds(session.loop()); }
+
+  /** See {@link StoreFeeds#survey}. */
+  LoopPromise<StoreFeeds.Found, RespReply> survey(StoreFeeds.Wanted wanted, Set<Long> favoured) {
+    return (succeeded, failed) -> feeds().survey(wanted, favoured, outcome -> {
+      switch (outcome) {
+        case StoreFeeds.Found found -> succeeded.accept(found);
+        case StoreFeeds.Dropped _ -> failed.accept(TOO_OLD);
+      }
+    });
+  }
+
+  /** Whether a step has failed only because a region or the placement group cannot answer at present. */
+  static boolean isPassing(RespReply failure) {
+    return failure.is(ErrorKind.TRY_AGAIN) || failure.is(ErrorKind.BUSY) || failure.is(ErrorKind.LOCK_TIMEOUT)
+        || failure.is(ErrorKind.UNKNOWN);
   }
 
   /** Runs the task in the key's region. */
@@ -175,22 +197,29 @@ final class RegionTour {
   /** The first region is asked alone, so it may refuse the task for all. @param windowMax of regions that are asked at a time */
   LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, IntSupplier windowMax,
       BiConsumer<RespReply, KeyRange> each) {
-    return all(asOf, task, windowMax, _ -> {}, each);
+    return over(List.of(KeyRange.ALL), asOf, task, windowMax, each);
+  }
+
+  /** The same for the regions of some ranges, which are in order. The last region of a range may reach beyond it. */
+  LoopPromise<Void, RespReply> over(List<KeyRange> ranges, LongSupplier asOf, RegionTask task, IntSupplier windowMax,
+      BiConsumer<RespReply, KeyRange> each) {
+    return over(ranges, asOf, task, windowMax, _ -> {}, each);
   }
 
   /** For a task that writes and answers 1 or 0. After a merge a region may be visited twice, and the dropped answer may be the 1. */
   LoopPromise<Boolean, RespReply> changesAny(RegionTask task) {
     boolean[] changed = {false};
-    return all(() -> 0, task, () -> WINDOW_MAX, reply -> changed[0] |= ((RespReply.Int) reply).value() != 0,
+    return over(List.of(KeyRange.ALL), () -> 0, task, () -> WINDOW_MAX,
+        reply -> changed[0] |= ((RespReply.Int) reply).value() != 0,
         (_, _) -> {})
         .map(_ -> changed[0]);
   }
 
   /** @param arrived receives every reply of a task that writes at once, also one that is dropped */
-  private LoopPromise<Void, RespReply> all(LongSupplier asOf, RegionTask task, IntSupplier windowMax,
-      Consumer<RespReply> arrived,
+  private LoopPromise<Void, RespReply> over(List<KeyRange> ranges, LongSupplier asOf, RegionTask task,
+      IntSupplier windowMax, Consumer<RespReply> arrived,
       BiConsumer<RespReply, KeyRange> each) {
-    return FanOut.over(List.of(KeyRange.ALL), session.frontEnd().regionRoutes(), new FanOut.Task<TaskRun, RespReply>() {
+    return FanOut.over(ranges, session.frontEnd().regionRoutes(), new FanOut.Task<TaskRun, RespReply>() {
       private boolean lastReplyIsShort;
 
       @Override

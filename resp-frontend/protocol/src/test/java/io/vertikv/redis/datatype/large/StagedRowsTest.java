@@ -14,6 +14,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.ChangeRecord;
+import io.vertikv.resp.change.KeyShare;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.StageRecord;
 import java.util.HexFormat;
@@ -89,7 +90,8 @@ class StagedRowsTest {
         "01" + "0000000000000007" + "0000000000000008" + "09" + "0d01040400fffffffffffffffe02" + "010204434f50590173",
         hex.formatHex(new StageRecord(7, 8, 9, result).encode()));
     List<WriteCommand> changes = ChangeRecord.decode(1,
-        List.of(hex.parseHex("01" + "01020344454c0173"), hex.parseHex("0201" + "010204434f50590173" + "03016b")));
+        List.of(hex.parseHex("01" + "01020344454c0173"), hex.parseHex("0201" + "010204434f50590173" + "03016b")),
+        KeyShare.ALL);
     assertEquals(List.of("COPY s k DB 3 REPLACE", "DEL s"), changes.stream()
         .map(command -> IntStream.range(0, command.words().size()).mapToObj(command::text)
             .collect(Collectors.joining(" ")))

@@ -72,6 +72,7 @@ import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
@@ -438,6 +439,11 @@ public enum Mutation {
       };
     }
   },
+  /** A leader reports a timestamp as resolved without waiting for the writes that are under way. */
+  TIMESTAMP_RESOLVED_EARLY(CHANGE_FEED) {
+    @Override
+    public LeaderLogs leaderLogs(LeaderLogs logs) { return Sabotage.resolvingAtOnce(logs); }
+  },
   /** The change feed takes a position of any history. */
   TIMELINE_IGNORED(SimFeature.FOLDERS_PUT_BACK) {
     @Override
@@ -763,6 +769,9 @@ public enum Mutation {
   public RegionOperation member(RegionOperation operation) {
     return operation;
   }
+
+  /** As the change feed sees a leader. */
+  public LeaderLogs leaderLogs(LeaderLogs logs) { return logs; }
 
   /** What the log of changes is told. */
   public ChangeFormat format(ChangeFormat format) { return format; }

@@ -15,10 +15,12 @@ import io.vertikv.store.raftlog.writer.LogAdmission;
 import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.txn.region.ForwardingOperation;
+import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.RouteConfig;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -37,6 +39,11 @@ public final class Sabotage {
   private static final int TOMBSTONE_KEY = 17;
 
   private Sabotage() {}
+
+  static LeaderLogs resolvingAtOnce(LeaderLogs logs) {
+    return (LeaderLogs) Proxy.newProxyInstance(LeaderLogs.class.getClassLoader(), new Class<?>[]{LeaderLogs.class},
+        (_, method, arguments) -> method.getName().equals("resolve") ? arguments[0] : method.invoke(logs, arguments));
+  }
 
   static LogSink withoutHardState(LogSink sink) {
     return rewriting(sink,

@@ -28,6 +28,7 @@ import io.vertikv.txn.fanout.CounterReport;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
@@ -288,6 +289,9 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public CommittedChanges changes(CommittedChanges changes) { return mutation.changes(changes); }
+
+  @Override
+  public LeaderLogs leaderLogs(LeaderLogs logs) { return mutation.leaderLogs(logs); }
 
   @Override
   public RegionGateway housekeeping(RegionGateway gateway) { return BackgroundRound.checked(gateway); }

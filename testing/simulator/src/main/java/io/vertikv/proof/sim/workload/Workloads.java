@@ -115,6 +115,7 @@ public final class Workloads implements SimTraffic {
     start(GENERATED_COMMANDS, GeneratedCommands::new);
     start(BROADCASTS, CommitMessages::new);
     online(CHANGE_FEED, "CHANGES", _ -> new WholeCopy(this::note, reference().losses()));
+    online(CHANGE_FEED, "CHANGES", random -> new FeedShares(random, this::note, reference().losses()));
     start(EVICTION, BoundedCache::new);
     online(USERS, "EVAL", _ -> new LimitWorkload(Workloads::violation, cluster.time()::nowNanos));
     online(SimFeature.NAMED_LOCKS, "SQL.LOGIN", _ -> new NamedLockClients(cluster.time()::nowNanos));

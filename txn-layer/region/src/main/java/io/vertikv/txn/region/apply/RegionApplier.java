@@ -81,6 +81,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   /** Of {@link #state}, for other threads. */
   private volatile Kept kept;
   private volatile long clockTs;
+  private volatile long rangeSinceTs;
   /** Transactions over several regions that are under way here. */
   private volatile int transactions;
   private final EndedTransactions ended;
@@ -104,6 +105,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.stateKey = RegionKeys.appliedState(region);
     this.state = memory.applied();
     this.rowsTs = state.commitTs;
+    noteNewRange();
     this.requests = memory.appliers();
     this.engine = engine;
     this.limits = config.requests();
@@ -272,6 +274,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
       return;
     }
     RegionRecord before = record;
+    noteNewRange();
     // Children begin with these floors, whatever else is applied together with the split, and what is below them goes with theirs.
     dropChanges(out);
     raiseFloor();
@@ -335,6 +338,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     right.ended().in(other.range()).forEach(ended::add);
     transactions = transactions + right.transactions();
     track(its.with(null));
+    noteNewRange();
     record = MergeEntry.TakeOver.joined(record, other);
     record.put(region, out);
     tell(List.of(), requests.copy());
@@ -347,6 +351,20 @@ public final class RegionApplier implements RegionWrite.Visitor {
 
   /** Any thread. */
   public InheritedLogs inheritedLogs() { return recorder.inherited(); }
+
+  /** Any thread: as applied last, perhaps before the engine has it. */
+  public KeyRange range() { return record.range(); }
+
+  /** Any thread: see {@link AppliedState#changesFloor}. It rises before the engine drops any change. */
+  public long changesFloor() { return kept.changesFloor; }
+
+  /** Any thread: see {@link AppliedState#lastChangeTs}. */
+  public long lastChangeTs() { return kept.lastChangeTs; }
+
+  /** Any thread: all later changes were logged under the present range. The time of a split is not stored, so opening the replica counts as one. */
+  public long rangeSinceTs() { return rangeSinceTs; }
+
+  private void noteNewRange() { rangeSinceTs = Math.max(state.commitTs, state.lastChangeTs); }
 
   private void become(RegionRecord now, List<RegionChange.NewRegion> children) {
     record = now;

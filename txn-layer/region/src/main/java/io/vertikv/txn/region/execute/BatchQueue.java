@@ -24,6 +24,7 @@ import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +72,9 @@ public final class BatchQueue {
   private Batch awaitsTimestamp;
   /** The last commit or refusal, or when a batch ended while none was uncommitted. */
   private long progressNanos;
+  /** The sequence of the youngest batch that the change feed waits for. */
+  private long awaitedSequence;
+  private LongConsumer onCommit = _ -> {};
 
   /**
    * @param reads prove what rests on no batch
@@ -122,6 +126,23 @@ public final class BatchQueue {
   /** See {@link RegionExecutor#remindersApplied}. */
   long remindersApplied() {
     return lastReminding <= pending.appliedUpTo() ? lastReminding : -1;
+  }
+
+  /** The listener gets the timestamp of each batch that is committed. */
+  void onCommit(LongConsumer listener) { onCommit = listener; }
+
+  /** Returns the sequence of the youngest batch that has any write. Until the engine has that batch, {@link #isAwaited} is true. */
+  long awaitEngine() {
+    awaitedSequence = open.isEmpty() ? open.sequence - 1 : open.sequence;
+    return awaitedSequence;
+  }
+
+  boolean isAwaited() { return pending.appliedUpTo() < awaitedSequence; }
+
+  /** Whether the engine has all batches up to this sequence. */
+  boolean isApplied(long upTo) {
+    return (open.sequence > upTo || open.isEmpty()) && (held == null || held.sequence > upTo)
+        && pending.appliedUpTo() >= upTo;
   }
 
   long maxTs() { return maxTs; }
@@ -261,6 +282,7 @@ public final class BatchQueue {
       each.committedNanos = loop.nanoTime();
       rows.committed(each.sequence, each.committedNanos);
       reads.committed(each.sequence);
+      onCommit.accept(each.commitTs);
       release(each);
     }
     reads.settle();

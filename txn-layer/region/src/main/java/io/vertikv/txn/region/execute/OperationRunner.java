@@ -174,6 +174,19 @@ public final class OperationRunner implements MergeIntake {
 
   AppliedReads appliedReads() { return appliedReads; }
 
+  BatchQueue batches() { return batches; }
+
+  /** R5: batches that have no timestamp yet, and transactions that prepare from here on, get greater ones. */
+  void writeAbove(long ts) {
+    batches.raiseMaxTs(ts);
+    tx.locks().readAllAt(ts);
+  }
+
+  /** After {@link #writeAbove}: whether a write that is in no batch yet may still get this timestamp or an earlier one. */
+  boolean mayBeginWriteUpTo(long ts) {
+    return fenced || exclusive.busy() || joint.isPrepared() || tx.locks().hasPreparedBefore(ts);
+  }
+
   OutcomeNotifier outcomes() { return outcomes; }
 
   AfterCommitQueue afterCommit() { return afterCommit; }
@@ -875,7 +888,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** True while something waits for unapplied batches, or is about to. */
   boolean needsEngine() {
-    return fenced || exclusive.busy() || tx.run().needsEngine()
+    return fenced || exclusive.busy() || tx.run().needsEngine() || batches.isAwaited()
         || batches.unappliedBytes() > config.unappliedBytesMax() / 2;
   }
 

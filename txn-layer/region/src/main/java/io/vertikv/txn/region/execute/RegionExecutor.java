@@ -19,6 +19,7 @@ import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.CountedReplica;
 import io.vertikv.txn.region.JointRegion;
+import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
@@ -44,6 +45,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -169,6 +171,17 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   /** A view of the counters, which is to be replaced whenever the replica begins to serve. On the loop. */
   public CountedReplica newCounters() {
     return new ReplicaCounters(this, group, engine);
+  }
+
+  /**
+   * A view of the change logs, which is to be replaced whenever the replica begins to serve. On the loop.
+   *
+   * @param committed gets the timestamp of the region's last write, and then that of each batch that this leader commits
+   */
+  public LeaderLogs newLogs(LongConsumer committed) {
+    runner.batches().onCommit(committed);
+    committed.accept(replica.appliedTs());
+    return new ChangeResolver(this, group, loop);
   }
 
   public AppliedReads reads() { return appliedReads; }

@@ -237,6 +237,14 @@ public final class LockTable implements Participant {
     for (LockHolder hold : all.values()) if (hold.prepared && hold.aboveTs < ts) stopAt(hold);
   }
 
+  /** As {@link #passPreparedBefore}, for a reader that is no operation and asks {@link #hasPreparedBefore} instead of waiting. */
+  public void readAllAt(long ts) { readTs = Math.max(readTs, ts); }
+
+  /** Whether a transaction is prepared that may commit at this timestamp or an earlier one. */
+  public boolean hasPreparedBefore(long ts) {
+    return prepared > 0 && all.values().stream().anyMatch(hold -> hold.prepared && hold.aboveTs < ts);
+  }
+
   private void stopAt(LockHolder other) {
     if (other == null || unstoppable) return;
     inTheWay = other;

@@ -1,0 +1,91 @@
+package io.vertikv.resp.feed;
+
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.Transport;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Wakes the blocked consumers of one loop. They share one request that each store holds ({@link WatchServer}), and a request outlasts the
+ * wait for which it was sent. So a commit costs a new request only at its own store.
+ */
+final class CommitWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(CommitWatch.class);
+  /** After a failed request. The regions of a dead store get other leaders, whose stores answer. */
+  private static final long RETRY_MILLIS = 500;
+
+  private final FeedSurvey.Environment environment;
+  private final Loop loop;
+  /** Each task, with the timestamp after which a commit concerns it. A session has at most one. */
+  private final Map<Runnable, Long> waiting = new LinkedHashMap<>();
+  /** By store: the request with the earliest timestamp that is under way. */
+  private final Map<Long, Request> held = new HashMap<>();
+
+  CommitWatch(FeedSurvey.Environment environment) {
+    this.environment = environment;
+    loop = environment.loop();
+  }
+
+  Loop.Cancellable await(long afterTs, Runnable woken) {
+    waiting.put(woken, afterTs);
+    for (long store : environment.stores()) ask(store, afterTs);
+    return () -> waiting.remove(woken);
+  }
+
+  private void ask(long store, long afterTs) {
+    Request earlier = held.get(store);
+    if (earlier != null && earlier.afterTs <= afterTs) return;
+    Request request = new Request(store, afterTs);
+    held.put(store, request);
+    if (store == environment.ownStore().store()) {
+      environment.ownWatches().watch(afterTs, loop, request::ended);
+      return;
+    }
+    long deadlineNanos = loop.nanoTime()
+        + TimeUnit.MILLISECONDS.toNanos(WatchServer.HOLD_MILLIS + FeedSurvey.ANSWER_MILLIS);
+    environment.transport().request(store, WatchServer.request(afterTs), deadlineNanos, request);
+    environment.transport().flush();
+  }
+
+  private final class Request implements Transport.ReplyTarget {
+    private final long store;
+    private final long afterTs;
+
+    Request(long store, long afterTs) {
+      this.store = store;
+      this.afterTs = afterTs;
+    }
+
+    @Override
+    public void answered(byte[] payload) {
+      boolean committed;
+      try {
+        committed = WatchServer.hasCommitted(payload);
+      } catch (MalformedBytes malformed) {
+        LOG.warn("store {} sent an answer to a watch for commits that cannot be decoded: {}", store, malformed.getMessage());
+        committed = true;
+      }
+      ended(committed);
+    }
+
+    @Override
+    public void failed(Transport.RequestFailure failure) { loop.schedule(RETRY_MILLIS, () -> ended(false)); }
+
+    void ended(boolean committed) {
+      if (!held.remove(store, this)) return;
+      if (committed) {
+        List<Runnable> woken = List.copyOf(waiting.keySet());
+        waiting.clear();
+        woken.forEach(Runnable::run);
+      } else if (environment.stores().contains(store)) {
+        waiting.values().stream().min(Long::compare).ifPresent(earliestTs -> ask(store, earliestTs));
+      }
+    }
+  }
+}
