@@ -4,7 +4,6 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.CommitCursor;
-import io.vertikv.resp.change.FeedPage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,8 +93,7 @@ public final class PastReader {
   /** A node of an earlier release knows no timeline, and a still earlier one no cursor. */
   private static RespReply ask(ClusterLink link, Changes last) throws IOException {
     try {
-      return link.call("CHANGES", last.untilTs, "CURSOR", last.cursor, "TIMELINE", last.timeline, "COUNT",
-          FeedPage.Limits.MAX.commits());
+      return link.call("CHANGES", last.untilTs, "CURSOR", last.cursor, "TIMELINE", last.timeline);
     } catch (Refusal refusal) {
       if (!refusal.is(ErrorKind.SYNTAX)) throw refusal;
       last.position().requireNoId();

@@ -163,6 +163,7 @@ class FeedRunTest {
       replica.loop().execute(() -> {
         replica.group().retire(() -> {});
         replica.executor().end();
+        cluster.scope().touch(replica.store(), region);
       });
     }
     quiet.pass(100);
