@@ -55,6 +55,10 @@ public enum RequestKind {
   CATCH_UP(55),
   /** The record of retention leases, after a change. */
   LEASES(56),
+  /** The changes of the regions that a store leads, up to a resolved timestamp. */
+  FEED(58),
+  /** The next commit of any region that a store leads. */
+  FEED_WATCH(59),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

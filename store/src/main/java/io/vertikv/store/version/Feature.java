@@ -86,7 +86,7 @@ public enum Feature {
   OLDEST_LOCKS(25),
   /** The retention leases are one record of the placement group, and an entry says what it keeps for them. */
   LEASE_RECORD(25),
-  /** A store answers for the changes of all regions that it leads, with one resolved timestamp. */
+  /** A store answers for the changes of all regions that it leads, with one resolved timestamp. A consumer may take a share. */
   STORE_FEEDS(25),
   /** An entry says that its sorted rows fill a gap, so replicas ingest them as a table file. RESTORE-KEYS takes commands. */
   TABLE_ENTRIES(25),

@@ -68,6 +68,17 @@ public final class PastReader {
 
   /** The changes that follow the last ones, without waiting for any. A large commit comes in pages. */
   public static Changes next(ClusterLink link, Changes last) throws IOException {
+    return link.patiently(() -> {
+      Changes changes = read(link, last);
+      // Without BLOCK, a node repeats the position only if it has waited in vain for a region.
+      if (changes.untilTs == last.untilTs && changes.commits.isEmpty())
+        throw new Refusal(ErrorKind.TRY_AGAIN,
+            "the change feed does not advance: a region or the placement group has no leader, or does not answer");
+      return changes;
+    });
+  }
+
+  private static Changes read(ClusterLink link, Changes last) throws IOException {
     List<RespReply> reply = ReplyParts.items(ask(link, last));
     List<Commit> commits = new ArrayList<>();
     for (RespReply each : ReplyParts.items(reply.get(1))) {

@@ -31,6 +31,7 @@ import io.vertikv.txn.lease.LeaseRecord;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
@@ -294,6 +295,9 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public CommittedChanges changes(CommittedChanges changes) { return mutation.changes(changes); }
+
+  @Override
+  public LeaderLogs leaderLogs(LeaderLogs logs) { return mutation.leaderLogs(logs); }
 
   @Override
   public RegionGateway housekeeping(RegionGateway gateway) { return BackgroundRound.checked(gateway); }

@@ -154,17 +154,19 @@ public final class RegionWrite {
   /** Reads only the head of the entry. */
   static LeaseNotice noticeOf(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
+    if (in.peek() == TABLE_ENTRY) readGap(in);
     if (version(in) == VERSION) in.varint();
     in.skip(2 * Long.BYTES);
     return (in.u8() & HAS_NOTICE) == 0 ? LeaseNotice.NONE : LeaseNotice.readFrom(in);
   }
 
+  private static KeyRange readGap(ByteReader in) {
+    in.u8();
+    return new KeyRange(in.sized(), in.sized());
+  }
+
   private static int version(ByteReader in) {
     int version = in.u8();
-    if (version == TABLE_ENTRY) {
-      to.fills(new KeyRange(in.sized(), in.sized()));
-      version = in.u8();
-    }
     if (version > VERSION || version < WITHOUT_REQUESTS)
       throw new MalformedBytes("region write of version " + version + ", this build knows " + VERSION);
     return version;
@@ -172,6 +174,7 @@ public final class RegionWrite {
 
   static void decode(byte[] bytes, Visitor to) {
     ByteReader in = new ByteReader(bytes);
+    if (in.peek() == TABLE_ENTRY) to.fills(readGap(in));
     int version = version(in);
     to.regionVersion(version == VERSION ? in.varint() : RegionEpoch.FIRST.version());
     to.begin(in.u64(), in.u64(), KeptHistory.decode(in.peek() & ~HAS_NOTICE));
