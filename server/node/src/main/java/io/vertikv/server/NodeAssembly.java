@@ -82,7 +82,8 @@ public final class NodeAssembly implements NodeServices {
     AtomicReference<FrontEndService> served = new AtomicReference<>();
     ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(),
         context.data(), member.store(), () -> served.get().loops(), store::appliedSettings,
-        () -> store.appliedSettings().map(_ -> store.leases().fromTsByName()));
+        () -> store.appliedSettings().map(_ -> store.leases().fromTsByName()),
+        () -> store.routes().map().count());
     TikvPorts tikv = new TikvPorts(context);
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         () -> tikv.withAccount(store.memoryAccounts()));

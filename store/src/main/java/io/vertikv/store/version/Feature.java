@@ -90,7 +90,7 @@ public enum Feature {
   TABLE_ENTRIES(25),
   /** The nodes run backups and restores as jobs, which the cluster keeps in its records. */
   JOBS(25),
-  /** The commands of another server's commits run at the leaders of their keys. */
+  /** A prewrite may carry commands of a REPLAY, which the region's leader runs. */
   PARALLEL_REPLAY(25);
 
   /** Of programs that know nothing of cluster versions. */

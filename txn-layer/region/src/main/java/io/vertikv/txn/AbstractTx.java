@@ -43,6 +43,14 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   @Override
   public List<StagedWrite.Done> staged() { return List.of(); }
 
+  @Override
+  public boolean mayDelegate(byte[] unit) { return false; }
+
+  @Override
+  public void delegate(List<DelegatedCommand> commands) {
+    throw new IllegalStateException("only a coordinator can delegate commands");
+  }
+
   /** In a transaction of one region, all keys have the same counters. */
   @Override
   public void countKey(byte[] key, int counter, long delta) { count(counter, delta); }

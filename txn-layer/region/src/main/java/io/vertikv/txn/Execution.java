@@ -117,6 +117,15 @@ public interface Execution {
    */
   void afterCommit(Runnable task);
 
+  /** True if the operation may {@link #delegate} commands on the unit with this first key. */
+  boolean mayDelegate(byte[] unit);
+
+  /**
+   * Leaves commands to the leaders of their units, which run them as a part of this transaction, in this order and without expiry. The operation must
+   * not touch those units itself. If a command fails there, the operation runs again, and may not delegate that command's unit.
+   */
+  void delegate(List<DelegatedCommand> commands);
+
   /** Where hits, misses and key events are recorded. */
   AccessCounts tally();
 }

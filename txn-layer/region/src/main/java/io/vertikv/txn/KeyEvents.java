@@ -28,6 +28,8 @@ public final class KeyEvents {
     return (wanted & kind) != 0;
   }
 
+  public boolean wantsAny() { return wanted != 0; }
+
   /** From here on the kind is wanted too, or is not. */
   public void want(int kind, boolean told) {
     wanted = told ? wanted | kind : wanted & ~kind;

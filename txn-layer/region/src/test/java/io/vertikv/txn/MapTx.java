@@ -476,6 +476,12 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public void awaitProvisional(Consumer<Runnable> whenEnded) {}
 
   @Override
+  public boolean mayDelegate(byte[] unit) { return false; }
+
+  @Override
+  public void delegate(List<DelegatedCommand> commands) { throw new IllegalStateException("no unit may be delegated"); }
+
+  @Override
   public void attach(byte[] key, Object derived, int heapBytes) { attachments.put(key, derived); }
 
   @Override

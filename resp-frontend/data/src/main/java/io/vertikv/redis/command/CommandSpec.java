@@ -73,6 +73,8 @@ public final class CommandSpec {
     CARRIES_SCRIPT,
     /** Replaces its keys, whatever they held, if it has no arguments but its keys and one value for each. */
     OVERWRITES,
+    /** Outside of blocks and transactions, it leaves the commands that it carries to the leaders of their keys. */
+    DELEGATES,
     /** Outside of blocks and transactions, the node runs it on all slices of its range and merges their replies. */
     AGGREGATES,
     /** May read any number of keys or elements, and keeps none of them: it counts or removes them. */
@@ -393,6 +395,7 @@ public final class CommandSpec {
 
   /** The subcommand that the arguments name; where there is none, this one. */
   public CommandSpec chosenBy(Args args) {
+    if (subcommands.isEmpty()) return this;
     return subcommands.stream().filter(each -> args.count() > 1 && args.is(1, each.name)).findFirst().orElse(this);
   }
 

@@ -103,6 +103,9 @@ public final class KeySpaces {
     public byte[] outline(byte[] value) { return RedisUnits.outline(value); }
 
     @Override
+    public boolean runDelegated(Tx tx, byte[] command) { return ReplayedCommands.runDelegated(tx, command); }
+
+    @Override
     public boolean haveSameLayout(SharedSettings before, SharedSettings after) {
       return DatabaseNumbers.noSwapBetween(before, after);
     }

@@ -2,11 +2,9 @@ package io.vertikv.redis.replay;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
-import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Keys;
-import io.vertikv.redis.command.Parse;
-import io.vertikv.redis.keyspace.DataCommands;
+import io.vertikv.redis.keyspace.ReplayedCommands;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.ReplyCodec;
@@ -33,7 +31,7 @@ import java.util.function.IntUnaryOperator;
  * {@code REPLAY name [from to (db count word...)...]}: repeats what another server has done. The commands run in one transaction, without expiry,
  * and move a named <em>checkpoint</em> from one text to another. So each runs exactly once, however often the whole is sent, and whoever goes on
  * after a crash asks where. The reply lists those that failed, by their index; they leave nothing, and the others stand.
- * At a standby, one failure fails all.
+ * At a standby, one failure fails all. Over several regions, the leaders run most of the commands; see {@link ReplayDivision}.
  *
  * <pre>
  * the key "replay:" + name of database 65535, a PLAIN string:  checkpoint sized | the last reply, as {@link ReplyCodec} writes it
@@ -44,12 +42,10 @@ public final class ReplayCommand implements Keys {
 
   /** The checkpoint that says how much of its primary's feed a standby has. */
   public static final String STANDBY_POSITION = "standby";
-  private static final CommandTable TABLE = new CommandTable(DataCommands.TABLE);
   private static final CommandError MOVED = new CommandError(ErrorKind.CHECKPOINT,
       "it matches neither of the two values: another client replays under this name");
   private static final int FIRST_COMMAND = 4;
   private static final int TEXT_BYTES_MAX = 1024;
-  private static final int SHOWN_BYTES_MAX = 64;
 
   private ReplayCommand() {}
 
@@ -61,21 +57,13 @@ public final class ReplayCommand implements Keys {
   public void places(Args args, Consumer<byte[]> each) {
     each.accept(RedisKeys.checkpoint(args.bytes(1)));
     for (Args command : commands(args).orElse(List.of())) {
-      CommandSpec spec = find(command);
+      CommandSpec spec = ReplayedCommands.find(command);
       if (spec != null && spec.accepts(command.count())) spec.keys().places(command, each);
     }
   }
 
   @Override
   public boolean areAll(Args args) { return false; }
-
-  /** Null: it is unknown, writes nothing, or needs more than a transaction on keys. */
-  private static CommandSpec find(Args command) {
-    CommandSpec spec = TABLE.find(command);
-    if (spec == null) return null;
-    CommandSpec own = spec.chosenBy(command);
-    return own.is(CommandSpec.Flag.WRITE) && !own.exclusive() ? own : null;
-  }
 
   /** Empty: they are not well-formed. */
   private static Optional<List<Args>> commands(Args args) {
@@ -145,15 +133,17 @@ public final class ReplayCommand implements Keys {
   /** One that misses a row does not end the run: each miss would cost a round trip and a new run of all before it. */
   private static RespReply runAll(Tx tx, List<Args> commands, boolean allOrNone) {
     List<RespReply> failures = new ArrayList<>();
+    ReplayDivision division = ReplayDivision.of(tx, commands);
     NotInMemory missed = null;
     for (int i = 0; i < commands.size(); i++) {
+      if (!division.runsHere(i)) continue;
       int savepoint = tx.execution().savepoint();
       int events = tx.execution().tally().events().happened().size();
       try {
-        if (!(runOne(tx, commands.get(i)) instanceof RespReply.Failure(String text))) continue;
+        if (!(ReplayedCommands.run(tx, commands.get(i)) instanceof RespReply.Failure(String text))) continue;
         if (allOrNone && missed == null)
           throw new CommandError(ErrorKind.INCOMPLETE,
-              Errors.shown(commands.get(i), 0, SHOWN_BYTES_MAX) + " has failed: " + text);
+              ReplayedCommands.shown(commands.get(i)) + " has failed: " + text);
         failures.add(RespReply.array(RespReply.integer(i), RespReply.bulk(text)));
       } catch (NotInMemory cold) {
         missed = cold;
@@ -162,22 +152,7 @@ public final class ReplayCommand implements Keys {
       tx.execution().tally().events().undoAfter(events);
     }
     if (missed != null) throw missed;
+    division.delegate(tx);
     return RespReply.array(failures);
-  }
-
-  private static RespReply runOne(Tx tx, Args command) {
-    CommandSpec spec = find(command);
-    if (spec == null)
-      return RespReply.error(ErrorKind.NOT_REPLAYABLE.text(Errors.shown(command, 0, SHOWN_BYTES_MAX)));
-    // All of the REPLAY fails: the command can run after the upgrade, so it must not count as done.
-    if (spec.accepts(command.count()) && !spec.isUnderstood(tx::supports, command)) throw Errors.UNKNOWN_TO_SOME;
-    try {
-      if (!spec.accepts(command.count())) throw Parse.wrongArity(command);
-      return spec.handler().run(tx, command);
-    } catch (CommandError error) {
-      return RespReply.error(error.text());
-    } finally {
-      tx.execution().dropKept();
-    }
   }
 }

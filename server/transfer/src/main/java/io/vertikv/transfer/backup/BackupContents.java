@@ -13,10 +13,10 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.store.version.Feature;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.LoadLimits;
 import io.vertikv.transfer.copy.PastReader;
-import io.vertikv.transfer.copy.Replayer;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.util.Arrays;
@@ -76,7 +76,7 @@ final class BackupContents {
     if (commit.ts() < set.fromTs() || commit.ts() > set.untilTs())
       throw new DamagedBackup(set.id() + " holds a commit of another time");
     if (!restored.test(commit.ts())) return;
-    if (batchCommands >= Replayer.BATCH_COMMANDS_MAX) {
+    if (batchCommands >= Applier.BATCH_COMMANDS_MAX) {
       batchCommands = 0;
       batchWords = 0;
     }
@@ -106,7 +106,7 @@ final class BackupContents {
       RdbFunctions.decode(command.words().get(2), VALUE_BYTES_MAX);
       functions = command;
     }
-    if (Replayer.runsAlone(command)) return null;
+    if (Applier.runsAlone(command)) return null;
     Args args = Args.of(0, command.words().toArray(byte[][]::new));
     CommandSpec found = COMMANDS.find(args);
     CommandSpec spec = found == null ? null : found.chosenBy(args);
@@ -133,7 +133,7 @@ final class BackupContents {
     if (!ofSnapshot) {
       // REPLAY puts two words before each command of its batch.
       batchCommands++;
-      batchWords = Math.min(batchWords + 2 + command.words().size(), Replayer.BATCH_WORDS_MAX);
+      batchWords = Math.min(batchWords + 2 + command.words().size(), Applier.BATCH_WORDS_MAX);
       requestWords = requestWords.atLeast(Math.max(batchWords, command.words().size()), command);
     }
     WriteCommand sample = samples.get(command.name());

@@ -1,11 +1,11 @@
 package io.vertikv.transfer.backup;
 
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.PastReader;
-import io.vertikv.transfer.copy.Replayer;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
@@ -125,14 +125,14 @@ public final class BackupMoment {
       });
       loader.finish();
     }
-    try (Replayer replayer = new Replayer(cluster, LeaseKeeper.newName("restore", cluster.runtime()), report::lost)) {
+    try (Applier applier = new Applier(cluster, LeaseKeeper.newName("restore", cluster.runtime()), report::lost)) {
       readChanges(commit -> {
         List<WriteCommand> sent = filtered(commit, filter);
         // A large commit is stored in several pages, so its timestamp alone is no checkpoint.
-        if (!sent.isEmpty()) replayer.add(sent, commit.ts() + "+" + commands);
+        if (!sent.isEmpty()) applier.add(sent, commit.ts() + "+" + commands);
         commands += sent.size();
       });
-      replayer.finish();
+      applier.finish();
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** What a master sends behind its data, or an append only file holds, as transactions that {@link Replayer} takes. */
+/** What a master sends behind its data, or an append only file holds, as transactions that {@link Applier} takes. */
 public final class CommandStream {
   /** They change no data. */
   private static final Set<String> IGNORED = Set.of("PING", "PUBLISH", "SPUBLISH", "PFCOUNT", "SCRIPT", "REPLCONF");

@@ -70,5 +70,7 @@ public final class CopyJob {
     throw failure instanceof IOException io ? io : new IOException("the " + name + " has failed: " + failure, failure);
   }
 
+  public boolean hasEnded() { return !thread.isAlive(); }
+
   public void interrupt() { thread.interrupt(); }
 }

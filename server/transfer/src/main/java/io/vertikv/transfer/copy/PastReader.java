@@ -66,9 +66,9 @@ public final class PastReader {
     return next(link, new Changes(afterTs, List.of(), cursor, TimelinePosition.UNKNOWN));
   }
 
-  /** The changes that follow the last ones, without waiting for any. A large commit comes in pages. */
-  public static Changes next(ClusterLink link, Changes last) throws IOException {
-    List<RespReply> reply = ReplyParts.items(ask(link, last));
+  /** The changes that follow the last ones, without waiting for any. A large commit comes in pages. @param options of CHANGES */
+  public static Changes next(ClusterLink link, Changes last, Object... options) throws IOException {
+    List<RespReply> reply = ReplyParts.items(ask(link, last, List.of(options)));
     List<Commit> commits = new ArrayList<>();
     for (RespReply each : ReplyParts.items(reply.get(1))) {
       List<RespReply> commit = ReplyParts.items(each);
@@ -80,18 +80,18 @@ public final class PastReader {
   }
 
   /** A node of an earlier release knows no timeline, and a still earlier one no cursor. */
-  private static RespReply ask(ClusterLink link, Changes last) throws IOException {
+  private static RespReply ask(ClusterLink link, Changes last, List<Object> options) throws IOException {
     try {
-      return link.call("CHANGES", last.untilTs, "CURSOR", last.cursor, "TIMELINE", last.timeline);
+      return link.call("CHANGES", last.untilTs, options, "CURSOR", last.cursor, "TIMELINE", last.timeline);
     } catch (Refusal refusal) {
       if (!refusal.is(ErrorKind.SYNTAX)) throw refusal;
       last.position().requireNoId();
     }
     try {
-      return link.call("CHANGES", last.untilTs, "CURSOR", last.cursor);
+      return link.call("CHANGES", last.untilTs, options, "CURSOR", last.cursor);
     } catch (Refusal refusal) {
       if (last.endsWithinCommit() || !refusal.is(ErrorKind.SYNTAX)) throw refusal;
-      return link.call("CHANGES", last.untilTs);
+      return link.call("CHANGES", last.untilTs, options);
     }
   }
 }

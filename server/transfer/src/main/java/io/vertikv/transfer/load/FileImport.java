@@ -5,10 +5,10 @@ import io.vertikv.redis.rdb.ByteSource;
 import io.vertikv.redis.rdb.RdbReader;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.CommandStream;
 import io.vertikv.transfer.copy.LeaseKeeper;
-import io.vertikv.transfer.copy.Replayer;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.Closeable;
@@ -200,7 +200,7 @@ public final class FileImport implements RdbReader.Listener, Closeable {
   public void lost(String what) { report.lost(what); }
 
   private void replay(boolean alone) throws IOException {
-    try (Replayer replayer = new Replayer(cluster, LeaseKeeper.newName("import"), report::lost)) {
+    try (Applier applier = new Applier(cluster, LeaseKeeper.newName("import"), report::lost)) {
       for (List<WriteCommand> transaction = next(); transaction != null; transaction = next()) {
         List<WriteCommand> wanted = transaction.stream().map(command -> selection.of(command, report::lost))
             .filter(Objects::nonNull).toList();
@@ -208,12 +208,12 @@ public final class FileImport implements RdbReader.Listener, Closeable {
           if (!alone && ON_ALL_KEYS.contains(command.name()))
             throw new IOException(
                 "its " + command.name() + " would meet keys that are not of this file; rewrite it with BGREWRITEAOF");
-        replayer.add(wanted, Long.toString(source.position()));
+        applier.add(wanted, Long.toString(source.position()));
         commands += wanted.size();
         hasKeyCommands |= wanted.stream().anyMatch(command -> !ON_ALL_KEYS.contains(command.name()));
         report.progress(this::progress);
       }
-      replayer.finish();
+      applier.finish();
     }
   }
 

@@ -7,11 +7,11 @@ import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.RedisReplication.LinkState;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CommandStream;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.Replayer;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.standby.Ancestry;
 import java.io.IOException;
@@ -152,12 +152,12 @@ final class MasterFollower {
   private void follow() throws IOException {
     shard = source.locate(shard);
     try (MasterConnection master = new MasterConnection(shard.master(), node.scratch());
-        Replayer replayer = new Replayer(node.cluster(), shard.name(), stale);
+        Applier applier = new Applier(node.cluster(), shard.name(), stale);
         ClusterLink cluster = new ClusterLink(node.cluster());
         ClusterLink asking = new ClusterLink(shard.master(), Duration.ofMillis(MasterInfo.QUESTION_MILLIS))) {
       connection = master;
       questions = asking;
-      FollowCheckpoint known = resumable(replayer, source.leaseTs(cluster));
+      FollowCheckpoint known = resumable(applier, source.leaseTs(cluster));
       identity = Ancestry.identity(cluster);
       Ancestry told = Lineage.through(shard.master(), false);
       if (!told.isEmpty()) descend(told, cluster);
@@ -171,14 +171,14 @@ final class MasterFollower {
           start.offset());
       if (start.full() || stalledAt != start.offset()) problem = "";
       CommandStream stream = new CommandStream(master.source(), start.full() ? 0 : known.db());
-      if (start.full()) copy(master.source(), stream, replayer);
+      if (start.full()) copy(master.source(), stream, applier);
       else stale.distrustCopies();
       replicationId = start.replicationId();
       origin = start.offset() - master.source().position();
       try {
-        replay(master, stream, replayer, cluster, lease);
+        replay(master, stream, applier, cluster, lease);
       } finally {
-        ownCheckpoint = replayer.checkpoint();
+        ownCheckpoint = applier.checkpoint();
       }
     } finally {
       connection = null;
@@ -193,17 +193,17 @@ final class MasterFollower {
   }
 
   /** Null if a full copy is needed. */
-  private FollowCheckpoint resumable(Replayer replayer, long leaseTs) throws IOException {
-    FollowCheckpoint known = FollowCheckpoint.parse(replayer.checkpoint()).orElse(null);
+  private FollowCheckpoint resumable(Applier applier, long leaseTs) throws IOException {
+    FollowCheckpoint known = FollowCheckpoint.parse(applier.checkpoint()).orElse(null);
     if (known == null || known.leaseTs() != leaseTs) return null;
-    if (replayer.checkpoint().equals(ownCheckpoint)) return known;
+    if (applier.checkpoint().equals(ownCheckpoint)) return known;
     // Its writer has ended before it could repair or name what had failed.
-    if (known.stale() || replayer.lastCommitHadFailures()) return null;
+    if (known.stale() || applier.lastCommitHadFailures()) return null;
     losses.reset(known.losses(), known.lostNames());
     return known;
   }
 
-  private void copy(ByteSource bytes, CommandStream stream, Replayer replayer) throws IOException {
+  private void copy(ByteSource bytes, CommandStream stream, Applier applier) throws IOException {
     state = LinkState.SYNC;
     int trailingBytes = FullCopy.awaitFile(bytes);
     // As Redis does, the old data stays until there is new.
@@ -212,8 +212,8 @@ final class MasterFollower {
     stalledAt = -1;
     losses.reset(0, "");
     stale.clear();
-    replayer.add(List.of(), LeaseKeeper.newName("copy"));
-    replayer.flush();
+    applier.add(List.of(), LeaseKeeper.newName("copy"));
+    applier.flush();
     source.beginCopy();
     shard.clear(node.cluster());
     FullCopy.store(bytes, node.cluster(), shard, stream, losses);
@@ -221,7 +221,7 @@ final class MasterFollower {
     LOG.info("master {}: the full copy is complete, {} bytes", shard.master(), bytes.position());
   }
 
-  private void replay(MasterConnection master, CommandStream stream, Replayer replayer, ClusterLink cluster,
+  private void replay(MasterConnection master, CommandStream stream, Applier applier, ClusterLink cluster,
       LeaseKeeper lease) throws IOException {
     reportedCheckpoint = null;
     boolean first = true;
@@ -231,26 +231,26 @@ final class MasterFollower {
       String position = FollowCheckpoint.position(lease.ts(), replicationId, at, stream.db());
       if (stream.isInBlock()) position += " in a block";
       stale.reach(at);
-      replayer.add(ours(transaction, position, replayer), position);
+      applier.add(ours(transaction, position, applier), position);
       boolean due = stale.isUnverified() || !stale.isEmpty() && System.nanoTime() - settledNanos > SETTLE_NANOS;
-      if (first || due || stream.wasAsked() || !master.source().isReady()) settle(master, replayer);
+      if (first || due || stream.wasAsked() || !master.source().isReady()) settle(master, applier);
       lease.check();
-      progress(replayer.checkpoint(), master, stream.wasAsked(), cluster);
+      progress(applier.checkpoint(), master, stream.wasAsked(), cluster);
     }
   }
 
   /** Commits what was added and copies the keys that wait. If the master does not give them, it tries again until more writes arrive. */
-  private void settle(MasterConnection master, Replayer replayer) throws IOException {
-    replayer.flush();
+  private void settle(MasterConnection master, Applier applier) throws IOException {
+    applier.flush();
     stale.committed();
     // Marks the checkpoint before a copy is written, or notes the losses.
-    replayer.flush();
+    applier.flush();
     while (stale.waitingCount() > 0) {
       try {
         KeyCopier.copy(stale, shard, replicationId, node);
         problem = "";
         stale.committed();
-        replayer.flush();
+        applier.flush();
         // Keys that were lost or copied may leave the checkpoint as it was.
         reportedCheckpoint = null;
       } catch (IOException failure) {
@@ -286,16 +286,16 @@ final class MasterFollower {
   }
 
   /** A flush at one master of a cluster holds for its own slots. */
-  private List<WriteCommand> ours(List<WriteCommand> transaction, String position, Replayer replayer)
+  private List<WriteCommand> ours(List<WriteCommand> transaction, String position, Applier applier)
       throws IOException {
     if (shard.slots() == null) return transaction;
     List<WriteCommand> ours = new ArrayList<>();
     for (int i = 0; i < transaction.size(); i++) {
       WriteCommand command = transaction.get(i);
       if (command.name().equals("FLUSHALL") || command.name().equals("FLUSHDB")) {
-        if (!ours.isEmpty()) replayer.add(List.copyOf(ours), position + " before " + i);
+        if (!ours.isEmpty()) applier.add(List.copyOf(ours), position + " before " + i);
         ours.clear();
-        replayer.flush();
+        applier.flush();
         stale.distrustCopies();
         shard.clearSlots(node.cluster(), db -> db == command.db() || command.name().equals("FLUSHALL"));
       } else if (shard.bringsFunctions() || !command.name().equals("FUNCTION")) {
@@ -390,8 +390,8 @@ final class MasterFollower {
 
   /** After {@link #join}: no follower is to go on from here. Blocks. */
   void forget() throws IOException {
-    try (Replayer replayer = new Replayer(node.cluster(), shard.name(), losses::add)) {
-      replayer.finish();
+    try (Applier applier = new Applier(node.cluster(), shard.name(), losses::add)) {
+      applier.finish();
     }
   }
 }

@@ -7,11 +7,11 @@ import io.vertikv.resp.change.CommitCursor;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.store.loop.Backoff;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.Replayer;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
@@ -231,7 +231,7 @@ final class ReplicaFeed {
     if (marker == 0 && (marker = position.nextMarker()) != 0) markerTs = link.now();
     PastReader.Changes changes = PastReader.changes(link, sentTs, cursor);
     // A full copy begins with a flush.
-    if (changes.commits().stream().anyMatch(commit -> commit.commands().stream().anyMatch(Replayer::runsAlone)))
+    if (changes.commits().stream().anyMatch(commit -> commit.commands().stream().anyMatch(Applier::runsAlone)))
       Lineage.checkFeed(link, lineage);
     for (PastReader.Commit commit : changes.commits()) out.commit(commit.commands(), changes.endsWithinCommit());
     sentTs = changes.untilTs();

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -123,12 +124,13 @@ public final class ReplicationService implements RedisReplication {
 
   /** @param loops of the front end, once that has started @param applied see {@link StandbyWatch} */
   public ReplicationService(Vertx vertx, Settings config, Path data, long store, Supplier<List<FrontLoop>> loops,
-      Supplier<Optional<SharedSettings>> applied, Supplier<Optional<Map<String, Long>>> leases) {
+      Supplier<Optional<SharedSettings>> applied, Supplier<Optional<Map<String, Long>>> leases,
+      IntSupplier regions) {
     this.vertx = vertx;
     this.config = config;
     login = new MasterLogin(config.masteruser(), config.masterauth());
     StandbyNode standby = new StandbyNode(store, () -> InternalLink.open(loops.get().getLast()),
-        () -> loops.get().getFirst(), data.resolve(FOLDER), this::tls);
+        () -> loops.get().getFirst(), data.resolve(FOLDER), this::tls, regions);
     node = new Host(loops, standby.scratch(), store, config.leaveOut(), new FullSyncMark(standby));
     dialect = config.rdbDialect();
     saver = new RdbSaver(node, config.rdbFile());

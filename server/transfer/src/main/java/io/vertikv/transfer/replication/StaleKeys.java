@@ -2,8 +2,8 @@ package io.vertikv.transfer.replication;
 
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
-import io.vertikv.transfer.copy.Replayer;
 import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * <p>This is kept in memory only. Meanwhile the checkpoint is marked, so that another follower begins with a full copy. For one thread.
  */
-final class StaleKeys implements Replayer.Observer {
+final class StaleKeys implements Applier.Policy {
   /** Beyond it, further keys are losses. */
   static final int KEYS_MAX = 100_000;
 
@@ -88,7 +88,7 @@ final class StaleKeys implements Replayer.Observer {
 
   @Override
   public boolean admits(WriteCommand command) {
-    if (Replayer.runsAlone(command)) {
+    if (Applier.runsAlone(command)) {
       unverified = true;
       if (!isEmpty()) changesUnnamedKeys(command);
       return true;
@@ -118,7 +118,7 @@ final class StaleKeys implements Replayer.Observer {
   @Override
   public void failed(WriteCommand command, String why) {
     String reason = BulkLoader.shown(command) + ": " + why;
-    if (Replayer.runsAlone(command) || command.name().equals("EVALSHA")) {
+    if (Applier.runsAlone(command) || command.name().equals("EVALSHA")) {
       lost(reason);
       return;
     }

@@ -27,7 +27,10 @@ record FeedPosition(long ts, long commands, String timeline) {
   static FeedPosition withoutId(long ts) { return at(TimelinePosition.withoutId(ts)); }
 
   static FeedPosition read(ClusterLink own) throws IOException {
-    String text = ReplyParts.text(own.call("STANDBY", "CHECKPOINT", NAME));
+    return parse(ReplyParts.text(own.call("STANDBY", "CHECKPOINT", NAME)));
+  }
+
+  static FeedPosition parse(String text) throws ProtocolException {
     if (text.isEmpty()) return withoutId(0);
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches()) throw new ProtocolException("the checkpoint " + NAME + " cannot be read");

@@ -5,6 +5,7 @@ import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.backup.BackupSnapshot;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.SnapshotCatchUp;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -12,7 +13,6 @@ import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.PastReader;
-import io.vertikv.transfer.copy.Replayer;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.copy.TimelinePosition;
@@ -89,11 +89,11 @@ final class FirstCopy {
     TimelinePosition surveyed = PastReader.changes(primary, snapshot, primary.now(), catchUp::survey);
     // The deletion may be the flush with which a restore or a full sync at the primary has begun.
     CopyState.requireComplete(primary);
-    try (Replayer replayer = new Replayer(cluster, FeedPosition.NAME + "-copy", refused::set)) {
+    try (Applier applier = new Applier(cluster, FeedPosition.NAME + "-copy", refused::set)) {
       AtomicLong pages = new AtomicLong();
       PastReader.changes(primary, surveyed.at(snapshotTs), catchUp.untilTs(),
-          commit -> replayer.add(catchUp.needed(commit).commands(), snapshotTs + "+" + pages.incrementAndGet()));
-      replayer.finish();
+          commit -> applier.add(catchUp.needed(commit).commands(), snapshotTs + "+" + pages.incrementAndGet()));
+      applier.finish();
     }
     return surveyed.at(catchUp.untilTs());
   }

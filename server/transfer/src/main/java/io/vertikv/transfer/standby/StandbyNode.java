@@ -10,6 +10,7 @@ import io.vertikv.txn.SharedSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -19,9 +20,10 @@ import javax.net.ssl.SSLContext;
  * @param cluster opens sessions that may do everything but write to a standby
  * @param scratch a folder for files that last no longer than the process
  * @param tls     for connections to the other cluster
+ * @param regions of this cluster, as far as the node knows them
  */
 public record StandbyNode(long store, RespLink.Opener cluster, Supplier<FrontLoop> loop, Path scratch,
-    ClusterLink.Attempt<SSLContext> tls) {
+    ClusterLink.Attempt<SSLContext> tls, IntSupplier regions) {
   /** Outlasts an election. A longer failure is shown to the operator. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 

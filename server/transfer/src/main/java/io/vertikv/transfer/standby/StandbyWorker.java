@@ -2,6 +2,7 @@ package io.vertikv.transfer.standby;
 
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.resp.replication.RedisReplication.MasterLogin;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Backoff;
 import io.vertikv.store.version.Feature;
 import io.vertikv.transfer.copy.BackupMarks;
@@ -29,7 +30,6 @@ final class StandbyWorker {
   private static final long FOLLOW_RETRY_MILLIS_MAX = 5_000;
   /** Each attempt reads all data. */
   private static final long COPY_RETRY_MILLIS = 10_000;
-  private static final long USERS_NANOS = TimeUnit.SECONDS.toNanos(1);
   /** The primary is asked to yield when a round of catching up takes less. */
   private static final long NEAR_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long SWITCH_SECONDS_MAX = 60;
@@ -39,7 +39,8 @@ final class StandbyWorker {
   private final PeerCluster peer;
   private final ClusterLink own;
   private final ClusterLink other;
-  private final CommitWriter writer;
+  private final AppliedFeed applied;
+  private final PrimaryLookout lookout;
   private final CopyRuntime runtime;
   /** Null before the start. Only the watch uses it. */
   private CopyRuntime.Task thread;
@@ -50,7 +51,8 @@ final class StandbyWorker {
   private FeedFollower feed;
   private StandbyReporter reporter;
   private final Backoff backoff = new Backoff(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
-  private long usersNanos;
+  /** The primary's table of users, as it was copied last. */
+  private Bytes users = Bytes.of(new byte[0]);
   private long workedNanos;
   private long switchover;
   private long switchDeadlineNanos;
@@ -59,13 +61,13 @@ final class StandbyWorker {
     this.node = node;
     runtime = node.runtime();
     workedNanos = runtime.nanoTime();
-    usersNanos = workedNanos - USERS_NANOS;
     role = claimed;
     token = claimed.writer();
     peer = PeerCluster.of(node, () -> role);
     own = new ClusterLink(node.writingAs(token), StandbyNode.PATIENCE);
     other = new ClusterLink(peer, Duration.ZERO);
-    writer = new CommitWriter(node, token, this::markPartial);
+    applied = new AppliedFeed(node, token, this::markPartial);
+    lookout = new PrimaryLookout(peer, this::hasAdopted);
   }
 
   void start() { thread = runtime.start("standby", this::run); }
@@ -83,7 +85,7 @@ final class StandbyWorker {
   long copiedBytes() { return copiedBytes; }
 
   private void run() {
-    try (own; other; writer; StandbyReporter started = new StandbyReporter(node, peer, () -> role)) {
+    try (own; other; applied; lookout; StandbyReporter started = new StandbyReporter(node, peer, () -> role)) {
       reporter = started;
       try {
         while (!Thread.currentThread().isInterrupted() && role.writer() == token) tryStep();
@@ -141,7 +143,7 @@ final class StandbyWorker {
   private void become(ClusterRole next) throws IOException { role = role.replaceBy(next, node); }
 
   private void markPartial(boolean partial) throws IOException {
-    if (role.isPartial() != partial && writer.position().ts() >= role.wholeFromTs()) {
+    if (role.isPartial() != partial && applied.position().ts() >= role.wholeFromTs()) {
       if (!partial) IncompleteSpans.end(own);
       become(role.partial(partial));
     }
@@ -150,7 +152,7 @@ final class StandbyWorker {
   }
 
   private void markPartialUntil(long ts) throws IOException {
-    if (ts <= writer.position().ts()) return;
+    if (ts <= applied.position().ts()) return;
     if (ts > role.wholeFromTs()) become(role.partialUntil(ts));
     beginSpan();
   }
@@ -161,7 +163,10 @@ final class StandbyWorker {
   }
 
   private FeedFollower feed() throws IOException {
-    if (feed == null) feed = new FeedFollower(node, own, peer, writer, this::markPartialUntil);
+    if (feed == null) {
+      FeedReader reader = new FeedReader(peer, FeedLeases.name(BackupMarks.clusterId(own)), node.scratch());
+      feed = new FeedFollower(node, reader, applied, this::markPartialUntil);
+    }
     return feed;
   }
 
@@ -178,7 +183,24 @@ final class StandbyWorker {
 
   private void learnAddresses() throws IOException {
     String nodes = PeerCluster.nodesOf(other, role.tls());
-    if (!PeerCluster.split(role.learnedAddresses()).containsAll(PeerCluster.split(nodes))) become(role.learned(nodes));
+    if (!knowsAddresses(nodes)) become(role.learned(nodes));
+  }
+
+  private boolean knowsAddresses(String nodes) {
+    return PeerCluster.split(role.learnedAddresses()).containsAll(PeerCluster.split(nodes));
+  }
+
+  /** Users are not in the change feed. */
+  private void copyUsers() throws IOException {
+    Bytes table = PrimaryLookout.usersOf(other);
+    if (!table.equals(users)) own.call("STANDBY", "SETUSERS", table.array());
+    users = table;
+  }
+
+  private boolean hasAdopted(PrimaryLookout.Facts facts) throws IOException {
+    return facts.users().equals(users) && knowsAddresses(facts.addresses())
+        && role.withAncestry(facts.ancestry()).ancestry().equals(role.ancestry())
+        && !facts.ancestry().overlaps(Ancestry.namesOf(own));
   }
 
   /** The primary may have begun to follow a server. @throws Refusal LOOP: that server gets its data from here */
@@ -198,19 +220,18 @@ final class StandbyWorker {
 
   private void follow() throws IOException {
     // An earlier worker may have ended between its mark and a commit's first part, or after the last one.
-    if (writer.position().commands() == 0) markPartial(false);
-    boolean isDue = runtime.nanoTime() - usersNanos >= USERS_NANOS;
+    if (applied.position().commands() == 0) markPartial(false);
+    boolean isDue = lookout.mustWorkerRead(!problem.isEmpty(), role.tls());
     if (isDue) learnAncestry();
-    boolean busy = feed().advance(Long.MAX_VALUE);
-    reporter.reached(writer.position().ts());
+    boolean busy = feed().advance(FeedFollower.NO_GOAL);
+    reporter.reached(applied.position().ts());
     if (isDue) {
-      feed.copyUsers();
+      copyUsers();
       learnAddresses();
-      usersNanos = runtime.nanoTime();
+      lookout.workerHasRead();
     }
     if (busy) backoff.reset();
-    else backoff.grow();
-    runtime.pause(backoff.millis());
+    else runtime.pause(backoff.nextMillis());
   }
 
   /** The standby's side of a switchover. After a failure it begins again, until its time is up. */
@@ -223,14 +244,14 @@ final class StandbyWorker {
       cancel(problem.isEmpty() ? "the standby has not caught up within " + SWITCH_SECONDS_MAX + " s" : problem);
       return;
     }
-    writer.position().inFeed().check(other);
+    applied.position().inFeed().check(other);
     FeedLeases.ensure(own, role.peer());
     long beganNanos = runtime.nanoTime();
     if (!reach(other.now()) || runtime.nanoTime() - beganNanos > NEAR_NANOS || !askToYield()) return;
     long lastTs = other.now();
     if (!reach(lastTs)) return;
-    if (writer.position().commands() == 0) markPartial(false);
-    feed().copyUsers();
+    if (applied.position().commands() == 0) markPartial(false);
+    copyUsers();
     StandbyOrders.awaitClock(own, lastTs);
     // An operator may have promoted it again.
     if (ClusterRole.read(other).switchover() != switchover) {
@@ -244,8 +265,8 @@ final class StandbyWorker {
   private boolean isLate() { return runtime.nanoTime() - switchDeadlineNanos > 0; }
 
   private boolean reach(long ts) throws IOException {
-    while (writer.position().ts() < ts && !isLate()) feed().advance(ts);
-    return writer.position().ts() >= ts;
+    while (applied.position().ts() < ts && !isLate()) feed().advance(ts);
+    return applied.position().ts() >= ts;
   }
 
   private boolean askToYield() throws IOException {

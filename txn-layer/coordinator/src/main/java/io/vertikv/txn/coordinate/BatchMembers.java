@@ -1,8 +1,9 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.action.Lock;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The members of one batch, in the order in which they take effect, and the ways in which they leave it. Those of one pipeline stand together. A member
@@ -48,15 +50,16 @@ final class BatchMembers {
   /**
    * Reports what each member has written to the clients that cache keys. Only the coordinator knows whose keys they are, and which belong together.
    *
-   * @param deletedRanges of the batch; a member that deletes ranges runs alone
+   * @param tx of the batch; a member that deletes ranges or delegates commands runs alone
    */
-  void reportChanges(List<KeyRange> deletedRanges) {
+  void reportChanges(GatheredTx tx) {
     CommittedChanges.Listener listener = home.changes().listener();
     if (listener == null) return;
     for (Member member : members) {
       if (!member.footprint.wrote) continue;
-      List<byte[]> keys = member.footprint.written.stream().map(unit -> unit.start).toList();
-      home.runApart(() -> listener.changed(member.origin(), keys, deletedRanges));
+      Stream<byte[]> delegated = tx.delegated().stream().map(each -> Bytes.of(each.unit())).distinct().map(Bytes::array);
+      List<byte[]> keys = Stream.concat(member.footprint.written.stream().map(unit -> unit.start), delegated).toList();
+      home.runApart(() -> listener.changed(member.origin(), keys, tx.deletedRanges()));
     }
   }
 

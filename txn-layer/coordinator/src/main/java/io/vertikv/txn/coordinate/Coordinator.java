@@ -32,6 +32,7 @@ import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.cache.RouteMap;
 import io.vertikv.txn.route.quiet.QuietReadSender;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertikv.txn.stage.StageHost;
@@ -184,7 +185,7 @@ public final class Coordinator implements CrossRegionExecutor {
       arrived.add(pipeline);
       if (operation.lane() != null) collecting.put(operation.lane(), pipeline);
     }
-    pipeline.members.add(new Member(operation, end, pipeline, random.nextLong(), units()));
+    pipeline.members.add(new Member(operation, end, pipeline, random.nextLong(), this));
   }
 
   @Override
@@ -193,7 +194,7 @@ public final class Coordinator implements CrossRegionExecutor {
     Member member = new Member(handover.operation(), failure -> {
       if (failure == null) handover.markDone();
       end.accept(failure instanceof RegionFailure.Unknown ? failure : null);
-    }, pipeline, random.nextLong(), units());
+    }, pipeline, random.nextLong(), this);
     member.foreign = new Member.Foreign(handover, request);
     member.staysHere = true;
     // Under other settings than its sender's it may name other units.
@@ -364,8 +365,10 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Puts together what lies in one region, as far as is known; where a region is not known, its keys come alone. */
   <T> Collection<List<T>> byRegion(Collection<T> all, Function<T, byte[]> keyOf) {
     Map<Object, List<T>> parts = new LinkedHashMap<>();
+    // The routes of one moment, so that the items of one key stay together.
+    RouteMap routes = environment.routes.map();
     for (T each : all) {
-      RegionRoute route = environment.routes.find(keyOf.apply(each));
+      RegionRoute route = routes.find(keyOf.apply(each));
       parts.computeIfAbsent(route == null ? each : route.region(), region -> new ArrayList<>()).add(each);
     }
     return parts.values();

@@ -1,6 +1,7 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.gather.RunFootprint;
@@ -53,7 +54,9 @@ final class Member {
   final long seed;
   final Stages stages = new Stages();
   final ProvisionalWait provisionalWait = new ProvisionalWait();
-  /** The units that it names. */
+  /** Null: the operation runs all its commands at the coordinator. */
+  final Delegation delegation;
+  /** The units that it names; none if it delegates. */
   final List<Bytes> declared = new ArrayList<>();
   /** The units that its last attempt has touched, or was about to read. */
   List<Bytes> needed = List.of();
@@ -74,14 +77,16 @@ final class Member {
   /** 0: it has not been in a batch. */
   long deadlineNanos;
 
-  Member(RegionOperation operation, Consumer<RegionFailure> end, MemberPipeline pipeline, long seed, KeyUnits units) {
+  Member(RegionOperation operation, Consumer<RegionFailure> end, MemberPipeline pipeline, long seed, Coordinator home) {
     this.operation = operation;
     this.end = end;
     this.pipeline = pipeline;
     this.seed = seed;
-    operation.keys(key -> declared.add(Bytes.of(units.startOf(key))));
+    boolean delegates = operation.is(OperationTrait.DELEGATES) && home.supports(Feature.PARALLEL_REPLAY);
+    delegation = delegates ? new Delegation(home) : null;
+    if (!delegates) operation.keys(key -> declared.add(Bytes.of(home.units().startOf(key))));
     boolean shares = operation.mode() != RegionOperation.Mode.EXCLUSIVE && declared.size() <= SHARED_UNITS_MAX
-        && !hasTurn();
+        && !hasTurn() && !delegates;
     place = shares ? Place.SHARED : Place.ALONE;
   }
 

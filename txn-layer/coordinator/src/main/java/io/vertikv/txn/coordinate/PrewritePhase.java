@@ -35,6 +35,9 @@ final class PrewritePhase {
     /** Before {@link #lost}: a unit of this part has changed, or another transaction holds it. */
     default void conflictIn(Prewrite part) {}
 
+    /** Before {@link #lost} or {@link #failed}: a region has not confirmed this part. @param failure null: see its verdict */
+    default void notPrepared(Prewrite part, RegionFailure failure) {}
+
     /** Before {@link #committed}, if this coordinator commits it. The parts of both are in the same order. */
     default void committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {}
 
@@ -125,6 +128,7 @@ final class PrewritePhase {
     public void refused(Prewrite part) {
       if (part.verdict() == Verdict.MUST_READ) home.answers().prewritten(part.key(), false);
       if (part.verdict() == Verdict.CONFLICT) told.conflictIn(part);
+      told.notPrepared(part, null);
       changed = part.verdict() == Verdict.CHANGED;
       committedAtOnce(part.verdict(), null);
     }
@@ -150,6 +154,7 @@ final class PrewritePhase {
     if (failure != null) refusal = failure;
     if (failure == null && part.verdict() == Verdict.CONFLICT) told.conflictIn(part);
     if (failure == null && part.verdict() == Verdict.CHANGED) changed = true;
+    if (failure != null || part.verdict() != Verdict.PREPARED) told.notPrepared(part, failure);
     if (part.commitsAtOnce()) {
       committedAtOnce(part.verdict(), failure);
       return;

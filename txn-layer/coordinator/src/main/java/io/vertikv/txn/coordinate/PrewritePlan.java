@@ -3,6 +3,7 @@ package io.vertikv.txn.coordinate;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Announcement;
 import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
@@ -55,6 +56,7 @@ final class PrewritePlan {
     final long closedSince;
     final RegionWideChange clearance;
     final List<WatchedRange> ranges = new ArrayList<>(0);
+    final List<DelegatedCommand> delegated = new ArrayList<>(0);
     final List<Effects.Write> writes = new ArrayList<>();
     final List<BufferedTx.Reminder> reminders = new ArrayList<>();
     /** The deltas by counter. */
@@ -137,6 +139,7 @@ final class PrewritePlan {
           key -> new Part(key.array(), new ArrayList<>(reads.size()), 0, RegionWideChange.NONE));
       for (Read read : reads) {
         if (read.unit() != null) part.units.add(read.unit());
+        else if (read.command() != null) part.delegated.add(read.command());
         else part.ranges.add(read.range());
       }
     }
@@ -144,18 +147,19 @@ final class PrewritePlan {
     return parts;
   }
 
-  /** A unit or a range. @param place the first key of a unit beside which a record can lie */
-  private record Read(byte[] place, GatheredUnit unit, WatchedRange range) {}
+  /** A unit, a range or a delegated command. @param place the first key of a unit beside which a record can lie */
+  private record Read(byte[] place, GatheredUnit unit, WatchedRange range, DelegatedCommand command) {}
 
   /** A range whose region has been split since needs no cutting: its prewrite fails, and it is read again in parts. */
   private List<Read> reads(List<GatheredUnit> units) {
-    List<Read> reads = new ArrayList<>(units.size());
-    for (GatheredUnit unit : units) reads.add(new Read(unit.start, unit, null));
+    List<Read> reads = new ArrayList<>(units.size() + tx.delegated().size());
+    for (GatheredUnit unit : units) reads.add(new Read(unit.start, unit, null, null));
+    for (DelegatedCommand command : tx.delegated()) reads.add(new Read(command.unit(), null, null, command));
     if (tx.ranges() == null) return reads;
     for (RangeReads.Span span : tx.ranges().spans()) {
       for (WatchedRange part : span.parts) {
         byte[] place = home.units().possibleIn(part.range());
-        if (place != null) reads.add(new Read(place, null, part));
+        if (place != null) reads.add(new Read(place, null, part, null));
       }
     }
     return reads;
@@ -207,6 +211,7 @@ final class PrewritePlan {
           ? Prewrite.blind(locker, part.key, record, expected, home.units())
           : new Prewrite(locker, part.closedSince, part.key,
               part.closedSince == 0 ? record : record.restingOnAll(), expected);
+      if (!part.delegated.isEmpty()) prewrite.running(part.delegated, home.units());
       prewrites.add(prewrite.after(predecessors));
     }
     return prewrites;

@@ -88,6 +88,7 @@ final class TransactionBatch {
     tx.known().inherit(members.get(0).stages.isEmpty() ? home.recentRows() : new RecentRows(), home.uniqueIdsFrom());
     home.counters().batches.increment();
     if (lone == null) tx.known().share(this::carried);
+    if (members.get(0).delegation != null) tx.delegateIf(members.get(0).delegation::allows);
     if (claim != null) claim.hurryPredecessors();
     if (lone == null || !lone.start()) lockAndRead();
   }
@@ -358,7 +359,7 @@ final class TransactionBatch {
       int writers = 0;
       for (Member member : members.all()) if (member.footprint.wrote) writers++;
       home.counters().committed.add(Math.max(0, writers - 1));
-      members.reportChanges(tx.deletedRanges());
+      members.reportChanges(tx);
       complete(_ -> true);
     }
 
@@ -367,6 +368,12 @@ final class TransactionBatch {
     public void conflictIn(Prewrite part) {
       boolean few = members.size() == 1 || part.held().size() <= SUSPECTS_MAX;
       contend(tx.known().unitsOf(part).stream().filter(unit -> few || unit.reading == GatheredUnit.CARRIED));
+    }
+
+    @Override
+    public void notPrepared(Prewrite part, RegionFailure failure) {
+      Member member = members.get(0);
+      if (member.delegation != null) member.delegation.notPrepared(part, failure, member.losses);
     }
 
     private void contend(Stream<GatheredUnit> units) {
@@ -463,7 +470,7 @@ final class TransactionBatch {
 
   /** A member that has written nothing is certainly without effect. It is tried again, unless it would follow a later one of its pipeline then. */
   private void unknown(RegionFailure failure) {
-    members.reportChanges(tx.deletedRanges());
+    members.reportChanges(tx);
     end();
     members.fail(member -> {
       if (member.footprint.wrote) return failure;

@@ -43,6 +43,8 @@ public abstract sealed class Action
   static final int NAMED_LOCKS = 17;
   /** A reading with a mark, whose outcome has {@link Participant#quietNanos}. */
   static final int READ_TIMED = 18;
+  /** A prewrite with a {@link CommandShare}. */
+  static final int PREWRITE_SHARE = 19;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -81,6 +83,7 @@ public abstract sealed class Action
       case PREWRITE -> Prewrite.readFrom(in, false);
       case PREWRITE_BLIND -> Prewrite.readBlindFrom(in, units);
       case PREWRITE_AFTER -> Prewrite.readAfterFrom(in, units);
+      case PREWRITE_SHARE -> Prewrite.readWithShareFrom(in, units);
       case PREWRITE_OPEN -> Prewrite.readOpenFrom(in);
       case READ_RANGE -> ReadRange.readFrom(in, units);
       case CHECK_RANGES -> CheckRanges.readFrom(in);

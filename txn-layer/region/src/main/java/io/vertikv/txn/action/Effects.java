@@ -6,6 +6,7 @@ import io.vertikv.txn.BufferedTx.Reminder;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -50,6 +51,19 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
 
   Effects answering(List<Participant.Request> done) {
     return new Effects(writes, reminders, counts, uniqueId, clearance, done);
+  }
+
+  /** @param other on other units; it clears nothing and answers no request */
+  Effects and(Effects other) {
+    return new Effects(joined(writes, other.writes), joined(reminders, other.reminders), joined(counts, other.counts),
+        Math.max(uniqueId, other.uniqueId), clearance, requests);
+  }
+
+  static <T> List<T> joined(List<T> first, List<T> second) {
+    if (first.isEmpty()) return second;
+    List<T> both = new ArrayList<>(first);
+    both.addAll(second);
+    return both;
   }
 
   long valueBytes() {

@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
@@ -29,12 +30,16 @@ import java.util.function.Consumer;
  * <p>A <em>blind</em> prewrite has units that the coordinator has not read. Each must be absent or {@linkplain KeyUnits#isPlain plain}, and the region
  * adds the absent ones to the counts of its record.
  *
+ * <p>A prewrite with a {@link CommandShare} also has units that were not read. The region runs the share's commands, and adds their units and writes to
+ * its record.
+ *
  * <p>It does wait for its <em>predecessors</em>: transactions of its coordinator that are prepared in all their regions, and so wait for nobody.
  * For a unit that was not read it also waits for an <em>older</em> prepared transaction, whose write cannot invalidate it. Such waits form no cycle.
  *
  * <pre>
  * body:    locker, 16 bytes | closed since u64, 0: it was not | record key sized | record ({@link TransactionRecord}) | (per held unit: there u8 | commit_ts u64)*
  * of an open transaction, before the body: at once u8 | snapshot u64 | count varint | watched range*
+ * with a share, before the body: the share
  * with predecessors or requests, before the kind: kind u8 | count varint | record key sized* | requests, as in the record
  * there:   0 absent, 1 present; only in a blind prewrite: 2 not read; 3 as written by the predecessor whose index stands for commit_ts
  * outcome: verdict u8 | [timestamp u64, if the verdict has the bit 0x80]
@@ -49,7 +54,9 @@ public final class Prewrite extends Action {
     CONFLICT,
     /** Nothing was done: the region takes part in nothing new for a moment. */
     CLOSED,
-    /** A blind prewrite has found a unit that is not plain, or a clock far ahead; the transaction is rolled back here. */
+    /**
+     * A blind prewrite has found a unit that is not plain, the region cannot run a share, or its clock is far ahead; the transaction is rolled back here.
+     */
     MUST_READ,
     /** A unit of an open transaction has changed, so another attempt is of no use; the transaction is rolled back here. */
     CHANGED
@@ -86,6 +93,8 @@ public final class Prewrite extends Action {
   private static final int WITH_TS = 0x80;
   /** A holder that is older by more has probably lost its coordinator, and takes seconds to end. */
   private static final long HOLDER_AGE_MILLIS_MAX = 250;
+  /** The same for a share. The holder is usually the previous transaction of the same client, which may have had thousands of regions. */
+  private static final long SHARE_HOLDER_AGE_MILLIS_MAX = 5_000;
   private static final Version NO_TS = () -> 0;
 
   private final TransactionId locker;
@@ -97,9 +106,11 @@ public final class Prewrite extends Action {
   private KeyUnits blind;
   /** Null: it is of a single operation, or of a cluster that does not know this yet. */
   private Open open;
+  /** Null: the coordinator has run all commands. */
+  private CommandShare share;
   private List<byte[]> predecessors = List.of();
   private Verdict verdict;
-  /** The record with the units counted that it creates, after {@link #checkOnly}. */
+  /** The {@link #completed} record, after {@link #checkOnly}. */
   private TransactionRecord checked;
   private Version preparedAt = NO_TS;
 
@@ -151,6 +162,19 @@ public final class Prewrite extends Action {
     return this;
   }
 
+  /**
+   * Before it is sent. Needs {@link Feature#PARALLEL_REPLAY}, and a prewrite that is neither blind nor open, and has no predecessors.
+   *
+   * @param commands at least one, in their order
+   */
+  public Prewrite running(List<DelegatedCommand> commands, KeyUnits units) {
+    share = new CommandShare(commands, units);
+    return this;
+  }
+
+  /** The units of the commands that the region is to run. They are not among {@link #held}. */
+  public List<Held> delegated() { return share == null ? List.of() : share.held(); }
+
   public byte[] key() { return key; }
 
   public List<Held> held() { return record.held(); }
@@ -161,7 +185,7 @@ public final class Prewrite extends Action {
   }
 
   /** Of the values that it writes. */
-  public long valueBytes() { return record.effects().valueBytes(); }
+  public long valueBytes() { return record.effects().valueBytes() + (share == null ? 0 : share.bytes()); }
 
   public Verdict verdict() { return verdict; }
 
@@ -181,6 +205,10 @@ public final class Prewrite extends Action {
     each.accept(key);
     predecessors.forEach(each);
     for (Held unit : record.held()) each.accept(unit.key());
+    if (share == null) return;
+    // A region that has both ends has all units, and the share's run finds the rows that must be loaded.
+    each.accept(share.held().getFirst().key());
+    each.accept(share.held().getLast().key());
   }
 
   @Override
@@ -197,17 +225,24 @@ public final class Prewrite extends Action {
       verdict = known.state() == State.ROLLED_BACK ? Verdict.CONFLICT : Verdict.PREPARED;
     } else if (tx.nowMillis() - id.millis() > TransactionRecord.PREWRITE_MILLIS_MAX) {
       // Only a read tells the coordinator of the region's clock.
-      verdict = blind == null ? Verdict.CONFLICT : Verdict.MUST_READ;
+      verdict = blind == null && share == null ? Verdict.CONFLICT : Verdict.MUST_READ;
     } else if (!region.admits()) {
       verdict = Verdict.CLOSED;
     } else {
       predecessors.forEach(region::awaitRelease);
       for (int i = 0; blind != null && i < expected.size(); i++)
         if (!expected.get(i).read()) region.awaitOlder(record.held().get(i).key(), id, HOLDER_AGE_MILLIS_MAX);
+      awaitHoldersOfShare(region);
       Verdict found = check(tx, region);
       if (found == Verdict.PREPARED) prepare(tx, region);
       else refuse(tx, region, found);
     }
+  }
+
+  private void awaitHoldersOfShare(Participant region) {
+    if (share == null) return;
+    TransactionId id = TransactionRecord.idOf(key);
+    for (Held unit : share.held()) region.awaitOlder(unit.key(), id, SHARE_HOLDER_AGE_MILLIS_MAX);
   }
 
   private Participant actIn(Tx tx) {
@@ -222,10 +257,10 @@ public final class Prewrite extends Action {
     return closedSince == 0 && !record.clears() && record.effects().requests().isEmpty();
   }
 
-  /** About what its writes take in an entry. */
-  public long writtenBytes() { return record.effects().bytes(); }
+  /** About what its writes take in an entry. Those of a share count only after {@link #checkOnly}. */
+  public long writtenBytes() { return (checked == null ? record : checked).effects().bytes(); }
 
-  public boolean changesRegion() { return !record.effects().isNone(); }
+  public boolean changesRegion() { return share != null || !record.effects().isNone(); }
 
   /**
    * Finds the {@link #verdict}, and writes and holds nothing. Nothing else may run in the region until {@link #commitChecked}.
@@ -236,20 +271,21 @@ public final class Prewrite extends Action {
     Participant region = actIn(tx);
     tx.region().settings().expect(settings);
     predecessors.forEach(region::awaitRelease);
+    awaitHoldersOfShare(region);
     verdict = region.admits() ? check(tx, region) : Verdict.CLOSED;
     if (verdict != Verdict.PREPARED) return;
-    checked = blind == null ? record : withCreatedUnitsCounted(tx);
+    checked = completed(tx);
     if (checked == null) verdict = Verdict.MUST_READ;
   }
 
   public void commitChecked(Tx tx) {
     Participant region = actIn(tx);
     checked.effects().applyTo(tx, region);
-    region.commitAtOnce(record.held());
+    region.commitAtOnce(checked.held());
   }
 
   private Verdict check(Tx tx, Participant region) {
-    if (!isClosed(region) || !region.isFree(record.held())) return Verdict.CONFLICT;
+    if (!isClosed(region) || !region.isFree(record.held()) || !region.isFree(delegated())) return Verdict.CONFLICT;
     if (!areNew(tx, record.effects().requests())) return Verdict.CONFLICT;
     if (!isAsExpected(tx)) return open == null ? Verdict.CONFLICT : Verdict.CHANGED;
     return open == null || open.ranges().stream().allMatch(region::isUnchanged) ? Verdict.PREPARED : Verdict.CONFLICT;
@@ -264,7 +300,7 @@ public final class Prewrite extends Action {
   }
 
   private void prepare(Tx tx, Participant region) {
-    TransactionRecord complete = blind == null ? record : withCreatedUnitsCounted(tx);
+    TransactionRecord complete = completed(tx);
     if (complete == null) {
       refuse(tx, region, Verdict.MUST_READ);
       return;
@@ -273,7 +309,7 @@ public final class Prewrite extends Action {
     List<KeyRange> ranges = open == null ? List.of() : open.ranges().stream().map(WatchedRange::range).toList();
     complete.restingOn(ranges).put(tx, key, null);
     preparedAt = tx.version(key);
-    region.hold(key, record.held(), record.reach());
+    region.hold(key, complete.held(), record.reach());
     if (!ranges.isEmpty()) region.holdRanges(key, ranges);
   }
 
@@ -281,6 +317,15 @@ public final class Prewrite extends Action {
     verdict = why;
     TransactionRecord.rolledBack().put(tx, key, null);
     region.unlock();
+  }
+
+  /** The record with what only the region knows; null: the coordinator must read the units. */
+  private TransactionRecord completed(Tx tx) {
+    if (share == null) return blind == null ? record : withCreatedUnitsCounted(tx);
+    Effects ofShare = share.hasAnyOf(record.held()) ? null : share.run(tx);
+    if (ofShare == null) return null;
+    return TransactionRecord.prepared(record.primary(), record.others(), Effects.joined(record.held(), share.held()),
+        record.effects().and(ofShare));
   }
 
   /** Null: a unit that was not read is not plain. */
@@ -320,7 +365,8 @@ public final class Prewrite extends Action {
       ActionCodec.keys(predecessors, out.u8(PREWRITE_AFTER));
       ActionCodec.requests(record.effects().requests(), out);
     }
-    if (open == null) out.u8(blind != null ? PREWRITE_BLIND : record.clears() ? PREWRITE_CLEARING : PREWRITE);
+    if (share != null) share.writeTo(out.u8(PREWRITE_SHARE));
+    else if (open == null) out.u8(blind != null ? PREWRITE_BLIND : record.clears() ? PREWRITE_CLEARING : PREWRITE);
     else ActionCodec.watched(open.ranges(), out.u8(PREWRITE_OPEN).u8(open.atOnce() ? 1 : 0).u64(open.snapshotTs()));
     out.raw(locker.toByteArray()).u64(closedSince).sized(key);
     record.writeTo(out);
@@ -338,6 +384,13 @@ public final class Prewrite extends Action {
     if (kind != PREWRITE && kind != PREWRITE_BLIND) throw new MalformedBytes("predecessors of a step of kind " + kind);
     return readFrom(in, false, kind == PREWRITE_BLIND ? units : null, predecessors.size()).after(predecessors)
         .answering(requests);
+  }
+
+  static Prewrite readWithShareFrom(ByteReader in, KeyUnits units) {
+    CommandShare share = CommandShare.readFrom(in, units);
+    Prewrite prewrite = readFrom(in, false);
+    prewrite.share = share;
+    return prewrite;
   }
 
   static Prewrite readOpenFrom(ByteReader in) {

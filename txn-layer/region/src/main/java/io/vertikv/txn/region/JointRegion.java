@@ -1,6 +1,7 @@
 package io.vertikv.txn.region;
 
 import io.vertikv.store.raftlog.JointAppend;
+import java.util.function.LongSupplier;
 
 /**
  * A region's part in a commit that is one {@link JointAppend}. Between {@link #prepare} and its end the region runs nothing, so the end must follow
@@ -31,10 +32,10 @@ public interface JointRegion {
   /**
    * Runs a check that writes nothing. If the region loses its leadership before the end, the check is told that it has failed.
    *
-   * @param bytes that the commit will write
+   * @param bytes that the commit will write; the check may raise the number
    * @return null: the region has other replicas, or the check or the commit would have to wait; there is nothing to end then
    */
-  Vote prepare(RegionOperation check, long bytes);
+  Vote prepare(RegionOperation check, LongSupplier bytes);
 
   /**
    * Runs the writes as an entry of their own.

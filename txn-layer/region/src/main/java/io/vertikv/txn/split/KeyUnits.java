@@ -2,6 +2,7 @@ package io.vertikv.txn.split;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Tx;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -44,6 +45,11 @@ public interface KeyUnits extends UnitLayout {
   /** False if what was allowed to write under the one may be forbidden under the other. */
   default boolean haveSameWriter(SharedSettings before, SharedSettings after) {
     return true;
+  }
+
+  /** Runs a {@link io.vertikv.txn.DelegatedCommand}. False: the command has failed, and may have left writes. */
+  default boolean runDelegated(Tx tx, byte[] command) {
+    return false;
   }
 
   /** In quotes, cut when it is long; what is not printable as {@code \x00}. */

@@ -2,6 +2,7 @@ package io.vertikv.txn.region;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.Arrays;
 
@@ -41,6 +42,16 @@ public record SingleKeys() implements KeyUnits {
   /** Values that begin with "!" stand for those with a TTL. */
   @Override
   public boolean isPlain(byte[] start, byte[] value) { return value.length == 0 || value[0] != '!'; }
+
+  /** The command is a key, a blank, and a text to append. Counter 0 counts new keys. The text "fail" fails, and "slow" needs a worker. */
+  @Override
+  public boolean runDelegated(Tx tx, byte[] command) {
+    String[] words = TestOperation.text(command).split(" ", 2);
+    if (words[1].equals("slow")) tx.execution().takeTime();
+    if (tx.get(TestOperation.bytes(words[0])) == null) tx.countKey(TestOperation.bytes(words[0]), 0, 1);
+    TestOperation.append(words[0], words[1]).run(tx);
+    return !words[1].equals("fail");
+  }
 
   @Override
   public int counterOf(byte[] start) { return 0; }

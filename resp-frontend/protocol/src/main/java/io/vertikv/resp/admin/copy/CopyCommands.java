@@ -121,7 +121,7 @@ public final class CopyCommands {
               "O(N) with N elements",
               "Creates a key from the first part of a value, or adds the next part."),
       CommandSpec.write("REPLAY", -2, ReplayCommand.KEYS, ReplayCommand::run).checking(Subject.REPLAYED_COMMANDS)
-          .with(CommandSpec.Trait.CHECKS_WRITER)
+          .with(CommandSpec.Trait.CHECKS_WRITER).with(CommandSpec.Trait.DELEGATES)
           .denyOom()
           .with(Flag.ADMIN, Flag.NOSCRIPT, Flag.SKIP_SLOWLOG)
           .syntax("name [from to [argument...]]").doc(SERVER, SINCE, "Depends on the commands.",

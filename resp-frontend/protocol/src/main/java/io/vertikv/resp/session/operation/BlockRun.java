@@ -120,6 +120,8 @@ final class BlockRun implements OperationRun {
       case ONLY_OVERWRITES -> watched.isEmpty() && commands.stream().allMatch(command -> command.is(trait));
       case MAY_COMPUTE_MUCH -> watched.size() > WatchRun.FEW_KEYS_MAX || hasCommandThatIs(trait);
       case MAY_RUN_LONG, MAY_NEED_OTHER_KEYS, COVERS_RANGE -> hasCommandThatIs(trait);
+      // A later command of the block may read what a delegated one writes.
+      case DELEGATES -> false;
       case NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS, MAY_BE_REPEATED, PART_OF_FAN_OUT, HAS_TURN -> false;
     };
   }

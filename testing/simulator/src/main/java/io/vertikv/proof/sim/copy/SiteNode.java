@@ -56,7 +56,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
     StandbyNode node = new StandbyNode(store.id(), process.inside(this), () -> loop,
         Path.of(System.getProperty("java.io.tmpdir")), () -> {
           throw new IOException("no simulated node has TLS");
-        });
+        }, () -> core.routing().routes().map().count());
     watch = new StandbyWatch(node, core.store()::appliedSettings);
     orders = new StandbyOrders(node);
   }

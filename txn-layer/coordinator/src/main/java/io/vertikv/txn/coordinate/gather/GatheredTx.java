@@ -7,6 +7,7 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.ChainedCursor;
 import io.vertikv.txn.Cursor;
+import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StageRecord;
@@ -22,6 +23,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -64,6 +66,9 @@ public final class GatheredTx extends BufferedTx {
   private Stages stages;
   private long bytesAtOnceMax = Long.MAX_VALUE;
   private final List<StagedWrite.Done> staged = new ArrayList<>(0);
+
+  private Predicate<byte[]> delegable = _ -> false;
+  private List<DelegatedCommand> delegated = List.of();
 
   /** @param nowMillis by the clock here; those of the regions may be ahead */
   public GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed, ClusterVersion version) {
@@ -179,6 +184,7 @@ public final class GatheredTx extends BufferedTx {
   public void forgetWrites() {
     clear();
     keyCounts.clear();
+    delegated = List.of();
   }
 
   /** The operation begins from its start. */
@@ -265,6 +271,27 @@ public final class GatheredTx extends BufferedTx {
 
   @Override
   public void dropKept() { if (hasTime()) place.worker().memory().dropKept(); }
+
+  // ---- commands that the leaders run
+
+  /** Before the first run of an operation that has the transaction to itself, and closes no region. */
+  public void delegateIf(Predicate<byte[]> ofUnit) {
+    delegable = ofUnit;
+  }
+
+  @Override
+  public boolean mayDelegate(byte[] unit) { return delegable.test(unit); }
+
+  @Override
+  public void delegate(List<DelegatedCommand> commands) {
+    List<DelegatedCommand> before = delegated;
+    delegated = new ArrayList<>(before);
+    delegated.addAll(commands);
+    undoBy(() -> delegated = before);
+  }
+
+  /** In their order. */
+  public List<DelegatedCommand> delegated() { return delegated; }
 
   // ---- large values
 

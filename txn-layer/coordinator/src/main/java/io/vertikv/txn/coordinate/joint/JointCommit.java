@@ -131,7 +131,7 @@ final class JointCommit {
       long leastTs = 0;
       int logged = 0;
       for (Part part : parts) {
-        JointRegion.Vote vote = part.region.prepare(part, part.prewrite.writtenBytes());
+        JointRegion.Vote vote = part.region.prepare(part, part.prewrite::writtenBytes);
         if (vote != null) prepared++;
         if (vote == null || part.prewrite.verdict() != Prewrite.Verdict.PREPARED) {
           giveUp(vote == null ? told::declined : () -> told.refused(part.prewrite));

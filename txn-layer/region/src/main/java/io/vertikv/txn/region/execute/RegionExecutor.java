@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -241,11 +242,14 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   // ---- joint commits
 
   @Override
-  public Vote prepare(RegionOperation check, long bytes) {
+  public Vote prepare(RegionOperation check, LongSupplier bytes) {
     // Commits that follow each other would keep the inbox waiting.
     if (role.serving() && runner.hasWork()) drain();
     boolean steady = role.serving() && !reconfiguration.isClosing() && group.mayJoin();
-    return steady && bytes <= config.batchBytesMax() ? runner.prepareJointly(check) : null;
+    Vote vote = steady && bytes.getAsLong() <= config.batchBytesMax() ? runner.prepareJointly(check) : null;
+    if (vote == null || bytes.getAsLong() <= config.batchBytesMax()) return vote;
+    abort();
+    return null;
   }
 
   @Override

@@ -32,6 +32,8 @@ public enum OperationTrait {
   MAY_COMPUTE_MUCH,
   /** It replaces all its keys, and neither the new values nor its outcome depend on the old ones, which need no read. */
   ONLY_OVERWRITES,
+  /** The operation {@linkplain io.vertikv.txn.Execution#delegate delegates} most of its work, so its keys are not read in advance. */
+  DELEGATES,
   /** The operation's client {@linkplain io.vertikv.txn.LeaderDuties#takeTurn has a turn}, so the transaction waits for no turn and no other batch. */
   HAS_TURN
 }
