@@ -6,6 +6,7 @@ import io.vertikv.resp.admin.ConfigCommands;
 import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.server.NetDialer;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.shared.PasswordCipher;
 import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;
@@ -17,6 +18,7 @@ import io.vertikv.server.console.CommandPage;
 import io.vertikv.server.console.SessionPage;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.feature.ConfigFeature;
+import io.vertikv.server.feature.JobsFeature;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.insight.InsightService;
 import io.vertikv.server.lease.LeaseLimit;
@@ -35,6 +37,9 @@ import io.vertikv.server.tikv.TikvPorts;
 import io.vertikv.server.tracing.TraceCounts;
 import io.vertikv.server.tracing.TraceExport;
 import io.vertikv.transfer.backup.Restore;
+import io.vertikv.transfer.job.JobNode;
+import io.vertikv.transfer.job.JobService;
+import io.vertikv.transfer.job.NodeStorages;
 import io.vertikv.transfer.replication.ReplicationService;
 import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertx.core.Future;
@@ -86,10 +91,11 @@ public final class NodeAssembly implements NodeServices {
     TikvPorts tikv = new TikvPorts(context);
     AdminFeature adminCommands = new AdminFeature(store.facts(), new NetDialer(context.vertx()), replication,
         () -> tikv.withAccount(store.memoryAccounts()));
-    ConfigFeature directives = new ConfigFeature(
-        new ConfigCommands(store.facts(), StoredConfigService.cipher(context)));
+    PasswordCipher cipher = StoredConfigService.cipher(context);
+    ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts(), cipher));
+    JobsFeature jobs = new JobsFeature(new JobService(jobNode(context, member, replication, cipher)));
     FrontEnd frontEnd = store.core().openFrontEnd(
-        NodeFeatures.all(adminCommands, users.feature(), directives, scripts));
+        NodeFeatures.all(adminCommands, users.feature(), directives, scripts, jobs));
     users.serve(frontEnd.access(), store);
     admin.guardWith(frontEnd.access());
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
@@ -132,6 +138,7 @@ public final class NodeAssembly implements NodeServices {
     context.readiness().check("copy", () -> copyReadiness(replication.incompleteCopy(), store));
     if (!context.embedded()) LogLevelPage.serve(admin);
     services.add(Service.of("replication", replication::start, replication::stop));
+    services.add(serviceOf(jobs));
     services.add(leaseLimit);
     if (context.config().server().eventBus() && context.embedded() || context.config().sql().isOn())
       services.add(new LocalBusService(context.vertx(), clients));
@@ -141,6 +148,20 @@ public final class NodeAssembly implements NodeServices {
     if (context.config().sql().isOn()) services.add(new SqlService(context, clients, sql));
     if (member.growing()) services.add(new GrowthService(cluster, store));
     return services;
+  }
+
+  private static JobNode jobNode(NodeContext context, StoreMembership member, ReplicationService replication,
+      PasswordCipher cipher) {
+    return new JobNode(member.store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()), cipher,
+        context.config().cluster().gateway(), Runtime.getRuntime().availableProcessors(),
+        Runtime.getRuntime().maxMemory());
+  }
+
+  private static Service serviceOf(JobsFeature jobs) {
+    return Service.of("jobs", () -> {
+      jobs.start();
+      return Future.succeededFuture();
+    }, () -> Future.future(stopped -> jobs.stop(stopped::complete)));
   }
 
   private static Optional<Service> trace(NodeContext context, StoreMembership member, FrontEnd frontEnd) {

@@ -51,6 +51,10 @@ public enum RequestKind {
   QUIET_READ(54),
   /** What the receiver lacks of the regions that the sender leads. */
   CATCH_UP(55),
+  /** The record of the cluster's jobs. */
+  JOBS(61),
+  /** A unit of a job's work, or how far it is. */
+  JOB_WORK(62),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

@@ -88,7 +88,7 @@ public enum Feature {
   STORE_FEEDS(25),
   /** One entry adds a table file of sorted rows to a region. */
   TABLE_ENTRIES(25),
-  /** The nodes run backups and restores as jobs, which the cluster keeps in its records. */
+  /** The nodes run backups and restores as jobs, which the cluster keeps in its records. A restore job holds the write fence. */
   JOBS(25),
   /** The commands of another server's commits run at the leaders of their keys. */
   PARALLEL_REPLAY(25);

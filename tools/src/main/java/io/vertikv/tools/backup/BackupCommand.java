@@ -1,5 +1,6 @@
 package io.vertikv.tools.backup;
 
+import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Reports;
@@ -18,10 +19,13 @@ import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.job.JobClient;
+import io.vertikv.transfer.job.JobOrder;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -31,7 +35,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code vertikv backup}. */
 @Command(name = "backup", sortOptions = false, header = "Back up a running cluster; list, check and prune backups.",
-    synopsisSubcommandLabel = "COMMAND", subcommands = RestoreCommand.class)
+    synopsisSubcommandLabel = "COMMAND", subcommands = {RestoreCommand.class, BackupJobsCommand.class})
 public final class BackupCommand implements Callable<Integer> {
   private static final int THREADS_MAX = 64;
   private static final int HOURS_MAX = 31 * 24;
@@ -52,13 +56,25 @@ public final class BackupCommand implements Callable<Integer> {
             + "next incremental backup. By default ${DEFAULT-VALUE}.")
     private int hours;
 
-    BackupChain chain(RespLink.Opener cluster, ClusterLink link, BackupStorage storage, Report report)
-        throws IOException {
+    private void check() {
       if (threads < 1 || threads > THREADS_MAX)
         throw new IllegalArgumentException("--threads must be from 1 to " + THREADS_MAX);
       if (!(rate >= 0)) throw new IllegalArgumentException("--mib-per-second must not be negative");
       if (hours < 1 || hours > HOURS_MAX)
         throw new IllegalArgumentException("--keep-changes must be from 1 to " + HOURS_MAX);
+    }
+
+    /** The same as options of JOB BACKUP. */
+    Map<String, String> forJob(boolean incremental) {
+      check();
+      return Map.of("threads", Integer.toString(threads), "bytes-per-second",
+          Long.toString((long) Math.ceil(rate * (1 << 20))), "keep-changes", Integer.toString(hours), "incremental",
+          incremental ? "yes" : "no");
+    }
+
+    BackupChain chain(RespLink.Opener cluster, ClusterLink link, BackupStorage storage, Report report)
+        throws IOException {
+      check();
       report.ifStopped("A backup that is not reported above may be incomplete; see backup list. "
           + "An incomplete one is never restored, and prune deletes it after a day.");
       BackupWriter writer = new BackupWriter(cluster, storage, threads, new ReadThrottle(rate * (1 << 20)), report);
@@ -82,8 +98,12 @@ public final class BackupCommand implements Callable<Integer> {
       @Option(names = "--incremental",
           description = "Write only the changes. If the cluster has not kept them, "
               + "write a full backup and keep the changes from then on.") boolean incremental,
-      @Mixin Reading reading, @Mixin ClusterOptions options) {
+      @Mixin Reading reading, @Mixin OnNodesOptions job, @Mixin ClusterOptions options) {
     return Reports.run(spec.commandLine(), report -> {
+      if (job.isWanted()) {
+        job.run(ClusterJobs.JobKind.BACKUP, where, reading.forJob(incremental), options, report);
+        return;
+      }
       RespLink.Opener cluster = options.connect().allowingOom();
       try (BackupStorage storage = where.open(report); ClusterLink link = new ClusterLink(cluster)) {
         BackupChain chain = reading.chain(cluster, link, storage, report);
@@ -113,6 +133,8 @@ public final class BackupCommand implements Callable<Integer> {
   int acceptRestore(@Mixin ClusterOptions options) {
     return Reports.run(spec.commandLine(), report -> {
       try (ClusterLink link = new ClusterLink(CopyState.restoring(options.connect().allowingOom()))) {
+        if (new JobClient(link).active().filter(job -> job.getString("kind").equals(JobOrder.RESTORE)).isPresent())
+          throw new IOException("a restore job has not ended. Nothing was done; see backup jobs");
         report.say(CopyState.endRestore(link) ? "the data is accepted as it is" : "no restore is unfinished");
       }
     });
@@ -127,7 +149,7 @@ public final class BackupCommand implements Callable<Integer> {
     });
   }
 
-  private static void list(BackupStorage storage, Report report) throws IOException {
+  private void list(BackupStorage storage, Report report) throws IOException {
     List<BackupSet> all = BackupSet.atLeastOneIn(storage);
     Table table = new Table("backup", "as of", "size", "any moment until", "sets of changes", "their size", "cluster");
     for (BackupSet set : all) {
@@ -144,9 +166,9 @@ public final class BackupCommand implements Callable<Integer> {
         report.warn(damage.getMessage());
       }
     }
-    table.print(report.out());
+    table.print(spec.commandLine().getOut());
     if (storage instanceof EncryptedStorage encrypted) encrypted.usesOfKeys().forEach(report::say);
-    report.out().flush();
+    spec.commandLine().getOut().flush();
   }
 
   @Command(name = "verify",

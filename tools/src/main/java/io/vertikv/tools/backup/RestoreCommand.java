@@ -1,6 +1,7 @@
 package io.vertikv.tools.backup;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.server.shell.Logging;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Reports;
@@ -10,6 +11,8 @@ import io.vertikv.transfer.backup.Restore;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -43,6 +46,9 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean keepsSettings;
 
   @Mixin
+  private OnNodesOptions job;
+
+  @Mixin
   private PartOptions part;
 
   @Mixin
@@ -57,12 +63,26 @@ public final class RestoreCommand implements Callable<Integer> {
         throw new IllegalArgumentException("--replace empties the whole cluster; for a part, see --overwrite");
       if (part.choosesPart()) Logging.onlyErrors();
       long wanted = moment == null ? Long.MAX_VALUE : timestamp(moment);
+      if (job.isWanted()) {
+        job.run(ClusterJobs.JobKind.RESTORE, where, forJob(wanted), options, report);
+        return;
+      }
       try (BackupStorage storage = where.open(report)) {
         BackupMoment found = new BackupMoment(storage, id, wanted, report);
         if (part.choosesPart()) new PartialRestore(part, found, options, report).run();
         else new Restore(found, report, replaces, keepsSettings).run(options.connect().allowingOom());
       }
     });
+  }
+
+  /** The options of JOB RESTORE. */
+  private Map<String, String> forJob(long wantedTs) {
+    if (part.choosesPart()) throw new IllegalArgumentException("--on-nodes restores the whole cluster, and no part");
+    Map<String, String> given = new TreeMap<>(
+        Map.of("replace", replaces ? "yes" : "no", "keep-settings", keepsSettings ? "yes" : "no"));
+    if (moment != null) given.put("at", Long.toString(wantedTs));
+    if (id != null) given.put("backup", id);
+    return given;
   }
 
   /** A time stands for the start of its millisecond. One without a zone is refused: at 3 a.m. nobody knows which was meant. */

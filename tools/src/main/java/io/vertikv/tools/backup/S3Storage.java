@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -43,8 +45,10 @@ final class S3Storage implements BackupStorage {
   /**
    * @param endpoint null: Amazon's, or what AWS_ENDPOINT_URL says
    * @param region null: that of the environment
+   * @param credentials null: those of the environment
    */
-  S3Storage(String location, URI endpoint, String region, S3Requests requests) throws IOException {
+  S3Storage(String location, URI endpoint, String region, AwsCredentials credentials, S3Requests requests)
+      throws IOException {
     String[] parts = location.substring(SCHEME.length()).split("/", 2);
     bucket = parts[0];
     if (bucket.isEmpty()) throw new IllegalArgumentException(location + " is not s3://BUCKET/PREFIX");
@@ -65,6 +69,7 @@ final class S3Storage implements BackupStorage {
     // Without one the SDK asks the EC2 metadata service, which knows nothing about another server.
     configuredRegion(region).map(Region::of).or(() -> elsewhere ? Optional.of(Region.US_EAST_1) : Optional.empty())
         .ifPresent(builder::region);
+    if (credentials != null) builder.credentialsProvider(StaticCredentialsProvider.create(credentials));
     try {
       client = builder.build();
     } catch (SdkException failure) {

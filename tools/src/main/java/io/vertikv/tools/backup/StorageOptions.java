@@ -10,8 +10,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,17 +53,39 @@ final class StorageOptions {
     return new EncryptedStorage(openPlain(report), keys);
   }
 
+  String location() { return location; }
+
+  /** The same as options of JOB BACKUP and JOB RESTORE, with the keys. */
+  Map<String, String> forJob() {
+    check();
+    if (!isS3() && !Path.of(location).isAbsolute())
+      throw new IllegalArgumentException(location + ": --on-nodes needs an absolute folder that all nodes share");
+    Map<String, String> options = new TreeMap<>(
+        Map.of("s3-timeout", Integer.toString(timeoutSeconds), "s3-retry-for", Integer.toString(retrySeconds)));
+    if (endpoint != null) options.put("s3-endpoint", endpoint.toString());
+    if (region != null) options.put("s3-region", region);
+    if (keyFile != null)
+      options.put("encryption-keys",
+          BackupKeyFile.secrets(keyFile).stream().map(HexFormat.of()::formatHex).collect(Collectors.joining(",")));
+    return options;
+  }
+
+  boolean isS3() { return location.toLowerCase(Locale.ROOT).startsWith(S3Storage.SCHEME); }
+
   private BackupStorage openPlain(Report report) throws IOException {
+    check();
+    if (!isS3()) return new FolderStorage(Path.of(location));
+    return new S3Storage(location, endpoint, region, null,
+        new S3Requests(Duration.ofSeconds(timeoutSeconds), Duration.ofSeconds(retrySeconds), report::warn));
+  }
+
+  private void check() {
     if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX)
       throw new IllegalArgumentException("--s3-timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
     if (retrySeconds < 0) throw new IllegalArgumentException("--s3-retry-for must not be negative");
     if (endpoint != null && (endpoint.getHost() == null || !endpoint.toString().matches("https?://.*")))
       throw new IllegalArgumentException("--s3-endpoint " + endpoint + ": must begin with http:// or https://");
-    if (location.toLowerCase(Locale.ROOT).startsWith(S3Storage.SCHEME))
-      return new S3Storage(location, endpoint, region,
-          new S3Requests(Duration.ofSeconds(timeoutSeconds), Duration.ofSeconds(retrySeconds), report::warn));
-    if (endpoint != null || region != null || location.contains("://"))
+    if (!isS3() && (endpoint != null || region != null || location.contains("://")))
       throw new IllegalArgumentException(location + " is not s3://BUCKET/PREFIX");
-    return new FolderStorage(Path.of(location));
   }
 }

@@ -26,9 +26,14 @@ public record Caller(String client, byte[] encoded) {
     return new Caller(STANDBY, new ByteWriter().u64(writer).toByteArray());
   }
 
+  /** For the commands of a restore that is a job of the cluster. */
+  public static Caller ofRestoreJob(long writer) {
+    return new Caller(RESTORER.client, new ByteWriter().u64(writer).toByteArray());
+  }
+
   boolean writesCopy() { return client.equals(STANDBY) || client.equals(FOLLOWER.client) || restores(); }
 
   boolean restores() { return client.equals(RESTORER.client); }
 
-  long writer() { return client.equals(STANDBY) ? new ByteReader(encoded).u64() : WriteFence.CLIENTS; }
+  long writer() { return writesCopy() && encoded.length > 0 ? new ByteReader(encoded).u64() : WriteFence.CLIENTS; }
 }

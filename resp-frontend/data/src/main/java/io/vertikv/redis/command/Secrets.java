@@ -27,6 +27,7 @@ public final class Secrets {
     if (args.is(0, "ACL") && args.count() > 1 && args.is(1, "SETUSER")) return 2;
     if (args.is(0, "SQL.SESSION")) return 2;
     if (args.is(0, "STANDBY") && args.count() > 1 && (args.is(1, "YIELD") || args.is(1, "SETUSERS"))) return 2;
+    if (args.is(0, "JOB") && args.count() > 3) return 2;
     if (args.is(0, "HELLO")) return behind(args, 2, "AUTH");
     if (args.is(0, "MIGRATE")) return Math.min(behind(args, 6, "AUTH"), behind(args, 6, "AUTH2"));
     return args.is(0, "CONFIG") && args.count() > 1 && (args.is(1, "SET") || args.is(1, "STORE"))

@@ -20,6 +20,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.fence.WriteFence;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -131,7 +132,7 @@ public final class ReplayCommand implements Keys {
     if (Arrays.equals(checkpoint, args.bytes(3)))
       return record == null ? RespReply.EMPTY_ARRAY : ReplyCodec.read(record);
     if (!Arrays.equals(checkpoint, args.bytes(2))) throw MOVED;
-    RespReply failures = runAll(FixedExpiry.none(tx), commands, ofStandby);
+    RespReply failures = runAll(FixedExpiry.none(tx), commands, ofStandby && !args.writes(IncompleteCopy.OF_BACKUP));
     if (args.length(3) == 0) {
       tx.delete(key);
     } else {

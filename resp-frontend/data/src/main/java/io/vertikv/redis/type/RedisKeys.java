@@ -322,6 +322,16 @@ public final class RedisKeys {
     return header(OWN_DATABASE, "config".getBytes(StandardCharsets.US_ASCII));
   }
 
+  /** The jobs of the cluster are in this record. */
+  public static byte[] jobs() {
+    return header(OWN_DATABASE, "jobs".getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** An entry of the journal of the present job. */
+  public static byte[] jobEntry(long index) {
+    return header(OWN_DATABASE, ("job:" + index).getBytes(StandardCharsets.US_ASCII));
+  }
+
   /** How far the REPLAYs of a name have come. */
   public static byte[] checkpoint(byte[] name) {
     return header(OWN_DATABASE,

@@ -12,6 +12,7 @@ class SecretsTest {
     assertEquals(3, firstSecret("config store masterauth sesame"));
     assertEquals(2, firstSecret("standby yield a:6379 default sesame"));
     assertEquals(2, firstSecret("standby setusers hashes"));
+    assertEquals(2, firstSecret("job backup s3://b s3-secret-access-key sesame"));
   }
 
   private static int firstSecret(String command) {

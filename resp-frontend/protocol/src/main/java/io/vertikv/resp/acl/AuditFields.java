@@ -21,7 +21,8 @@ public final class AuditFields {
   private static final Set<String> PLAIN = Set.of("acl|log", "bgsave", "client|kill", "client|pause", "client|unblock",
       "config|unset", "flushall", "flushdb", "function|delete", "function|flush", "replicaof", "retention|create",
       "retention|drop", "script|flush", "shutdown", "slaveof", "swapdb");
-  private static final Set<String> FIRST_IS_PLAIN = Set.of("debug", "placement|set");
+  private static final Set<String> FIRST_IS_PLAIN = Set.of("debug", "placement|set", "job|backup", "job|restore",
+      "job|pause", "job|resume", "job|cancel");
   private static final Pattern ERROR_CODE = Pattern.compile("[A-Z]{1,32}(?= )");
 
   private AuditFields() {}

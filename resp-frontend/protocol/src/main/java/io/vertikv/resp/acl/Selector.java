@@ -106,6 +106,8 @@ final class Selector {
             .anyMatch(command -> command.space == KeySpaces.RAW && commands.allows(command));
   }
 
+  boolean allowsAllCommandsAndKeys() { return commands.allowsAll() && allowsAllKeys(BOTH); }
+
   boolean allowsEverything() { return allKeys && allChannels && commands.allowsAll(); }
 
   /** Null: it is allowed. */

@@ -276,6 +276,11 @@ public final class User {
   /** Nothing need be checked. */
   public boolean isUnrestricted() { return unrestricted; }
 
+  /** True for a user with {@code +@all ~*}, whatever its channels are. */
+  public boolean mayRunAllOnAllKeys() {
+    return selectors.stream().anyMatch(Selector::allowsAllCommandsAndKeys);
+  }
+
   public boolean needsNoPassword() { return needsNoPassword; }
 
   /** Whoever connects is this user. */

@@ -2,10 +2,12 @@ package io.vertikv.resp.admin;
 
 import io.vertikv.resp.admin.cluster.ClusterHandlers;
 import io.vertikv.resp.admin.copy.CopyCommands;
+import io.vertikv.resp.admin.copy.JobCommands;
 import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.admin.copy.ReplicationCommands;
 import io.vertikv.resp.admin.copy.StandbyCommands;
 import io.vertikv.resp.admin.sentinel.SentinelCommands;
+import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.resp.session.SessionCommand;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,6 +33,8 @@ public final class AdminCommands {
     all.put("ROLE", sentinel.role(all.get("ROLE")));
     all.putAll(CopyCommands.code());
     all.putAll(StandbyCommands.code(facts::cluster));
+    // A node puts the code for its own jobs in the place of this.
+    all.putAll(JobCommands.code(ClusterJobs.NONE));
     all.putAll(PlacementCommands.code(facts.placement()));
     all.put("DEBUG", DebugCommand::run);
     all.put("MODULE|LIST", (session, args) -> BuiltInModules.list());

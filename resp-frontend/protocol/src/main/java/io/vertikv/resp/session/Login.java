@@ -235,7 +235,7 @@ public final class Login {
 
   /** The arguments, with the user's rules where the command calls others or finds its keys itself. */
   public Args sign(BoundCommand command, Args args) {
-    if (writer != WriteFence.CLIENTS) return args.by(Caller.ofStandby(writer));
+    if (writer != WriteFence.CLIENTS) return args.by(restores ? Caller.ofRestoreJob(writer) : Caller.ofStandby(writer));
     if (session.isInternal() && session.frontEnd().replication().isFollowing()
         && session.frontEnd().supports(Feature.FULL_SYNC_MARK))
       return args.by(Caller.FOLLOWER);

@@ -6,9 +6,9 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.ReplyTarget;
 import io.vertikv.store.rpc.Transport.RequestFailure;
-import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.region.RegionGateway;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -177,12 +176,25 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
 
   /** Once a second. @param members all other stores that understand this */
   public void look(Collection<Long> members) {
+    lookWithoutTelling(members);
+    for (long store : members) if (others.get(store) != number() || !isKnown()) tell(store, () -> {});
+    if (!members.isEmpty()) transport.flush();
+  }
+
+  /**
+   * In place of {@link #look}, for a record that changes so often that an exchange between all pairs of stores would cost too much.
+   * A node that has missed a change learns it with the next one, or from its own reading.
+   */
+  public void lookWithoutTelling(Collection<Long> members) {
     doubts |= number() > 0 && ++looks % LOOKS_PER_READING == 0;
     readIfInDoubt();
+    know(members);
+  }
+
+  /** @param members the other stores, which the next change is told to */
+  public void know(Collection<Long> members) {
     others.keySet().retainAll(members);
-    for (long store : members)
-      if (!Objects.equals(others.putIfAbsent(store, UNKNOWN), number()) || !isKnown()) tell(store, () -> {});
-    if (!members.isEmpty()) transport.flush();
+    for (long store : members) others.putIfAbsent(store, UNKNOWN);
   }
 
   /** There is a new connection with the store, which may have begun anew. */

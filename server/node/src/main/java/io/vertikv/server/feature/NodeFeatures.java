@@ -14,11 +14,11 @@ public final class NodeFeatures {
 
   private NodeFeatures() {}
 
-  /** @param administration the commands that need facts of the process or sockets, such as INFO and MIGRATE */
+  /** @param administration the commands that need facts of the process or sockets, such as INFO and MIGRATE. @param jobs needs threads too */
   public static List<NodeFeature> all(NodeFeature administration, UsersFeature users, ConfigFeature config,
-      Scripts scripts) {
+      Scripts scripts, NodeFeature jobs) {
     return List.of(new Data(), administration, users, config, new PubSubFeature(), new KeyspaceEventsFeature(),
-        new ScriptsFeature(scripts), new TrackingFeature(), new ClientPauseFeature());
+        new ScriptsFeature(scripts), new TrackingFeature(), new ClientPauseFeature(), jobs);
   }
 
   /** Connections, transactions and the data types. */

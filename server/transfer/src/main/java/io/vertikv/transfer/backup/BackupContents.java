@@ -12,6 +12,8 @@ import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.node.RespConfig;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.version.Feature;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.LoadLimits;
@@ -30,13 +32,18 @@ import java.util.function.LongPredicate;
  * Reads the files of backups as a restore does, and sums up what they need of a cluster. It throws {@link DamagedBackup}
  * for what no cluster would take. For one thread.
  */
-final class BackupContents {
+public final class BackupContents {
   /** The greatest demand of its kind so far. @param by the command that makes it, for people */
   record Need(long amount, String by) {
     private static final Need NONE = new Need(0, "");
 
     private Need atLeast(long other, WriteCommand command) {
       return other > amount ? new Need(other, BulkLoader.shown(command)) : this;
+    }
+
+    private Need orGreater(ByteReader in) {
+      Need other = new Need(in.varint(), in.text());
+      return other.amount > amount ? other : this;
     }
   }
 
@@ -71,8 +78,7 @@ final class BackupContents {
     manifest.readCatchUp(storage, commit -> take(set, commit, restored, false));
   }
 
-  private void take(BackupSet set, PastReader.Commit commit, LongPredicate restored, boolean ofSnapshot)
-      throws DamagedBackup {
+  void take(BackupSet set, PastReader.Commit commit, LongPredicate restored, boolean ofSnapshot) throws DamagedBackup {
     if (commit.ts() < set.fromTs() || commit.ts() > set.untilTs())
       throw new DamagedBackup(set.id() + " holds a commit of another time");
     if (!restored.test(commit.ts())) return;
@@ -152,6 +158,32 @@ final class BackupContents {
     boolean toOther = command.name().equals("COPY") && command.words().size() > 4 && command.text(3).equals("DB");
     return toOther ? Integer.parseInt(command.text(4)) : command.db();
   }
+
+  /**
+   * Writes the needs for a process that sums up several readings. The samples are left out, because the user of a job may run every
+   * command, and so are the functions, which may be large.
+   *
+   * <pre>
+   * bytes varint | (amount varint | command sized), for cluster version, databases, word bytes, request bytes and request words
+   * </pre>
+   */
+  void writeNeeds(ByteWriter out) {
+    out.varint(bytes);
+    for (Need need : List.of(clusterVersion, databases, wordBytes, requestBytes, requestWords))
+      out.varint(need.amount).text(need.by);
+  }
+
+  /** Adds what another reading has written with {@link #writeNeeds}. */
+  void addNeeds(ByteReader in) {
+    bytes += in.varint();
+    clusterVersion = clusterVersion.orGreater(in);
+    databases = databases.orGreater(in);
+    wordBytes = wordBytes.orGreater(in);
+    requestBytes = requestBytes.orGreater(in);
+    requestWords = requestWords.orGreater(in);
+  }
+
+  void takeFunctionsOf(BackupContents other) { functions = other.functions; }
 
   Need clusterVersion() { return clusterVersion; }
 

@@ -21,7 +21,7 @@ import javax.crypto.spec.SecretKeySpec;
  * </pre>
  */
 public final class BackupKey {
-  static final int BYTES = 32;
+  public static final int BYTES = 32;
   private static final byte VERSION = 1;
   private static final int ID_BYTES = 8;
   private static final int NONCE_BYTES = 12;
@@ -32,7 +32,7 @@ public final class BackupKey {
   private final SecretKeySpec key;
   private final String id;
 
-  BackupKey(byte[] secret) {
+  public BackupKey(byte[] secret) {
     key = new SecretKeySpec(derive(secret, "vertikv backup files", BYTES), "AES");
     id = HexFormat.of().formatHex(derive(secret, "vertikv backup key id", ID_BYTES));
   }

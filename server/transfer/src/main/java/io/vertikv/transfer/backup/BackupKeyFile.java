@@ -19,6 +19,11 @@ public final class BackupKeyFile {
 
   /** At least one, in the file's order. @throws IllegalArgumentException the file cannot be used */
   public static List<BackupKey> read(Path file) {
+    return secrets(file).stream().map(BackupKey::new).toList();
+  }
+
+  /** As {@link #read}, for keys that are sent to the nodes. */
+  public static List<byte[]> secrets(Path file) {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
       bytes = in.readNBytes(BYTES_MAX + 1);
@@ -28,15 +33,15 @@ public final class BackupKeyFile {
     if (bytes.length > BYTES_MAX) throw new IllegalArgumentException(file + " is too long for a key file. " + FORM);
     String text = new String(bytes, StandardCharsets.UTF_8);
     // Text of that length is a password, or half a key.
-    if (bytes.length == BackupKey.BYTES && text.contains("\ufffd")) return List.of(new BackupKey(bytes));
+    if (bytes.length == BackupKey.BYTES && text.contains("\ufffd")) return List.of(bytes);
     // PowerShell saves a command's output as UTF-16.
     if (text.startsWith("\ufffd\ufffd")) text = new String(bytes, StandardCharsets.UTF_16);
     List<String> lines = text.replace("\ufeff", "").lines().map(line -> line.split("#", 2)[0].strip()).toList();
-    List<BackupKey> keys = new ArrayList<>();
+    List<byte[]> keys = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      if (line.matches("\\p{XDigit}{64}")) keys.add(new BackupKey(HexFormat.of().parseHex(line)));
-      else if (line.matches("[A-Za-z0-9+/]{43}=")) keys.add(new BackupKey(Base64.getDecoder().decode(line)));
+      if (line.matches("\\p{XDigit}{64}")) keys.add(HexFormat.of().parseHex(line));
+      else if (line.matches("[A-Za-z0-9+/]{43}=")) keys.add(Base64.getDecoder().decode(line));
       else if (!line.isEmpty())
         throw new IllegalArgumentException("line " + (i + 1) + " of " + file + " is no key. " + FORM);
     }

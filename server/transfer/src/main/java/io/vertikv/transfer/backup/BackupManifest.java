@@ -1,5 +1,7 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Digest;
 import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.PastReader;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +30,18 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
     List<String> users,
     ClusterSettings settings) {
   /** @param name in the set's folder. @param count keys of a snapshot, else commands */
-  public record Part(String name, long bytes, long count, String sha256) {}
+  public record Part(String name, long bytes, long count, String sha256) {
+    /** For the records and messages of a job: {@code count varint | (name sized | bytes varint | count varint | SHA-256 sized)*}. */
+    public static void writeList(List<Part> parts, ByteWriter out) {
+      out.varint(parts.size());
+      for (Part part : parts)
+        out.text(part.name).varint(part.bytes).varint(part.count).sized(HexFormat.of().parseHex(part.sha256));
+    }
+
+    public static List<Part> readList(ByteReader in) {
+      return in.list(in.count(), _ -> new Part(in.text(), in.varint(), in.varint(), HexFormat.of().formatHex(in.sized())));
+    }
+  }
 
   /**
    * The cluster that was backed up. This is outside of the checksum, so that older programs, which ignore it, accept the manifest.
@@ -54,7 +68,7 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
 
   public long bytes() { return files().stream().mapToLong(Part::bytes).sum(); }
 
-  List<Part> files() { return Stream.concat(parts.stream(), catchUp.stream()).toList(); }
+  public List<Part> files() { return Stream.concat(parts.stream(), catchUp.stream()).toList(); }
 
   private int version() { return catchUp.isEmpty() && settings.equals(ClusterSettings.NONE) ? 1 : VERSION; }
 
@@ -78,7 +92,7 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
   }
 
   /** Of what it says, not of its text: that may be saved again by an editor. */
-  private String checksum() {
+  String checksum() {
     List<Object> said = new ArrayList<>(List.of(id, untilTs));
     files().forEach(part -> Collections.addAll(said, part.name, part.bytes, part.count, part.sha256));
     said.addAll(users);
@@ -127,7 +141,7 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
 
   void readCatchUp(BackupStorage storage, PastReader.Sink each) throws IOException { read(catchUp, storage, each); }
 
-  private void read(List<Part> files, BackupStorage storage, PastReader.Sink each) throws IOException {
+  void read(List<Part> files, BackupStorage storage, PastReader.Sink each) throws IOException {
     for (Part part : files) {
       byte[] content = storage.get(id + "/" + part.name);
       if (!Digest.SHA_256.hex(content).equals(part.sha256))

@@ -1,6 +1,9 @@
 package io.vertikv.transfer.backup;
 
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Digest;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -9,13 +12,27 @@ import io.vertikv.transfer.copy.Replayer;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** The files that lead to one point in time: a full backup, and the changes after it. Blocks; for one thread. */
 public final class BackupMoment {
+  /**
+   * Names a moment, so that another process finds the same files although the storage has gained backups.
+   *
+   * @param full   the id of the full backup
+   * @param digest of all manifests that lead to the moment
+   */
+  public record Pin(String full, long ts, String digest) {
+    public void writeTo(ByteWriter out) { out.text(full).u64(ts).text(digest); }
+
+    public static Pin readFrom(ByteReader in) { return new Pin(in.text(), in.u64(), in.text()); }
+  }
+
   private static final int CONNECTIONS = 4;
 
   private final BackupStorage storage;
@@ -32,15 +49,44 @@ public final class BackupMoment {
    * @throws IOException the storage does not have the moment, or the data was incomplete then
    */
   public BackupMoment(BackupStorage storage, String id, long wantedTs, Report report) throws IOException {
+    this(storage, plan(storage, id, wantedTs, report), wantedTs, report);
+  }
+
+  private BackupMoment(BackupStorage storage, RestorePlan plan, long wantedTs, Report report) throws IOException {
     this.storage = storage;
     this.report = report;
-    List<BackupSet> all = BackupSet.atLeastOneIn(storage);
-    plan = id == null ? RestorePlan.to(wantedTs, all) : only(id, all);
-    if (id == null) warnOfAlternatives(all, wantedTs);
+    this.plan = plan;
     ts = Math.min(wantedTs, plan.untilTs());
     full = BackupManifest.of(plan.full(), storage);
     for (BackupSet set : plan.changes()) changes.add(BackupManifest.of(set, storage));
     requireWholeData();
+  }
+
+  private static RestorePlan plan(BackupStorage storage, String id, long wantedTs, Report report) throws IOException {
+    List<BackupSet> all = BackupSet.atLeastOneIn(storage);
+    if (id != null) return only(id, all);
+    RestorePlan plan = RestorePlan.to(wantedTs, all);
+    if (BackupOrigins.byCluster(storage, all).size() > 1)
+      report
+          .warn(storage + " has backups of several clusters; this restores " + plan.full().id() + ". See backup list");
+    for (BackupSet set : all)
+      if (wantedTs == Long.MAX_VALUE && !set.isComplete() && set.fromTs() >= plan.untilTs())
+        report.warn(set.id() + " is later, but has no manifest and is not restored");
+    return plan;
+  }
+
+  /** @throws IOException the storage does not have exactly the pinned backups */
+  public static BackupMoment of(Pin pin, BackupStorage storage, Report report) throws IOException {
+    List<BackupSet> all = BackupSet.atLeastOneIn(storage);
+    BackupMoment found = new BackupMoment(storage, RestorePlan.from(only(pin.full, all).full(), all, pin.ts), pin.ts,
+        report);
+    if (found.pin().equals(pin)) return found;
+    throw new IOException(storage + " does not have the backups with which the restore has begun");
+  }
+
+  public Pin pin() {
+    String checksums = full.checksum() + changes.stream().map(BackupManifest::checksum).collect(Collectors.joining());
+    return new Pin(full.id(), ts, Digest.SHA_256.hex(checksums.getBytes(StandardCharsets.US_ASCII)));
   }
 
   private void requireWholeData() throws IOException {
@@ -60,39 +106,19 @@ public final class BackupMoment {
         .orElseThrow(() -> new IOException("there is no complete full backup " + id)), List.of());
   }
 
-  private void warnOfAlternatives(List<BackupSet> all, long wanted) throws IOException {
-    if (BackupOrigins.byCluster(storage, all).size() > 1)
-      report
-          .warn(storage + " has backups of several clusters; this restores " + plan.full().id() + ". See backup list");
-    if (wanted != Long.MAX_VALUE) return;
-    for (BackupSet set : all)
-      if (!set.isComplete() && set.fromTs() >= plan.untilTs())
-        report.warn(set.id() + " is later, but has no manifest and is not restored");
-  }
-
   long ts() { return ts; }
 
   BackupManifest full() { return full; }
 
   BackupManifest last() { return changes.isEmpty() ? full : changes.getLast(); }
 
-  /** Reads and checks all files. */
-  BackupContents contents() throws IOException {
-    BackupContents contents = new BackupContents(storage, report);
-    contents.read(plan.full(), full, _ -> true);
+  boolean isEncrypted() { return storage instanceof EncryptedStorage; }
+
+  public MomentFiles files() {
+    MomentFiles files = new MomentFiles(storage, report, plan.full(), full);
     for (int i = 0; i < changes.size(); i++)
-      contents.read(plan.changes().get(i), changes.get(i), commitTs -> commitTs > full.untilTs() && commitTs <= ts);
-    return contents;
-  }
-
-  /** Reads all files if they are encrypted. @throws DamagedBackup one was changed */
-  void authenticate() throws IOException {
-    if (storage instanceof EncryptedStorage) readAll(_ -> report.progress(() -> "checking the files"));
-  }
-
-  void readAll(PastReader.Sink each) throws IOException {
-    full.read(storage, each);
-    readChanges(each);
+      files.add(plan.changes().get(i), changes.get(i), commitTs -> commitTs > full.untilTs() && commitTs <= ts);
+    return files;
   }
 
   /** The commits from the snapshot to the moment, each once. */
@@ -141,7 +167,11 @@ public final class BackupMoment {
     return page.commands().stream().map(filter).filter(Objects::nonNull).toList();
   }
 
-  String progress() { return Report.count(keys) + " keys, then " + Report.count(commands) + " commands"; }
+  String progress() { return progress(keys, commands); }
+
+  public static String progress(long keys, long commands) {
+    return Report.count(keys) + " keys, then " + Report.count(commands) + " commands";
+  }
 
   @Override
   public String toString() { return BackupSet.time(ts) + ", timestamp " + ts; }

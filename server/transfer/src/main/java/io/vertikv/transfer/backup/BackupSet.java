@@ -72,8 +72,13 @@ public record BackupSet(String id, long fromTs, boolean full, String chain, long
   public boolean isComplete() { return untilTs != 0; }
 
   /** The name of the lease that keeps a chain's changes. */
-  static String lease(String chain) {
+  public static String lease(String chain) {
     return "backup-" + chain;
+  }
+
+  /** The chain that a set's id names. */
+  public static String chainOf(String id) {
+    return id.split("-", -1)[2];
   }
 
   public static Instant time(long ts) { return Instant.ofEpochMilli(Timestamps.millis(ts)); }

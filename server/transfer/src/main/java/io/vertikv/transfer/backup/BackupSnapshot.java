@@ -25,6 +25,7 @@ public final class BackupSnapshot implements Closeable {
   private static final int BEGIN_TRIES = 200;
 
   private final String name;
+  private final CopyLeases leases;
   private final LeaseKeeper lease;
   private CopyState.WholeMoment moment;
   private String timeline;
@@ -32,30 +33,30 @@ public final class BackupSnapshot implements Closeable {
   private List<Long> databases;
   private volatile boolean partial;
 
-  private BackupSnapshot(RespLink.Opener cluster, RetentionLease.Kind... kinds) throws IOException {
+  private BackupSnapshot(RespLink.Opener cluster, CopyLeases leases, RetentionLease.Kind... kinds) throws IOException {
+    this.leases = leases;
     name = LeaseKeeper.newName("backup-snapshot", cluster.runtime());
-    lease = LeaseKeeper.create(cluster, name, LeaseKeeper.SHORT, kinds);
+    lease = leases.hold(cluster, name, LeaseKeeper.SHORT, kinds);
     try (ClusterLink link = new ClusterLink(cluster)) {
       moment = CopyState.wholeMoment(link);
     } catch (IOException failure) {
-      lease.close();
+      leases.release(lease);
       throw failure;
     }
   }
 
-  static BackupSnapshot plain(RespLink.Opener cluster, ClusterLink link) throws IOException {
-    return open(cluster, link, RetentionLease.Kind.SNAPSHOT);
-  }
-
   public static BackupSnapshot withChanges(RespLink.Opener cluster, ClusterLink link) throws IOException {
-    return open(cluster, link, RetentionLease.Kind.SNAPSHOT, RetentionLease.Kind.CHANGES);
+    return open(cluster, link, CopyLeases.OF_PROCESS, true);
   }
 
-  private static BackupSnapshot open(RespLink.Opener cluster, ClusterLink link, RetentionLease.Kind... kinds)
+  static BackupSnapshot open(RespLink.Opener cluster, ClusterLink link, CopyLeases leases, boolean keepsChanges)
       throws IOException {
-    BackupSnapshot snapshot = new BackupSnapshot(cluster, kinds);
+    RetentionLease.Kind[] kinds = keepsChanges
+        ? new RetentionLease.Kind[]{RetentionLease.Kind.SNAPSHOT, RetentionLease.Kind.CHANGES}
+        : new RetentionLease.Kind[]{RetentionLease.Kind.SNAPSHOT};
+    BackupSnapshot snapshot = new BackupSnapshot(cluster, leases, kinds);
     try {
-      if (List.of(kinds).contains(RetentionLease.Kind.CHANGES)) snapshot.begin(link);
+      if (keepsChanges) snapshot.begin(link);
       snapshot.timeline = TimelinePosition.now(link).timeline();
       return snapshot;
     } catch (IOException failure) {
@@ -80,23 +81,14 @@ public final class BackupSnapshot implements Closeable {
 
   public long ts() { return moment.ts(); }
 
-  CopyState.WholeMoment moment() { return moment; }
+  SnapshotPoint point() { return new SnapshotPoint(name, moment, timeline, databases); }
 
   /** Where the changes go on. */
-  public TimelinePosition position() { return new TimelinePosition(ts(), timeline); }
+  public TimelinePosition position() { return point().position(); }
 
   /** @param first of SNAPSHOT CURSORS */
   public void scan(ClusterLink link, String first, PastReader.Sink each) throws IOException {
-    if (databases == null) {
-      PastReader.snapshot(link, ts(), first, each);
-      return;
-    }
-    for (String cursor = first; cursor != null;) {
-      List<RespReply> page = ReplyParts.items(link.call("SNAPSHOT", "SCAN-KEPT", ts(), cursor, name, databases));
-      cursor = page.getFirst() instanceof RespReply.Nil ? null : ReplyParts.text(page.getFirst());
-      if (ReplyParts.integer(page.getLast()) != 0) partial = true;
-      each.accept(new PastReader.Commit(ts(), ReplyParts.commands(page.get(1))));
-    }
+    if (point().scan(link, first, each)) partial = true;
   }
 
   /** A page may have lacked a deleted range, so the backup needs a {@link SnapshotCatchUp}. */
@@ -105,5 +97,5 @@ public final class BackupSnapshot implements Closeable {
   }
 
   @Override
-  public void close() { lease.close(); }
+  public void close() { leases.release(lease); }
 }

@@ -2,17 +2,14 @@ package io.vertikv.transfer.backup;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.reply.ErrorKind;
-import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.ClusterLink;
-import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.copy.TimelinePosition;
 import io.vertikv.transfer.load.Report;
@@ -22,13 +19,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +33,7 @@ public final class BackupWriter {
   private static final long CLOCK_WAIT_MILLIS_MAX = 60_000;
   private static final long CLOCK_PAUSE_MILLIS = 100;
   private static final String TIMESTAMPS_WENT_BACK = "the cluster's timestamps have gone back behind the last backup";
+  private static final String BEGINS_AGAIN = "the snapshot has ended, and the backup begins again: ";
 
   /**
    * Where a chain goes on.
@@ -52,18 +46,21 @@ public final class BackupWriter {
 
   private final RespLink.Opener cluster;
   private final BackupStorage storage;
-  private final int threads;
-  private final ReadThrottle throttle;
+  private final BackupWork work;
   private final Report report;
   /** An archive names each only once. */
   private final Set<String> leftOut = new HashSet<>();
 
+  /** All data passes through this process. */
   public BackupWriter(RespLink.Opener cluster, BackupStorage storage, int threads, ReadThrottle throttle,
       Report report) {
+    this(cluster, storage, new LocalBackupWork(cluster, storage, threads, throttle, report), report);
+  }
+
+  public BackupWriter(RespLink.Opener cluster, BackupStorage storage, BackupWork work, Report report) {
     this.cluster = cluster;
     this.storage = storage;
-    this.threads = threads;
-    this.throttle = throttle;
+    this.work = work;
     this.report = report;
   }
 
@@ -126,14 +123,13 @@ public final class BackupWriter {
   /** A full backup, from which on the cluster keeps its changes for so long. */
   ChainEnd beginChain(ClusterLink link, Duration kept) throws IOException {
     String chain = BackupSet.newChain(cluster.runtime());
-    LeaseKeeper changes = LeaseKeeper.keep(cluster, BackupSet.lease(chain),
-        LeaseKeeper.create(link, BackupSet.lease(chain), kept, RetentionLease.Kind.CHANGES));
+    LeaseKeeper changes = work.leases().hold(cluster, BackupSet.lease(chain), kept, RetentionLease.Kind.CHANGES);
     try {
       ChainEnd end = new ChainEnd(chain, full(link, chain));
       changes.leave();
       return end;
     } catch (IOException failure) {
-      changes.close();
+      work.leases().release(changes);
       throw failure;
     }
   }
@@ -145,52 +141,77 @@ public final class BackupWriter {
     for (int attempt = 1;; attempt++) {
       List<BackupSet> earlier = BackupSet.allIn(storage);
       awaitEnds(link, earlier);
-      try (BackupSnapshot snapshot = keepsChanges
-          ? BackupSnapshot.withChanges(cluster, link)
-          : BackupSnapshot.plain(cluster, link)) {
-        if (earlier.stream().allMatch(set -> set.untilTs() < snapshot.ts())) return full(link, chain, snapshot);
+      try (BackupSnapshot snapshot = BackupSnapshot.open(cluster, link, work.leases(), keepsChanges)) {
+        if (earlier.stream().allMatch(set -> set.untilTs() < snapshot.ts()))
+          return write(link, BackupSet.newId(snapshot.ts(), true, chain, cluster.runtime()), snapshot.point());
         // A restore would apply the changes of the lost history to this snapshot.
         if (attempt == ATTEMPTS) throw new IOException(TIMESTAMPS_WENT_BACK + ". Nothing was done");
         report.warn(TIMESTAMPS_WENT_BACK + ", so the backup begins again");
       } catch (Refusal | SnapshotCatchUp.SourceFlushed ended) {
-        if (ended instanceof Refusal refusal && (!refusal.is(ErrorKind.TOO_OLD) || refusal.is(ErrorKind.OTHER_TIMELINE))
-            || attempt == ATTEMPTS)
-          throw ended;
+        if (!needsNewSnapshot(ended) || attempt == ATTEMPTS) throw ended;
         // A node may have dropped the lease for its size, which is smaller without the changes.
         if (ended instanceof Refusal) keepsChanges = mayKeepChanges && !keepsChanges;
-        report.warn("the snapshot has ended, and the backup begins again: " + ended.getMessage());
+        report.warn(BEGINS_AGAIN + ended.getMessage());
       }
     }
   }
 
-  private TimelinePosition full(ClusterLink link, String chain, BackupSnapshot snapshot) throws IOException {
-    String id = BackupSet.newId(snapshot.ts(), true, chain, cluster.runtime());
-    String clusterId = clusterId(link);
-    List<RespReply> cursors = ReplyParts.items(link.call("SNAPSHOT", "CURSORS"));
-    List<BackupManifest.Part> parts = scanRegions(id, snapshot, cursors);
-    SnapshotCatchUp catchUp = new SnapshotCatchUp(snapshot.ts());
-    TimelinePosition read = snapshot.position();
-    if (snapshot.isPartial()) {
-      CopyState.WholeMoment end = CopyState.wholeMoment(link);
-      read = readChanges(link, read, end.ts(), catchUp::survey);
-      // The last deletion may be the one with which a copy or a restore began, or a part of a larger commit.
-      if (catchUp.untilTs() > snapshot.ts() && end.mayHaveGapSince(snapshot.moment())) catchUp.extendTo(end.ts());
+  private static boolean needsNewSnapshot(IOException ended) {
+    return !(ended instanceof Refusal refusal) || (refusal.is(ErrorKind.TOO_OLD) && !refusal.is(ErrorKind.OTHER_TIMELINE));
+  }
+
+  /** Finishes a full backup that another writer has begun, and whose lease the caller renews. False: its snapshot has ended. */
+  public boolean resume(ClusterLink link, String id, SnapshotPoint snapshot) throws IOException {
+    Optional<BackupSet> finished = BackupSet.allIn(storage).stream()
+        .filter(set -> set.id().equals(id) && set.isComplete()).findFirst();
+    try {
+      if (finished.isPresent()) announce(link, BackupManifest.of(finished.get(), storage));
+      else write(link, id, snapshot);
+      return true;
+    } catch (Refusal | SnapshotCatchUp.SourceFlushed ended) {
+      if (!needsNewSnapshot(ended)) throw ended;
+      report.warn(BEGINS_AGAIN + ended.getMessage());
+      return false;
     }
-    PartFile later = new PartFile(storage, id, cursors.size(), false);
-    readChanges(link, read.at(snapshot.ts()), catchUp.untilTs(), commit -> later.add(catchUp.needed(commit)));
-    BackupManifest.Source source = new BackupManifest.Source(clusterId, BulkLoader.wordBytesMax(link), read.timeline(),
-        List.of());
-    BackupManifest manifest = new BackupManifest(id, catchUp.untilTs(), source, parts, later.finish(),
+  }
+
+  private TimelinePosition write(ClusterLink link, String id, SnapshotPoint snapshot) throws IOException {
+    String clusterId = clusterId(link);
+    BackupWork.Scanned scanned = work.scan(link, id, snapshot);
+    BackupWork.FullEnd end = work.decideEnd(id, () -> catchUp(link, id, snapshot, scanned));
+    BackupManifest.Source source = new BackupManifest.Source(clusterId, BulkLoader.wordBytesMax(link),
+        end.position().timeline(), List.of());
+    BackupManifest manifest = new BackupManifest(id, end.position().ts(), source, scanned.parts(), end.catchUp(),
         RestoredUsers.lines(link), settings(link));
     requireParts(manifest);
     manifest.end().check(link);
     manifest.writeTo(storage);
+    announce(link, manifest);
+    return manifest.end();
+  }
+
+  private BackupWork.FullEnd catchUp(ClusterLink link, String id, SnapshotPoint snapshot, BackupWork.Scanned scanned)
+      throws IOException {
+    SnapshotCatchUp catchUp = new SnapshotCatchUp(snapshot.ts());
+    TimelinePosition read = snapshot.position();
+    if (scanned.partial()) {
+      CopyState.WholeMoment end = CopyState.wholeMoment(link);
+      read = readChanges(link, read, end.ts(), work.pace(), catchUp::survey);
+      // The last deletion may be the one with which a copy or a restore began, or a part of a larger commit.
+      if (catchUp.untilTs() > snapshot.ts() && end.mayHaveGapSince(snapshot.moment())) catchUp.extendTo(end.ts());
+    }
+    PartFile later = new PartFile(storage, id, scanned.freeSeries(), false);
+    readChanges(link, read.at(snapshot.ts()), catchUp.untilTs(), work.pace(),
+        commit -> later.add(catchUp.needed(commit)));
+    return new BackupWork.FullEnd(read.at(catchUp.untilTs()), later.finish());
+  }
+
+  private void announce(ClusterLink link, BackupManifest manifest) throws IOException {
     markBackedUp(link, manifest.untilTs());
-    report.say("full backup " + id + ": " + Report.count(manifest.count()) + " keys"
+    report.say("full backup " + manifest.id() + ": " + Report.count(manifest.count()) + " keys"
         + (manifest.catchUp().isEmpty() ? "" : " and the changes up to the last deletion of a range,") + " as of "
         + BackupSet.time(manifest.untilTs()) + ", " + Report.size(manifest.bytes()) + ", after " + report.seconds()
         + " s");
-    return manifest.end();
   }
 
   /** A prune takes a backup that has run for more than a day for one that was broken off. */
@@ -219,27 +240,6 @@ public final class BackupWriter {
     }
   }
 
-  private List<BackupManifest.Part> scanRegions(String id, BackupSnapshot snapshot, List<RespReply> cursors)
-      throws IOException {
-    AtomicInteger done = new AtomicInteger();
-    AtomicLong bytes = new AtomicLong();
-    Map<Integer, List<BackupManifest.Part>> parts = new ConcurrentSkipListMap<>();
-    CopyJob.forEach(cluster.runtime(), "backup", threads, cursors.size(), region -> {
-      PartFile file = new PartFile(storage, id, region, true);
-      try (ClusterLink own = new ClusterLink(cluster)) {
-        snapshot.scan(own, ReplyParts.text(cursors.get(region)), page -> {
-          int read = file.add(page);
-          bytes.addAndGet(read);
-          throttle.pass(read);
-          report.progress(() -> done + " of " + cursors.size() + " regions, " + Report.size(bytes.get()) + " read");
-        });
-      }
-      done.incrementAndGet();
-      parts.put(region, file.finish());
-    });
-    return parts.values().stream().flatMap(List::stream).toList();
-  }
-
   private ClusterSettings settings(ClusterLink link) throws IOException {
     return ClusterSettings.of(link, what -> { if (leftOut.add(what)) report.lost(what); });
   }
@@ -247,22 +247,21 @@ public final class BackupWriter {
   /** Stores the parts of all that was committed from the chain's end until now. They count once the manifest is written. */
   BackupManifest changes(ClusterLink link, ChainEnd from) throws IOException {
     String id = BackupSet.newId(from.untilTs(), false, from.chain, cluster.runtime());
-    PartFile file = new PartFile(storage, id, 0, false);
     long endTs = Math.max(CopyState.wholeMoment(link).ts(), from.untilTs() + 1);
-    TimelinePosition reached = readChanges(link, from.position, endTs, file::add);
-    BackupManifest.Source source = BackupManifest.Source.ofChanges(reached.timeline(),
-        IncompleteSpans.between(link, from.untilTs(), reached.ts()));
-    return new BackupManifest(id, reached.ts(), source, file.finish(), List.of(), RestoredUsers.lines(link),
-        settings(link));
+    BackupWork.StoredChanges stored = work.storeChanges(link, id, from.position, endTs);
+    BackupManifest.Source source = BackupManifest.Source.ofChanges(stored.end().timeline(),
+        IncompleteSpans.between(link, from.untilTs(), stored.end().ts()));
+    return new BackupManifest(stored.id(), stored.end().ts(), source, stored.parts(), List.of(),
+        RestoredUsers.lines(link), settings(link));
   }
 
   /** Reads the commits after a position, up to a timestamp and no further, since later data may be incomplete. Returns that end. */
-  private TimelinePosition readChanges(ClusterLink link, TimelinePosition after, long untilTs, PastReader.Sink each)
-      throws IOException {
+  static TimelinePosition readChanges(ClusterLink link, TimelinePosition after, long untilTs, CopyPace pace,
+      PastReader.Sink each) throws IOException {
     return PastReader.changes(link, after, untilTs, commit -> {
       if (commit.ts() > untilTs) return;
       each.accept(commit);
-      throttle.pass(
+      pace.pass(
           commit.commands().stream().flatMap(command -> command.words().stream()).mapToLong(word -> word.length).sum());
     }).at(untilTs);
   }

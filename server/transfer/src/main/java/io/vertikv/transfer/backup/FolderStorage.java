@@ -3,6 +3,7 @@ package io.vertikv.transfer.backup;
 import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
@@ -39,9 +40,12 @@ public record FolderStorage(Path root) implements BackupStorage {
     return files;
   }
 
+  /** Another node may just have deleted the folder with its last file. */
   private static List<Path> entries(Path folder) throws IOException {
     try (Stream<Path> all = Files.list(folder)) {
       return all.toList();
+    } catch (NoSuchFileException deleted) {
+      return List.of();
     }
   }
 
@@ -49,7 +53,7 @@ public record FolderStorage(Path root) implements BackupStorage {
   public void delete(String name) throws IOException {
     Path file = root.resolve(name);
     Files.deleteIfExists(file);
-    if (entries(file.getParent()).isEmpty()) Files.delete(file.getParent());
+    if (entries(file.getParent()).isEmpty()) Files.deleteIfExists(file.getParent());
   }
 
   @Override

@@ -8,16 +8,12 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Digest;
 import io.vertikv.transfer.copy.PastReader;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Writes commits, or the pages of a snapshot, as files of some megabytes. They hold commands and not our rows, so any later version and any number of
@@ -33,23 +29,39 @@ public final class PartFile {
   private static final int VERSION = 1;
   private static final int WITH_CONTINUED_COMMIT = 2;
   private static final int BYTES_TARGET = 16 << 20;
+  /** A snapshot is compressed in steps of this size, so that a node's clients never compete with a long burst of that work. */
+  private static final int STEP_BYTES = 256 << 10;
+  private static final String FIRST_OF_SERIES = "-00000.gz";
 
   private final BackupStorage storage;
   private final String id;
-  private final int series;
+  private final String series;
   private final boolean full;
   private final List<BackupManifest.Part> written = new ArrayList<>();
-  private ByteWriter content = new ByteWriter().u8(VERSION);
+  /** What is not compressed yet. Changes stay here until their file ends, because they decide its first byte. */
+  private final ByteWriter content = new ByteWriter().u8(VERSION);
+  /** Null: nothing of the present file is compressed. */
+  private PartGzip gzip;
+  private long fileBytes;
   private long count;
   private long lastTs;
 
   /** @param series of several that are written at the same time */
   public PartFile(BackupStorage storage, String id, int series, boolean full) {
+    this(storage, id, series(series), full);
+  }
+
+  /** @param series in a snapshot, it must begin with a whole value or with the first part of one */
+  public PartFile(BackupStorage storage, String id, String series, boolean full) {
     this.storage = storage;
     this.id = id;
     this.series = series;
     this.full = full;
   }
+
+  static String series(int number) { return String.format(Locale.ROOT, "%05d", number); }
+
+  static boolean beginsSeries(BackupManifest.Part part) { return part.name().endsWith(FIRST_OF_SERIES); }
 
   /** Returns how many bytes that were. */
   public int add(PastReader.Commit commit) throws IOException {
@@ -63,7 +75,9 @@ public final class PartFile {
       if (!full || isKey(command)) count++;
     }
     int bytes = content.length() - before;
-    if (content.length() >= BYTES_TARGET) store();
+    fileBytes += bytes;
+    if (fileBytes >= BYTES_TARGET) store();
+    else if (full && content.length() >= STEP_BYTES) compress();
     return bytes;
   }
 
@@ -75,30 +89,26 @@ public final class PartFile {
 
   /** Returns all its files. */
   public List<BackupManifest.Part> finish() throws IOException {
-    if (content.length() > 1) store();
+    if (fileBytes > 0) store();
     return written;
   }
 
-  private void store() throws IOException {
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (GZIPOutputStream gzip = new FastGzip(packed)) {
-      gzip.write(content.buffer(), 0, content.length());
-    }
-    byte[] bytes = packed.toByteArray();
-    String name = String.format(Locale.ROOT, "part-%05d-%05d.gz", series, written.size());
-    storage.put(id + "/" + name, bytes);
-    written.add(new BackupManifest.Part(name, bytes.length, count, Digest.SHA_256.hex(bytes)));
-    content = new ByteWriter().u8(VERSION);
-    count = 0;
+  private void compress() throws IOException {
+    if (gzip == null) gzip = new PartGzip();
+    gzip.add(content.buffer(), content.length());
+    content.clear();
   }
 
-  private static final class FastGzip extends GZIPOutputStream {
-    private static final int BUFFER_BYTES = 64 << 10;
-
-    FastGzip(OutputStream out) throws IOException {
-      super(out, BUFFER_BYTES);
-      def.setLevel(Deflater.BEST_SPEED);
-    }
+  private void store() throws IOException {
+    compress();
+    byte[] bytes = gzip.end();
+    gzip = null;
+    String name = "part-" + series + "-" + series(written.size()) + ".gz";
+    storage.put(id + "/" + name, bytes);
+    written.add(new BackupManifest.Part(name, bytes.length, count, Digest.SHA_256.hex(bytes)));
+    content.u8(VERSION);
+    fileBytes = 0;
+    count = 0;
   }
 
   static void read(byte[] file, PastReader.Sink each) throws IOException {

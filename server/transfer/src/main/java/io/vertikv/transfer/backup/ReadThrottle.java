@@ -5,7 +5,7 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
 
 /** Keeps several threads together below a rate. Any thread. */
-public final class ReadThrottle {
+public final class ReadThrottle implements CopyPace {
   private final double nanosPerByte;
   private long dueNanos = System.nanoTime();
 
@@ -14,8 +14,8 @@ public final class ReadThrottle {
     nanosPerByte = bytesPerSecond == 0 ? 0 : TimeUnit.SECONDS.toNanos(1) / bytesPerSecond;
   }
 
-  /** Returns when they have had their time. */
-  void pass(long bytes) throws InterruptedIOException {
+  @Override
+  public void pass(long bytes) throws InterruptedIOException {
     long waitNanos = reserve(bytes);
     if (waitNanos > 0) ClusterLink.pause(TimeUnit.NANOSECONDS.toMillis(waitNanos));
   }

@@ -1,13 +1,12 @@
 package io.vertikv.transfer.backup;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.backup.RestoreWork.RestoreStep;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.LeaseKeeper;
-import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
@@ -15,23 +14,30 @@ import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** Restores one full backup, and the changes after it, into a running cluster. Blocks; for one thread and one run. */
 public final class Restore {
   private static final String LEASE = "restore";
 
   private final BackupMoment moment;
+  private final RestoreWork work;
   private final Report report;
   private final boolean replaces;
   private final boolean keepsSettings;
+  /** The ordered key spaces that are emptied; null: not known yet. */
+  private List<OrderedKeySpace> cleared;
 
   /**
    * @param replaces      the cluster's data is removed, once it is known that the cluster would take the backup
    * @param keepsSettings the backup's settings are printed instead of applied
    */
   public Restore(BackupMoment moment, Report report, boolean replaces, boolean keepsSettings) {
+    this(moment, new LocalRestoreWork(moment, report), report, replaces, keepsSettings);
+  }
+
+  public Restore(BackupMoment moment, RestoreWork work, Report report, boolean replaces, boolean keepsSettings) {
     this.moment = moment;
+    this.work = work;
     this.report = report;
     this.replaces = replaces;
     this.keepsSettings = keepsSettings;
@@ -44,55 +50,94 @@ public final class Restore {
 
   public void run(RespLink.Opener target) throws IOException {
     RespLink.Opener cluster = CopyState.restoring(target);
-    BackupManifest last = moment.last();
     try (ClusterLink link = new ClusterLink(cluster)) {
       RestoreCheck.requireNotFollowing(link);
       RestoredKeySpaces spaces = new RestoredKeySpaces(link, report);
-      Optional<OrderedKeySpace> hidden = spaces.hiddenVersions();
-      if (hidden.isPresent() && hasVersions())
-        throw new IOException("the backup has " + hidden.get().title() + ", so the user needs permission for "
-            + hidden.get().command("SCAN") + ". Nothing was done");
-      if (!replaces && (!spaces.areEmpty() || link.hasRedisKeys()))
-        throw new IOException("the cluster has keys. Nothing was done; see --replace");
-      Optional<WriteCommand> functions = Optional.empty();
-      List<OrderedKeySpace> cleared = replaces ? spaces.toClear() : List.of();
-      if (replaces) {
-        BackupContents contents = moment.contents();
-        refuse(RestoreCheck.obstacles(cluster, link, cleared, contents, moment.full().bytes(),
-            new RestoredUsers(link, last.users()),
-            new RestoredSettings(link, last.settings(), keepsSettings)));
-        functions = contents.functions();
-      } else moment.authenticate();
+      Optional<WriteCommand> functions = work.hasDone(RestoreStep.CHECKED)
+          ? Optional.empty()
+          : check(cluster, link, spaces);
       // The lease stops expiry and eviction, on whose absence the changes rely. Its creation shows that all regions take writes.
-      try (LeaseKeeper lease = LeaseKeeper.create(cluster, LeaseKeeper.newName(LEASE, cluster.runtime()),
-          LeaseKeeper.SHORT,
-          RetentionLease.Kind.EXPIRED)) {
-        if (Timestamps.millis(lease.ts()) <= Timestamps.millis(moment.ts()) && hasVersions())
-          spaces.awaitOracle(moment.ts());
-        if (functions.isPresent()) tryFunctions(link, functions.get());
-        report.ifStopped((replaces ? "The cluster's data was deleted, and it has" : "The cluster has")
-            + " only a part of the backup, or none of it: restore again, with --replace.");
-        CopyState.refuseClients(link)
-            .ifPresent(why -> report.warn("clients can read partial data until the restore ends: " + why));
-        CopyState.beginRestore(link);
-        try {
-          if (replaces) clear(link, cleared);
-          moment.writeTo(cluster, UnaryOperator.identity());
-          lease.check();
-          report
-              .ifStopped("The data is restored, but the users and settings may not be: restore again, with --replace.");
-          CopyState.endRestore(link);
-          new RestoredUsers(link, last.users()).apply(report);
-          new RestoredSettings(link, last.settings(), keepsSettings).apply(report);
-        } catch (IOException failure) {
-          throw new IOException(
-              failure.getMessage() + ". The cluster has only a part of the data: restore again, with --replace",
-              failure);
+      LeaseKeeper lease = work.leases().hold(cluster, LeaseKeeper.newName(LEASE, cluster.runtime()), LeaseKeeper.SHORT,
+          RetentionLease.Kind.EXPIRED);
+      try {
+        if (!work.hasDone(RestoreStep.CHECKED)) {
+          if (Timestamps.millis(lease.ts()) <= Timestamps.millis(moment.ts()) && work.findVersions())
+            spaces.awaitOracle(moment.ts());
+          if (functions.isPresent()) tryFunctions(link, functions.get());
+          work.done(RestoreStep.CHECKED);
         }
+        restore(cluster, link, spaces, lease);
+      } finally {
+        work.leases().release(lease);
       }
     }
-    report.say("restored as of " + moment + ": " + moment.progress() + ", after "
-        + report.seconds() + " s");
+    report.say("restored as of " + moment + ": " + work.written() + ", after " + report.seconds() + " s");
+  }
+
+  /** Changes nothing. Returns the command that restores the functions, if those are to be tried. */
+  private Optional<WriteCommand> check(RespLink.Opener cluster, ClusterLink link, RestoredKeySpaces spaces)
+      throws IOException {
+    Optional<OrderedKeySpace> hidden = spaces.hiddenVersions();
+    if (hidden.isPresent() && work.findVersions())
+      throw new IOException("the backup has " + hidden.get().title() + ", so the user needs permission for "
+          + hidden.get().command("SCAN") + ". Nothing was done");
+    if (!replaces) {
+      if (!spaces.areEmpty() || link.hasRedisKeys())
+        throw new IOException("the cluster has keys. Nothing was done; see --replace");
+      // The reading refuses a file that was changed after its encryption.
+      if (moment.isEncrypted()) work.findVersions();
+      return Optional.empty();
+    }
+    cleared = spaces.toClear();
+    BackupContents contents = work.contents();
+    refuse(RestoreCheck.obstacles(cluster, link, cleared, contents, moment.full().bytes(), users(link), settings(link)));
+    return contents.functions();
+  }
+
+  private void restore(RespLink.Opener cluster, ClusterLink link, RestoredKeySpaces spaces, LeaseKeeper lease)
+      throws IOException {
+    report.ifStopped((replaces ? "The cluster's data was deleted, and it has" : "The cluster has")
+        + " only a part of the backup, or none of it: restore again, with --replace.");
+    if (!work.hasDone(RestoreStep.WRITTEN)) write(work.beginWrites(cluster, link), spaces);
+    try {
+      lease.check();
+      work.endWrites();
+      report.ifStopped("The data is restored, but the users and settings may not be: restore again, with --replace.");
+      CopyState.endRestore(link);
+      users(link).apply(report);
+      settings(link).apply(report);
+    } catch (IOException failure) {
+      throw unfinished(failure);
+    }
+  }
+
+  private void write(RespLink.Opener writer, RestoredKeySpaces spaces) throws IOException {
+    try (ClusterLink writing = new ClusterLink(writer)) {
+      CopyState.beginRestore(writing);
+      try {
+        if (replaces && !work.hasDone(RestoreStep.CLEARED)) {
+          clear(writing, cleared == null ? spaces.toClear() : cleared);
+          work.done(RestoreStep.CLEARED);
+        }
+        work.write(writer);
+        work.done(RestoreStep.WRITTEN);
+      } catch (IOException failure) {
+        throw unfinished(failure);
+      }
+    }
+  }
+
+  private static IOException unfinished(IOException failure) {
+    return new IOException(
+        failure.getMessage() + ". The cluster has only a part of the data: restore again, with --replace", failure);
+  }
+
+  private RestoredUsers users(ClusterLink link) throws IOException {
+    return new RestoredUsers(link, moment.last().users(), work.user(link));
+  }
+
+  private RestoredSettings settings(ClusterLink link) throws IOException {
+    return new RestoredSettings(link, moment.last().settings(), keepsSettings);
   }
 
   private void refuse(List<String> obstacles) throws IOException {
@@ -111,14 +156,6 @@ public final class Restore {
       if (refusal.isPassing()) throw refusal;
       refuse(List.of("the functions: " + refusal.getMessage()));
     }
-  }
-
-  private boolean hasVersions() throws IOException {
-    boolean[] found = {false};
-    PastReader.Sink search = commit -> found[0] |= commit.commands().stream()
-        .anyMatch(each -> KeySpaces.ofCommand(each.name()) instanceof OrderedKeySpace space && space.keepsVersions());
-    moment.readAll(search);
-    return found[0];
   }
 
   /** Deletes all Redis keys, the functions, and these key spaces. */

@@ -31,10 +31,11 @@ final class RestoredUsers {
   private final List<String> changed = new ArrayList<>();
   private final List<String> kept = new ArrayList<>();
 
-  RestoredUsers(ClusterLink link, List<String> backedUp) throws IOException {
+  /** @param restoring the name of the user who restores */
+  RestoredUsers(ClusterLink link, List<String> backedUp, String restoring) throws IOException {
     this.link = link;
     present = lines(link);
-    Set<String> staying = new HashSet<>(List.of(User.DEFAULT, ReplyParts.text(link.call("ACL", "WHOAMI"))));
+    Set<String> staying = new HashSet<>(List.of(User.DEFAULT, restoring));
     Set<String> same = Set.copyOf(present);
     Set<String> sameRules = present.stream().map(RestoredUsers::withoutKeys).collect(Collectors.toSet());
     boolean takesKeys = withKeys(link) != null;

@@ -23,6 +23,17 @@ public interface CopyRuntime {
     void join() throws InterruptedIOException;
   }
 
+  /** Lets one thread wait for news from others, such as an event loop. */
+  interface Signal {
+    /** Ends the present wait, or else the next one. Does not block. */
+    void raise();
+
+    /** Returns when the signal is raised or the time is over. @throws InterruptedIOException as {@link CopyRuntime#pause} */
+    void await(long millis) throws InterruptedIOException;
+  }
+
+  Signal newSignal();
+
   /** As {@link System#nanoTime}. */
   long nanoTime();
 

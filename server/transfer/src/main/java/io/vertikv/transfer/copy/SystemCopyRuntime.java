@@ -3,6 +3,8 @@ package io.vertikv.transfer.copy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.security.SecureRandom;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /** The operating system's clock, threads, random numbers and sockets. */
@@ -24,7 +26,24 @@ final class SystemCopyRuntime implements CopyRuntime {
     }
   }
 
+  private record SemaphoreSignal(Semaphore raised) implements Signal {
+    @Override
+    public void raise() { raised.release(); }
+
+    @Override
+    public void await(long millis) throws InterruptedIOException {
+      try {
+        if (raised.tryAcquire(millis, TimeUnit.MILLISECONDS)) raised.drainPermits();
+      } catch (InterruptedException interrupted) {
+        throw ClusterLink.interrupted();
+      }
+    }
+  }
+
   private final SecureRandom random = new SecureRandom();
+
+  @Override
+  public Signal newSignal() { return new SemaphoreSignal(new Semaphore(0)); }
 
   @Override
   public long nanoTime() { return System.nanoTime(); }

@@ -6,22 +6,55 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Tells an operator how far a long command is, and what it has left out. Any thread. */
 public final class Report {
+  /** Where the lines go. Any thread. */
+  public interface Lines {
+    void say(String line);
+
+    void warn(String line);
+
+    /** Comes every few seconds at most. */
+    void progress(long seconds, String line);
+  }
+
+  private record Printed(PrintWriter out, PrintWriter err) implements Lines {
+    @Override
+    public void say(String line) {
+      out.println(line);
+      out.flush();
+    }
+
+    @Override
+    public void warn(String line) {
+      err.println("vertikv: " + line);
+      err.flush();
+    }
+
+    @Override
+    public void progress(long seconds, String line) { say(seconds + " s: " + line); }
+  }
+
   private static final long LINE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final PrintWriter out;
-  private final PrintWriter err;
-  private final long beganNanos = System.nanoTime();
-  private volatile long toldNanos = beganNanos;
+  private final Lines lines;
+  private final LongSupplier nanoTime;
+  private final long beganNanos;
+  private volatile long toldNanos;
   private final AtomicLong losses = new AtomicLong();
   private volatile String leftBehind = "Nothing was changed.";
 
-  public Report(PrintWriter out, PrintWriter err) {
-    this.out = out;
-    this.err = err;
+  public Report(PrintWriter out, PrintWriter err) { this(new Printed(out, err), System::nanoTime, 0); }
+
+  /** @param elapsedMillis how long the work has run already */
+  public Report(Lines lines, LongSupplier nanoTime, long elapsedMillis) {
+    this.lines = lines;
+    this.nanoTime = nanoTime;
+    toldNanos = nanoTime.getAsLong();
+    beganNanos = toldNanos - TimeUnit.MILLISECONDS.toNanos(elapsedMillis);
   }
 
   /** How often {@link #lost} was called. */
@@ -29,23 +62,20 @@ public final class Report {
     return losses.get();
   }
 
-  public PrintWriter out() { return out; }
-
-  public void say(String line) {
-    out.println(line);
-    out.flush();
+  /** Counts losses that another process has named. */
+  public void countLosses(long count) {
+    losses.addAndGet(count);
   }
 
-  public void warn(String line) {
-    err.println("vertikv: " + line);
-    err.flush();
-  }
+  public void say(String line) { lines.say(line); }
+
+  public void warn(String line) { lines.warn(line); }
 
   /** Now and then it is printed. */
   public void progress(Supplier<String> line) {
-    if (System.nanoTime() - toldNanos < LINE_NANOS) return;
-    toldNanos = System.nanoTime();
-    say(seconds() + " s: " + line.get());
+    if (nanoTime.getAsLong() - toldNanos < LINE_NANOS) return;
+    toldNanos = nanoTime.getAsLong();
+    lines.progress(seconds(), line.get());
   }
 
   /**
@@ -68,7 +98,7 @@ public final class Report {
 
   /** Since the start. */
   public long seconds() {
-    return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beganNanos);
+    return TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - beganNanos);
   }
 
   /** {@code 1,000}. */

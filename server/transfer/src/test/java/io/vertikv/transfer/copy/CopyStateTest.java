@@ -26,6 +26,9 @@ class CopyStateTest {
     public void pause(long millis) {}
 
     @Override
+    public Signal newSignal() { return SYSTEM.newSignal(); }
+
+    @Override
     public Task start(String name, Runnable work) { return SYSTEM.start(name, work); }
 
     @Override

@@ -6,9 +6,9 @@ import io.vertikv.placement.timeline.FeedReport;
 import io.vertikv.placement.timeline.Timeline;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Category;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.CommandSpec.Subject;
-import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Parse;
@@ -142,7 +142,8 @@ public final class CopyCommands {
 
   public static final List<CommandSpec> TABLE = Stream
       .concat(WITH_RETENTION.stream(),
-          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND, StandbyCommands.COMMAND))
+          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND, StandbyCommands.COMMAND,
+              JobCommands.COMMAND))
       .toList();
 
   private CopyCommands() {}

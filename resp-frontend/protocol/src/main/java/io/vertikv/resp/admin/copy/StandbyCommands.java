@@ -19,6 +19,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.acl.UserTable;
 import io.vertikv.resp.cluster.ClusterMap;
+import io.vertikv.resp.job.JobRecordHead;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
@@ -111,6 +112,7 @@ public final class StandbyCommands {
   private static RespReply set(Tx tx, Args args) {
     if (args.writer() == WriteFence.CLIENTS && !changesOnlyRestoreMark(tx, args)) throw INTERNAL;
     DatabaseNumbers.confirmSettings(tx);
+    if (args.writer() != WriteFence.CLIENTS && args.writes(IncompleteCopy.OF_BACKUP)) admitRestoreJob(tx, args);
     WriteFence now = WriteFence.of(tx.region().settings());
     WriteFence next = new WriteFence(args.integer(3), Bytes.of(args.bytes(4)));
     if (now.equals(next)) return RespReply.OK;
@@ -118,6 +120,15 @@ public final class StandbyCommands {
       throw new CommandError(ErrorKind.ROLE_CHANGED.text());
     DatabaseNumbers.settleFence(tx, next);
     return RespReply.OK;
+  }
+
+  /** A coordinator that was replaced must not take the fence again, and no job may take that of a standby or hide a full sync. */
+  private static void admitRestoreJob(Tx tx, Args args) {
+    JobRecordHead.requireClaim(tx, args.writer());
+    IncompleteCopy copy = IncompleteCopy.of(tx.region().settings());
+    if (copy == IncompleteCopy.OF_BACKUP) return;
+    if (!WriteFence.admits(tx, WriteFence.CLIENTS)) throw Errors.REPLICA;
+    if (copy != null) throw Errors.loading(copy);
   }
 
   private static boolean changesOnlyRestoreMark(Tx tx, Args args) {

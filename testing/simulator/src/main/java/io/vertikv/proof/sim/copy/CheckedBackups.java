@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.copy;
 
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
@@ -18,21 +19,25 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
  * Backs up one site into one storage, beside the faults. After each backup that reports success, the storage's latest moment is
  * restored into a new node, and must be a state of the primary from the time of the backup. A backup may fail, and an increment may
- * become a full backup, only if the primary has lost commits.
+ * become a full backup, only if the primary has lost commits. Some backups and restores are jobs of their cluster.
  */
 final class CheckedBackups {
   private static final Duration KEPT = Duration.ofDays(2);
   private static final int THREADS_MAX = 3;
   private static final int BACKUPS_PER_FULL_ONE = 6;
+  private static final int BACKUPS_PER_JOB = 3;
+  private static final int RESTORES_PER_JOB = 5;
+  private static final int KILL_AFTER_MILLIS_MAX = 150;
   private static final int NO_HISTORY = -1;
 
   /** A backup that has begun, and is not yet checked. */
-  private record Begun(CopyJob job, boolean asksForFull, int history, long at, long fullOnesBefore) {}
+  private record Begun(CopyJob job, boolean asksForFull, int history, long at, AtomicLong fullOnesBefore) {}
 
   private final CopyWorld world;
   private final Histories histories;
@@ -40,6 +45,8 @@ final class CheckedBackups {
   private final Site source;
   private final RandomGenerator random;
   private final MemoryBackups storage;
+  /** Where the nodes find the storage. */
+  private final String folder;
   private final StringWriter said = new StringWriter();
   private final Report report = new Report(new PrintWriter(said), new PrintWriter(said));
   private SimProcess process;
@@ -58,17 +65,29 @@ final class CheckedBackups {
     this.source = source;
     random = world.random.of("backups of " + source.name());
     storage = new MemoryBackups(world, random);
+    folder = world.mount(_ -> storage);
   }
 
   /** Does not wait. Does nothing before the last backup is {@linkplain #check checked}. */
-  void begin() throws IOException {
+  void begin() {
     if (begun != null) return;
     boolean full = random.nextInt(BACKUPS_PER_FULL_ONE) == 0;
-    if (chain == null || full || random.nextBoolean()) startProcess();
+    boolean asJob = random.nextInt(BACKUPS_PER_JOB) == 0;
+    if (chain == null || full || asJob || random.nextBoolean()) startProcess();
     world.note(full ? "a full backup begins" : "an incremental backup begins", 0);
     said.getBuffer().setLength(0);
-    begun = new Begun(new CopyJob(process, "backup", full ? chain::full : chain::increment), full, histories.present(),
-        histories.now(), fullOnes());
+    AtomicLong fullOnesBefore = new AtomicLong();
+    SimJobs jobs = new SimJobs(world, process, source);
+    CopyJob.Body local = full ? chain::full : chain::increment;
+    begun = new Begun(new CopyJob(process, "backup", () -> {
+      // A job outlasts its killed client, and comes back with older folders.
+      jobs.awaitNone();
+      fullOnesBefore.set(fullOnes());
+      if (asJob) jobs.backUp(folder, !full, report);
+      else local.run();
+    }), full, histories.present(), histories.now(), fullOnesBefore);
+    // The next round of an archive would not know what the job has written.
+    if (asJob) chain = null;
   }
 
   private void startProcess() {
@@ -97,7 +116,7 @@ final class CheckedBackups {
     Begun backup = begun;
     begun = null;
     if (backup == null || !succeeds(backup)) return;
-    boolean isFull = fullOnes() > backup.fullOnesBefore;
+    boolean isFull = fullOnes() > backup.fullOnesBefore.get();
     SimViolation.check(backup.asksForFull || !isFull || chainHistory != histories.present(),
         "an incremental backup has become a full one, though no commit was lost: %s", said);
     if (isFull && !backup.asksForFull && chainHistory != NO_HISTORY)
@@ -126,11 +145,25 @@ final class CheckedBackups {
     }
   }
 
+  /** In a run with crashes, one node is killed at some point of the job. */
+  private void restoreByJob(SimProcess tool, Site target) throws IOException {
+    SimJobs jobs = new SimJobs(world, tool, target);
+    String id = jobs.submitRestore(folder, random.nextBoolean());
+    if (world.swarm.has(SimFeature.CRASHES)) {
+      world.pass(random.nextInt(KILL_AFTER_MILLIS_MAX));
+      target.kill(1 + random.nextInt(target.size()));
+    }
+    jobs.follow(id, report);
+    world.note("a job has restored a backup", target.size());
+  }
+
   private BankState restore() {
-    Site target = new Site(world, source.name() + "-restored-" + ++restores, true, Set.of());
+    boolean asJob = random.nextInt(RESTORES_PER_JOB) == 0;
+    Site target = new Site(world, source.name() + "-restored-" + ++restores, !asJob || source.size() == 1, Set.of());
     SimProcess tool = new SimProcess(world, random.nextLong());
     try {
-      new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, random.nextBoolean(), false)
+      if (asJob) restoreByJob(tool, target);
+      else new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, random.nextBoolean(), false)
           .run(tool.to(target).allowingOom());
     } catch (IOException failure) {
       throw new SimViolation("a backup that has reported success cannot be restored: " + failure.getMessage(), failure);

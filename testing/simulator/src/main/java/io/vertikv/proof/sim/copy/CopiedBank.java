@@ -20,6 +20,7 @@ import java.util.random.RandomGenerator;
 /** The clients of the primary, and the reading of their data at any site. All accounts begin at 0. */
 final class CopiedBank {
   private static final String ACCOUNT = "account:";
+  static final String FIRST_ACCOUNT = ACCOUNT + 0;
   private static final String RECORD = "transfer:";
   private static final int CLIENTS = 2;
   private static final int AMOUNT_MAX = 30;

@@ -6,11 +6,13 @@ import io.vertikv.proof.sim.kernel.SimThreads;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.Swarm;
+import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.copy.RedisServer;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 
 /** What the sites and processes of a run share: time, threads, the features, and the link between the data centres. */
 public final class CopyWorld {
@@ -24,6 +26,7 @@ public final class CopyWorld {
   final Swarm swarm;
   final Mutation mutation;
   private final Map<String, Site> sites = new TreeMap<>();
+  private final Map<String, LongFunction<BackupStorage>> storages = new TreeMap<>();
   private boolean linkCut;
 
   public CopyWorld(SimRandom random, SimScheduler time, SimThreads threads, SimTrace trace, Swarm swarm,
@@ -37,6 +40,15 @@ public final class CopyWorld {
   }
 
   void add(Site site) { sites.put(site.name(), site); }
+
+  /** Returns a new folder for jobs. @param seenBy gives the storage that a store finds there */
+  String mount(LongFunction<BackupStorage> seenBy) {
+    String folder = "/backups-" + storages.size();
+    storages.put(folder, seenBy);
+    return folder;
+  }
+
+  BackupStorage storage(String folder, long store) { return storages.get(folder).apply(store); }
 
   /** The node at an address of {@link Site#addresses}. */
   SiteNode node(RedisServer address) throws IOException {

@@ -64,6 +64,23 @@ final class SimProcess implements CopyRuntime {
   }
 
   @Override
+  public Signal newSignal() {
+    return new Signal() {
+      private boolean raised;
+
+      @Override
+      public void raise() { raised = true; }
+
+      @Override
+      public void await(long millis) throws InterruptedIOException {
+        if (Thread.currentThread().isInterrupted()) throw ClusterLink.interrupted();
+        SimProcess.this.await(() -> raised, trueNanos(millis));
+        raised = false;
+      }
+    };
+  }
+
+  @Override
   public RandomGenerator random() { return random; }
 
   /** From one site to the other. No node has a password. */

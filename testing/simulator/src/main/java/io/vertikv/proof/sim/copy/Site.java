@@ -69,7 +69,7 @@ final class Site {
   }
 
   private SiteNode incarnate(SimStore store, NodeCore core) {
-    SiteNode node = new SiteNode(this, store, core, new SimProcess(world, random.nextLong()), world.mutation);
+    SiteNode node = new SiteNode(this, store, core, new SimProcess(world, random.nextLong()), world);
     incarnations.put(store.id(), node);
     return node;
   }

@@ -7,21 +7,30 @@ import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.admin.AdminCommands;
 import io.vertikv.resp.admin.ServerCommands;
+import io.vertikv.resp.change.SnapshotCursor;
 import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.shared.PasswordCipher;
 import io.vertikv.server.core.NodeCore;
+import io.vertikv.server.feature.JobsFeature;
+import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.transfer.copy.CopyJob;
+import io.vertikv.transfer.job.JobBoard;
+import io.vertikv.transfer.job.JobNode;
+import io.vertikv.transfer.job.JobService;
 import io.vertikv.transfer.standby.StandbyNode;
 import io.vertikv.transfer.standby.StandbyOrders;
 import io.vertikv.transfer.standby.StandbyStatus;
 import io.vertikv.transfer.standby.StandbyWatch;
 import io.vertikv.txn.fence.IncompleteCopy;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +42,10 @@ import java.util.function.Consumer;
 final class SiteNode implements SimFront.Shell, RedisReplication {
   /** A simulated node answers no questions about placement, like one of an early release; and it opens no sockets. */
   private static final List<String> LEFT_OUT = List.of("PLACEMENT", "MIGRATE");
+
+  /** With these, a node works on two units of a job at a time. */
+  private static final int PROCESSORS = 2;
+  private static final long HEAP_BYTES = 1L << 30;
 
   /** An order of an operator. */
   @FunctionalInterface
@@ -46,10 +59,12 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
   private final SimFacts facts;
   private final StandbyWatch watch;
   private final StandbyOrders orders;
+  private final JobService jobService;
+  private final JobsFeature jobs;
   private FrontLoop loop;
 
-  SiteNode(Site site, SimStore store, NodeCore core, SimProcess process, Mutation mutation) {
-    this.mutation = mutation;
+  SiteNode(Site site, SimStore store, NodeCore core, SimProcess process, CopyWorld world) {
+    this.mutation = world.mutation;
     this.store = store;
     this.process = process;
     facts = new SimFacts(store, site.name());
@@ -59,7 +74,16 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
         });
     watch = new StandbyWatch(node, core.store()::appliedSettings);
     orders = new StandbyOrders(node);
+    jobService = new JobService(new JobNode(store.id(), process.inside(this),
+        (target, _, _) -> world.storage(target.location(), store.id()), PasswordCipher.withoutSecret(), false, PROCESSORS,
+        HEAP_BYTES));
+    jobs = new JobsFeature(jobService);
   }
+
+  @Override
+  public NodeFeature jobs() { return jobs; }
+
+  JobBoard jobBoard() { return jobService.board(); }
 
   SimStore store() { return store; }
 
@@ -88,7 +112,16 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
   public Map<String, SessionCommand> sessionCommands() {
     Map<String, SessionCommand> all = new HashMap<>(AdminCommands.all(facts));
     all.keySet().removeIf(name -> LEFT_OUT.stream().anyMatch(name::startsWith));
+    if (mutation == Mutation.JOB_SKIPS_A_RANGE) all.computeIfPresent("SNAPSHOT|SCAN-KEPT", (_, scan) -> skipping(scan));
     return all;
+  }
+
+  /** The node's own sessions find nothing in the range that has the first account. */
+  private static SessionCommand skipping(SessionCommand scan) {
+    byte[] skipped = RedisKeys.header(0, CopiedBank.FIRST_ACCOUNT.getBytes(StandardCharsets.UTF_8));
+    return (session, args) -> session.isInternal() && SnapshotCursor.parse(args.text(3)).rest().contains(skipped)
+        ? RespReply.array(RespReply.NIL, RespReply.EMPTY_ARRAY, RespReply.integer(0))
+        : scan.run(session, args);
   }
 
   @Override
@@ -100,6 +133,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
   public void start(FrontLoop started) {
     loop = started;
     process.start("start", watch::start);
+    jobs.start();
   }
 
   @Override

@@ -443,6 +443,8 @@ public enum Mutation {
     @Override
     public FrontPorts ports(FrontPorts ports) { return ports.withTimelines(Timelines.NONE); }
   },
+  /** The worker of a backup job reports a range as done, and has stored none of its keys. */
+  JOB_SKIPS_A_RANGE(SimFeature.SECOND_COPY),
   /** The first snapshot takes its timestamp before the stores keep history. */
   HISTORY_NOT_AWAITED(Focus.SNAPSHOTS) {
     @Override

@@ -30,6 +30,8 @@ import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.feature.UsersFeature;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.RegionGateway;
@@ -57,6 +59,8 @@ public final class SimFront {
     interface Factory {
       Shell of(SimStore store, NodeCore core);
     }
+
+    NodeFeature jobs();
 
     void start(FrontLoop loop);
 
@@ -92,8 +96,9 @@ public final class SimFront {
     UsersFeature users = new UsersFeature(null, node.frontRandom(), this::writeUsers, node.users(), access -> {});
     ConfigFeature config = new ConfigFeature(new ConfigCommands());
     if (cluster.shells() != null) shell = cluster.shells().of(store, core);
-    FrontEnd frontEnd = core
-        .openFrontEnd(NodeFeatures.all(shell == null ? new Administration() : shell, users, config, scripts));
+    FrontEnd frontEnd = core.openFrontEnd(shell == null
+        ? NodeFeatures.all(new Administration(), users, config, scripts, new WithoutJobs())
+        : NodeFeatures.all(shell, users, config, scripts, shell.jobs()));
     // Scripts then travel both with and without the list of their audited calls.
     if (store.id() % 2 == 1) frontEnd.access().auditTo(SimFront::checkAudited);
     frontEnd.eviction().useMemory(EVICTION_BYTES);
@@ -182,6 +187,17 @@ public final class SimFront {
     if (shell != null) shell.die();
     connections.forEach(SimConnection::breaks);
     if (tikv != null) tikv.breakConnections();
+  }
+
+  /** Jobs need threads, which only a node with a {@link Shell} has. */
+  private static final class WithoutJobs implements NodeFeature {
+    @Override
+    public Map<RequestKind, RequestDispatcher.RequestHandler> handlers() {
+      RequestDispatcher.RequestHandler unexpected = (from, _, _) -> {
+        throw new IllegalStateException("store " + from + " tells of a job, though no client can submit one");
+      };
+      return Map.of(RequestKind.JOBS, unexpected, RequestKind.JOB_WORK, unexpected);
+    }
   }
 
   /** The server commands that need few facts of a process. */

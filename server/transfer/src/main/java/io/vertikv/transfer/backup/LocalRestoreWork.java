@@ -1,0 +1,55 @@
+package io.vertikv.transfer.backup;
+
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.CopyState;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.load.Report;
+import java.io.IOException;
+import java.util.function.UnaryOperator;
+
+/** Moves a restore's data through this process. */
+record LocalRestoreWork(BackupMoment moment, Report report) implements RestoreWork {
+  @Override
+  public CopyLeases leases() { return CopyLeases.OF_PROCESS; }
+
+  @Override
+  public String user(ClusterLink link) throws IOException { return ReplyParts.text(link.call("ACL", "WHOAMI")); }
+
+  /** No other process goes on with this restore. */
+  @Override
+  public boolean hasDone(RestoreStep step) {
+    return false;
+  }
+
+  @Override
+  public void done(RestoreStep step) {}
+
+  @Override
+  public BackupContents contents() throws IOException {
+    MomentFiles files = moment.files();
+    return files.check(0, files.count(), _ -> {});
+  }
+
+  @Override
+  public boolean findVersions() throws IOException {
+    MomentFiles files = moment.files();
+    return files.findVersions(0, files.count(), _ -> {});
+  }
+
+  @Override
+  public RespLink.Opener beginWrites(RespLink.Opener cluster, ClusterLink link) throws IOException {
+    CopyState.refuseClients(link)
+        .ifPresent(why -> report.warn("clients can read partial data until the restore ends: " + why));
+    return cluster;
+  }
+
+  @Override
+  public void write(RespLink.Opener writer) throws IOException { moment.writeTo(writer, UnaryOperator.identity()); }
+
+  @Override
+  public void endWrites() {}
+
+  @Override
+  public String written() { return moment.progress(); }
+}

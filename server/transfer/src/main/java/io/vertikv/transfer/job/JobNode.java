@@ -1,0 +1,40 @@
+package io.vertikv.transfer.job;
+
+import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.copy.CopyRuntime;
+import io.vertikv.transfer.copy.RespLink;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the threads of jobs need of their node. Any thread.
+ *
+ * @param cluster opens sessions that may do everything, once the front end has started
+ * @param gateway the node holds no data, so it neither coordinates nor works
+ */
+public record JobNode(long store, RespLink.Opener cluster, JobStorages storages, PasswordCipher cipher, boolean gateway,
+    int processors, long heapBytes) {
+  /** A unit holds a file both compressed and plain, and in a restore also the buffers of its loader. */
+  private static final long HEAP_BYTES_PER_UNIT = 512L << 20;
+  private static final Logger LOG = LoggerFactory.getLogger(JobNode.class);
+
+  CopyRuntime runtime() { return cluster.runtime(); }
+
+  /** How many processors a job may keep busy. */
+  double cores(JobOrder.NodeShare share) {
+    return processors * (share.cpuPercent() / 100.0);
+  }
+
+  /** How many units of a job the node works on at a time. */
+  int lanes(JobOrder.NodeShare share) {
+    return Math.clamp(Math.min((long) Math.ceil(cores(share)), heapBytes / HEAP_BYTES_PER_UNIT), 1, share.threads());
+  }
+
+  /** Blocks. */
+  BackupStorage open(JobTarget target) throws IOException {
+    TargetSecrets secrets = TargetSecrets.of(target, cipher);
+    return secrets.withEncryption(storages.open(target, secrets, problem -> LOG.warn("a job: {}", problem)));
+  }
+}

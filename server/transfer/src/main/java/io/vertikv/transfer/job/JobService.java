@@ -1,0 +1,141 @@
+package io.vertikv.transfer.job;
+
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.job.ClusterJobs;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.transfer.copy.CopyRuntime;
+import io.vertx.core.json.JsonArray;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** A node's part in the cluster's jobs. Any thread, unless a method says otherwise; nothing here blocks. */
+public final class JobService implements ClusterJobs {
+  private static final String UNPROTECTED = "the credentials and keys of this job can be recovered from the data folders "
+      + "until a cluster-secret is required";
+
+  private final JobNode node;
+  private JobHost host;
+  private JobRecords records;
+  private JobWorker worker;
+  private JobWatch watch;
+
+  public JobService(JobNode node) { this.node = node; }
+
+  /** Once, before the node starts. */
+  public void attach(JobHost home) {
+    host = home;
+    records = new JobRecords(host, node.runtime(), () -> {
+      worker.boardChanged();
+      watch.boardChanged();
+    });
+    worker = new JobWorker(node, host.loop(), records);
+    watch = new JobWatch(node, host, records, new WorkLink(node.store(), host, worker));
+  }
+
+  /** On the home loop, once the front end has started and the cluster version supports jobs. */
+  public void start() {
+    records.shared().doubt();
+    records.look();
+    worker.start();
+    watch.start();
+  }
+
+  /** On the home loop. Another node goes on with this one's work. */
+  public void stop() {
+    records.shared().stop();
+    watch.stop();
+    worker.stop();
+  }
+
+  /** On the home loop, once a second after the start. */
+  public void tick() {
+    records.look();
+  }
+
+  /** On the home loop: there is a new connection to the store, which may have missed changes. */
+  public void connected(long store) {
+    if (board().number() > 0) records.shared().connected(store);
+  }
+
+  public Map<RequestKind, RequestDispatcher.RequestHandler> handlers() {
+    return Map.of(RequestKind.JOBS, records.shared(), RequestKind.JOB_WORK,
+        (_, payload, answer) -> worker.asked(WorkRequest.decode(payload), outcome -> {
+          answer.accept(outcome.encode());
+          host.transport().flush();
+        }));
+  }
+
+  /** The jobs as this node has last heard of them. While one is active, that is about a second ago. */
+  public JobBoard board() {
+    return records.current();
+  }
+
+  /**
+   * Puts a job on record, unless one with its id is there.
+   *
+   * @param told on the home loop; null: the job is on record. Otherwise another job is active, or the record cannot be written
+   */
+  public void submit(String id, JobOrder order, Consumer<CommandError> told) {
+    boolean isExposed = !order.target().sealed().isEmpty() && !node.cipher().protects();
+    Job job = new Job(id, order, host.loop().wallMillis(), Job.JobState.RUNNING, "", 0,
+        Job.Claim.reservedFor(node.gateway() ? Job.Claim.NOBODY : node.store()),
+        isExposed ? JobProgress.NONE.withLine(true, UNPROTECTED) : JobProgress.NONE);
+    records.change(board -> board.withSubmitted(job), told);
+  }
+
+  /** An id for a new job. */
+  public static String newId(CopyRuntime runtime) {
+    return HexFormat.of().toHexDigits(runtime.random().nextInt());
+  }
+
+  @Override
+  public void submit(JobKind kind, String target, Map<String, String> given, String user, Consumer<RespReply> done) {
+    JobOptions options = new JobOptions(given);
+    String named = options.id();
+    TargetSecrets secrets = options.secrets();
+    JobOrder order = options.order(kind, target, user);
+    String id = named.isEmpty() ? newId(node.runtime()) : named;
+    Consumer<CommandError> told = replying(done, () -> RespReply.bulk(id));
+    if (secrets.equals(TargetSecrets.NONE)) submit(id, order, told);
+    else node.cipher().prepare(() -> submit(id, order.withSealed(secrets.seal(node.cipher())), told));
+  }
+
+  @Override
+  public void list(String id, Consumer<RespReply> done) {
+    records.shared().refresh(host.loop(), replying(done, () -> {
+      List<Job> jobs = id == null ? board().jobs() : List.of(board().named(id));
+      return RespReply.bulk(new JsonArray(jobs.stream().map(Job::toJson).toList()).encode());
+    }));
+  }
+
+  @Override
+  public void control(Control control, String id, Consumer<RespReply> done) {
+    Job.JobState wanted = switch (control) {
+      case PAUSE -> Job.JobState.PAUSED;
+      case RESUME -> Job.JobState.RUNNING;
+      case CANCEL -> Job.JobState.CANCELLED;
+    };
+    records.change(board -> {
+      Job job = board.named(id);
+      if (job.isDecided() && job.state() != wanted) throw new CommandError("ERR the job has ended: " + job.state().label());
+      return board.withActive(job::equals, active -> active.in(wanted, ""));
+    }, replying(done, () -> RespReply.OK));
+  }
+
+  private static Consumer<CommandError> replying(Consumer<RespReply> done, Supplier<RespReply> success) {
+    return failure -> done.accept(failure == null ? replyOf(success) : RespReply.error(failure.text()));
+  }
+
+  private static RespReply replyOf(Supplier<RespReply> success) {
+    try {
+      return success.get();
+    } catch (CommandError refused) {
+      return RespReply.error(refused.text());
+    }
+  }
+}
