@@ -59,6 +59,10 @@ public enum RequestKind {
   FEED(58),
   /** The next commit of any region that a store leads. */
   FEED_WATCH(59),
+  /** The record of the cluster's jobs. */
+  JOBS(61),
+  /** A unit of a job's work, or how far it is. */
+  JOB_WORK(62),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

@@ -90,7 +90,7 @@ public enum Feature {
   STORE_FEEDS(25),
   /** An entry says that its sorted rows fill a gap, so replicas ingest them as a table file. RESTORE-KEYS takes commands. */
   TABLE_ENTRIES(25),
-  /** The nodes run backups and restores as jobs, which the cluster keeps in its records. */
+  /** The nodes run backups and restores as jobs, which the cluster keeps in its records. A restore job holds the write fence. */
   JOBS(25),
   /** A prewrite may carry commands of a REPLAY, which the region's leader runs. */
   PARALLEL_REPLAY(25);

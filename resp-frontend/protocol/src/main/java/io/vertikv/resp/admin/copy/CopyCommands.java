@@ -152,7 +152,8 @@ public final class CopyCommands {
 
   public static final List<CommandSpec> TABLE = Stream
       .concat(WITH_RETENTION.stream(),
-          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND, StandbyCommands.COMMAND))
+          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND, StandbyCommands.COMMAND,
+              JobCommands.COMMAND))
       .toList();
 
   private CopyCommands() {}

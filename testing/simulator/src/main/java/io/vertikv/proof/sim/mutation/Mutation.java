@@ -455,6 +455,8 @@ public enum Mutation {
   },
   /** A region of a standby commits its share of a window without the rest of the window. */
   SHARE_COMMITS_ALONE(SimFeature.SECOND_COPY, REGIONS),
+  /** The worker of a backup job reports a range as done, and has stored none of its keys. */
+  JOB_SKIPS_A_RANGE(SimFeature.SECOND_COPY),
   /** The first snapshot takes its timestamp before the stores keep history. */
   HISTORY_NOT_AWAITED(Focus.SNAPSHOTS) {
     @Override
