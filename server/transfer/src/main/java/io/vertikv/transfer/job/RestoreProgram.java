@@ -12,7 +12,7 @@ import io.vertikv.transfer.backup.RestoreWork;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.Replayer;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.util.List;
@@ -102,10 +102,10 @@ final class RestoreProgram implements JobProgram, RestoreWork {
   public void write(RespLink.Opener writer) throws IOException {
     List<UnitResult> loaded = spread(UnitTask.FileUse.LOAD, "loading the snapshot", files.snapshotCount());
     term.report().say("loaded " + UnitDispatcher.shares(loaded));
-    try (Replayer replayer = new Replayer(writer, checkpointName(), term.report()::lost)) {
+    try (Applier applier = new Applier(writer, checkpointName(), term.report()::lost)) {
       // The journal must know before the checkpoint is removed, or the next coordinator would begin again.
-      if (milestone(REPLAYED).isEmpty()) term.journal().append(new JournalEntry.Milestone(REPLAYED, replay(replayer)));
-      replayer.finish();
+      if (milestone(REPLAYED).isEmpty()) term.journal().append(new JournalEntry.Milestone(REPLAYED, replay(applier)));
+      applier.finish();
     }
   }
 
@@ -115,19 +115,19 @@ final class RestoreProgram implements JobProgram, RestoreWork {
    * The checkpoint counts the commands that are done, each of which is a transaction of its own. No client sees the data meanwhile.
    * Returns the number of all commands.
    */
-  private long replay(Replayer replayer) throws IOException {
-    long done = replayer.checkpoint().isEmpty() ? 0 : Long.parseLong(replayer.checkpoint());
+  private long replay(Applier applier) throws IOException {
+    long done = applier.checkpoint().isEmpty() ? 0 : Long.parseLong(applier.checkpoint());
     long[] read = {0};
     term.log().doing("repeating the changes");
     moment.readChanges(commit -> {
       for (WriteCommand command : commit.commands()) {
         if (++read[0] <= done) continue;
-        replayer.add(List.of(command), Long.toString(read[0]));
+        applier.add(List.of(command), Long.toString(read[0]));
         pace.pass(command.bytes());
       }
       term.report().progress(() -> "repeating the changes, up to " + BackupSet.time(commit.ts()));
     });
-    replayer.flush();
+    applier.flush();
     return read[0];
   }
 
@@ -148,8 +148,8 @@ final class RestoreProgram implements JobProgram, RestoreWork {
     if (isLoading)
       term.report().warn("clients get LOADING until you restore again, with --replace, "
           + "or accept the partial data with vertikv backup accept-restore");
-    try (Replayer replayer = new Replayer(CopyState.restoring(term.cluster()), checkpointName(), term.report()::lost)) {
-      replayer.finish();
+    try (Applier applier = new Applier(CopyState.restoring(term.cluster()), checkpointName(), term.report()::lost)) {
+      applier.finish();
     } catch (Refusal refusal) {
       if (refusal.isPassing()) throw refusal;
       term.report().warn("the checkpoint " + checkpointName() + " of REPLAY stays: " + refusal.getMessage());
