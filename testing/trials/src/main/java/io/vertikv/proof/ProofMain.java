@@ -20,6 +20,7 @@ import io.vertikv.proof.chaos.merge.MergeTrialCommand;
 import io.vertikv.proof.chaos.oracle.OracleCommand;
 import io.vertikv.proof.chaos.sick.SickCommand;
 import io.vertikv.proof.console.ConsoleCommand;
+import io.vertikv.proof.copies.CopiesCommand;
 import io.vertikv.proof.copy.BackupTestCommand;
 import io.vertikv.proof.copy.MoveTestCommand;
 import io.vertikv.proof.crash.CrashTestCommand;
@@ -91,7 +92,8 @@ public final class ProofMain {
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
         new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(),
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
-        new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand());
+        new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand(),
+        new CopiesCommand());
   }
 
   private static String alias(String trial) {

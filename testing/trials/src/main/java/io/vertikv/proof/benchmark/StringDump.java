@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * An RDB file with the short strings of Redis' DEBUG POPULATE. No peer writes it, because Redis 8 and Valkey 9 do not read each other's files.
  * Like their files it states the number of keys, which speeds up their loading.
  */
-final class StringDump {
+public final class StringDump {
   private static final int SELECT_DB = 0xFE;
   private static final int RESIZE_DB = 0xFB;
   private static final int LENGTH_32 = 0x80;
@@ -21,7 +21,7 @@ final class StringDump {
 
   private StringDump() {}
 
-  static void write(Path file, int keys) throws IOException {
+  public static void write(Path file, int keys) throws IOException {
     try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
       out.writeBytes("REDIS0011" + (char) SELECT_DB + "\0" + (char) RESIZE_DB + (char) LENGTH_32);
       out.writeInt(keys);

@@ -39,7 +39,7 @@ public final class StandbyTrialCommand extends TrialCommand {
   private String from;
 
   private final List<StoryNode> all = new ArrayList<>();
-  private final List<StoryNode> published = new CopyOnWriteArrayList<>();
+  private final List<Integer> published = new CopyOnWriteArrayList<>();
   private final TwoSiteBank bank = new TwoSiteBank(published);
   private StoryRelease release;
 
@@ -51,10 +51,10 @@ public final class StandbyTrialCommand extends TrialCommand {
       try (bank) {
         List<StoryNode> east = start("east");
         List<StoryNode> west = start("west");
-        published.addAll(east);
+        east.forEach(node -> published.add(node.ports().redis()));
         bank.open();
         follow(west, east);
-        published.addAll(west);
+        west.forEach(node -> published.add(node.ports().redis()));
         CarriedCopies copies = new CarriedCopies(release, east.getLast());
         if (from != null) {
           release = present;
@@ -141,9 +141,9 @@ public final class StandbyTrialCommand extends TrialCommand {
     for (StoryNode node : primary) node.process().kill();
     release.out().println("== the primary is killed after " + bank);
     release.run("ctl", "--admin", standby.getLast().admin(), "follow");
-    release.out().println("== the standby has " + bank.auditAt(standby.getLast()));
+    release.out().println("== the standby has " + bank.auditAt(standby.getLast().ports().redis()));
     release.run("ctl", "--admin", standby.getLast().admin(), "promote", "--yes");
-    bank.awaitProgressAt(standby.getFirst());
+    bank.awaitProgressAt(standby.getFirst().ports().redis());
   }
 
   private static StoryNode owner(List<StoryNode> standby) throws IOException, InterruptedException {
@@ -159,8 +159,8 @@ public final class StandbyTrialCommand extends TrialCommand {
   }
 
   private void reached(String step, StoryNode ofPrimary, StoryNode ofStandby) throws IOException, InterruptedException {
-    bank.awaitProgressAt(ofStandby);
-    bank.requireAllAt(ofPrimary);
+    bank.awaitProgressAt(ofStandby.ports().redis());
+    bank.requireAllAt(ofPrimary.ports().redis());
     release.out()
         .println("== " + step + ": " + bank + ", lag " + page(ofStandby, "/standby").getLong("lagMillis") + " ms");
   }

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * Moves money between accounts in all regions, at whichever node takes writes, and adds the accounts up at every node of both clusters.
  * Each transfer also counts itself. Its methods block, and throw {@link TrialFailed}.
  */
-final class TwoSiteBank implements AutoCloseable {
+public final class TwoSiteBank implements AutoCloseable {
   private static final int ACCOUNTS = 100;
   private static final long BALANCE = 1_000;
   private static final int TELLERS = 4;
@@ -34,14 +34,14 @@ final class TwoSiteBank implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   /** One moment of one cluster. */
-  record Audit(long sum, long transfers) {}
+  public record Audit(long sum, long transfers) {}
 
   @FunctionalInterface
   private interface Turn {
     void take(RespLink link) throws IOException;
   }
 
-  private final List<StoryNode> nodes;
+  private final List<Integer> ports;
   private final AtomicLong acknowledged = new AtomicLong();
   /** Sent, and not refused for certain. */
   private final AtomicLong possible = new AtomicLong();
@@ -50,17 +50,17 @@ final class TwoSiteBank implements AutoCloseable {
   private volatile RuntimeException violation;
   private volatile boolean closed;
 
-  /** @param nodes may grow meanwhile */
-  TwoSiteBank(List<StoryNode> nodes) { this.nodes = nodes; }
+  /** @param ports the nodes' Redis ports; the list may grow meanwhile */
+  public TwoSiteBank(List<Integer> ports) { this.ports = ports; }
 
-  private static RedisServer server(StoryNode node) { return MoveTrial.local(Credentials.APP, node.ports().redis()); }
+  private static RedisServer server(int port) { return MoveTrial.local(Credentials.APP, port); }
 
   private static List<String> keys(String prefix, int count) {
     return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
   }
 
-  void open() throws IOException {
-    try (ClusterLink link = new ClusterLink(server(nodes.getFirst()))) {
+  public void open() throws IOException {
+    try (ClusterLink link = new ClusterLink(server(ports.getFirst()))) {
       link.call("MSET", keys("account:", ACCOUNTS).stream().map(key -> List.<Object>of(key, BALANCE)).toList(),
           keys("teller:", TELLERS).stream().map(key -> List.<Object>of(key, 0)).toList());
     }
@@ -74,7 +74,7 @@ final class TwoSiteBank implements AutoCloseable {
   private void start(int firstNode, Turn turn) {
     Thread.ofPlatform().daemon().start(() -> {
       for (int at = firstNode; !closed; at++) {
-        try (RespLink link = server(nodes.get(at % nodes.size())).open()) {
+        try (RespLink link = server(ports.get(at % ports.size())).open()) {
           for (int i = 0; i < TURNS_PER_CONNECTION && !closed; i++) {
             turn.take(link);
             ClusterLink.pause(PAUSE_MILLIS);
@@ -119,11 +119,11 @@ final class TwoSiteBank implements AutoCloseable {
     return audit;
   }
 
-  Audit auditAt(StoryNode node) throws IOException {
+  public Audit auditAt(int port) throws IOException {
     if (violation != null) throw violation;
-    try (ClusterLink patient = new ClusterLink(server(node))) {
+    try (ClusterLink patient = new ClusterLink(server(port))) {
       return patient.patiently(() -> {
-        try (RespLink link = server(node).open()) {
+        try (RespLink link = server(port).open()) {
           return audit(link);
         }
       });
@@ -131,19 +131,21 @@ final class TwoSiteBank implements AutoCloseable {
   }
 
   /** Waits for more transfers, and until the node has as many. */
-  void awaitProgressAt(StoryNode node) throws IOException, InterruptedException {
+  public void awaitProgressAt(int port) throws IOException, InterruptedException {
     long goal = acknowledged.get() + PROGRESS;
-    if (!Poll.until(PATIENCE, 10 * PAUSE_MILLIS, () -> auditAt(node).transfers >= goal))
-      throw new TrialFailed("transfers do not reach " + node + "; the last error: " + lastError);
+    if (!Poll.until(PATIENCE, 10 * PAUSE_MILLIS, () -> auditAt(port).transfers >= goal))
+      throw new TrialFailed("transfers do not reach port " + port + "; the last error: " + lastError);
   }
 
-  /** @param primary must have every transfer that was acknowledged */
-  void requireAllAt(StoryNode primary) throws IOException {
+  /** @param primary the port of a node that must have every transfer that was acknowledged */
+  public void requireAllAt(int primary) throws IOException {
     long least = acknowledged.get();
     Audit audit = auditAt(primary);
     if (audit.transfers < least)
-      throw new TrialFailed(primary + " has " + audit + ", but " + least + " were acknowledged");
+      throw new TrialFailed("port " + primary + " has " + audit + ", but " + least + " were acknowledged");
   }
+
+  public long acknowledged() { return acknowledged.get(); }
 
   @Override
   public String toString() { return acknowledged + " transfers acknowledged, " + audits + " exact sums read"; }

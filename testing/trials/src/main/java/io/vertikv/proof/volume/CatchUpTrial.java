@@ -36,9 +36,6 @@ final class CatchUpTrial {
   private static final int LOOKS_PER_LINE = 12;
   private static final int WARM_UP_MILLIS = 2_000;
   private static final int BASELINE_MILLIS = 10_000;
-  private static final int IDLE_MILLIS = 2_000;
-  /** An idle node still exchanges heartbeats, and writes its reports. */
-  private static final long IDLE_BYTES = MIB;
   private static final Duration PATIENCE = Duration.ofHours(1);
   private static final String RECEIVED = "vertikv_wire_bytes_received_total";
 
@@ -170,29 +167,9 @@ final class CatchUpTrial {
     }
   }
 
-  /** Flushes, splits and compactions after a load would make a baseline slow, and so any ratio to it good. */
-  private void settle() throws IOException, InterruptedException {
-    long beganNanos = System.nanoTime();
-    long before;
-    do {
-      before = fileBytes();
-      if (System.nanoTime() - beganNanos > PATIENCE.toNanos()) throw new TrialFailed("the nodes do not become idle");
-      Thread.sleep(IDLE_MILLIS);
-    } while (fileBytes() - before > IDLE_BYTES);
-  }
-
-  private long fileBytes() throws IOException {
-    long bytes = 0;
-    for (ChaosNode node : cluster.nodes()) {
-      if (!node.isUp()) continue;
-      FileTraffic traffic = FileTraffic.of(node.pid());
-      bytes += traffic.readBytes() + traffic.writtenBytes();
-    }
-    return bytes;
-  }
-
   private SteadySets steadySets() throws IOException, InterruptedException {
-    settle();
+    // Flushes, splits and compactions after a load would make a baseline slow, and so any ratio to it good.
+    IdleDisks.await(cluster.nodes());
     return SteadySets.start(List.of(cluster.node(0).redisPort(), cluster.node(1).redisPort()), cluster.login());
   }
 

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** What a node has read from files and written to them, whether or not the page cache has served it. */
-record FileTraffic(long readBytes, long reads, long writtenBytes) {
+public record FileTraffic(long readBytes, long reads, long writtenBytes) {
   /**
    * Linux counts sockets and files together. Only the event loops use sockets, so their part is subtracted. That part includes what they
    * write of the Raft log, which is nothing with {@code sync = always}.
@@ -24,7 +24,8 @@ record FileTraffic(long readBytes, long reads, long writtenBytes) {
     return traffic;
   }
 
-  private static FileTraffic read(Path file) throws IOException {
+  /** The counters in the file {@code io} of a process or a thread, which include its sockets. */
+  public static FileTraffic read(Path file) throws IOException {
     Map<String, Long> counters = new HashMap<>();
     for (String line : Files.readAllLines(file)) {
       int colon = line.indexOf(':');
@@ -33,7 +34,7 @@ record FileTraffic(long readBytes, long reads, long writtenBytes) {
     return new FileTraffic(counters.get("rchar"), counters.get("syscr"), counters.get("wchar"));
   }
 
-  FileTraffic minus(FileTraffic other) {
+  public FileTraffic minus(FileTraffic other) {
     return new FileTraffic(readBytes - other.readBytes, reads - other.reads, writtenBytes - other.writtenBytes);
   }
 }

@@ -12,23 +12,30 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongUnaryOperator;
 
 /** Connections that share one job, each on its own thread and with one batch under way. A batch with an error is sent again. */
-final class KeyClients implements AutoCloseable {
+public final class KeyClients implements AutoCloseable {
   private static final Duration REFUSED_MAX = Duration.ofMinutes(2);
   private static final int RETRY_MILLIS = 50;
 
   /** @param indexes gives the key for each position below {@code count} */
-  record KeyJob(KeyPipeline.Verb verb, SeededKeys keys, long count, LongUnaryOperator indexes) {
+  public record KeyJob(KeyPipeline.Verb verb, SeededKeys keys, long count, LongUnaryOperator indexes) {
     /** For the keys from one index up to, but not including, another. */
-    static KeyJob range(KeyPipeline.Verb verb, SeededKeys keys, long from, long to) {
+    public static KeyJob range(KeyPipeline.Verb verb, SeededKeys keys, long from, long to) {
       return new KeyJob(verb, keys, to - from, position -> from + position);
     }
   }
 
-  /** @param batch the commands that a connection sends before it reads their replies */
-  record Pipelining(int connections, int batch) {}
+  /**
+   * @param batch        the commands that a connection sends before it reads their replies
+   * @param perSecondMax commands of all connections together
+   */
+  public record Pipelining(int connections, int batch, double perSecondMax) {
+    public Pipelining(int connections, int batch) { this(connections, batch, Double.POSITIVE_INFINITY); }
+  }
 
   private final KeyJob job;
   private final int batch;
+  private final double perSecondMax;
+  private final long startedNanos = System.nanoTime();
   private final CountDownLatch running;
   private final AtomicLong taken = new AtomicLong();
   private final AtomicLong answered = new AtomicLong();
@@ -41,10 +48,11 @@ final class KeyClients implements AutoCloseable {
   private KeyClients(KeyJob job, Pipelining pipelining) {
     this.job = job;
     batch = pipelining.batch();
+    perSecondMax = pipelining.perSecondMax();
     running = new CountDownLatch(pipelining.connections());
   }
 
-  static KeyClients start(int port, Credentials login, KeyJob job, Pipelining pipelining) {
+  public static KeyClients start(int port, Credentials login, KeyJob job, Pipelining pipelining) {
     KeyClients clients = new KeyClients(job, pipelining);
     for (int i = 0; i < pipelining.connections(); i++)
       Thread.ofPlatform().daemon().name("volume client " + i).start(() -> clients.work(port, login));
@@ -64,6 +72,7 @@ final class KeyClients implements AutoCloseable {
   }
 
   private void send(KeyPipeline pipeline, long first, int count) throws IOException, InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(startedNanos + (long) (first * 1e9 / perSecondMax) - System.nanoTime());
     long beganNanos = System.nanoTime();
     while (true) {
       Optional<String> refusal = pipeline.exchange(job.indexes(), first, count);
@@ -86,12 +95,12 @@ final class KeyClients implements AutoCloseable {
   }
 
   /** Sends no further batch, and waits for the replies to those under way. */
-  void finish() throws InterruptedException {
+  public void finish() throws InterruptedException {
     stopped = true;
     if (!endsWithin(KeyPipeline.TIMEOUT_MILLIS)) throw new TrialFailed("the node does not answer " + job.verb());
   }
 
-  long answered() { return answered.get(); }
+  public long answered() { return answered.get(); }
 
   /** The longest time that a batch has taken since the previous call. */
   long takeLongestWaitNanos() {

@@ -17,8 +17,8 @@ import java.util.function.LongUnaryOperator;
  * A connection that sends batches of one command for {@link SeededKeys}, and checks each reply. It allocates nothing for a command, because
  * it shares the processors with the node that it measures.
  */
-final class KeyPipeline implements AutoCloseable {
-  enum Verb {
+public final class KeyPipeline implements AutoCloseable {
+  public enum Verb {
     SET, GET, DEL
   }
 

@@ -11,19 +11,19 @@ import java.nio.ByteOrder;
  * @param prefix of each name; {@link #DIGITS} hexadecimal digits follow it
  * @param mixed two of three keys have a large value. False: all values are small
  */
-record SeededKeys(long seed, long valueSeed, String prefix, boolean mixed) {
-  static final int DIGITS = 12;
-  static final int LARGE_BYTES = 1_000;
+public record SeededKeys(long seed, long valueSeed, String prefix, boolean mixed) {
+  public static final int DIGITS = 12;
+  public static final int LARGE_BYTES = 1_000;
   static final int SMALL_BYTES = 16;
   /** This many keys in a row have two large values and a small one. */
   private static final int GROUP = 3;
   private static final long ODD_STEP = 0x9e3779b97f4a7c15L;
   private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  SeededKeys(long seed, String prefix, boolean mixed) { this(seed, seed, prefix, mixed); }
+  public SeededKeys(long seed, String prefix, boolean mixed) { this(seed, seed, prefix, mixed); }
 
   /** The keys of the load, which are spread over all slots. */
-  static SeededKeys spread(long seed) {
+  public static SeededKeys spread(long seed) {
     return new SeededKeys(seed, "k:", true);
   }
 
@@ -42,12 +42,12 @@ record SeededKeys(long seed, long valueSeed, String prefix, boolean mixed) {
   int nameBytes() { return prefix.length() + DIGITS; }
 
   /** The number of keys whose names and values have about this size. */
-  long countFor(long bytes) {
+  public long countFor(long bytes) {
     return GROUP * Math.max(1, bytes / bytesOf(GROUP));
   }
 
   /** The size of the names and values of the first keys. */
-  long bytesOf(long count) {
+  public long bytesOf(long count) {
     long small = mixed ? count / GROUP : count;
     return count * nameBytes() + small * SMALL_BYTES + (count - small) * LARGE_BYTES;
   }
@@ -58,7 +58,7 @@ record SeededKeys(long seed, long valueSeed, String prefix, boolean mixed) {
   }
 
   /** Writes the digits of a name, and returns the offset after them. An odd factor gives different indexes different digits. */
-  int putDigits(long index, byte[] to, int offset) {
+  public int putDigits(long index, byte[] to, int offset) {
     long number = index * ODD_STEP + seed;
     for (int i = DIGITS - 1; i >= 0; i--, number >>>= 4)
       to[offset + i] = (byte) Character.forDigit((int) (number & 15), 16);
@@ -66,7 +66,7 @@ record SeededKeys(long seed, long valueSeed, String prefix, boolean mixed) {
   }
 
   /** Writes a value that cannot be compressed, and returns the offset after it. */
-  int putValue(long index, byte[] to, int offset) {
+  public int putValue(long index, byte[] to, int offset) {
     int end = offset + (isLarge(index) ? LARGE_BYTES : SMALL_BYTES);
     long state = scramble(scramble(valueSeed) + index);
     for (int at = offset; at < end; at += Long.BYTES) {

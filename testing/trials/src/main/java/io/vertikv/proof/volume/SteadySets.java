@@ -17,8 +17,8 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 
 /** Sets small keys at a fixed rate. A SET's time counts from when it was due, so a pause counts for each SET that it has delayed. */
-final class SteadySets implements AutoCloseable {
-  static final int PER_SECOND = 100;
+public final class SteadySets implements AutoCloseable {
+  public static final int PER_SECOND = 100;
   /** A connection falls behind for good if its SETs take longer than its period. */
   private static final int CONNECTIONS = 32;
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(CONNECTIONS) / PER_SECOND;
@@ -35,7 +35,7 @@ final class SteadySets implements AutoCloseable {
 
   private SteadySets() {}
 
-  static SteadySets start(List<Integer> ports, Credentials login) {
+  public static SteadySets start(List<Integer> ports, Credentials login) {
     SteadySets sets = new SteadySets();
     for (int i = 0; i < CONNECTIONS; i++) {
       int connection = i;
@@ -73,13 +73,13 @@ final class SteadySets implements AutoCloseable {
   }
 
   /** Forgets the SETs so far. */
-  synchronized void restart() {
+  public synchronized void restart() {
     tookNanos.clear();
     longestNanos.clear();
   }
 
   /** Of the SETs since the last call or {@link #restart}. */
-  synchronized double takeP99Millis() {
+  public synchronized double takeP99Millis() {
     if (failure.get() instanceof Exception failed) throw new TrialFailed("a steady client has failed", failed);
     if (tookNanos.isEmpty()) throw new TrialFailed("no SET was answered");
     tookNanos.sort(null);

@@ -2,8 +2,10 @@ package io.vertikv.proof.chaos.cluster;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** A small file system in memory for the data of one node, which can be filled up. Needs the right to mount. */
@@ -40,6 +42,14 @@ public final class SmallDisk implements AutoCloseable {
       for (int i = 0; i <= MEBIBYTES; i++) out.write(piece);
     } catch (IOException full) {
       if (!Files.exists(folder.resolve(BALLAST))) throw full;
+    }
+  }
+
+  /** Only so many bytes are left. */
+  public void fillExcept(long freeBytes) throws IOException {
+    fill();
+    try (FileChannel ballast = FileChannel.open(folder.resolve(BALLAST), StandardOpenOption.WRITE)) {
+      ballast.truncate(Math.max(0, ballast.size() - freeBytes));
     }
   }
 

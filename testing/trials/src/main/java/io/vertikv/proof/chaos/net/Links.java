@@ -24,6 +24,7 @@ public final class Links {
   private final int[][] latencyMillis;
   private final Map<Long, Integer> nodeOfStore = new HashMap<>();
   private int usualDelayMillis;
+  private volatile int strangerLatencyMillis;
   private boolean closed;
 
   public Links(int nodes) {
@@ -57,8 +58,11 @@ public final class Links {
     });
   }
 
+  /** The same for connections that no store has dialed, such as those through a proxy in front of a Redis port. */
+  public void strangerLatency(int oneWayMillis) { strangerLatencyMillis = oneWayMillis; }
+
   int latencyMillis(int from, int to) {
-    return from == STRANGER || to == STRANGER ? 0 : locked(() -> latencyMillis[from][to]);
+    return from == STRANGER || to == STRANGER ? strangerLatencyMillis : locked(() -> latencyMillis[from][to]);
   }
 
   /** The delay of all links between nodes while they have no fault. */

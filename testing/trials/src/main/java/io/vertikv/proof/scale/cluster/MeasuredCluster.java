@@ -1,11 +1,8 @@
 package io.vertikv.proof.scale.cluster;
 
-import io.vertikv.placement.cluster.PlacementSetting;
-import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.chaos.cluster.EvenRegions;
 import io.vertikv.proof.chaos.load.RespSession;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.RespWire;
@@ -31,7 +28,6 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -50,15 +46,6 @@ final class MeasuredCluster {
   private static final int QUIET_SECONDS_MIN = 5;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int POLL_MILLIS = 100;
-  private static final int MOVES_PER_MINUTE = 6_000;
-  /** So many regions can be spread over three nodes to within a few percent. */
-  private static final int FIRST_REGIONS_MIN = 40;
-  private static final int PIECES_MAX = OperatorGoal.SplitRegion.PIECES_MAX;
-  private static final int OPERATORS_IN_SET_UP = 256;
-  /** More new regions at once would keep a small machine from finishing their elections. */
-  private static final int SPLITS_IN_SET_UP = 48;
-  private static final List<PlacementSetting> OPERATOR_LIMITS = List.of(PlacementSetting.LEADER_OPERATORS_MAX,
-      PlacementSetting.SPLIT_OPERATORS_MAX, PlacementSetting.OPERATORS_PER_TICK_MAX);
 
   /** A plain client sends all keys to its own node. A cluster client follows the slot map that its node gives it. */
   enum ClientKind {
@@ -86,14 +73,14 @@ final class MeasuredCluster {
   private final Setup setup;
   private final ScalePlan plan;
   private final ChaosCluster processes;
-  private final EvenRegions layout;
+  private final RegionSetUp layout;
   private final WrittenKeys written;
 
   private MeasuredCluster(Setup setup, ChaosCluster processes) {
     this.setup = setup;
     this.processes = processes;
     plan = setup.plan;
-    layout = new EvenRegions(processes, setup.regions);
+    layout = new RegionSetUp(processes, FOUNDERS, setup.regions);
     written = new WrittenKeys(plan.keys());
   }
 
@@ -106,70 +93,16 @@ final class MeasuredCluster {
   private void prepare() throws IOException, InterruptedException {
     long beganNanos = System.nanoTime();
     processes.startFounders();
-    pauseSchedulers("split", "merge");
-    try (AdminPort admin = processes.node(0).admin()) {
-      admin
-          .change("config?store-adds-per-minute=" + MOVES_PER_MINUTE + "&store-removes-per-minute=" + MOVES_PER_MINUTE);
-    }
-    splitInTwoSteps();
-    processes.startSpares();
-    awaitBalance();
-    long known = layout.known();
-    if (known != setup.regions) throw new TrialFailed("placement knows " + known + " regions, not " + setup.regions);
-    say("%,d regions are spread over %d nodes, %.0f s after the start", known, setup.nodes,
+    layout.establish();
+    say("%,d regions are spread over %d nodes, %.0f s after the start", setup.regions, setup.nodes,
         (System.nanoTime() - beganNanos) / 1e9);
     // The keys come last, because a region that remembers many requests waits for seconds between two splits.
     forAllKeys("written", processes.node(0), (client, keys) -> client.set(processes.node(0).redisPort(), keys));
   }
 
-  /**
-   * A new region is led where its parent is, so a few regions are spread first, and thousands of leaders need not move. Their number is
-   * such that each later split makes as many pieces as it may.
-   */
-  private void splitInTwoSteps() throws IOException, InterruptedException {
-    int few = setup.regions;
-    while (few % PIECES_MAX == 0 && few / PIECES_MAX >= FIRST_REGIONS_MIN) few /= PIECES_MAX;
-    limitOperators(MeasuredCluster::inSetUp);
-    if (few == setup.regions || setup.nodes > FOUNDERS) {
-      layout.split();
-      return;
-    }
-    EvenRegions first = new EvenRegions(processes, few);
-    first.split();
-    first.awaitSpread();
-    // The stores split at different paces, which the scheduler would take for an imbalance.
-    pauseSchedulers("balance-leaders");
-    awaitNoOperators();
-    layout.split();
-    try (AdminPort admin = processes.node(0).admin()) {
-      admin.change("schedulers/resume?name=balance-leaders");
-    }
-  }
+  void pauseSchedulers(String... names) throws IOException, InterruptedException { layout.pauseSchedulers(names); }
 
-  private static long inSetUp(PlacementSetting limit) {
-    return limit == PlacementSetting.SPLIT_OPERATORS_MAX ? SPLITS_IN_SET_UP : OPERATORS_IN_SET_UP;
-  }
-
-  private void limitOperators(ToLongFunction<PlacementSetting> limit) throws IOException, InterruptedException {
-    try (AdminPort admin = processes.node(0).admin()) {
-      admin.change(OPERATOR_LIMITS.stream().map(setting -> setting.label() + "=" + limit.applyAsLong(setting))
-          .collect(Collectors.joining("&", "config?", "")));
-    }
-  }
-
-  void pauseSchedulers(String... names) throws IOException, InterruptedException {
-    try (AdminPort admin = processes.node(0).admin()) {
-      for (String name : names) admin.change("schedulers/pause?name=" + name);
-    }
-  }
-
-  /** Placement has its default limits again afterwards, so that the measurements see what users do. */
-  void awaitBalance() throws IOException, InterruptedException {
-    limitOperators(MeasuredCluster::inSetUp);
-    layout.awaitSpread();
-    awaitNoOperators();
-    limitOperators(PlacementSetting::standard);
-  }
+  void awaitBalance() throws IOException, InterruptedException { layout.awaitBalance(); }
 
   void awaitNoOperators() throws InterruptedException { layout.awaitNoOperators(); }
 

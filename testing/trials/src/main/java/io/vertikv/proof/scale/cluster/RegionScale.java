@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The steps of {@code trial scale regions} at one size. */
-final class RegionScale {
+public final class RegionScale {
   static final int NODES = 3;
   static final List<ScaleCost> COSTS = List.of(ScaleCost.GET, ScaleCost.MGET, ScaleCost.SET, ScaleCost.MESSAGES,
       ScaleCost.INFO, ScaleCost.DBSIZE, ScaleCost.IDLE, ScaleCost.GAP, ScaleCost.READY, ScaleCost.GET_RATE,
@@ -121,7 +121,7 @@ final class RegionScale {
   }
 
   /** The sum of Raft messages and requests to other stores. A missing counter fails the trial, so that it cannot pass for 0. */
-  static double messagesSent(String metrics) {
+  public static double messagesSent(String metrics) {
     double sum = 0;
     for (String name : MESSAGE_COUNTERS) {
       String line = metrics.lines().filter(each -> each.startsWith(name + " ")).findFirst()

@@ -1,0 +1,117 @@
+package io.vertikv.proof.copies;
+
+import io.vertikv.proof.run.Poll;
+import io.vertikv.proof.run.TrialFailed;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A bank in two SQL tables. Each transfer changes two balances and adds a row to the ledger, so the ledger explains every balance. */
+final class TableBank implements AutoCloseable {
+  private static final int ACCOUNTS = 50;
+  private static final int BALANCE = 1_000;
+  private static final int PAUSE_MILLIS = 20;
+  private static final int TIMEOUT_SECONDS = 60;
+
+  private final CopiedCluster cluster;
+  private final AtomicLong acknowledged = new AtomicLong();
+  private volatile String lastError = "none";
+  private volatile boolean closed;
+
+  TableBank(CopiedCluster cluster) { this.cluster = cluster; }
+
+  /** Creates the tables, and starts the transfers. */
+  void open() {
+    try (Connection connection = connect(cluster, 0); Statement sql = connection.createStatement()) {
+      sql.execute("CREATE TABLE accounts (id integer PRIMARY KEY, balance integer NOT NULL)");
+      sql.execute("CREATE TABLE ledger (id serial PRIMARY KEY, payer integer, payee integer, amount integer)");
+      sql.execute("CREATE INDEX ON ledger (payer)");
+      sql.execute(IntStream.range(0, ACCOUNTS).mapToObj(id -> "(" + id + ", " + BALANCE + ")")
+          .collect(Collectors.joining(", ", "INSERT INTO accounts VALUES ", "")));
+    } catch (SQLException failed) {
+      throw new TrialFailed("the bank's tables cannot be created", failed);
+    }
+    Thread.ofPlatform().daemon().name("SQL teller").start(this::work);
+  }
+
+  private static Connection connect(CopiedCluster cluster, int node) throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:" + cluster.sqlPorts().get(node) + "/vertikv?socketTimeout=" + TIMEOUT_SECONDS,
+        cluster.login().user(), cluster.login().password());
+  }
+
+  private void work() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int node = 0; !closed; node = (node + 1) % CopiedCluster.NODES) {
+      try (Connection connection = connect(cluster, node)) {
+        while (!closed) {
+          transfer(connection, random);
+          acknowledged.incrementAndGet();
+          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+        }
+      } catch (SQLException failed) {
+        // Nodes are killed meanwhile, so the teller goes on at the next one.
+        lastError = failed.toString();
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+      }
+    }
+  }
+
+  private static void transfer(Connection connection, SplittableRandom random) throws SQLException {
+    int payer = random.nextInt(ACCOUNTS);
+    int payee = random.nextInt(ACCOUNTS);
+    int amount = random.nextInt(1, BALANCE);
+    connection.setAutoCommit(false);
+    try (Statement sql = connection.createStatement()) {
+      sql.execute("UPDATE accounts SET balance = balance - " + amount + " WHERE id = " + payer);
+      sql.execute("UPDATE accounts SET balance = balance + " + amount + " WHERE id = " + payee);
+      sql.execute("INSERT INTO ledger (payer, payee, amount) VALUES (" + payer + ", " + payee + ", " + amount + ")");
+    }
+    connection.commit();
+  }
+
+  /** Blocks until there are so many transfers, and returns their number. */
+  long awaitTransfers(int count) throws InterruptedException {
+    if (!Poll.until(Duration.ofSeconds(TIMEOUT_SECONDS), PAUSE_MILLIS, () -> acknowledged.get() >= count))
+      throw new TrialFailed("the SQL bank makes no progress; the last error: " + lastError);
+    return acknowledged.get();
+  }
+
+  /** Checks a cluster without a teller, and returns its number of transfers. A further one shows that the sequence has come back. */
+  static long audit(CopiedCluster cluster) {
+    try (Connection connection = connect(cluster, 0); Statement sql = connection.createStatement()) {
+      Map<Integer, Integer> explained = new TreeMap<>();
+      for (int id = 0; id < ACCOUNTS; id++) explained.put(id, BALANCE);
+      long transfers = 0;
+      try (ResultSet rows = sql.executeQuery("SELECT payer, payee, amount FROM ledger WHERE payer >= 0")) {
+        for (; rows.next(); transfers++) {
+          explained.merge(rows.getInt(1), -rows.getInt(3), Integer::sum);
+          explained.merge(rows.getInt(2), rows.getInt(3), Integer::sum);
+        }
+      }
+      Map<Integer, Integer> balances = new TreeMap<>();
+      try (ResultSet rows = sql.executeQuery("SELECT id, balance FROM accounts")) {
+        while (rows.next()) balances.put(rows.getInt(1), rows.getInt(2));
+      }
+      if (!balances.equals(explained)) throw new TrialFailed("the balances are " + balances + " instead of " + explained);
+      transfer(connection, new SplittableRandom(1));
+      return transfers;
+    } catch (SQLException failed) {
+      throw new TrialFailed("the SQL bank cannot be used", failed);
+    }
+  }
+
+  @Override
+  public void close() { closed = true; }
+}
