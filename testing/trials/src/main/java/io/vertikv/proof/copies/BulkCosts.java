@@ -1,17 +1,20 @@
 package io.vertikv.proof.copies;
 
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.volume.FileTraffic;
 import io.vertikv.proof.volume.SteadySets;
-import io.vertikv.server.shell.ExitCode;
 import io.vertikv.store.version.Feature;
 import io.vertikv.tools.folder.Folders;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,9 +22,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** The part {@code bulk}: an import, a backup at the default rate, and a restore into a new cluster. */
+/** The part {@code bulk}: an import, a backup at full speed and one at the default rate, and a restore into a new cluster. */
 final class BulkCosts {
   private static final int WARM_UP_SECONDS_MAX = 10;
+  private static final int JOB_LOOK_MILLIS = 500;
+  private static final Duration CANCEL_PATIENCE = Duration.ofMinutes(3);
   /** If the jobs' threads have moved a smaller share of the backup, the trial has looked at the wrong threads. */
   private static final double SEEN_SHARE_MIN = 0.9;
 
@@ -52,6 +57,7 @@ final class BulkCosts {
     Path storage = fixtures.newFolder("backup");
     FileTraffic startUp = source.tool("backup", "jobs", "list").traffic();
     backUp(source, storage, startUp);
+    timeSetsDuringBackup(source);
     source.discard();
 
     CopiedCluster target = fixtures.start("restored", plan.regions());
@@ -111,27 +117,47 @@ final class BulkCosts {
   }
 
   private void backUp(CopiedCluster source, Path storage, FileTraffic startUp) throws IOException, InterruptedException {
+    List<JobTraffic> traffic = watch(source);
+    ToolProcess.Ended client = source.tool("backup", "create", storage, "--on-nodes", "--cpu-percent", 100);
+    report.say("%s", client.lastLine());
+    report.judge(CopyFigure.BACKUP_CLIENT, clientPercent(client, startUp, storage));
+    report.judge(CopyFigure.BACKUP_NODE, busiestPercent(traffic, FileTraffic::writtenBytes, storage));
+  }
+
+  /** The default rate is a small share of the processors, so this backup is cancelled once enough SETs are timed. */
+  private void timeSetsDuringBackup(CopiedCluster source) throws IOException, InterruptedException {
+    Path storage = fixtures.newFolder("slow-backup");
     try (SteadySets sets = SteadySets.start(source.redisPorts(), source.login())) {
       TimeUnit.SECONDS.sleep(Math.min(WARM_UP_SECONDS_MAX, plan.seconds()));
       double beforeMillis = p99Millis(sets);
-      List<JobTraffic> traffic = watch(source);
-      ToolProcess.Ended client;
-      try (ToolProcess command = source.startTool(source.anyNode(), "backup", "create", storage, "--on-nodes")) {
-        // The start of the command's Java would delay the SETs, but in production it runs on another machine.
-        command.awaitJobId();
-        sets.restart();
-        client = command.await(ExitCode.OK);
-      }
+      String id = ReplyParts.text(source.call("JOB", "BACKUP", storage.toString()));
+      sets.restart();
+      long beganNanos = System.nanoTime();
+      Poll.until(Duration.ofSeconds(2L * plan.seconds()), JOB_LOOK_MILLIS, () -> !source.job(id).getBoolean("active"));
       double duringMillis = sets.takeP99Millis();
-      report.say("%s", client.lastLine());
-      report.judge(CopyFigure.BACKUP_CLIENT, clientPercent(client, startUp, storage));
-      report.judge(CopyFigure.BACKUP_NODE, busiestPercent(traffic, FileTraffic::writtenBytes, storage));
+      JsonObject job = source.job(id);
+      if (!job.getString("cause").isEmpty()) throw new TrialFailed("the backup has failed: " + job);
+      report.say("at the default rate, the backup has moved %,d bytes in %.0f s",
+          job.getBoolean("active") ? job.getLong("bytes") : sizeOf(storage), CopiesReport.secondsSince(beganNanos));
+      cancel(source, id);
       double afterMillis = p99Millis(sets);
       report.say("p99 of %d SETs a second: %.1f ms before the backup, %.1f ms during it, %.1f ms after it",
           SteadySets.PER_SECOND, beforeMillis, duringMillis, afterMillis);
       // New nodes still compile their code before the backup, which would make the ratio look too good.
       report.judge(CopyFigure.BACKUP_P99, duringMillis / Math.min(beforeMillis, afterMillis));
     }
+    Folders.delete(storage);
+  }
+
+  private static void cancel(CopiedCluster cluster, String id) throws IOException, InterruptedException {
+    try {
+      cluster.call("JOB", "CANCEL", id);
+    } catch (Refusal refusal) {
+      // A small backup may have finished.
+      if (!cluster.job(id).getString("state").equals("succeeded")) throw refusal;
+    }
+    if (!Poll.until(CANCEL_PATIENCE, JOB_LOOK_MILLIS, () -> !cluster.job(id).getBoolean("active")))
+      throw new TrialFailed("the cancelled backup does not end: " + cluster.job(id));
   }
 
   private double p99Millis(SteadySets sets) throws InterruptedException {

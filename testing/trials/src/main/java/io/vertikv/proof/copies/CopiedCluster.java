@@ -18,6 +18,8 @@ import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,6 +80,10 @@ final class CopiedCluster implements AutoCloseable {
   }
 
   long keyCount() throws IOException { return ReplyParts.integer(call("DBSIZE")); }
+
+  JsonObject job(String id) throws IOException {
+    return new JsonArray(ReplyParts.text(call("JOB", "LIST", id))).getJsonObject(0);
+  }
 
   Set<String> leases() throws IOException {
     try (ClusterLink link = link()) {

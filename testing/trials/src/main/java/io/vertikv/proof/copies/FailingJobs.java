@@ -3,8 +3,6 @@ package io.vertikv.proof.copies;
 import io.vertikv.proof.chaos.cluster.SmallDisk;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.server.shell.ExitCode;
-import io.vertikv.transfer.copy.ReplyParts;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +100,7 @@ final class FailingJobs {
     try (ToolProcess client = cluster.startTool(cluster.anyNode(), command)) {
       String id = client.awaitJobId();
       String printed = client.await(ExitCode.FAILED).printed();
-      JsonObject job = new JsonArray(ReplyParts.text(cluster.call("JOB", "LIST", id))).getJsonObject(0);
+      JsonObject job = cluster.job(id);
       String cause = job.getString("cause");
       if (job.getBoolean("active") || !cause.contains(expected) || !printed.contains(expected))
         throw new TrialFailed("the job has not ended with \"" + expected + "\": " + job + "\n" + printed);

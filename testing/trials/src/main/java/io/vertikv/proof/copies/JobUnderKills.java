@@ -3,8 +3,6 @@ package io.vertikv.proof.copies;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.transfer.copy.ReplyParts;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,7 +22,8 @@ final class JobUnderKills {
   private static final int STEPS = 10;
   /** The job records its progress once a second. */
   private static final int PROGRESS_MILLIS = 1_200;
-  private static final int LOOK_MILLIS = 100;
+  private static final Duration PROGRESS_PATIENCE = Duration.ofSeconds(8);
+  private static final int LOOK_MILLIS = 250;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   /** A backup counts its progress in regions, whose sizes differ a little. */
   private static final int TOLERANCE_PERCENT = 5;
@@ -81,6 +80,7 @@ final class JobUnderKills {
   }
 
   private void step() throws IOException, InterruptedException {
+    int before = finishedPercent(activeJob());
     storage.allow(stepBytes);
     boolean isHeld = Poll.until(PATIENCE, LOOK_MILLIS, () -> {
       activeJob();
@@ -88,6 +88,8 @@ final class JobUnderKills {
     });
     if (!isHeld) throw new TrialFailed("the job does not advance: " + activeJob());
     Thread.sleep(PROGRESS_MILLIS);
+    // A step on an outdated figure could let a small job finish. A step may also finish no range, so the wait may end without a change.
+    Poll.until(PROGRESS_PATIENCE, LOOK_MILLIS, () -> finishedPercent(activeJob()) > before);
   }
 
   private int finishedPercent(JsonObject job) {
@@ -96,7 +98,7 @@ final class JobUnderKills {
 
   private JsonObject activeJob() throws IOException {
     cluster.requireNoCrash();
-    JsonObject job = new JsonArray(ReplyParts.text(cluster.call("JOB", "LIST", id))).getJsonObject(0);
+    JsonObject job = cluster.job(id);
     if (!job.getBoolean("active")) throw new TrialFailed("the job has ended after " + kills.size() + " of 3 kills: " + job);
     return job;
   }
