@@ -46,7 +46,7 @@ public final class CopiesCommand extends TrialCommand {
       description = "The regions of those parts, by default ${DEFAULT-VALUE}.")
   private int regions;
 
-  @Option(names = "--many-regions", paramLabel = "N", defaultValue = "10240",
+  @Option(names = "--many-regions", paramLabel = "N", defaultValue = "10000",
       description = "The regions of the larger cluster of idle, by default ${DEFAULT-VALUE}.")
   private int manyRegions;
 

@@ -50,7 +50,7 @@ public final class TwoSiteBank implements AutoCloseable {
   private volatile RuntimeException violation;
   private volatile boolean closed;
 
-  /** @param ports the nodes' Redis ports; the list may grow meanwhile */
+  /** Takes the nodes' Redis ports. The list may grow meanwhile. */
   public TwoSiteBank(List<Integer> ports) { this.ports = ports; }
 
   private static RedisServer server(int port) { return MoveTrial.local(Credentials.APP, port); }
@@ -137,7 +137,7 @@ public final class TwoSiteBank implements AutoCloseable {
       throw new TrialFailed("transfers do not reach port " + port + "; the last error: " + lastError);
   }
 
-  /** @param primary the port of a node that must have every transfer that was acknowledged */
+  /** Fails unless the node at this port has every transfer that was acknowledged. */
   public void requireAllAt(int primary) throws IOException {
     long least = acknowledged.get();
     Audit audit = auditAt(primary);

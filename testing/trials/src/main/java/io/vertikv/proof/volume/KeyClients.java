@@ -16,7 +16,11 @@ public final class KeyClients implements AutoCloseable {
   private static final Duration REFUSED_MAX = Duration.ofMinutes(2);
   private static final int RETRY_MILLIS = 50;
 
-  /** @param indexes gives the key for each position below {@code count} */
+  /**
+   * One command for many keys.
+   *
+   * @param indexes gives the key for each position below {@code count}
+   */
   public record KeyJob(KeyPipeline.Verb verb, SeededKeys keys, long count, LongUnaryOperator indexes) {
     /** For the keys from one index up to, but not including, another. */
     public static KeyJob range(KeyPipeline.Verb verb, SeededKeys keys, long from, long to) {
@@ -25,6 +29,8 @@ public final class KeyClients implements AutoCloseable {
   }
 
   /**
+   * How the commands are sent.
+   *
    * @param batch        the commands that a connection sends before it reads their replies
    * @param perSecondMax commands of all connections together
    */
