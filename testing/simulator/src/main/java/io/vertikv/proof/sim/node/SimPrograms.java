@@ -190,7 +190,8 @@ public final class SimPrograms {
   static RequestDispatcher.RequestHandler withoutTimelines(long store, RequestDispatcher.RequestHandler handler) {
     return (from, payload, answer) -> {
       PlacementRequest request = PlacementWire.request(payload);
-      boolean newer = request instanceof PlacementRequest.Confirm || request instanceof PlacementRequest.Routes;
+      boolean newer = request instanceof PlacementRequest.Confirm || request instanceof PlacementRequest.Routes
+          || request instanceof PlacementRequest.Leases;
       (newer ? strange(store) : handler).asked(from, payload, answer);
     };
   }
