@@ -14,6 +14,7 @@ final class PartGzip extends GZIPOutputStream {
   private static final int SHRUNK_SAMPLE_BYTES_MAX = SAMPLE_BYTES - SAMPLE_BYTES / 8;
 
   private final ByteArrayOutputStream packed;
+  private int level = Deflater.DEFAULT_COMPRESSION;
 
   PartGzip() throws IOException { this(new ByteArrayOutputStream()); }
 
@@ -27,9 +28,17 @@ final class PartGzip extends GZIPOutputStream {
     for (int at = 0; at < length; at += SLICE_BYTES) {
       int slice = Math.min(SLICE_BYTES, length - at);
       boolean shrinks = slice < 2 * SAMPLE_BYTES || shrinks(bytes, at + (slice - SAMPLE_BYTES) / 2);
-      def.setLevel(shrinks ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
+      useLevel(shrinks ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
       write(bytes, at, slice);
     }
+  }
+
+  /** The deflater changes its level in its next call, and would give the old one to the input of that call. */
+  private void useLevel(int wanted) throws IOException {
+    if (wanted == level) return;
+    level = wanted;
+    def.setLevel(wanted);
+    deflate();
   }
 
   private static boolean shrinks(byte[] bytes, int sampleAt) {

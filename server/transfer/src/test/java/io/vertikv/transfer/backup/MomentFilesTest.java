@@ -62,7 +62,7 @@ class MomentFilesTest {
     List<Bytes> checks = List.of(files.checkForSum(0, 2, _ -> {}), files.checkForSum(2, 3, _ -> {}));
     BackupContents whole = files.check(0, 3, _ -> {});
     BackupContents sum = files.sumOfChecks(checks, _ -> {});
-    assertEquals(List.of(whole.bytes(), whole.wordBytes()), List.of(sum.bytes(), sum.wordBytes()));
+    assertEquals(List.of(whole.bytes(), whole.wordBytes().amount()), List.of(sum.bytes(), sum.wordBytes().amount()));
   }
 
   @Test

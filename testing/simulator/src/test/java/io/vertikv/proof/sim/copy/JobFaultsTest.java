@@ -27,6 +27,7 @@ import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
 import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
+import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -143,6 +144,10 @@ class JobFaultsTest {
     link.call("SET", "later", 1);
   }
 
+  private String lastFileOfSnapshot() throws IOException {
+    return RestorePlan.to(Long.MAX_VALUE, BackupSet.allIn(storage)).full().files().getLast();
+  }
+
   private void assertLists(long length) throws IOException {
     assertTrue(world.eventually(() -> site.running().stream().allMatch(node -> node.incompleteCopy() == null)));
     assertEquals(RespReply.integer(KEYS), link.call("DBSIZE"));
@@ -234,7 +239,7 @@ class JobFaultsTest {
   @Test
   void aRestoreClearsOnceAndRepeatsOnlyUnfinishedFilesAfterTheLossOfItsCoordinator() throws IOException {
     backUpChain();
-    String lastFile = BackupSet.allIn(storage).getFirst().files().getLast();
+    String lastFile = lastFileOfSnapshot();
     Map<String, Integer> loads = new TreeMap<>();
     AtomicBoolean mayGoOn = new AtomicBoolean();
     fault = (_, file) -> {
@@ -276,7 +281,7 @@ class JobFaultsTest {
   @Test
   void aDamagedFileEndsARestoreAndTheClientsRestoreCanFollow() throws IOException {
     backUpChain();
-    String file = BackupSet.allIn(storage).getFirst().files().getLast();
+    String file = lastFileOfSnapshot();
     byte[] intact = storage.get(file);
     storage.put(file, new byte[1]);
     assertFails(jobs.submitRestore(folder, true), file + " is damaged");
