@@ -21,10 +21,10 @@ public final class WindowSize {
   /** Where every commit is slow, as on a busy disk or with many regions, smaller windows would only add to the lag. */
   private static final int SLOW_COMMANDS_PER_REGION = 16;
   /** More would save little, and keep an event loop from its clients for longer. */
-  private static final int COMMANDS_PER_REGION = 256;
+  private static final int COMMANDS_PER_REGION = 512;
   /** A cluster with fewer regions gets the windows of one with so many. */
   private static final int SLOW_REGIONS_MIN = 32;
-  private static final int REGIONS_MIN = 16;
+  private static final int REGIONS_MIN = 8;
 
   private final IntSupplier slowCommands;
   private final IntSupplier commandsMax;

@@ -18,7 +18,7 @@ class WindowSizeTest {
 
   @Test
   void onlyFailuresReduceAWindowToOneCommit() {
-    WindowSize size = WindowSize.ofStandby(() -> 16);
+    WindowSize size = WindowSize.ofStandby(() -> 1);
     assertEquals(4_096, afterCommits(size, 1));
     assertEquals(512, afterCommits(size, 1_000));
     assertEquals(1, afterFailures(size));

@@ -3,11 +3,14 @@ package io.vertikv.proof.sim.mutation;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionOperation;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** An operation over several regions that its batch treats wrongly; see {@link Mutation}. */
@@ -17,6 +20,8 @@ final class BatchSabotage extends ForwardingOperation {
     NO_ORDER,
     /** A unit that it does not name is absent, and nobody looks whether that is true. */
     GUESS_BELIEVED,
+    /** The delegated commands of one unit reach no leader, and the rest of the transaction commits. */
+    SHARE_LEFT_OUT,
     /** A key seems to be reserved for ever, to a client that waits on several regions. */
     NEVER_WAKES,
     /** A client that waits on several regions is woken, but its key is not reserved. */
@@ -38,8 +43,17 @@ final class BatchSabotage extends ForwardingOperation {
     operation.run(switch (fault) {
       case NO_ORDER -> tx;
       case GUESS_BELIEVED -> believing(tx);
+      case SHARE_LEFT_OUT -> withoutLastUnit(tx);
       case NEVER_WAKES -> InterceptedTx.of(tx, "isTurnOfAnother", _ -> true);
       case RESERVES_NOTHING -> InterceptedTx.of(tx, "takeTurn", _ -> null);
+    });
+  }
+
+  private static Tx withoutLastUnit(Tx tx) {
+    return InterceptedTx.of(tx, "delegate", arguments -> {
+      List<DelegatedCommand> all = ((List<?>) arguments[0]).stream().map(DelegatedCommand.class::cast).toList();
+      tx.execution().delegate(all.stream().filter(each -> !Arrays.equals(each.unit(), all.getLast().unit())).toList());
+      return null;
     });
   }
 

@@ -443,8 +443,13 @@ public enum Mutation {
     @Override
     public FrontPorts ports(FrontPorts ports) { return ports.withTimelines(Timelines.NONE); }
   },
-  /** A region of a standby commits its share of a window without the rest of the window. */
-  SHARE_COMMITS_ALONE(SimFeature.SECOND_COPY, REGIONS),
+  /** A standby's window commits, with its position, without the commands that it has delegated for one key. */
+  WINDOW_COMMITS_WITHOUT_SHARE(SimFeature.SECOND_COPY, REGIONS) {
+    @Override
+    public RegionOperation member(RegionOperation operation) {
+      return new BatchSabotage(operation, BatchSabotage.Fault.SHARE_LEFT_OUT);
+    }
+  },
   /** The first snapshot takes its timestamp before the stores keep history. */
   HISTORY_NOT_AWAITED(Focus.SNAPSHOTS) {
     @Override
@@ -696,7 +701,6 @@ public enum Mutation {
       case DELIVERY_NOT_AWAITED -> HastyOperation.of(operation, replica, HastyOperation.Haste.DELIVERY_NOT_AWAITED);
       case CONFLICTS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_PREPARED);
       case UNITS_NOT_HELD -> StepSabotage.of(operation, StepSabotage.Fault.NOTHING_HELD);
-      case SHARE_COMMITS_ALONE -> ShareSabotage.of(operation);
       case LOCKS_NOT_AWAITED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_AWAITED);
       case NAMED_LOCKS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NAMES_GRANTED);
       case CLOSURES_IGNORED -> StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED),
