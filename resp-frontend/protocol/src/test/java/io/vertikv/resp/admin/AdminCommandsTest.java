@@ -35,6 +35,14 @@ class AdminCommandsTest {
     }
   }
 
+  /** A session script cannot check this reply, because whole nodes run the scripts too. */
+  @Test
+  void aFrontEndWithoutANodeRunsNoJobs() {
+    try (TestServer server = TestServer.start(); Wire wire = server.connect()) {
+      assertEquals("(error) ERR this server runs no jobs", wire.ask("JOB", "LIST"));
+    }
+  }
+
   @Test
   void infoHasEveryFieldThatToolsRead() {
     try (TestServer server = TestServer.start(0); Wire wire = server.connect()) {
