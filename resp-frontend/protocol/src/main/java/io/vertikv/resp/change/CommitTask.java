@@ -1,6 +1,7 @@
 package io.vertikv.resp.change;
 
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.feed.KeyShare;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;

@@ -1,5 +1,7 @@
 package io.vertikv.resp.change;
 
+import io.vertikv.resp.feed.FeedPage;
+import io.vertikv.resp.feed.KeyShare;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;

@@ -1,6 +1,7 @@
 package io.vertikv.resp.change;
 
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.resp.feed.KeyShare;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package io.vertikv.resp.feed;
 
-import io.vertikv.resp.change.FeedPage;
-import io.vertikv.resp.change.KeyShare;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import java.util.List;
@@ -33,7 +31,7 @@ public interface StoreFeeds {
     /** No changes, but the proof that all commits up to the timestamp have ended. */
     public static Wanted resolving(long ts) { return new Wanted(ts, ts, KeyShare.ALL, FeedPage.Limits.NOTHING); }
 
-    boolean readsLogs() { return afterTs < untilTs; }
+    public boolean readsLogs() { return afterTs < untilTs; }
   }
 
   /** How a survey has ended. */

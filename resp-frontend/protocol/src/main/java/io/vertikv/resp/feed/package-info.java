@@ -1,5 +1,2 @@
-/**
- * The change feed between stores: each store resolves a timestamp for the regions that it leads and merges their logs ({@code FeedServer}),
- * and the consumer's node proves that the answers cover all keys. Start at {@code FeedSurvey}.
- */
+/** What the front end asks of the stores for the change feed ({@code StoreFeeds}): pages of changes, for all keys or a share of them. */
 package io.vertikv.resp.feed;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.resp.feed.FeedPage;
+import io.vertikv.resp.feed.KeyShare;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;

@@ -1,10 +1,10 @@
 package io.vertikv.server.core;
 
-import io.vertikv.resp.feed.FeedServer;
-import io.vertikv.resp.feed.FeedSurvey;
-import io.vertikv.resp.feed.LoopFeed;
 import io.vertikv.resp.feed.StoreFeeds;
-import io.vertikv.resp.feed.WatchServer;
+import io.vertikv.resp.feed.store.FeedServer;
+import io.vertikv.resp.feed.store.FeedSurvey;
+import io.vertikv.resp.feed.store.LoopFeed;
+import io.vertikv.resp.feed.store.WatchServer;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;

@@ -6,7 +6,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.ChangeRecord;
 import io.vertikv.resp.change.CommitCursor;
-import io.vertikv.resp.change.FeedPage;
+import io.vertikv.resp.feed.FeedPage;
 import io.vertikv.resp.feed.StoreFeeds;
 import io.vertikv.resp.session.Session;
 import io.vertikv.store.loop.Backoff;

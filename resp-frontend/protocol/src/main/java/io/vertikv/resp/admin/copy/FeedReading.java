@@ -1,8 +1,8 @@
 package io.vertikv.resp.admin.copy;
 
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.resp.change.FeedPage;
 import io.vertikv.resp.change.RegionTask;
+import io.vertikv.resp.feed.FeedPage;
 import io.vertikv.resp.feed.StoreFeeds;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.KeyRange;

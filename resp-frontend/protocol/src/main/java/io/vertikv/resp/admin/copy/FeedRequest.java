@@ -4,7 +4,7 @@ import io.vertikv.placement.timeline.FeedReport;
 import io.vertikv.placement.timeline.Timeline;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.change.CommitCursor;
-import io.vertikv.resp.change.KeyShare;
+import io.vertikv.resp.feed.KeyShare;
 import java.util.ArrayList;
 import java.util.List;
 

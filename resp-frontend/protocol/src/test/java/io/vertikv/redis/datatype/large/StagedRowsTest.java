@@ -14,7 +14,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.ChangeRecord;
-import io.vertikv.resp.change.KeyShare;
+import io.vertikv.resp.feed.KeyShare;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.StageRecord;
 import java.util.HexFormat;

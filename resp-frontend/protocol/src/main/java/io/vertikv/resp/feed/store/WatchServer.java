@@ -1,4 +1,4 @@
-package io.vertikv.resp.feed;
+package io.vertikv.resp.feed.store;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;

@@ -1,6 +1,6 @@
-package io.vertikv.resp.feed;
+package io.vertikv.resp.feed.store;
 
-import io.vertikv.resp.change.FeedPage;
+import io.vertikv.resp.feed.FeedPage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.vertikv.resp.change;
+package io.vertikv.resp.feed;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -47,7 +47,7 @@ public final class FeedPage {
     }
   }
 
-  /** A {@link ChangeRecord}, and the key at which its log lies. */
+  /** A record of a change log, and the key at which that log lies. */
   private record Logged(byte[] log, byte[] record) {}
 
   private static final Comparator<Logged> BY_LOG = Comparator.comparing(Logged::log, Arrays::compareUnsigned);

@@ -1,11 +1,12 @@
-package io.vertikv.resp.feed;
+package io.vertikv.resp.feed.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.change.FeedPage;
-import io.vertikv.resp.change.KeyShare;
+import io.vertikv.resp.feed.FeedPage;
+import io.vertikv.resp.feed.KeyShare;
+import io.vertikv.resp.feed.StoreFeeds;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.util.HexFormat;

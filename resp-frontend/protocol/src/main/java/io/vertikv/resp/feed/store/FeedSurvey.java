@@ -1,6 +1,7 @@
-package io.vertikv.resp.feed;
+package io.vertikv.resp.feed.store;
 
-import io.vertikv.resp.change.FeedPage;
+import io.vertikv.resp.feed.FeedPage;
+import io.vertikv.resp.feed.StoreFeeds;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;

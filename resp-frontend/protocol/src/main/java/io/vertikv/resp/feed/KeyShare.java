@@ -1,4 +1,4 @@
-package io.vertikv.resp.change;
+package io.vertikv.resp.feed;
 
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.KeyHash;
@@ -36,10 +36,10 @@ public record KeyShare(int index, int count) {
 
   public boolean isAll() { return count == 1; }
 
-  boolean has(Span key) { return KeyHash.slot(key.bytes(), key.at(), key.length()) * count / KeyHash.SLOTS == index; }
+  public boolean has(Span key) { return KeyHash.slot(key.bytes(), key.at(), key.length()) * count / KeyHash.SLOTS == index; }
 
   /** Reads one {@link io.vertikv.redis.type.WriteCommand} without copying it, and returns whether this share gets it. */
-  boolean takesNext(ByteReader in, Span word) {
+  public boolean takesNext(ByteReader in, Span word) {
     in.varint();
     long words = in.varint();
     in.sized(word);

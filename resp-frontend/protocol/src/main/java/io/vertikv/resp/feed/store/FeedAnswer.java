@@ -1,6 +1,6 @@
-package io.vertikv.resp.feed;
+package io.vertikv.resp.feed.store;
 
-import io.vertikv.resp.change.FeedPage;
+import io.vertikv.resp.feed.FeedPage;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
