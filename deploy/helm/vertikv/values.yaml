@@ -127,9 +127,15 @@ monitoring:
 
 backup:
   enabled: false
-  # When to take a full backup, and delete old ones.
+  # The cluster's own schedule, in which all nodes write: the time between full backups, such as 1d, and between incremental ones, such as 15m.
+  # Every pod with data then mounts existingClaim, which must be ReadWriteMany. Empty: CronJobs take the backups.
+  fullEvery: ""
+  incrementalEvery: ""
+  # Lets the schedule change to another storage or a shorter retention. Set it back afterwards.
+  force: false
+  # For CronJobs: when to take a full backup, and delete old ones.
   schedule: "0 3 * * *"
-  # When to store the changes since the last backup, which allows a restore to any point in time. Empty: never.
+  # For CronJobs: when to store the changes since the last backup, which allows a restore to any point in time. Empty: never.
   incrementalSchedule: ""
   # Number of full backups to keep.
   keep: 7
@@ -140,7 +146,7 @@ backup:
   existingSecret: ""
   # A Secret whose key `key` encrypts the backups. Keep a copy of it outside Kubernetes.
   encryptionKeySecret: ""
-  # An existing service account, for a web identity. Empty: that of all pods.
+  # For CronJobs: an existing service account, for a web identity. Empty: that of all pods.
   serviceAccountName: ""
 
 # The Jobs for backups and scaling, and the pod of `helm test`.

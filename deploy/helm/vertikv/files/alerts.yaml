@@ -438,7 +438,9 @@ groups:
     rules:
       # With `vertikv backup archive`, use a threshold of 300.
       - alert: VertikvBackupOld
-        expr: time() - max by (vertikv_cluster, namespace) (vertikv_backup_last_timestamp_seconds > 0) > 26 * 3600
+        expr: |
+          time() - max by (vertikv_cluster, namespace) (vertikv_backup_last_timestamp_seconds > 0) > 26 * 3600
+          unless max by (vertikv_cluster, namespace) (vertikv_backup_scheduled) == 1
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -448,11 +450,41 @@ groups:
         expr: |
           max by (vertikv_cluster, namespace) (vertikv_backup_last_timestamp_seconds) == 0
           and max by (vertikv_cluster, namespace) (process_uptime_seconds) > 26 * 3600
+          unless max by (vertikv_cluster, namespace) (vertikv_backup_scheduled) == 1
         for: 10m
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.vertikv_cluster }} has run for over a day and was never backed up."
-          action: Schedule `vertikv backup create` (docs/operate/backups.md).
+          action: Run `vertikv backup schedule` (docs/operate/schedule.md).
+      # A node that is cut off misses the news of a backup, so the lowest age counts.
+      - alert: VertikvScheduledBackupLate
+        expr: min by (vertikv_cluster, namespace) (vertikv_backup_schedule_age_seconds / (vertikv_backup_schedule_age_max_seconds > 0)) > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last good backup of {{ $labels.vertikv_cluster }} is older than its schedule allows."
+          action: Run `vertikv ctl jobs`, which shows a job that fails, is slow or is paused.
+      - alert: VertikvScheduledJobsFail
+        expr: max by (vertikv_cluster, namespace) (vertikv_backup_schedule_failures) >= 3
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A scheduled job of {{ $labels.vertikv_cluster }} has failed {{ $value }} times in a row."
+          action: Remove the cause that `vertikv ctl jobs` names. The cluster keeps trying.
+      - alert: VertikvBackupDamaged
+        expr: max by (vertikv_cluster, namespace) (vertikv_backup_schedule_damaged) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.vertikv_cluster }} has found a damaged backup."
+          action: Run `vertikv backup verify`, and check the storage. Older backups stay in its place.
+      - alert: VertikvScheduleNotCopied
+        expr: max by (vertikv_cluster, namespace) (vertikv_backup_schedule_copy_failed) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.vertikv_cluster }} does not have the backup schedule of its primary, so a switchover ends the backups."
+          action: Run `vertikv ctl jobs` for the cause. A standby's login needs +@all ~*.
       - alert: VertikvLeaseLarge
         expr: vertikv_lease_bytes > vertikv_lease_max_bytes / 2
         for: 10m

@@ -185,9 +185,15 @@ redis-cluster: 11379
 {{- end }}
 {{- end }}
 
+{{/* The claim that the pods with data mount for the cluster's backup schedule; empty: none. */}}
+{{- define "vertikv.backupClaim" -}}
+{{- with .Values.backup }}{{ if and .enabled .fullEvery }}{{ .existingClaim }}{{ end }}{{ end -}}
+{{- end }}
+
 {{/* Changes with the values that restart the pods with data. */}}
 {{- define "vertikv.podChecksum" -}}
 {{- $values := omit .Values "replicas" "update" "gateways" "service" "networkPolicy" "monitoring" "backup" "jobs" -}}
+{{- with include "vertikv.backupClaim" . }}{{ $_ := set $values "backupClaim" . }}{{ end -}}
 {{- list $values (.Values.update).waitSeconds .Chart.AppVersion | toJson | sha256sum -}}
 {{- end }}
 

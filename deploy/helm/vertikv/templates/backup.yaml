@@ -4,7 +4,7 @@
 {{- fail "backup: set either s3 or existingClaim" }}
 {{- end }}
 {{- range $kind, $schedule := dict "full" $backup.schedule "incremental" $backup.incrementalSchedule }}
-{{- if $schedule }}
+{{- if and $schedule (not $backup.fullEvery) }}
 {{- $env := dict "KIND" $kind "STORAGE" (default "/backups" $backup.s3) "KEEP" (int $backup.keep) }}
 {{- if $backup.encryptionKeySecret }}{{ $_ := set $env "KEY_FILE" "/etc/vertikv/backup/key" }}{{ end }}
 {{- $pod := dict "root" $ "component" "backup" "script" "backup.sh" "env" $env "backup" $backup }}

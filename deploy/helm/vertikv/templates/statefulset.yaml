@@ -2,7 +2,9 @@
 {{- fail "replicas must be at least founders, which is the number of replicas of each region, or 1" }}
 {{- end }}
 {{- range .Values.extraVolumes }}
-{{- if has .name (list "data" "tmp" "tls") }}{{ fail (printf "extraVolumes: the name %s is used by the chart" .name) }}{{ end }}
+{{- if or (has .name (list "data" "tmp" "tls")) (and (eq .name "backups") (include "vertikv.backupClaim" $)) }}
+{{- fail (printf "extraVolumes: the name %s is used by the chart" .name) }}
+{{- end }}
 {{- end }}
 {{- if and (.Values.sentinel).passwordKey (not (include "vertikv.clientPorts" . | fromYaml).sentinel) }}
 {{- fail "sentinel.passwordKey needs sentinel.enabled" }}
@@ -14,6 +16,7 @@
 {{- $labels := ternary "vertikv.gatewayLabels" "vertikv.nodeLabels" $gateway }}
 {{- $service := printf "%s-%s" (include "vertikv.name" .) (ternary "gateways" "headless" $gateway) }}
 {{- $resources := ternary .Values.gateways.resources .Values.resources $gateway }}
+{{- $backupClaim := ternary "" (include "vertikv.backupClaim" .) $gateway }}
 {{- /* With --reuse-values, a release of an older chart lacks the newer defaults. */}}
 {{- $waitSeconds := ternary 0 (dig "waitSeconds" 3600 (default dict .Values.update) | int) $gateway }}
 ---
@@ -161,10 +164,18 @@ spec:
             - name: data
               mountPath: /var/lib/vertikv
             {{- include "vertikv.volumeMounts" . | nindent 12 }}
+            {{- if $backupClaim }}
+            - name: backups
+              mountPath: /backups
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
       volumes: {{- include "vertikv.volumes" . | nindent 8 }}
+        {{- with $backupClaim }}
+        - name: backups
+          persistentVolumeClaim: {claimName: {{ quote . }}}
+        {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -433,6 +433,8 @@ tests:
       - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="sick"}', values: 1+0x1580}
       - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="sick",instance="b"}', values: 0+0x1580}
       - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="well"}', values: 1+0x1439 86400+0x140}
+      - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="weekly"}', values: 1+0x1580}
+      - {series: 'vertikv_backup_scheduled{vertikv_cluster="weekly"}', values: 1+0x1580}
       - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="well",instance="b"}', values: 0+0x1580}
     promql_expr_test:
       - expr: *fired
@@ -449,6 +451,51 @@ tests:
       - expr: *fired
         eval_time: 11m
         exp_samples: [{labels: '{alertname="VertikvNoBackup",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_backup_schedule_age_seconds{vertikv_cluster="sick"}', values: 1300+60x15}
+      - {series: 'vertikv_backup_schedule_age_max_seconds{vertikv_cluster="sick"}', values: 1200+0x15}
+      - {series: 'vertikv_backup_schedule_age_seconds{vertikv_cluster="sick",instance="b"}', values: 0+0x15}
+      - {series: 'vertikv_backup_schedule_age_max_seconds{vertikv_cluster="sick",instance="b"}', values: 0+0x15}
+      - {series: 'vertikv_backup_schedule_age_seconds{vertikv_cluster="well"}', values: 0+60x15}
+      - {series: 'vertikv_backup_schedule_age_max_seconds{vertikv_cluster="well"}', values: 1200+0x15}
+      - {series: 'vertikv_backup_schedule_age_seconds{vertikv_cluster="well",instance="b"}', values: 1300+60x15}
+      - {series: 'vertikv_backup_schedule_age_max_seconds{vertikv_cluster="well",instance="b"}', values: 1200+0x15}
+      - {series: 'vertikv_backup_scheduled{vertikv_cluster="well"}', values: 1+0x15}
+      - {series: 'vertikv_backup_last_timestamp_seconds{vertikv_cluster="well"}', values: 0+0x15}
+      - {series: 'process_uptime_seconds{vertikv_cluster="well"}', values: 99000+60x15}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 11m
+        exp_samples: [{labels: '{alertname="VertikvScheduledBackupLate",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_backup_schedule_failures{vertikv_cluster="sick"}', values: 3+0x9}
+      - {series: 'vertikv_backup_schedule_failures{vertikv_cluster="well"}', values: 2+0x9}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvScheduledJobsFail",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_backup_schedule_damaged{vertikv_cluster="sick"}', values: 1+0x9}
+      - {series: 'vertikv_backup_schedule_damaged{vertikv_cluster="well"}', values: 0+0x9}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvBackupDamaged",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_backup_schedule_copy_failed{vertikv_cluster="sick"}', values: 1+0x9}
+      - {series: 'vertikv_backup_schedule_copy_failed{vertikv_cluster="well"}', values: 1 0+0x9}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="VertikvScheduleNotCopied",vertikv_cluster="sick"}', value: 1}]
 
   - interval: 1m
     input_series:

@@ -93,7 +93,9 @@ public final class NodeAssembly implements NodeServices {
         () -> tikv.withAccount(store.memoryAccounts()));
     PasswordCipher cipher = StoredConfigService.cipher(context);
     ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts(), cipher));
-    JobsFeature jobs = new JobsFeature(new JobService(jobNode(context, member, replication, cipher)));
+    JobService jobService = new JobService(jobNode(context, member, replication, cipher),
+        replication.standbyWatch().primaryAccess());
+    JobsFeature jobs = new JobsFeature(jobService);
     FrontEnd frontEnd = store.core().openFrontEnd(
         NodeFeatures.all(adminCommands, users.feature(), directives, scripts, jobs));
     users.serve(frontEnd.access(), store);
@@ -112,11 +114,11 @@ public final class NodeAssembly implements NodeServices {
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyMemory().bytes(),
             frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction(), replication.masters(),
             replication.standbyWatch().status(),
-            store.leases(), leaseLimit.dropped(), tikv.readings(), frontEnd.access().state().budgets())));
+            store.leases(), leaseLimit.dropped(), tikv.readings(), frontEnd.access().state().budgets(), jobService.status())));
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
-    services.add(InsightService.open(context, store, frontEnd, admin));
+    services.add(InsightService.open(context, store, frontEnd, jobService::status, admin));
     SupportPages.serve(context, store, frontEnd, directives::shown, admin);
     services.add(users);
     services.add(new StoredConfigService(directives, store));

@@ -1,6 +1,7 @@
 package io.vertikv.tools.backup;
 
 import io.vertikv.resp.job.ClusterJobs;
+import io.vertikv.tools.ctl.JobsText;
 import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Reports;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code vertikv backup}. */
 @Command(name = "backup", sortOptions = false, header = "Back up a running cluster; list, check and prune backups.",
-    synopsisSubcommandLabel = "COMMAND", subcommands = {RestoreCommand.class, BackupJobsCommand.class})
+    synopsisSubcommandLabel = "COMMAND", subcommands = {RestoreCommand.class, BackupJobsCommand.class, BackupScheduleCommand.class})
 public final class BackupCommand implements Callable<Integer> {
   private static final int THREADS_MAX = 64;
   private static final int HOURS_MAX = 31 * 24;
@@ -124,6 +125,30 @@ public final class BackupCommand implements Callable<Integer> {
       RespLink.Opener cluster = options.connect().allowingOom();
       try (BackupStorage storage = where.open(report); ClusterLink link = new ClusterLink(cluster)) {
         reading.chain(cluster, link, storage, report).archive(Duration.ofSeconds(seconds));
+      }
+    });
+  }
+
+  @Command(name = "unschedule", sortOptions = false,
+      description = "End the schedule, cancel its present job and release its retention lease. The backups stay.")
+  int unschedule(@Mixin ClusterOptions options) {
+    return Reports.run(spec.commandLine(), report -> {
+      try (ClusterLink link = new ClusterLink(options.connect())) {
+        report.ifStopped("The schedule may have ended; see backup status.");
+        new JobClient(link).unschedule();
+        report.say(CopyState.isStandby(link)
+            ? "this standby takes its primary's schedule again; end that one at the primary"
+            : "the schedule has ended, and its backups stay");
+      }
+    });
+  }
+
+  @Command(name = "status", sortOptions = false,
+      description = "Show the schedule, the last good backup, the present job and the last failure.")
+  int status(@Mixin ClusterOptions options) {
+    return Reports.run(spec.commandLine(), _ -> {
+      try (ClusterLink link = new ClusterLink(options.connect())) {
+        JobsText.print(new JobClient(link).status(), spec.commandLine().getOut());
       }
     });
   }

@@ -57,7 +57,7 @@ final class OnNodesOptions {
     }
   }
 
-  private static void addCredentials(Map<String, String> options) throws IOException {
+  static void addCredentials(Map<String, String> options) throws IOException {
     try (DefaultCredentialsProvider sources = DefaultCredentialsProvider.builder().build()) {
       AwsCredentials found = sources.resolveCredentials();
       options.put("s3-access-key-id", found.accessKeyId());

@@ -59,7 +59,7 @@ final class StorageOptions {
   Map<String, String> forJob() {
     check();
     if (!isS3() && !Path.of(location).isAbsolute())
-      throw new IllegalArgumentException(location + ": --on-nodes needs an absolute folder that all nodes share");
+      throw new IllegalArgumentException(location + ": a job needs an absolute folder that all nodes share");
     Map<String, String> options = new TreeMap<>(
         Map.of("s3-timeout", Integer.toString(timeoutSeconds), "s3-retry-for", Integer.toString(retrySeconds)));
     if (endpoint != null) options.put("s3-endpoint", endpoint.toString());

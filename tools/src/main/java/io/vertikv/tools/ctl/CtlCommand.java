@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         SchedulersCommand.class, PlacementConfigCommand.class, RulesCommand.class, BarriersCommand.class,
         TimestampCommand.class, FollowCommand.class, StandbyCommand.class, StandbyCommand.Switchover.class,
         StandbyCommand.Promote.class,
-        LogLevelCommand.class, UnsafeRecoverCommand.class})
+        JobStatusCommand.class, LogLevelCommand.class, UnsafeRecoverCommand.class})
 public final class CtlCommand implements Callable<Integer> {
   private static final long PAUSE_MILLIS = 300;
   /** How long a store that was just started may take to become known to the others. */
@@ -50,9 +50,16 @@ public final class CtlCommand implements Callable<Integer> {
   public Integer call() { throw new CommandLine.ParameterException(spec.commandLine(), "A command is needed."); }
 
   @Command(name = "status",
-      description = "Print this node's view of the stores and groups, and placement's warnings, as JSON.")
+      description = "Print this node's view of the stores and groups, placement's warnings and the state of the backups, as JSON.")
   int status() throws InterruptedException {
-    return run(client -> out().println(withWarnings(client.get("/cluster"), client).encodePrettily()));
+    return run(client -> {
+      JsonObject status = withWarnings(client.get("/cluster"), client);
+      client.find(JobStatusCommand.PAGE).ifPresent(jobs -> {
+        jobs.remove("history");
+        status.put("backups", jobs);
+      });
+      out().println(status.encodePrettily());
+    });
   }
 
   /** The node's own view is needed most when there is no placement leader, so a failure to get the warnings is part of the answer. */

@@ -23,6 +23,7 @@ public enum ErrorKind {
   BAD_PAYLOAD_FRAME("ERR DUMP payload version or checksum are wrong"),
   BAD_PAYLOAD_CONTENT("ERR Bad data format"),
   NOT_REPLAYABLE("ERR '%s' cannot be replayed"),
+  JOB_ACTIVE("ERR the %s has not ended; see vertikv backup jobs"),
   REPLY_TOO_LONG("ERR the reply would be too long (%s): nothing was done, ask for less at once"),
   PIECE_TOO_LONG("ERR more than %s bytes of a string in one command, use GETRANGE, SETRANGE or APPEND in parts"),
   DUMP_TOO_LONG(

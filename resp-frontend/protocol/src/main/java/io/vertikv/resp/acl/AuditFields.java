@@ -22,7 +22,7 @@ public final class AuditFields {
       "config|unset", "flushall", "flushdb", "function|delete", "function|flush", "replicaof", "retention|create",
       "retention|drop", "script|flush", "shutdown", "slaveof", "swapdb");
   private static final Set<String> FIRST_IS_PLAIN = Set.of("debug", "placement|set", "job|backup", "job|restore",
-      "job|pause", "job|resume", "job|cancel");
+      "job|pause", "job|resume", "job|cancel", "job|schedule");
   private static final Pattern ERROR_CODE = Pattern.compile("[A-Z]{1,32}(?= )");
 
   private AuditFields() {}

@@ -9,7 +9,7 @@ final class AuditedCommands {
       "client|list", "cluster|count-failure-reports", "cluster|replicas", "cluster|slaves", "config|get",
       "config|stored", "job|list", "lastsave", "latency|doctor", "latency|graph", "latency|histogram", "latency|history",
       "latency|latest", "module|list", "placement|get", "retention|list", "role", "slowlog|get", "slowlog|len",
-      "sql.users", "standby|checkpoint", "standby|get", "standby|nodes", "standby|users");
+      "job|status", "sql.users", "standby|checkpoint", "standby|get", "standby|nodes", "standby|users");
   /** Backups, restores and replication send them for each key, page or connection. */
   private static final Set<String> ROUTINE = Set.of("allow-long-arguments", "allow-oom", "changes", "client|no-evict",
       "replay", "replconf", "restore-keys", "restore-part", "retention|renew", "retention|timeline",

@@ -47,7 +47,8 @@ class ScriptCoverageTest {
       "RETENTION|DROP", "RETENTION|TIMELINE", "CHANGES",
       "SNAPSHOT|CURSORS", "SNAPSHOT|SCAN", "SNAPSHOT|DATABASES", "SNAPSHOT|SCAN-KEPT", "PLACEMENT|GET",
       "PLACEMENT|SET", "STANDBY|SET", "STANDBY|SETUSERS", "STANDBY|WRITER", "STANDBY|YIELD", "JOB|BACKUP", "JOB|CANCEL",
-      "JOB|LIST", "JOB|PAUSE", "JOB|RESTORE", "JOB|RESUME");
+      "JOB|LIST", "JOB|PAUSE", "JOB|RESTORE", "JOB|RESUME", "JOB|SCHEDULE", "JOB|UNSCHEDULE", "JOB|STATUS",
+      "JOB|EXPORT-SCHEDULE");
   /** All their arguments are taken as they are; what could be wrong is said by other errors than of the syntax. */
   private static final Set<Argument.Type> FREE = EnumSet.of(Argument.Type.KEY, Argument.Type.STRING,
       Argument.Type.PATTERN);

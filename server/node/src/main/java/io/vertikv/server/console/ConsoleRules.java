@@ -42,6 +42,7 @@ record ConsoleRules(CommandCatalog catalog, long limitMillis) {
       entry("debug", "is meant for tests, and can stall this node"),
       entry("config|set", "changes a setting"),
       entry("config|store", "changes a setting on all nodes"),
+      entry("job|unschedule", "ends the backup schedule"),
       entry("placement|set", "changes where data is stored"),
       entry("client|kill", "disconnects clients"),
       entry("client|pause", "holds back the commands of clients, including those of this console"),

@@ -1,5 +1,6 @@
 package io.vertikv.server.insight;
 
+import io.vertikv.transfer.job.JobsStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -20,6 +21,18 @@ final class BackupsPage {
         new JsonArray(leases(pulse)), "following", new JsonArray(ofAll(pulse, "following").toList()), "replicas",
         new JsonArray(ofAll(pulse, "replicas").toList()), "missing", pulse.answers().missingJson(), "standby",
         standby(pulse).orElse(null), "standbys", new JsonArray(standbys(pulse)));
+  }
+
+  /** Also the page /jobs of the admin port. @param lastBackupAt of any backup, also of one that was no job; 0: none is known */
+  static JsonObject jobs(JobsStatus status, long lastBackupAt) {
+    JsonObject json = status.toJson().put("history", status.historyJson());
+    return json.put("lastBackupAt", Math.max(lastBackupAt, json.getLong("lastBackupAt")));
+  }
+
+  /** The newest {@link JobsStatus#scheduleJson} that a node has told; without fields if none has. */
+  static JsonObject schedule(ClusterPulse pulse) {
+    return pulse.answering().values().stream().map(node -> node.json().getJsonObject("backupSchedule")).filter(Objects::nonNull)
+        .max(Comparator.comparingLong(told -> told.getLong("number"))).orElseGet(JsonObject::new);
   }
 
   /** Each standby of this cluster once, with the least lag that a node has seen. */

@@ -14,6 +14,7 @@ import io.vertikv.resp.session.stats.HotKey;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PageQuery;
 import io.vertikv.store.health.StoreCondition;
+import io.vertikv.txn.route.Replicas;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -304,9 +305,14 @@ final class Diagnosis {
 
   private void checkBackups() {
     long last = sight.pulse().lastBackupAt();
-    if (last == 0)
+    JsonObject told = BackupsPage.schedule(sight.pulse());
+    if (!told.getString("copyProblem", "").isEmpty())
+      add("schedule-not-copied", WARNING, "backups", List.of(), capital(told.getString("copyProblem")) + ".",
+          "A standby's login needs +@all ~* to copy the schedule. At a primary, run `vertikv backup schedule`.");
+    if (told.getJsonObject("schedule") != null) checkSchedule(told.getJsonObject("schedule"));
+    else if (last == 0)
       add("no-backup", INFO, "backups", List.of(), "No backup is known.",
-          "Schedule `vertikv backup`. Replicas do not protect against a mistaken delete.");
+          "Run `vertikv backup schedule`. Replicas do not protect against a mistaken delete.");
     else if (sight.wallMillis() - last > TimeUnit.HOURS.toMillis(BACKUP_HOURS_MAX))
       add("backup-old", WARNING, "backups", List.of(),
           "The last backup is " + duration(sight.wallMillis() - last) + " old.",
@@ -317,6 +323,21 @@ final class Diagnosis {
             "The retention lease " + lease.getString("name") + " has used more than half of disk.lease-max.",
             "Run the backup or consumer that holds it, or RETENTION DROP it. At the limit it is dropped.");
     }
+  }
+
+  /** A standby leaves the backups to its primary. */
+  private void checkSchedule(JsonObject schedule) {
+    if (!schedule.getBoolean("runsHere")) return;
+    if (schedule.getInteger("failures") > 0)
+      add("backup-fails", WARNING, "backups", List.of(), "The " + schedule.getString("failing") + " has failed "
+          + counted(schedule.getInteger("failures"), "time") + " (" + schedule.getString("cause") + ").",
+          "Remove the cause. The cluster keeps trying.");
+    if (schedule.getLong("ageMillis") > schedule.getLong("ageMillisMax"))
+      add("backup-old", WARNING, "backups", List.of(), "The last backup is older than the schedule allows.",
+          "Run `vertikv ctl jobs`, which shows a job that fails, is slow or is paused.");
+    if (schedule.getInteger("damaged") > 0)
+      add("backup-damaged", WARNING, "backups", List.of(), "Damaged full backups: " + schedule.getInteger("damaged") + ".",
+          "Run `vertikv backup verify`, and check the storage. Older backups stay in their place.");
   }
 
   /** Without the key's name, which not every user may see. */

@@ -12,6 +12,7 @@ import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.NodePorts;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.transfer.job.JobsStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -43,17 +44,19 @@ final class InsightPages {
   private final NodeCore core;
   private final FrontEnd frontEnd;
   private final InsightService service;
+  private final Supplier<JobsStatus> jobs;
   private final Loop loop;
   private final Map<Request, Future<AdminPage>> shared = new HashMap<>();
   private final LastKnown<NodeQuestions.Answers> canaries;
   private final LastKnown<NodeQuestions.Answers> slowlog;
   private final Map<ClientPages.Sort, LastKnown<NodeQuestions.Answers>> clients = new EnumMap<>(ClientPages.Sort.class);
 
-  InsightPages(Vertx vertx, NodeCore core, FrontEnd frontEnd, InsightService service) {
+  InsightPages(Vertx vertx, NodeCore core, FrontEnd frontEnd, InsightService service, Supplier<JobsStatus> jobs) {
     this.vertx = vertx;
     this.core = core;
     this.frontEnd = frontEnd;
     this.service = service;
+    this.jobs = jobs;
     loop = core.store().ports().links().home();
     canaries = ofAllNodes(CanaryReport.TOPIC, new JsonObject());
     slowlog = ofAllNodes(ClientPages.SLOWLOG, new JsonObject());
@@ -129,7 +132,7 @@ final class InsightPages {
       case HEAT ->
         write.accept(() -> LoadPages.heat(service.history(), pulse, query, request.user, core.routing().routes(),
             frontEnd.databases().latest()::stored));
-      case BACKUPS -> write.accept(() -> BackupsPage.of(pulse));
+      case BACKUPS -> write.accept(() -> BackupsPage.of(pulse).put("jobs", BackupsPage.jobs(jobs.get(), pulse.lastBackupAt())));
       case SLOWLOG -> slowlog.get(SHARED_MILLIS,
           told -> write.accept(() -> ClientPages.slowlog(told.value(), frontEnd.config().slowMicros())));
       case CLIENTS -> clients.get(ClientPages.Sort.of(query)).get(SHARED_MILLIS,

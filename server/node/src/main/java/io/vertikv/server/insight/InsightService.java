@@ -2,8 +2,10 @@ package io.vertikv.server.insight;
 
 import io.micrometer.core.instrument.Gauge;
 import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.admin.AdminBackend;
+import io.vertikv.server.admin.AdminPage;
 import io.vertikv.server.admin.NodeQuestions;
 import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.node.NodeContext;
@@ -11,12 +13,14 @@ import io.vertikv.server.node.Readiness;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.transfer.job.JobsStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -45,10 +49,11 @@ public final class InsightService implements Service {
   private Loop.Cancellable timer;
   private volatile boolean stopped;
 
-  private InsightService(NodeContext context, StoreService store, FrontEnd frontEnd, NodeQuestions questions) {
+  private InsightService(NodeContext context, StoreService store, FrontEnd frontEnd, Supplier<JobsStatus> jobs,
+      NodeQuestions questions) {
     this.questions = questions;
     loop = store.loop();
-    own = new OwnPulse(context, store, frontEnd);
+    own = new OwnPulse(context, store, frontEnd, jobs);
     placement = new PlacementCopy(loop, new PlacementPages(loop, store.core().placement().client())::look);
     questions.serve(NodePulse.TOPIC, (_, answer) -> answer.accept(own.answer()));
     canaries = new StoreCanaries(loop, store.core().loops().all());
@@ -65,9 +70,12 @@ public final class InsightService implements Service {
   }
 
   /** Adds the pages to the admin port, and the topics to the store. Before the store starts. */
-  public static InsightService open(NodeContext context, StoreService store, FrontEnd frontEnd, AdminBackend admin) {
-    InsightService service = new InsightService(context, store, frontEnd, admin.questions());
-    new InsightPages(context.vertx(), store.core(), frontEnd, service).addTo(admin);
+  public static InsightService open(NodeContext context, StoreService store, FrontEnd frontEnd, Supplier<JobsStatus> jobs,
+      AdminBackend admin) {
+    InsightService service = new InsightService(context, store, frontEnd, jobs, admin.questions());
+    new InsightPages(context.vertx(), store.core(), frontEnd, service, jobs).addTo(admin);
+    admin.get("/jobs",
+        _ -> Future.succeededFuture(AdminPage.json(BackupsPage.jobs(jobs.get(), Timestamps.millis(store.leases().lastBackupTs())))));
     return service;
   }
 

@@ -20,6 +20,7 @@ import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.store.StoreService;
 import io.vertikv.store.loop.Durations;
 import io.vertikv.store.rpc.net.TlsFiles;
+import io.vertikv.transfer.job.JobsStatus;
 import io.vertikv.transfer.replication.ReplicationService;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertx.core.json.JsonArray;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,6 +49,7 @@ final class OwnPulse {
   private final NodeContext context;
   private final StoreService store;
   private final FrontEnd frontEnd;
+  private final Supplier<JobsStatus> jobs;
   private final long startedAt;
   private final Set<String> reading = new HashSet<>();
   private final Set<String> writing = new HashSet<>();
@@ -57,10 +60,11 @@ final class OwnPulse {
   private Set<Long> leaderlessBefore = Set.of();
   private volatile Set<Long> leaderless = Set.of();
 
-  OwnPulse(NodeContext context, StoreService store, FrontEnd frontEnd) {
+  OwnPulse(NodeContext context, StoreService store, FrontEnd frontEnd, Supplier<JobsStatus> jobs) {
     this.context = context;
     this.store = store;
     this.frontEnd = frontEnd;
+    this.jobs = jobs;
     startedAt = store.loop().wallMillis();
     for (int i = 0; i < frontEnd.routes().count(); i++) {
       BoundCommand route = frontEnd.routes().at(i);
@@ -141,7 +145,7 @@ final class OwnPulse {
         .toList();
     condition.put("lastBackupAt", Timestamps.millis(leases.lastBackupTs())).put("leases", new JsonArray(largest))
         .put("following", FollowPage.masters(replication)).put("replicas", new JsonArray(replicas))
-        .put("standbys", StandbyPages.standbys(replication));
+        .put("standbys", StandbyPages.standbys(replication)).put("backupSchedule", jobs.get().scheduleJson());
     if (replication instanceof ReplicationService service && service.primary().isPresent())
       condition.put("standby", StandbyPages.json(service.standbyWatch().status()));
   }

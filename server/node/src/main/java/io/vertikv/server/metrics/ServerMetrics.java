@@ -394,7 +394,7 @@ public final class ServerMetrics implements MultiCollector {
     ServerReadings now = readings.get();
     MetricSnapshots.Builder all = MetricSnapshots.builder();
     Stream.of(FRONT_END, DATA, REGION, TRANSACTIONS, LOG, ENGINE, DISK, CLUSTER, FOLLOWING, LEASES, HealthMetrics.ALL,
-        PlacementMetrics.ALL, TikvReadings.METRICS, UserMetrics.ALL).flatMap(List::stream)
+        PlacementMetrics.ALL, TikvReadings.METRICS, UserMetrics.ALL, JobMetrics.ALL).flatMap(List::stream)
         .forEach(family -> all.metricSnapshot(family.snapshot(now)));
     return all.build();
   }

@@ -10,6 +10,7 @@ import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.tracking.TrackingFigures;
 import io.vertikv.server.lease.LeaseReadings;
+import io.vertikv.transfer.job.JobsStatus;
 import io.vertikv.transfer.standby.StandbyStatus;
 import java.util.List;
 import java.util.Map;
@@ -24,4 +25,4 @@ public record ServerReadings(Statistics front, StageTimes stages, Channels chann
     StoreReadings store, long lostEvents, long replyBytes, ScriptReport.Figures scripts,
     List<MemoryAccount> accounts, Eviction eviction, List<MasterLink> masters, StandbyStatus standby,
     LeaseReadings leases,
-    long leasesDropped, TikvReadings tikv, Map<String, UserBudget> users) {}
+    long leasesDropped, TikvReadings tikv, Map<String, UserBudget> users, JobsStatus jobs) {}

@@ -2,7 +2,7 @@
 import { html } from './preact.js';
 import { usePoll } from './api.js';
 import { bytes, duration, millis, moment } from './format.js';
-import { Badge, Card, Empty, Gaps, Loaded, Meter, Table } from './parts.js';
+import { Badge, Card, Empty, Gaps, Loaded, Meter, Notice, Table } from './parts.js';
 
 const TONES = { connected: 'ok', following: 'ok', interrupted: 'warning', silent: 'warning', yielded: 'warning', failed: 'critical' };
 const lag = time => (time < 60000 ? millis : duration)(time);
@@ -47,6 +47,33 @@ const REPLICAS = [
   { title: 'At store', class: 'number', cell: replica => replica.store },
 ];
 
+const JOB_TONES = { succeeded: 'ok', failed: 'critical', paused: 'warning' };
+
+function progress(job) {
+  if (!job.active) return `took ${duration(job.endedMillis - job.submittedMillis)}`;
+  if (job.percent < 0) return job.activity;
+  const left = job.secondsLeft < 0 ? '' : `, about ${duration(1000 * job.secondsLeft)} left`;
+  return html`<div class="metered"><${Meter} share=${job.percent / 100} />${job.activity}, ${job.percent}%${left}</div>`;
+}
+
+const JOBS = [
+  { title: 'Job', class: 'wide', cell: job => html`${job.kind} ${named(job.id, job.cause)}` },
+  { title: 'State', cell: job => html`<${Badge} tone=${JOB_TONES[job.state] ?? 'info'}>${job.state}<//>` },
+  { title: 'Submitted', cell: job => moment(job.submittedMillis) },
+  { title: 'Progress', cell: progress },
+];
+
+const every = seconds => (seconds === 0 ? 'never' : `every ${duration(1000 * seconds)}`);
+const nextJobs = plan => plan.next.map(next => html`<div>${next.kind} in ${duration(next.inMillis)}</div>`);
+
+const SCHEDULE = [
+  { title: 'Storage', class: 'wide', cell: plan => named(plan.target, plan.cause) },
+  { title: 'Full', cell: plan => every(plan.fullSeconds) },
+  { title: 'Incremental', cell: plan => every(plan.incrementalSeconds) },
+  { title: 'Keeps', class: 'number', cell: plan => plan.keep },
+  { title: 'Next', cell: plan => (plan.runsHere ? nextJobs(plan) : 'runs at the primary') },
+];
+
 const Section = ({ title, hint, columns, rows, children }) => html`
   <${Card} title=${title} hint=${hint}>
     ${rows.length === 0 ? html`<p class="none">${children}</p>` : html`<${Table} label=${title} columns=${columns} rows=${rows} />`}
@@ -64,6 +91,12 @@ export function Backups() {
       : html`<${Empty} icon="backups" title="No backup is on record">
           Replicas do not undo a FLUSHALL. <code>vertikv backup --help</code> shows how to make one while clients keep working.<//>`}
     <//>
+    ${page.jobs?.copyProblem && html`<${Notice} tone="warning">${page.jobs.copyProblem}<//>`}
+    <${Section} title="Schedule" hint="backups that the cluster takes and prunes itself" columns=${SCHEDULE}
+      rows=${page.jobs?.schedule ? [page.jobs.schedule] : []}>
+      There is no schedule. <code>vertikv backup schedule</code> sets one.<//>
+    <${Section} title="Jobs" hint="backups and restores by the nodes" columns=${JOBS} rows=${page.jobs?.history ?? []}>
+      No job has run.<//>
     <${Section} title="Leases" hint="history kept for backups, change feeds and replicas" columns=${LEASES} rows=${page.leases}>
       No lease holds back history.<//>
     <${Section} title="Following" hint="Redis servers that this cluster copies" columns=${MASTERS} rows=${page.following}>

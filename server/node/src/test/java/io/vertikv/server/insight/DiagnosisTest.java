@@ -116,6 +116,20 @@ class DiagnosisTest {
   }
 
   @Test
+  void aScheduleDecidesWhenABackupIsOldAndAStandbyNeedsNone() {
+    JsonObject schedule = JsonObject.of("runsHere", true, "failures", 0, "ageMillis", 5L, "ageMillisMax", 5L, "damaged", 0);
+    JsonObject told = JsonObject.of("number", 2L, "schedule", schedule, "copyProblem", "");
+    cluster.nodes.values().forEach(JsonObject::clear);
+    cluster.nodes.get(1L).put("backupSchedule", JsonObject.of("number", 1L, "copyProblem", "of an older record"));
+    cluster.nodes.get(2L).put("backupSchedule", told);
+    assertEquals(List.of(), found());
+    schedule.put("ageMillis", 6L).put("failures", 2).put("failing", "prune").put("cause", "full").put("damaged", 1);
+    assertEquals(List.of("warning backup-fails", "warning backup-old", "warning backup-damaged"), found());
+    told.put("schedule", JsonObject.of("runsHere", false)).put("copyProblem", "no rights");
+    assertEquals(List.of("warning schedule-not-copied"), found());
+  }
+
+  @Test
   void oneLostStoreIsAWarningAndTwoAreTheLossOfTheQuorum() {
     cluster.lose(3);
     assertEquals(List.of("warning store-unreachable"), found());

@@ -46,6 +46,14 @@ public final class BackupChain {
     writer.full(link, joins ? living.get().chain() : BackupSet.newChain(link.runtime()));
   }
 
+  /** A full backup that incremental ones are to follow: it joins the chain that has a lease, or begins a chain with one. */
+  public void fullBeforeIncrements() throws IOException {
+    List<BackupSet> all = BackupSet.allIn(storage);
+    Optional<ChainEnd> living = writer.livingChain(link, all);
+    if (living.isPresent() && writer.isInHistory(link, living.get(), all)) writer.full(link, living.get().chain());
+    else writer.beginChain(link, kept);
+  }
+
   /**
    * Increments until the thread is interrupted. A mistake in the options or credentials ends the first round. After that no failure ends it: the
    * lease keeps the changes, and a service that has exited backs up nothing.

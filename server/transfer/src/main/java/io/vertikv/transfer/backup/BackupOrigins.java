@@ -32,7 +32,8 @@ final class BackupOrigins {
         .values();
   }
 
-  private static String named(BackupSet full, BackupStorage storage) throws IOException {
+  /** Empty: the manifest names no cluster, or is damaged. */
+  static String named(BackupSet full, BackupStorage storage) throws IOException {
     try {
       return BackupManifest.of(full, storage).source().cluster();
     } catch (DamagedBackup reportedWhenItIsRead) {

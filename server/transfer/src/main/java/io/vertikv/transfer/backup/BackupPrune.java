@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * {@code backup prune}. A full backup counts toward {@code --keep} only after it and the changes up to the next one have been read and found intact.
@@ -17,27 +18,53 @@ public final class BackupPrune {
   /** A younger set without a manifest may still be written. */
   private static final Duration ABANDONED = Duration.ofDays(1);
 
+  /** Reads the files of complete sets. */
+  @FunctionalInterface
+  public interface Verifier {
+    /** @throws DamagedBackup a restore would fail on one of them */
+    void verify(List<BackupSet> sets) throws IOException;
+  }
+
   private final BackupStorage storage;
+  private final Verifier verifier;
+  private final Instant now;
   private final int keep;
   private final Report report;
   private int stay;
   private int faults;
 
-  private BackupPrune(BackupStorage storage, int keep, Report report) {
+  private BackupPrune(BackupStorage storage, int keep, Verifier verifier, Instant now, Report report) {
     this.storage = storage;
+    this.verifier = verifier;
+    this.now = now;
     this.keep = keep;
     this.report = report;
   }
 
   /** @throws IOException also after pruning, if a backup that stays is damaged; each was named */
   public static void run(BackupStorage storage, int keep, Report report) throws IOException {
-    new BackupPrune(storage, keep, report).run();
-  }
-
-  private void run() throws IOException {
+    Verifier readingAll = sets -> {
+      for (BackupSet set : sets) BackupCheck.read(set, storage, report);
+    };
     Collection<List<BackupSet>> clusters = BackupOrigins.byCluster(storage, BackupSet.atLeastOneIn(storage));
     if (clusters.size() > 1)
       report.warn(storage + " has backups of " + clusters.size() + " clusters; --keep applies to each");
+    requireNoFaults(new BackupPrune(storage, keep, readingAll, Instant.now(), report).run(clusters));
+  }
+
+  /** Prunes only these backups. Returns the number for {@link #requireNoFaults}. */
+  public static int runOn(OwnBackups own, BackupStorage storage, int keep, Verifier verifier, Instant now, Report report)
+      throws IOException {
+    return new BackupPrune(storage, keep, verifier, now, report).run(List.of(own.sets()));
+  }
+
+  /** @param faults how many full backups did not count */
+  public static void requireNoFaults(int faults) throws IOException {
+    if (faults > 0)
+      throw new IOException("full backups that are damaged or have damaged changes, and did not count: " + faults);
+  }
+
+  private int run(Collection<List<BackupSet>> clusters) throws IOException {
     List<BackupSet> gone = new ArrayList<>();
     for (List<BackupSet> sets : clusters) gone.addAll(obsolete(sets));
     // Reading takes long. A set that has changed meanwhile is being written.
@@ -48,8 +75,7 @@ public final class BackupPrune {
     for (BackupSet set : gone.reversed()) for (String file : set.files()) storage.delete(file);
     report.say(gone.size() + " sets deleted, " + Report.size(gone.stream().mapToLong(BackupSet::bytes).sum()) + "; "
         + stay + " full backups stay");
-    if (faults > 0)
-      throw new IOException("full backups that are damaged or have damaged changes, and did not count: " + faults);
+    return faults;
   }
 
   /** @param sets of one cluster */
@@ -86,13 +112,12 @@ public final class BackupPrune {
   private void verify(RestorePlan plan, List<BackupSet> sets, long untilTs) throws IOException {
     String gap = plan.gap(sets, untilTs).orElse(null);
     if (gap != null) throw new DamagedBackup(gap);
-    BackupCheck.read(plan.full(), storage, report);
-    for (BackupSet set : plan.changes()) BackupCheck.read(set, storage, report);
+    verifier.verify(Stream.concat(Stream.of(plan.full()), plan.changes().stream()).toList());
   }
 
-  private static boolean isNeeded(BackupSet set, List<BackupSet> kept, long horizonTs) {
+  private boolean isNeeded(BackupSet set, List<BackupSet> kept, long horizonTs) {
     if (!set.isComplete())
-      return BackupSet.time(set.fromTs()).isAfter(Instant.now().minus(ABANDONED))
+      return BackupSet.time(set.fromTs()).isAfter(now.minus(ABANDONED))
           || !set.full() && follows(set, Long.MAX_VALUE, kept);
     return set.full() ? kept.contains(set) : set.untilTs() > horizonTs || follows(set, set.untilTs(), kept);
   }

@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class DamagedBackup extends IOException {
   private static final long serialVersionUID = 1L;
 
-  DamagedBackup(String message) { super(message); }
+  public DamagedBackup(String message) { super(message); }
 
   DamagedBackup(String message, Throwable cause) { super(message, cause); }
 }

@@ -32,7 +32,8 @@ public record FolderStorage(Path root) implements BackupStorage {
     if (!Files.exists(root)) return files;
     for (Path folder : entries(root)) {
       String name = folder.getFileName().toString();
-      if (!Files.isDirectory(folder) || !(BackupSet.isId(name) || EncryptedStorage.isFolder(name))) continue;
+      boolean isOurs = BackupSet.isId(name) || EncryptedStorage.isFolder(name) || name.equals(StorageOwner.FOLDER);
+      if (!Files.isDirectory(folder) || !isOurs) continue;
       // A length of 0 for a draft that has just been renamed.
       for (Path file : entries(folder))
         files.put(folder.getFileName() + "/" + file.getFileName(), file.toFile().length());

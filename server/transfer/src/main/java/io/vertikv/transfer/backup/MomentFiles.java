@@ -39,8 +39,13 @@ public final class MomentFiles {
   MomentFiles(BackupStorage storage, Report report, BackupSet full, BackupManifest manifest) {
     this.storage = storage;
     this.report = report;
-    snapshotCount = manifest.parts().size();
+    snapshotCount = full.full() ? manifest.parts().size() : 0;
     add(full, manifest, _ -> true);
+  }
+
+  /** The files of one complete set alone, which may be a set of changes. @throws DamagedBackup its manifest is, or a file is missing */
+  public static MomentFiles ofSet(BackupSet set, BackupStorage storage, Report report) throws IOException {
+    return new MomentFiles(storage, report, set, BackupManifest.of(set, storage));
   }
 
   /** Only before the first reading. */
@@ -63,7 +68,7 @@ public final class MomentFiles {
   }
 
   /** Reads and checks a range of files as a restore would. */
-  BackupContents check(int from, int to, CopyPace pace) throws IOException {
+  public BackupContents check(int from, int to, CopyPace pace) throws IOException {
     BackupContents contents = new BackupContents(storage, report);
     read(from, to, pace,
         (file, commit) -> contents.take(files.get(file).set, commit, files.get(file).restored, file < snapshotCount));

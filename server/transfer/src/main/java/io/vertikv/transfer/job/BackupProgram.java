@@ -47,6 +47,7 @@ final class BackupProgram implements JobProgram, BackupWork {
       term.leases().keepOnly(Set.of());
       BackupChain chain = new BackupChain(writer, term.storage(), link, Duration.ofHours(goal.keepHours()), term.report());
       if (goal.incremental()) chain.increment();
+      else if (term.job().order().isFollowedByIncrements()) chain.fullBeforeIncrements();
       else chain.full();
     }
   }

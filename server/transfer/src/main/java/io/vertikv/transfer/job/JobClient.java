@@ -36,6 +36,30 @@ public final class JobClient {
     return ReplyParts.text(call(words));
   }
 
+  /** Waits for a job that is in the way, and follows the check of the target. When it returns, the schedule is in force. */
+  public void schedule(String target, Map<String, String> options, Report report) throws IOException {
+    String id = JobService.newId(link.runtime());
+    List<String> words = new ArrayList<>(List.of("SCHEDULE", target, "id", id));
+    options.forEach((name, value) -> Collections.addAll(words, name, value));
+    if (ReplyParts.text(callBetweenJobs(words, report)).equals(id)) follow(id, report);
+  }
+
+  private RespReply callBetweenJobs(List<String> words, Report report) throws IOException {
+    for (;; link.runtime().pause(LOOK_MILLIS_MAX)) {
+      try {
+        return call(words);
+      } catch (Refusal refusal) {
+        if (!refusal.is(ErrorKind.JOB_ACTIVE)) throw refusal;
+        report.progress(() -> "waiting: " + refusal.getMessage());
+      }
+    }
+  }
+
+  public void unschedule() throws IOException { call(List.of("UNSCHEDULE")); }
+
+  /** As {@link JobsStatus#toJson} has it. */
+  public JsonObject status() throws IOException { return new JsonObject(ReplyParts.text(call(List.of("STATUS")))); }
+
   public void control(ClusterJobs.Control control, String id) throws IOException { call(List.of(control.name(), id)); }
 
   /** The newest first, each as {@link Job#toJson} has it. */

@@ -97,6 +97,11 @@ final class JobCoordinator {
     return switch (job.order().goal()) {
       case JobOrder.BackUp goal -> new BackupProgram(term, goal, host.routes().get());
       case JobOrder.RestoreTo goal -> new RestoreProgram(term, goal);
+      case JobOrder.Scheduled goal -> switch (goal.step()) {
+        case SET, FORCED_SET, TAKE_OVER -> new TargetCheck(term, node, records, goal.step());
+        case FULL, INCREMENTAL -> new ScheduledBackup(term, node, records, goal, host.routes().get());
+        case PRUNE -> new ScheduledPrune(term, host, records, goal.terms());
+      };
     };
   }
 

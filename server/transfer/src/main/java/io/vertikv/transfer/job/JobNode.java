@@ -34,7 +34,11 @@ public record JobNode(long store, RespLink.Opener cluster, JobStorages storages,
 
   /** Blocks. */
   BackupStorage open(JobTarget target) throws IOException {
-    TargetSecrets secrets = TargetSecrets.of(target, cipher);
-    return secrets.withEncryption(storages.open(target, secrets, problem -> LOG.warn("a job: {}", problem)));
+    return TargetSecrets.of(target, cipher).withEncryption(openPlain(target));
+  }
+
+  /** Without the encryption. Blocks. */
+  BackupStorage openPlain(JobTarget target) throws IOException {
+    return storages.open(target, TargetSecrets.of(target, cipher), problem -> LOG.warn("a job: {}", problem));
   }
 }

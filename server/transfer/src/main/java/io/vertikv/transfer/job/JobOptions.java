@@ -76,7 +76,7 @@ public final class JobOptions {
 
   private String secret(String name) { return text(name, "[!-~]+", "printable ASCII"); }
 
-  private boolean isOn(String name) { return text(name, "(?i)yes|no", "yes or no").equalsIgnoreCase("yes"); }
+  boolean isOn(String name) { return text(name, "(?i)yes|no", "yes or no").equalsIgnoreCase("yes"); }
 
   /** Empty: the option is not given. */
   private String text(String name, String form, String described) {
@@ -85,7 +85,7 @@ public final class JobOptions {
     return value == null ? "" : value;
   }
 
-  private long number(String name, long otherwise, long min, long max) {
+  long number(String name, long otherwise, long min, long max) {
     String range = max == Long.MAX_VALUE ? "a number that is not negative" : "from " + min + " to " + max;
     String value = text(name, "[0-8]?\\d{1,18}", range);
     long number = value.isEmpty() ? otherwise : Long.parseLong(value);

@@ -11,6 +11,7 @@ import io.vertikv.store.bytes.MalformedBytes;
  * {@link JobTarget} | user sized | threads varint | bytes a second varint | percent varint | goal
  * goal  1 | incremental u8 | hours varint
  *       2 | ts u64 | backup sized | replaces u8 | keeps settings u8
+ *       3 | step sized | {@link ScheduleTerms}
  * </pre>
  *
  * @param user who has submitted the job
@@ -27,6 +28,9 @@ public record JobOrder(Goal goal, JobTarget target, NodeShare share, String user
   /** @param ts Long.MAX_VALUE: the latest moment. @param backup the id of a full backup to take without later changes; empty: none */
   public record RestoreTo(long ts, String backup, boolean replaces, boolean keepsSettings) implements Goal {}
 
+  /** A job of the backup schedule. */
+  public record Scheduled(ScheduleStep step, ScheduleTerms terms) implements Goal {}
+
   /**
    * What the job may take of each node.
    *
@@ -40,8 +44,11 @@ public record JobOrder(Goal goal, JobTarget target, NodeShare share, String user
     return switch (goal) {
       case BackUp backup -> backup.incremental ? "incremental backup" : "full backup";
       case RestoreTo _ -> RESTORE;
+      case Scheduled scheduled -> scheduled.step.label();
     };
   }
+
+  boolean isFollowedByIncrements() { return goal instanceof Scheduled scheduled && scheduled.terms.hasIncrements(); }
 
   JobOrder withSealed(String secrets) { return new JobOrder(goal, target.withSealed(secrets), share, user); }
 
@@ -50,6 +57,7 @@ public record JobOrder(Goal goal, JobTarget target, NodeShare share, String user
     out.text(user).varint(share.threads).varint(share.bytesPerSecond).varint(share.cpuPercent);
     switch (goal) {
       case BackUp backup -> out.u8(1).u8(backup.incremental ? 1 : 0).varint(backup.keepHours);
+      case Scheduled scheduled -> scheduled.terms.writeTo(out.u8(3).text(scheduled.step.name()));
       case RestoreTo restore ->
         out.u8(2).u64(restore.ts).text(restore.backup).u8(restore.replaces ? 1 : 0).u8(restore.keepsSettings ? 1 : 0);
     }
@@ -63,6 +71,7 @@ public record JobOrder(Goal goal, JobTarget target, NodeShare share, String user
     Goal goal = switch (kind) {
       case 1 -> new BackUp(in.u8() != 0, (int) in.varint());
       case 2 -> new RestoreTo(in.u64(), in.text(), in.u8() != 0, in.u8() != 0);
+      case 3 -> new Scheduled(ScheduleStep.valueOf(in.text()), ScheduleTerms.readFrom(in));
       default -> throw new MalformedBytes("a job of unknown kind " + kind);
     };
     return new JobOrder(goal, target, share, user);

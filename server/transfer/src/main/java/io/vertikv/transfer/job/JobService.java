@@ -6,6 +6,7 @@ import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.transfer.copy.CopyRuntime;
+import io.vertikv.transfer.standby.PrimaryAccess;
 import io.vertx.core.json.JsonArray;
 import java.util.HexFormat;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 
 /** A node's part in the cluster's jobs. Any thread, unless a method says otherwise; nothing here blocks. */
 public final class JobService implements ClusterJobs {
-  private static final String UNPROTECTED = "the credentials and keys of this job can be recovered from the data folders "
+  static final String UNPROTECTED = "the credentials and keys of this job can be recovered from the data folders "
       + "until a cluster-secret is required";
 
   private final JobNode node;
@@ -23,18 +24,31 @@ public final class JobService implements ClusterJobs {
   private JobRecords records;
   private JobWorker worker;
   private JobWatch watch;
+  private final PrimaryAccess roles;
+  private final MarkAges ages;
+  private ScheduleOrders scheduleOrders;
+  private ScheduleKeeper keeper;
+  private ScheduleCopier copier;
 
-  public JobService(JobNode node) { this.node = node; }
+  public JobService(JobNode node, PrimaryAccess roles) {
+    this.node = node;
+    this.roles = roles;
+    ages = new MarkAges(() -> node.runtime().nanoTime(), () -> host.loop().wallMillis());
+  }
 
   /** Once, before the node starts. */
   public void attach(JobHost home) {
     host = home;
     records = new JobRecords(host, node.runtime(), () -> {
+      ages.see(board());
       worker.boardChanged();
       watch.boardChanged();
     });
     worker = new JobWorker(node, host.loop(), records);
     watch = new JobWatch(node, host, records, new WorkLink(node.store(), host, worker));
+    scheduleOrders = new ScheduleOrders(node, host, records, roles, this::newJob);
+    keeper = new ScheduleKeeper(node, host, records, roles, ages, order -> newJob(newId(node.runtime()), order));
+    copier = new ScheduleCopier(node, records, roles);
   }
 
   /** On the home loop, once the front end has started and the cluster version supports jobs. */
@@ -48,6 +62,8 @@ public final class JobService implements ClusterJobs {
   /** On the home loop. Another node goes on with this one's work. */
   public void stop() {
     records.shared().stop();
+    keeper.stop();
+    copier.stop();
     watch.stop();
     worker.stop();
   }
@@ -55,6 +71,8 @@ public final class JobService implements ClusterJobs {
   /** On the home loop, once a second after the start. */
   public void tick() {
     records.look();
+    if (!node.gateway()) keeper.tick();
+    copier.tick();
   }
 
   /** On the home loop: there is a new connection to the store, which may have missed changes. */
@@ -81,11 +99,15 @@ public final class JobService implements ClusterJobs {
    * @param told on the home loop; null: the job is on record. Otherwise another job is active, or the record cannot be written
    */
   public void submit(String id, JobOrder order, Consumer<CommandError> told) {
+    Job job = newJob(id, order);
+    records.change(board -> board.withSubmitted(job), told);
+  }
+
+  private Job newJob(String id, JobOrder order) {
     boolean isExposed = !order.target().sealed().isEmpty() && !node.cipher().protects();
-    Job job = new Job(id, order, host.loop().wallMillis(), Job.JobState.RUNNING, "", 0,
+    return new Job(id, order, host.loop().wallMillis(), Job.JobState.RUNNING, "", 0,
         Job.Claim.reservedFor(node.gateway() ? Job.Claim.NOBODY : node.store()),
         isExposed ? JobProgress.NONE.withLine(true, UNPROTECTED) : JobProgress.NONE);
-    records.change(board -> board.withSubmitted(job), told);
   }
 
   /** An id for a new job. */
@@ -127,7 +149,26 @@ public final class JobService implements ClusterJobs {
     }, replying(done, () -> RespReply.OK));
   }
 
-  private static Consumer<CommandError> replying(Consumer<RespReply> done, Supplier<RespReply> success) {
+  /** As of {@link #board}. */
+  public JobsStatus status() { return new JobsStatus(board(), ages::ageMillis); }
+
+  @Override
+  public void status(Consumer<RespReply> done) {
+    records.shared().refresh(host.loop(), replying(done, () -> RespReply.bulk(status().toJson().encode())));
+  }
+
+  @Override
+  public void schedule(String target, Map<String, String> options, String user, Consumer<RespReply> done) {
+    scheduleOrders.set(ScheduleRequest.parse(target, options, user), done);
+  }
+
+  @Override
+  public void unschedule(Consumer<RespReply> done) { scheduleOrders.end(done); }
+
+  @Override
+  public void exportSchedule(Consumer<RespReply> done) { scheduleOrders.export(done); }
+
+  static Consumer<CommandError> replying(Consumer<RespReply> done, Supplier<RespReply> success) {
     return failure -> done.accept(failure == null ? replyOf(success) : RespReply.error(failure.text()));
   }
 

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 
 /** Does one {@link WorkRequest}. Blocks; for one thread, but for {@link #bytes}. */
 final class UnitAttempt {
@@ -63,6 +64,8 @@ final class UnitAttempt {
       case UnitTask.StoreKeys task -> storeKeys(task);
       case UnitTask.StoreCommits task -> storeCommits(task, request.ranges().getFirst());
       case UnitTask.ReadFiles task -> read(task);
+      case UnitTask.TryTarget task -> tryTarget(task.probe());
+      case UnitTask.VerifyFiles _ -> verify(request.ranges().getFirst());
     }
     synchronized (firstLost) {
       return new UnitResult(job.node().store(), done, bytes(), keys, parts, found, needs, losses, List.copyOf(firstLost));
@@ -78,6 +81,20 @@ final class UnitAttempt {
       throw new IOException("this node does not see the file that the coordinating node has written to " + storage + " ("
           + JobFailure.of(failure).cause() + ")" + SHARE_ADVICE, failure);
     }
+  }
+
+  private void tryTarget(UnitTask.FindProbe probe) throws IOException {
+    find(probe);
+    String own = probe.file() + "-" + job.node().store();
+    job.storage().put(own, probe.content().getBytes(StandardCharsets.UTF_8));
+    job.storage().delete(own);
+  }
+
+  private void verify(KeyRange piece) throws IOException {
+    Optional<String> damage = job.verifier().damageIn(piece, job.storage(), pace);
+    found = damage.isPresent();
+    needs = Bytes.utf8(damage.orElse(""));
+    done.add(piece);
   }
 
   private PartFile newFile(String set, boolean full) throws IOException {

@@ -17,6 +17,8 @@ import io.vertikv.transfer.backup.SnapshotPoint;
  * 3 keys     set sized | {@link SnapshotPoint}
  * 4 commits  set sized | timeline sized
  * 5 files    use sized | full backup sized | ts u64 | digest sized
+ * 6 try      file sized | content sized
+ * 7 verify
  * </pre>
  */
 sealed interface UnitTask {
@@ -35,11 +37,19 @@ sealed interface UnitTask {
   /** Reads a range of {@link MomentFiles}. Without a range, it shows that the node sees the moment's manifests. */
   record ReadFiles(FileUse use, BackupMoment.Pin moment) implements UnitTask {}
 
+  /** Shows that the node finds the probe, and may write and delete a file beside it. */
+  record TryTarget(FindProbe probe) implements UnitTask {}
+
+  /** Reads a piece of {@link SetFileRanges}. The result has {@code found} if it is damaged, and the damage as its {@code needs}. */
+  record VerifyFiles() implements UnitTask {}
+
   enum FileUse { CHECK, FIND_VERSIONS, LOAD }
 
   default void writeTo(ByteWriter out) {
     switch (this) {
       case Rest _ -> out.u8(1);
+      case TryTarget(FindProbe probe) -> out.u8(6).text(probe.file).text(probe.content);
+      case VerifyFiles _ -> out.u8(7);
       case FindProbe(String file, String content) -> out.u8(2).text(file).text(content);
       case StoreKeys(String set, SnapshotPoint snapshot) -> snapshot.writeTo(out.u8(3).text(set));
       case StoreCommits(String set, String timeline) -> out.u8(4).text(set).text(timeline);
@@ -55,6 +65,8 @@ sealed interface UnitTask {
       case 3 -> new StoreKeys(in.text(), SnapshotPoint.readFrom(in));
       case 4 -> new StoreCommits(in.text(), in.text());
       case 5 -> new ReadFiles(FileUse.valueOf(in.text()), BackupMoment.Pin.readFrom(in));
+      case 6 -> new TryTarget(new FindProbe(in.text(), in.text()));
+      case 7 -> new VerifyFiles();
       default -> throw new MalformedBytes("a task of a job of unknown kind " + kind);
     };
   }

@@ -27,11 +27,13 @@ final class WorkerJob {
   private final AtomicReference<BackupStorage> storage = new AtomicReference<>();
   /** Null: not read yet. */
   private volatile MomentFiles files;
+  private final SetVerifier verifier;
 
   WorkerJob(JobNode node, Job job, JobPace pace) {
     this.node = node;
     this.job = job;
     this.pace = pace;
+    verifier = new SetVerifier(new Report(UNREAD, node.runtime()::nanoTime, 0));
   }
 
   JobNode node() { return node; }
@@ -41,6 +43,8 @@ final class WorkerJob {
   JobOrder order() { return job.order(); }
 
   JobPace pace() { return pace; }
+
+  SetVerifier verifier() { return verifier; }
 
   BackupStorage storage() throws IOException {
     if (storage.get() == null) {

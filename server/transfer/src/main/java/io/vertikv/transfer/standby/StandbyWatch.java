@@ -60,6 +60,8 @@ public final class StandbyWatch {
     if (thread != null) thread.interrupt();
   }
 
+  public PrimaryAccess primaryAccess() { return new PrimaryAccess(node); }
+
   /** As of the last look. Does not block. */
   public StandbyStatus status() {
     return thread != null ? status(node.knownRole(), seen) : StandbyStatus.PRIMARY;

@@ -191,6 +191,35 @@ class StandbyTest {
   }
 
   @Test
+  void theBackupScheduleGoesOnAtTheNewPrimaryIfItsLoginIsAnAdministrators(@TempDir Path folder) throws IOException {
+    String key = "5e5a3e".repeat(10) + "5e5a";
+    List<Object> storage = List.of(folder.resolve("backups"), "--encryption-key-file", Files.writeString(folder.resolve("key"), key));
+    try (BackedUpNode a = new BackedUpNode(); BackedUpNode b = new BackedUpNode()) {
+      follow(b, a).expect(0);
+      a.run("SET k old", "CONFIG SET slowlog-log-slower-than 0");
+      List<Object> atA = List.of("-p", a.running().port(), "--user", BackedUpNode.OPERATOR);
+      BackupRun.start("schedule", storage, atA, "--full-every", "1", "--keep", 2).expect(2, "s, m, h or d");
+      BackupRun.start("schedule", storage, atA, "--full-every", "1d", "--incremental-every", "1h", "--keep", 2)
+          .expect(0, "the schedule is set", "full every 1d, incremental every 1h, keep 2");
+      BackupRun.start("schedule", storage, atA, "--full-every", "1d", "--keep", 1).expect(1, "would delete all but 1");
+      MoveTrial.await(() -> b.ctl("jobs").output().contains("was not copied to this cluster: NOPERM"));
+      assertHas(consolePage(b, "backups").getJsonObject("jobs").getString("copyProblem"), "+@all ~*");
+      a.run("ACL SETUSER " + FOLLOWER + " +@all");
+      MoveTrial.await(() -> b.ctl("jobs").output().contains("once it is the primary"));
+      MoveTrial.await(() -> a.run("JOB STATUS").contains("\"hasBackup\":true"));
+      assertFalse((a.run("JOB LIST") + a.run("JOB STATUS") + a.run("SLOWLOG GET -1")).contains(key));
+
+      b.ctl("switchover").expect(0);
+      MoveTrial.await(() -> b.ctl("status").output().contains("\"hasBackup\" : true"));
+      MoveTrial.await(() -> !a.run("RETENTION LIST").contains("backup-"));
+      BackupRun.start("status", atA).expect(0, "once it is the primary");
+      BackupRun.start("verify", storage).expect(0, "2 sets are whole");
+      BackupRun.start("unschedule", "-p", b.running().port(), "--user", BackedUpNode.OPERATOR).expect(0, "has ended");
+      MoveTrial.await(() -> !b.run("RETENTION LIST").contains("backup-") && a.ctl("jobs").output().contains("schedule: none"));
+    }
+  }
+
+  @Test
   void mistakenOrdersChangeNothing(@TempDir Path backups) throws IOException {
     try (BackedUpNode a = new BackedUpNode(); BackedUpNode b = new BackedUpNode()) {
       a.run("SET a 1");

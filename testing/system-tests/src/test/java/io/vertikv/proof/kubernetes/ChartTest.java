@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,20 @@ class ChartTest {
   }
 
   @Test
+  void fullEverySetsTheClustersScheduleInThePlaceOfTheCronJobs() throws Exception {
+    String values = "--set=gateways.replicas=1,backup.fullEvery=1d,backup.incrementalEvery=15m,backup.encryptionKeySecret=key,"
+        + "backup.existingClaim=shared,backup.enabled=";
+    String rendered = render(values + true);
+    assertEquals(List.of(0L, 1L, 1L, 1L, 1L), Stream
+        .of("kind: CronJob", "hook: post-install,post-upgrade", "value: \"15m\"", "secretName: \"key\"", "claimName: \"shared\"")
+        .map(part -> count(rendered, part)).toList());
+    assertEquals(1, count(render(values + true, NODES), "mountPath: /backups"));
+    String ended = render(values + false);
+    assertTrue(ended.matches("(?s).*name: STORAGE\n +value: \"\".*") && !ended.contains("claimName"), ended);
+    assertEquals(render(NODES), render(NODES, "--set=backup.enabled=true,backup.fullEvery=1d,backup.s3=s3://b"));
+  }
+
+  @Test
   void theAdminServiceLeadsToUnreadyPodsAndTheClientServiceDoesNot() throws Exception {
     String services = render("--show-only=templates/services.yaml");
     for (String service : services.split("---\n", -1))
@@ -148,6 +163,8 @@ class ChartTest {
       extraVolumes[0].name=data           | used by the chart
       backup.enabled=true                 | set either s3 or existingClaim
       backup.s3=/backups                  | s3
+      backup.fullEvery=daily              | fullEvery
+      backup.incrementalEvery=5m          | needs fullEvery
       """)
   void aBadValueIsRefusedByName(String value, String named) throws IOException {
     Installed.orSkip(PeerProgram.HELM);

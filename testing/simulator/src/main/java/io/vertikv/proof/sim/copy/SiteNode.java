@@ -24,6 +24,7 @@ import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.job.JobBoard;
 import io.vertikv.transfer.job.JobNode;
 import io.vertikv.transfer.job.JobService;
+import io.vertikv.transfer.job.JobsStatus;
 import io.vertikv.transfer.standby.StandbyNode;
 import io.vertikv.transfer.standby.StandbyOrders;
 import io.vertikv.transfer.standby.StandbyStatus;
@@ -76,7 +77,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
     orders = new StandbyOrders(node);
     jobService = new JobService(new JobNode(store.id(), process.inside(this),
         (target, _, _) -> world.storage(target.location(), store.id()), PasswordCipher.withoutSecret(), false, PROCESSORS,
-        HEAP_BYTES));
+        HEAP_BYTES), watch.primaryAccess());
     jobs = new JobsFeature(jobService);
   }
 
@@ -84,6 +85,8 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
   public NodeFeature jobs() { return jobs; }
 
   JobBoard jobBoard() { return jobService.board(); }
+
+  JobsStatus jobsStatus() { return jobService.status(); }
 
   SimStore store() { return store; }
 

@@ -1,0 +1,230 @@
+package io.vertikv.proof.sim.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.sim.kernel.SimRandom;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimThreads;
+import io.vertikv.proof.sim.kernel.SimTrace;
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.Focus;
+import io.vertikv.proof.sim.profile.Swarm;
+import io.vertikv.transfer.backup.BackupMoment;
+import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.OwnBackups;
+import io.vertikv.transfer.backup.Restore;
+import io.vertikv.transfer.copy.BackupMarks;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.job.Job;
+import io.vertikv.transfer.job.JobClient;
+import io.vertikv.transfer.job.JobsStatus;
+import io.vertikv.transfer.job.ScheduleStep;
+import io.vertikv.transfer.load.Report;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** The backup schedule on simulated nodes: its checks, its pruning, and its way to a standby. */
+class ScheduledBackupsTest {
+  private static final String NEVER = "86400";
+
+  private final SimRandom random = new SimRandom(1);
+  private final SimScheduler time = new SimScheduler(random.of("ties"));
+  private final SimThreads threads = new SimThreads(time, () -> {});
+  private final CopyWorld world = new CopyWorld(random, time, threads, new SimTrace(time, false),
+      new Swarm(random, Focus.NONE, Set.of(), Set.of(), true), Mutation.NONE);
+  private final Histories histories = new Histories();
+  private final CopiedBank bank = new CopiedBank(world, histories);
+  private final SimProcess tool = new SimProcess(world, 1);
+  private final MemoryBackups storage = new MemoryBackups(world, random.of("storage"));
+  private final Report report = new Report(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
+  /** How often each part was read. */
+  private final Map<String, Integer> reads = new TreeMap<>();
+  private LongPredicate isReadOnlyAt = _ -> false;
+  private final String folder = world.mount(MountedStorage::new);
+
+  private final class MountedStorage implements BackupStorage {
+    private final long store;
+
+    MountedStorage(long store) { this.store = store; }
+
+    @Override
+    public void put(String name, byte[] content) throws IOException {
+      if (isReadOnlyAt.test(store)) throw new IOException("Read-only file system");
+      storage.put(name, content);
+    }
+
+    @Override
+    public byte[] get(String name) throws IOException {
+      if (name.contains("/part-")) reads.merge(name, 1, Integer::sum);
+      return storage.get(name);
+    }
+
+    @Override
+    public NavigableMap<String, Long> list() { return storage.list(); }
+
+    @Override
+    public void delete(String name) { storage.delete(name); }
+
+    @Override
+    public void close() {}
+  }
+
+  @AfterEach
+  void close() {
+    threads.close();
+    world.close();
+  }
+
+  private ClusterLink link(Site site) { return new ClusterLink(tool.to(site)); }
+
+  private Site site(String name, boolean single) {
+    Site site = new Site(world, name, single, Set.of());
+    bank.read(site);
+    return site;
+  }
+
+  private CheckedStandby standbyOf(Site primary) {
+    CheckedStandby standby = new CheckedStandby(world, histories, bank, new Site(world, "standby", true, Set.of()), primary, false);
+    standby.follow(false);
+    standby.awaitCopy();
+    return standby;
+  }
+
+  private void schedule(Site site, String fullSeconds, int keep, String... more) throws IOException {
+    Map<String, String> options = new TreeMap<>(Map.of("full-every", fullSeconds, "keep", "" + keep, "cpu-percent", "100"));
+    for (int i = 0; i < more.length; i += 2) options.put(more[i], more[i + 1]);
+    new JobClient(link(site)).schedule(folder, options, report);
+  }
+
+  private void assertRefused(String cause, Executable order) {
+    String message = assertThrows(IOException.class, order).getMessage();
+    assertTrue(message.contains(cause), message);
+  }
+
+  private void await(Site site, Predicate<JobsStatus> condition) {
+    assertTrue(world.eventually(() -> site.running().stream().map(SiteNode::jobsStatus).anyMatch(condition)),
+        () -> site.running().getFirst().jobsStatus().toJson().encode());
+  }
+
+  /** Waits for the end of the next job of a kind, and returns that job. */
+  private Job next(Site site, ScheduleStep step) {
+    Set<String> earlier = jobs(site).map(Job::id).collect(Collectors.toSet());
+    Predicate<Job> isNext = job -> job.order().kind().equals(step.label()) && !job.isActive() && !earlier.contains(job.id());
+    await(site, _ -> jobs(site).anyMatch(isNext));
+    return jobs(site).filter(isNext).findFirst().orElseThrow();
+  }
+
+  private static Stream<Job> jobs(Site site) { return site.running().stream().flatMap(node -> node.jobBoard().jobs().stream()); }
+
+  private List<BackupSet> fullOf(Site site) throws IOException {
+    return OwnBackups.of(BackupMarks.clusterId(link(site)), storage).full();
+  }
+
+  private List<String> chainLeases(Site site) throws IOException {
+    return LeaseKeeper.all(link(site)).keySet().stream().filter(name -> name.matches("backup-\\p{XDigit}{8}")).toList();
+  }
+
+  private String restoredValue() throws IOException {
+    Site restored = site("restored", true);
+    new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, true, false).run(tool.to(restored));
+    return ReplyParts.text(link(restored).call("GET", "k"));
+  }
+
+  @Test
+  void aScheduleIsCheckedByAllNodesOutlastsItsCoordinatorAndEndsWithoutALease() throws IOException {
+    Site site = site("site", false);
+    isReadOnlyAt = store -> store == 2;
+    assertRefused("Read-only file system", () -> schedule(site, NEVER, 2));
+    assertEquals(Map.of(), storage.list());
+    isReadOnlyAt = _ -> false;
+    schedule(site, NEVER, 2, "incremental-every", "10");
+    site.kill(next(site, ScheduleStep.FULL).claim().store());
+    link(site).call("SET", "k", "last");
+    assertEquals(Job.JobState.SUCCEEDED, next(site, ScheduleStep.INCREMENTAL).state());
+    assertEquals(List.of(1, 1), List.of(fullOf(site).size(), chainLeases(site).size()));
+    new JobClient(link(site)).unschedule();
+    for (int looks = 0; !chainLeases(site).isEmpty(); world.pass(500)) assertTrue(++looks < 40, "the lease stays");
+    assertEquals("last", restoredValue());
+  }
+
+  @Test
+  void aPruneReadsEachBackupOnceAndKeepsAGoodOneInThePlaceOfADamagedOne() throws IOException {
+    Site site = site("site", true);
+    link(site).call("SET", "k", "v");
+    schedule(site, "10", 2);
+    for (int i = 0; i < 3; i++) next(site, ScheduleStep.PRUNE);
+    List<BackupSet> intact = fullOf(site);
+    assertEquals(List.of(2, Set.of(1)), List.of(intact.size(), Set.copyOf(reads.values())));
+    next(site, ScheduleStep.FULL);
+    storage.put(fullOf(site).getLast().files().getLast(), new byte[1]);
+    assertEquals(Job.JobState.FAILED, next(site, ScheduleStep.PRUNE).state());
+    assertEquals(intact, fullOf(site).subList(0, 2));
+    await(site, status -> status.damaged() == 1 && status.failures() == 0);
+    new JobClient(link(site)).unschedule();
+    assertRefused("would delete all but 2", () -> schedule(site, NEVER, 2));
+  }
+
+  @Test
+  void aScheduleThatIsSetJustBeforeASwitchoverGoesOnAtTheNewPrimaryOnly() throws IOException {
+    Site old = site("primary", true);
+    CheckedStandby standby = standbyOf(old);
+    Site next = standby.site();
+    assertRefused("is a standby", () -> schedule(next, NEVER, 1));
+    schedule(old, NEVER, 1, "incremental-every", "10");
+    next(old, ScheduleStep.FULL);
+    List<BackupSet> ofOld = fullOf(old);
+    schedule(old, NEVER, 1, "incremental-every", "11");
+    standby.order(orders -> orders.switchOver(""));
+    next(next, ScheduleStep.FULL);
+    link(next).call("SET", "k", "at the new primary");
+    next(next, ScheduleStep.INCREMENTAL);
+    for (Site site : List.of(old, next)) {
+      JsonObject status = new JobClient(link(site)).status();
+      assertEquals(List.of(11, site.equals(next), ""), List.of(status.getJsonObject("schedule").getInteger("incrementalSeconds"),
+          status.getJsonObject("schedule").getBoolean("runsHere"), status.getString("copyProblem")));
+    }
+    assertTrue(jobs(next).anyMatch(job -> job.order().kind().equals(ScheduleStep.PRUNE.label())));
+    assertEquals(List.of(ofOld, List.of()), List.of(fullOf(old), chainLeases(old)));
+    assertEquals("at the new primary", restoredValue());
+  }
+
+  @Test
+  void aPromotedStandbyNamesATargetThatItCannotUseAndThenShutsOutTheOldPrimary() throws IOException {
+    Site old = site("primary", true);
+    schedule(old, NEVER, 1, "incremental-every", "10");
+    CheckedStandby standby = standbyOf(old);
+    Site next = standby.site();
+    await(next, JobsStatus::isScheduled);
+    world.cutLink(true);
+    isReadOnlyAt = _ -> true;
+    standby.order(orders -> orders.promote(true));
+    String cause = next(next, ScheduleStep.TAKE_OVER).cause();
+    assertTrue(cause.contains("has become the primary, but cannot use") && cause.contains("Read-only file system"), cause);
+    link(next).call("SET", "k", "promoted");
+    isReadOnlyAt = _ -> false;
+    next(next, ScheduleStep.FULL);
+    link(old).call("SET", "k", "stale");
+    assertTrue(next(old, ScheduleStep.INCREMENTAL).cause().contains("has taken over the schedule"));
+    assertRefused("belongs to the schedule of", () -> schedule(old, NEVER, 1, "incremental-every", "10"));
+    assertEquals("promoted", restoredValue());
+  }
+}
