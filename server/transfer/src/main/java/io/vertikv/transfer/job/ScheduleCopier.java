@@ -63,15 +63,19 @@ final class ScheduleCopier {
   private void run() {
     try (ClusterLink primary = new ClusterLink(roles.peer(), Duration.ZERO);
         ClusterLink former = new ClusterLink(roles.peer(), LAST_LOOK_PATIENCE)) {
-      for (Backoff pause = new Backoff(LOOK_MILLIS, RETRY_MILLIS_MAX); isWanted(); roleChanged.await(pause.nextMillis())) {
-        if (tryCopy(primary)) pause.reset();
-        // The next connection may reach another node, or have a login that the operator has corrected.
-        else primary.close();
-      }
+      copyWhileWanted(primary);
       PrimaryAccess.RoleView role = roles.known();
       if (role.isPrimary() && role.switched()) tryCopy(former);
     } catch (IOException stopped) {
       LOG.debug("the copier of the backup schedule has ended: {}", stopped.toString());
+    }
+  }
+
+  private void copyWhileWanted(ClusterLink primary) throws IOException {
+    for (Backoff pause = new Backoff(LOOK_MILLIS, RETRY_MILLIS_MAX); isWanted(); roleChanged.await(pause.nextMillis())) {
+      if (tryCopy(primary)) pause.reset();
+      // The next connection may reach another node, or have a login that the operator has corrected.
+      else primary.close();
     }
   }
 

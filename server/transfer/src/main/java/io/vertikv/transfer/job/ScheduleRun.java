@@ -2,6 +2,7 @@ package io.vertikv.transfer.job;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.loop.Backoff;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,6 @@ import java.util.stream.Stream;
 record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean hasBackup, long fullMillis, Pruning pruning) {
   private static final long RETRY_MILLIS_MIN = TimeUnit.SECONDS.toMillis(30);
   private static final long RETRY_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
-  private static final int DOUBLINGS_MAX = 16;
   private static final long LATE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(5);
 
   /**
@@ -91,7 +91,7 @@ record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean h
     int failures = turns.get(step).failures;
     long pauseMillis = step == ScheduleStep.PRUNE ? 0 : intervalMillis;
     if (failures > 0)
-      pauseMillis = Math.min(RETRY_MILLIS_MIN << Math.min(failures - 1, DOUBLINGS_MAX), Math.min(intervalMillis, RETRY_MILLIS_MAX));
+      pauseMillis = Math.min(intervalMillis, Backoff.millisAfter(failures - 1L, RETRY_MILLIS_MIN, RETRY_MILLIS_MAX));
     return OptionalLong.of(Math.max(0, pauseMillis - waitedMillis(step, ageMillis)));
   }
 

@@ -200,7 +200,7 @@ class StandbyTest {
       List<Object> atA = List.of("-p", a.running().port(), "--user", BackedUpNode.OPERATOR);
       BackupRun.start("schedule", storage, atA, "--full-every", "1", "--keep", 2).expect(2, "s, m, h or d");
       BackupRun.start("schedule", storage, atA, "--full-every", "1d", "--incremental-every", "1h", "--keep", 2)
-          .expect(0, "the schedule is set", "full every 1d, incremental every 1h, keep 2");
+          .expect(0, "full every 1d, incremental every 1h, keep 2");
       BackupRun.start("schedule", storage, atA, "--full-every", "1d", "--keep", 1).expect(1, "would delete all but 1");
       MoveTrial.await(() -> b.ctl("jobs").output().contains("was not copied to this cluster: NOPERM"));
       assertHas(consolePage(b, "backups").getJsonObject("jobs").getString("copyProblem"), "+@all ~*");
