@@ -34,7 +34,8 @@ public final class PlacementHandler implements RequestDispatcher.RequestHandler 
   private final Questions questions;
   private final Timelines timeline;
   private final Transport transport;
-  private LeaseCommands leases = (_, answer) -> answer.accept(new PlacementAnswer.Refused("this store keeps no leases"));
+  private LeaseCommands leases = (_, answer) -> answer
+      .accept(new PlacementAnswer.Refused("this store keeps no leases"));
 
   /**
    * @param leaderStore where the group is led, 0: not known

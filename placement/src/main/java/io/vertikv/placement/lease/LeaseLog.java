@@ -20,7 +20,9 @@ public final class LeaseLog {
   }
 
   /** Before the start. The listener gets each notice before this store can use a timestamp that came with it, on any thread. */
-  public void announceTo(Consumer<LeaseNotice> store) { listener = store; }
+  public void announceTo(Consumer<LeaseNotice> store) {
+    listener = store;
+  }
 
   /** Passes on a notice that has come with timestamps. Any thread. */
   public void announce(LeaseNotice notice) {
@@ -28,7 +30,9 @@ public final class LeaseLog {
   }
 
   /** As this replica has applied it, which may be behind unless it leads. Any thread. */
-  public StoredLeases stored() { return applied; }
+  public StoredLeases stored() {
+    return applied;
+  }
 
   /**
    * Proposes the next record. Only one change may be under way, and only at a leader that has just issued a timestamp.

@@ -50,7 +50,9 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   ClusterVersion cluster() { return cluster; }
 
   /** False: the cluster cannot have this feature yet, because the version rises only when all stores are ready. Any thread. */
-  public boolean isReadyFor(Feature feature) { return ready >= feature.since(); }
+  public boolean isReadyFor(Feature feature) {
+    return ready >= feature.since();
+  }
 
   /**
    * There is a new connection with the store. On data from below the floor, this store has waited for a peer to write anything with:

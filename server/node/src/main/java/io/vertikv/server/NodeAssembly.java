@@ -115,7 +115,8 @@ public final class NodeAssembly implements NodeServices {
             frontEnd.tracking().figures(), store.readings(), frontEnd.events().lost(), frontEnd.replyMemory().bytes(),
             frontEnd.scripts().figures(), frontEnd.memoryAccounts(), frontEnd.eviction(), replication.masters(),
             replication.standbyWatch().status(),
-            store.leases(), leaseLimit.dropped(), tikv.readings(), frontEnd.access().state().budgets(), jobService.status())));
+            store.leases(), leaseLimit.dropped(), tikv.readings(), frontEnd.access().state().budgets(),
+            jobService.status())));
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
@@ -155,7 +156,8 @@ public final class NodeAssembly implements NodeServices {
 
   private static JobNode jobNode(NodeContext context, StoreMembership member, ReplicationService replication,
       PasswordCipher cipher) {
-    return new JobNode(member.store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()), cipher,
+    return new JobNode(member.store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()),
+        cipher,
         context.config().cluster().gateway(), Runtime.getRuntime().availableProcessors(),
         Runtime.getRuntime().maxMemory());
   }

@@ -19,7 +19,9 @@ record IngestionMarker(KeyRange range, Bytes stamp) {
   private static final byte[] PREFIX = {'i'};
 
   /** The key has the stamp, because a later run may begin with the same row while a crash could still bring this marker back. */
-  byte[] key() { return new ByteWriter().raw(PREFIX).sized(stamp.array()).raw(range.start()).toByteArray(); }
+  byte[] key() {
+    return new ByteWriter().raw(PREFIX).sized(stamp.array()).raw(range.start()).toByteArray();
+  }
 
   byte[] value() { return new ByteWriter().u8(VERSION).sized(range.end()).toByteArray(); }
 

@@ -69,14 +69,16 @@ public final class TableIngestion {
       undo.delete(Family.META, marker.key());
     }
     engine.write(undo);
-    LOG.info("{} table files were ahead of the engine's other data: their rows are applied again", undo.vacated().size());
+    LOG.info("{} table files were ahead of the engine's other data: their rows are applied again",
+        undo.vacated().size());
   }
 
   private static boolean wasIngested(Engine engine, IngestionMarker marker) {
     byte[] stamp = marker.stamp().array();
     try {
       byte[] first = engine.get(Family.WRITE, marker.range().start(), ReadTier.DISK);
-      return first != null && first.length >= stamp.length && Arrays.equals(first, 0, stamp.length, stamp, 0, stamp.length);
+      return first != null && first.length >= stamp.length
+          && Arrays.equals(first, 0, stamp.length, stamp, 0, stamp.length);
     } catch (EngineFailure failure) {
       if (failure.kind() != EngineFailure.Kind.CORRUPTION) throw failure;
       // One damaged table must not keep the store down. Committed entries delete whatever else the range holds.

@@ -66,7 +66,8 @@ class TableIngestionTest {
     List<String> all = new ArrayList<>(List.of(applied == null ? "-" : new String(applied, StandardCharsets.US_ASCII)));
     try (EngineCursor rows = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK)) {
       while (rows.next())
-        all.add(new String(rows.key(), StandardCharsets.US_ASCII) + new String(rows.value(), StandardCharsets.US_ASCII));
+        all.add(
+            new String(rows.key(), StandardCharsets.US_ASCII) + new String(rows.value(), StandardCharsets.US_ASCII));
     }
     return String.join(" ", all);
   }
@@ -74,7 +75,8 @@ class TableIngestionTest {
   @Test
   void eachRunOfABatchBecomesATableThatEarlierSnapshotsDoNotSee() {
     try (RocksEngine engine = open(); EngineSnapshot earlier = engine.snapshot()) {
-      apply(engine, withRun(withRun(new EngineBatch(), "mn", "1").put(Family.WRITE, bytes("x"), bytes("1")), "abc", "2"));
+      apply(engine,
+          withRun(withRun(new EngineBatch(), "mn", "1").put(Family.WRITE, bytes("x"), bytes("1")), "abc", "2"));
       assertEquals("2 a2 b2 c2 m1 n1 x1", state(engine));
       assertEquals(2, engine.tables(Family.WRITE).size());
       assertEquals("-", state(earlier));
@@ -160,6 +162,7 @@ class TableIngestionTest {
     assertEquals("6902010761", HexFormat.of().formatHex(marker.key()));
     assertEquals("01026263", HexFormat.of().formatHex(marker.value()));
     assertEquals(marker, IngestionMarker.decode(marker.key(), marker.value()));
-    assertThrows(MalformedBytes.class, () -> IngestionMarker.decode(marker.key(), HexFormat.of().parseHex("0102626300")));
+    assertThrows(MalformedBytes.class,
+        () -> IngestionMarker.decode(marker.key(), HexFormat.of().parseHex("0102626300")));
   }
 }

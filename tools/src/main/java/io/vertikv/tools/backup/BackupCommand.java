@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code vertikv backup}. */
 @Command(name = "backup", sortOptions = false, header = "Back up a running cluster; list, check and prune backups.",
-    synopsisSubcommandLabel = "COMMAND", subcommands = {RestoreCommand.class, BackupJobsCommand.class, BackupScheduleCommand.class})
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {RestoreCommand.class, BackupJobsCommand.class, BackupScheduleCommand.class})
 public final class BackupCommand implements Callable<Integer> {
   private static final int THREADS_MAX = 64;
   private static final int HOURS_MAX = 31 * 24;

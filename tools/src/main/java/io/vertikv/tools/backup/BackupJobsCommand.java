@@ -73,7 +73,8 @@ final class BackupJobsCommand implements Callable<Integer> {
     jobs.follow(id, report);
   }
 
-  @Command(name = "pause", sortOptions = false, description = "Stop a job's work. Its leases stay, and keep using disk space.")
+  @Command(name = "pause", sortOptions = false,
+      description = "Stop a job's work. Its leases stay, and keep using disk space.")
   int pause(@Mixin NamedJob job) {
     return control(ClusterJobs.Control.PAUSE, job, "is paused");
   }

@@ -25,7 +25,8 @@ final class BackupScheduleCommand implements Callable<Integer> {
   static final class IntervalConverter implements CommandLine.ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-      if (!text.matches("\\d{1,9}[smhd]")) throw new CommandLine.TypeConversionException("give a number and s, m, h or d, as in 15m");
+      if (!text.matches("\\d{1,9}[smhd]"))
+        throw new CommandLine.TypeConversionException("give a number and s, m, h or d, as in 15m");
       return Duration.parse((text.endsWith("d") ? "P" : "PT") + text);
     }
   }
@@ -40,10 +41,12 @@ final class BackupScheduleCommand implements Callable<Integer> {
   @Option(names = "--incremental-every", paramLabel = "TIME", converter = IntervalConverter.class,
       description = "The same for incremental backups, such as 15m or 30s. By default there are none.")
   private Duration incremental;
-  @Option(names = "--keep", required = true, paramLabel = "N", description = "Number of intact full backups of this cluster to keep.")
+  @Option(names = "--keep", required = true, paramLabel = "N",
+      description = "Number of intact full backups of this cluster to keep.")
   private int keep;
-  @Option(names = "--force", description = "Accept another storage, a shorter retention, the end of incremental backups, "
-      + "or a storage that another cluster's schedule uses.")
+  @Option(names = "--force",
+      description = "Accept another storage, a shorter retention, the end of incremental backups, "
+          + "or a storage that another cluster's schedule uses.")
   private boolean force;
   @Option(names = "--cpu-percent", paramLabel = "N", defaultValue = "" + JobOptions.BACKUP_CPU_PERCENT,
       description = "The share of each node's processors, by default ${DEFAULT-VALUE}.")
@@ -72,7 +75,8 @@ final class BackupScheduleCommand implements Callable<Integer> {
 
   private Map<String, String> options() throws IOException {
     if (keep < 1) throw new IllegalArgumentException("--keep must be at least 1");
-    if (sendsCredentials && !where.isS3()) throw new IllegalArgumentException("--send-credentials needs s3://BUCKET/PREFIX");
+    if (sendsCredentials && !where.isS3())
+      throw new IllegalArgumentException("--send-credentials needs s3://BUCKET/PREFIX");
     Map<String, String> options = where.forJob();
     options.putAll(reading.forJob(false));
     options.remove("incremental");

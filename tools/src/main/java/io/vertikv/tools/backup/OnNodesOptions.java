@@ -16,15 +16,17 @@ import software.amazon.awssdk.core.exception.SdkException;
 
 /** The options that make a backup or a restore a job of the cluster. */
 final class OnNodesOptions {
-  @Option(names = "--on-nodes", description = "Let all nodes do the work, as a job that outlasts this command and any node. "
-      + "STORAGE is an absolute folder that the nodes share, or on S3. Limits then apply to each node.")
+  @Option(names = "--on-nodes",
+      description = "Let all nodes do the work, as a job that outlasts this command and any node. "
+          + "STORAGE is an absolute folder that the nodes share, or on S3. Limits then apply to each node.")
   private boolean onNodes;
 
   @Option(names = "--detach", description = "With --on-nodes: print the job's id and return; see backup jobs.")
   private boolean detaches;
 
-  @Option(names = "--cpu-percent", paramLabel = "N", description = "With --on-nodes: the share of each node's processors. "
-      + "By default " + JobOptions.BACKUP_CPU_PERCENT + " for a backup, and 100 for a restore.")
+  @Option(names = "--cpu-percent", paramLabel = "N",
+      description = "With --on-nodes: the share of each node's processors. "
+          + "By default " + JobOptions.BACKUP_CPU_PERCENT + " for a backup, and 100 for a restore.")
   private Integer cpuPercent;
 
   @Option(names = "--send-credentials",
@@ -39,14 +41,16 @@ final class OnNodesOptions {
   }
 
   /** Submits the job, and follows it unless the command detaches. @param ofKind the options of this kind of job */
-  void run(ClusterJobs.JobKind kind, StorageOptions where, Map<String, String> ofKind, ClusterOptions cluster, Report report)
+  void run(ClusterJobs.JobKind kind, StorageOptions where, Map<String, String> ofKind, ClusterOptions cluster,
+      Report report)
       throws IOException {
     Map<String, String> options = where.forJob();
     options.putAll(ofKind);
     if (cpuPercent != null && (cpuPercent < 1 || cpuPercent > 100))
       throw new IllegalArgumentException("--cpu-percent must be from 1 to 100");
     if (cpuPercent != null) options.put("cpu-percent", cpuPercent.toString());
-    if (sendsCredentials && !where.isS3()) throw new IllegalArgumentException("--send-credentials needs s3://BUCKET/PREFIX");
+    if (sendsCredentials && !where.isS3())
+      throw new IllegalArgumentException("--send-credentials needs s3://BUCKET/PREFIX");
     if (sendsCredentials) addCredentials(options);
     try (ClusterLink link = new ClusterLink(cluster.connect())) {
       JobClient jobs = new JobClient(link);

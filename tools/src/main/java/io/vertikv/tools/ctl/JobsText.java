@@ -22,14 +22,16 @@ public final class JobsText {
     out.println("running: " + (running == null ? "no job" : named(running) + ", " + JobClient.progress(running)));
     JsonObject failed = status.getJsonObject("lastFailure");
     if (failed != null)
-      out.println("last failure: " + named(failed) + " of " + Instant.ofEpochMilli(failed.getLong("submittedMillis")) + ": "
-          + failed.getString("cause"));
+      out.println(
+          "last failure: " + named(failed) + " of " + Instant.ofEpochMilli(failed.getLong("submittedMillis")) + ": "
+              + failed.getString("cause"));
     out.flush();
   }
 
   private static void printSchedule(JsonObject schedule, PrintWriter out) {
     long incrementalSeconds = schedule.getLong("incrementalSeconds");
-    out.println("schedule: to " + schedule.getString("target") + ", full every " + ScheduleTerms.span(schedule.getLong("fullSeconds"))
+    out.println("schedule: to " + schedule.getString("target") + ", full every "
+        + ScheduleTerms.span(schedule.getLong("fullSeconds"))
         + (incrementalSeconds == 0 ? "" : ", incremental every " + ScheduleTerms.span(incrementalSeconds)) + ", keep "
         + schedule.getInteger("keep"));
     if (!schedule.getBoolean("runsHere")) {
@@ -39,16 +41,20 @@ public final class JobsText {
     CtlSubcommand.each(schedule.getJsonArray("next"),
         next -> out.println("next " + next.getString("kind") + ": in " + rounded(next.getLong("inMillis"))));
     if (schedule.getInteger("failures") > 0)
-      out.println("problem: the " + schedule.getString("failing") + " fails (" + schedule.getInteger("failures") + " in a row): "
+      out.println("problem: the " + schedule.getString("failing") + " fails (" + schedule.getInteger("failures")
+          + " in a row): "
           + schedule.getString("cause"));
     if (schedule.getLong("ageMillis") > schedule.getLong("ageMillisMax"))
       out.println("problem: there was no good backup for longer than the schedule allows");
-    if (schedule.getInteger("damaged") > 0) out.println("problem: damaged full backups: " + schedule.getInteger("damaged"));
+    if (schedule.getInteger("damaged") > 0)
+      out.println("problem: damaged full backups: " + schedule.getInteger("damaged"));
   }
 
   private static String lastBackup(JsonObject schedule, long atMillis) {
     if (schedule != null && schedule.getBoolean("runsHere"))
-      return schedule.getBoolean("hasBackup") ? rounded(schedule.getLong("ageMillis")) + " ago" : "none yet by this schedule";
+      return schedule.getBoolean("hasBackup")
+          ? rounded(schedule.getLong("ageMillis")) + " ago"
+          : "none yet by this schedule";
     return atMillis == 0 ? "none is known to this node" : rounded(System.currentTimeMillis() - atMillis) + " ago";
   }
 

@@ -53,7 +53,9 @@ public final class PackedRows {
   public long sizeBytes() { return sizeBytes; }
 
   /** The smallest range that has all keys. There must be a row. */
-  public KeyRange range() { return new KeyRange(firstKey, Arrays.copyOf(lastKey, lastKey.length + 1)); }
+  public KeyRange range() {
+    return new KeyRange(firstKey, Arrays.copyOf(lastKey, lastKey.length + 1));
+  }
 
   /** The spans are valid during the call. */
   public void forEach(BiConsumer<Span, Span> row) {

@@ -58,7 +58,9 @@ final class SortedWrites {
   }
 
   /** True if the key of the last write is above all others, and the writes are still a list. */
-  boolean isRising() { return !rising.isEmpty(); }
+  boolean isRising() {
+    return !rising.isEmpty();
+  }
 
   /** Negative also while the tree is used. */
   private int afterLast(byte[] key) {

@@ -35,7 +35,9 @@ public final class ReplayedCommands {
   }
 
   /** The command's name, for an error. */
-  public static String shown(Args command) { return Errors.shown(command, 0, SHOWN_BYTES_MAX); }
+  public static String shown(Args command) {
+    return Errors.shown(command, 0, SHOWN_BYTES_MAX);
+  }
 
   /**
    * After an error reply, the caller must undo the command's writes.

@@ -26,7 +26,8 @@ public record BatchedCommand(CommandSpec spec, Args args) {
   static final int KIND = 2;
   private static final int WORDS_MAX = 64;
   private static final CommandTable TABLE = new CommandTable(
-      KeySpaces.ORDERED.stream().flatMap(space -> space.commands().stream()).filter(BatchedCommand::writesOneKey).toList());
+      KeySpaces.ORDERED.stream().flatMap(space -> space.commands().stream()).filter(BatchedCommand::writesOneKey)
+          .toList());
 
   private static boolean writesOneKey(CommandSpec spec) {
     return spec.is(CommandSpec.Flag.WRITE) && !spec.exclusive() && spec.keys().fixed().equals(Keys.at(1));

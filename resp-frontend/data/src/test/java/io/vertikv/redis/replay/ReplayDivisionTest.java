@@ -49,6 +49,7 @@ class ReplayDivisionTest {
 
   @Test
   void aDelegatedCommandKeepsItsBytes() {
-    assertEquals("0703" + "03534554" + "0161" + "00", HexFormat.of().formatHex(ReplayedCommands.encode(command(7, "SET a "))));
+    assertEquals("0703" + "03534554" + "0161" + "00",
+        HexFormat.of().formatHex(ReplayedCommands.encode(command(7, "SET a "))));
   }
 }

@@ -46,7 +46,8 @@ public final class ChangeRecord {
         RespReply db = RespReply.integer(in.varint() - 1);
         RespReply[] items = new RespReply[1 + in.count()];
         items[0] = db;
-        for (int i = 1; i < items.length; i++) items[i] = new RespReply.Bulk(record, in.sized(word).at(), word.length());
+        for (int i = 1; i < items.length; i++)
+          items[i] = new RespReply.Bulk(record, in.sized(word).at(), word.length());
         commands.add(RespReply.array(Arrays.asList(items)));
       }
     }

@@ -26,7 +26,9 @@ public final class LogMerge {
     Cursor open(long afterTs);
 
     /** A timestamp that is not after that of the first change after the given one. */
-    default long nextAfter(long afterTs) { return afterTs + 1; }
+    default long nextAfter(long afterTs) {
+      return afterTs + 1;
+    }
 
     /** The merge has found no change between these timestamps, both excluded. */
     default void foundNone(long afterTs, long beforeTs) {}

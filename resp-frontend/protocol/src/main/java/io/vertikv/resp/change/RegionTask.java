@@ -46,7 +46,8 @@ import java.util.stream.IntStream;
  * 19 announce {@link LeaseNotice}
  * </pre>
  */
-public sealed interface RegionTask permits LeaseTask, RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
+public sealed interface RegionTask
+    permits LeaseTask, RegionTask.Grant, RegionTask.Renew, RegionTask.Drop, RegionTask.ListLeases,
     RegionTask.ReadChanges, RegionTask.Scan, RegionTask.ReadDatabases, RegionTask.ScanKept, KeyCounts, CommitTask,
     CounterTask, RegionTask.ReadPage {
   CommandError NAME_TAKEN = new CommandError("BUSYLEASE there is a lease of this name");
@@ -135,7 +136,8 @@ public sealed interface RegionTask permits LeaseTask, RegionTask.Grant, RegionTa
     public RespReply run(Tx tx, byte[] from) {
       RetentionLeases leases = tx.region().leases();
       if (isLeftToRecord(tx, from)) return RespReply.OK;
-      LeaderDuties.of(tx).retain(leases.with(leases.find(name).orElseThrow(() -> NO_LEASE).renewed(ts, tx.nowMillis())));
+      LeaderDuties.of(tx)
+          .retain(leases.with(leases.find(name).orElseThrow(() -> NO_LEASE).renewed(ts, tx.nowMillis())));
       return RespReply.OK;
     }
 

@@ -66,7 +66,9 @@ public final class FeedPage {
   }
 
   /** The page lacks nothing up to this timestamp, once all its logs are read. */
-  public long untilTs() { return untilTs; }
+  public long untilTs() {
+    return untilTs;
+  }
 
   public Limits limits() { return limits; }
 

@@ -36,7 +36,9 @@ public record KeyShare(int index, int count) {
 
   public boolean isAll() { return count == 1; }
 
-  public boolean has(Span key) { return KeyHash.slot(key.bytes(), key.at(), key.length()) * count / KeyHash.SLOTS == index; }
+  public boolean has(Span key) {
+    return KeyHash.slot(key.bytes(), key.at(), key.length()) * count / KeyHash.SLOTS == index;
+  }
 
   /** Reads one {@link io.vertikv.redis.type.WriteCommand} without copying it, and returns whether this share gets it. */
   public boolean takesNext(ByteReader in, Span word) {

@@ -29,7 +29,9 @@ public interface StoreFeeds {
    */
   record Wanted(long afterTs, long untilTs, KeyShare share, FeedPage.Limits limits) {
     /** No changes, but the proof that all commits up to the timestamp have ended. */
-    public static Wanted resolving(long ts) { return new Wanted(ts, ts, KeyShare.ALL, FeedPage.Limits.NOTHING); }
+    public static Wanted resolving(long ts) {
+      return new Wanted(ts, ts, KeyShare.ALL, FeedPage.Limits.NOTHING);
+    }
 
     public boolean readsLogs() { return afterTs < untilTs; }
   }

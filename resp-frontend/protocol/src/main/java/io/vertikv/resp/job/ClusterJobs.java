@@ -32,12 +32,16 @@ public interface ClusterJobs {
   default void control(Control control, String id, Consumer<RespReply> done) { throw NOT_HERE; }
 
   /** Sets the backup schedule. The arguments are as for {@link #submit}. */
-  default void schedule(String target, Map<String, String> options, String user, Consumer<RespReply> done) { throw NOT_HERE; }
+  default void schedule(String target, Map<String, String> options, String user, Consumer<RespReply> done) {
+    throw NOT_HERE;
+  }
 
   default void unschedule(Consumer<RespReply> done) { throw NOT_HERE; }
 
   default void status(Consumer<RespReply> done) { throw NOT_HERE; }
 
   /** The reply has the schedule's secrets in clear text. */
-  default void exportSchedule(Consumer<RespReply> done) { throw NOT_HERE; }
+  default void exportSchedule(Consumer<RespReply> done) {
+    throw NOT_HERE;
+  }
 }

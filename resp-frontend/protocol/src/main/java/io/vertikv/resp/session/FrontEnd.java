@@ -153,7 +153,9 @@ public final class FrontEnd {
   public void keepLeasesIn(ClusterLeases record) { clusterLeases = Optional.of(record); }
 
   /** Empty at a node without a placement group, as in tests: the regions keep their own leases there. */
-  public Optional<ClusterLeases> clusterLeases() { return clusterLeases; }
+  public Optional<ClusterLeases> clusterLeases() {
+    return clusterLeases;
+  }
 
   /** What the node knows of the regions. */
   public RouteCache regionRoutes() { return ports.routes().get(); }

@@ -7,7 +7,8 @@ import java.util.Set;
 final class AuditedCommands {
   private static final Set<String> ONLY_READ = Set.of("acl|dryrun", "acl|getuser", "acl|list", "acl|users",
       "client|list", "cluster|count-failure-reports", "cluster|replicas", "cluster|slaves", "config|get",
-      "config|stored", "job|list", "lastsave", "latency|doctor", "latency|graph", "latency|histogram", "latency|history",
+      "config|stored", "job|list", "lastsave", "latency|doctor", "latency|graph", "latency|histogram",
+      "latency|history",
       "latency|latest", "module|list", "placement|get", "retention|list", "role", "slowlog|get", "slowlog|len",
       "job|status", "sql.users", "standby|checkpoint", "standby|get", "standby|nodes", "standby|users");
   /** Backups, restores and replication send them for each key, page or connection. */

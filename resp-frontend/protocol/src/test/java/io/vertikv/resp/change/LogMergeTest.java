@@ -44,7 +44,9 @@ class LogMergeTest {
     Log(int number) { start = new ByteWriter().u32(number).toByteArray(); }
 
     @Override
-    public long nextAfter(long afterTs) { return gapAfterTs <= afterTs ? Math.max(afterTs + 1, gapBeforeTs) : afterTs + 1; }
+    public long nextAfter(long afterTs) {
+      return gapAfterTs <= afterTs ? Math.max(afterTs + 1, gapBeforeTs) : afterTs + 1;
+    }
 
     @Override
     public void foundNone(long afterTs, long beforeTs) {
@@ -66,7 +68,9 @@ class LogMergeTest {
         }
 
         @Override
-        public byte[] key() { return ChangePosition.before(start).writeTo(new ByteWriter().u64(present.getKey())).toByteArray(); }
+        public byte[] key() {
+          return ChangePosition.before(start).writeTo(new ByteWriter().u64(present.getKey())).toByteArray();
+        }
 
         @Override
         public byte[] value() {
@@ -143,7 +147,8 @@ class LogMergeTest {
 
   @Test
   void aShareGetsTheCommandsOnItsKeysAndThoseWithoutAKey() {
-    byte[] record = record("SET a 1", "XGROUP CREATE b a 0", "FLUSHALL", "RAW.DELRANGE a z", "RAW.DEL x{b}", "SWAPDB 0 1");
+    byte[] record = record("SET a 1", "XGROUP CREATE b a 0", "FLUSHALL", "RAW.DELRANGE a z", "RAW.DEL x{b}",
+        "SWAPDB 0 1");
     assertEquals(List.of("XGROUP CREATE b a 0", "FLUSHALL", "RAW.DELRANGE a z", "RAW.DEL x{b}", "SWAPDB 0 1"),
         texts(List.of(ChangeRecord.partOf(record, LOWER)), LOWER));
     assertEquals(List.of("SET a 1", "FLUSHALL", "RAW.DELRANGE a z", "SWAPDB 0 1"),
@@ -153,9 +158,11 @@ class LogMergeTest {
   @Test
   void aStagedValueGoesToTheShareOfItsDestination() {
     byte[] record = ChangeRecord
-        .of(List.of(new StagedChange(WriteCommand.of(0, "SUNIONSTORE", "b"), 1, "a".getBytes(StandardCharsets.US_ASCII))));
+        .of(List
+            .of(new StagedChange(WriteCommand.of(0, "SUNIONSTORE", "b"), 1, "a".getBytes(StandardCharsets.US_ASCII))));
     assertNull(ChangeRecord.partOf(record, LOWER));
-    assertEquals(List.of("SUNIONSTORE vertikv:staged:7:1 b", "MOVE vertikv:staged:7:1 1", "RENAME vertikv:staged:7:1 a"),
+    assertEquals(
+        List.of("SUNIONSTORE vertikv:staged:7:1 b", "MOVE vertikv:staged:7:1 1", "RENAME vertikv:staged:7:1 a"),
         texts(List.of(ChangeRecord.partOf(record, UPPER)), UPPER));
   }
 
@@ -180,7 +187,8 @@ class LogMergeTest {
     Map<RegionTask, String> pinned = Map.of(new RegionTask.ReadPage(5, UPPER, new FeedPage.Limits(3, 4, 6)),
         "0f" + ts + "0102" + "030406", new CommitTask.Measure(5, UPPER), "10" + ts + "0102",
         new CommitTask.Measure(5, KeyShare.ALL), "09" + ts,
-        new CommitTask.Page(CommitCursor.before(5, new byte[0]), 9, UPPER), "11" + ts + "00000000000000" + "09" + "0102");
+        new CommitTask.Page(CommitCursor.before(5, new byte[0]), 9, UPPER),
+        "11" + ts + "00000000000000" + "09" + "0102");
     pinned.forEach((task, hex) -> {
       for (RegionTask each : List.of(task, RegionTask.readFrom(new ByteReader(HexFormat.of().parseHex(hex))))) {
         ByteWriter out = new ByteWriter();

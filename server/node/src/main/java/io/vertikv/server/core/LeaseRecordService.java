@@ -32,7 +32,8 @@ final class LeaseRecordService {
     placement.keepLeasesWith(leader);
     long patienceMillis = ports.config().frontEnd()
         .map(front -> TimeUnit.NANOSECONDS.toMillis(front.route().answerWaitNanos())).orElse(DEFAULT_PATIENCE_MILLIS);
-    client = new LeaseClient(new LeaseClient.Environment(home, ports.version(), placement.client(), patienceMillis), known,
+    client = new LeaseClient(new LeaseClient.Environment(home, ports.version(), placement.client(), patienceMillis),
+        known,
         pushes);
   }
 

@@ -299,7 +299,8 @@ public final class StoreLoop {
   /** A change of the leases wakes no region, so the replicas that may have changes to drop are found here. */
   private void findReleasedChanges() {
     KnownLeases.View known = host.holds().leases().view();
-    ChangeLeases now = new ChangeLeases(known.notice().generation(), known.leases().keptFrom(RetentionLease.Kind.CHANGES));
+    ChangeLeases now = new ChangeLeases(known.notice().generation(),
+        known.leases().keptFrom(RetentionLease.Kind.CHANGES));
     if (now.equals(checkedLeases)) return;
     checkedLeases = now;
     withChanges.removeIf(region -> !region.executor().applied().hasChanges());

@@ -128,7 +128,9 @@ public final class StorePlacement {
   void keepLeasesWith(PlacementHandler.LeaseCommands keeper) { handler.keepLeasesWith(keeper); }
 
   /** See {@link StoreVersion#isReadyFor}. Any thread. */
-  boolean isReadyFor(Feature feature) { return version.isReadyFor(feature); }
+  boolean isReadyFor(Feature feature) {
+    return version.isReadyFor(feature);
+  }
 
   private Collection<Long> placing() {
     RaftGroup group = peer.group();

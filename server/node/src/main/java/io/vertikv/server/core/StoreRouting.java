@@ -157,7 +157,8 @@ public final class StoreRouting {
   private OldestLockSurvey openLockSurvey(Loop home) {
     Transport transport = ports.links().transport(home);
     OldestLockServer server = new OldestLockServer(ports.store(), home, transport,
-        loops.all().stream().map(each -> new OldestLockPasses(each.loop(), () -> HostedLeader.servingOn(each))).toList());
+        loops.all().stream().map(each -> new OldestLockPasses(each.loop(), () -> HostedLeader.servingOn(each)))
+            .toList());
     store.handle(RequestKind.OLDEST_LOCKS, server);
     return new OldestLockSurvey(
         new OldestLockSurvey.Environment(home, transport, routes, told -> timestamp(home, told), this::others, server));

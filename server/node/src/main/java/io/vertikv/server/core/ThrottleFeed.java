@@ -13,7 +13,9 @@ record ThrottleFeed(TransferThrottle throttle, RegionTimings next) implements Re
   }
 
   @Override
-  public void ran(int operations, long queuedNanos, long executeNanos) { next.ran(operations, queuedNanos, executeNanos); }
+  public void ran(int operations, long queuedNanos, long executeNanos) {
+    next.ran(operations, queuedNanos, executeNanos);
+  }
 
   @Override
   public void committed(int operations, long proposeNanos, long commitNanos) {

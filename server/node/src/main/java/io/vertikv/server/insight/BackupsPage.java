@@ -31,7 +31,8 @@ final class BackupsPage {
 
   /** The newest {@link JobsStatus#scheduleJson} that a node has told; without fields if none has. */
   static JsonObject schedule(ClusterPulse pulse) {
-    return pulse.answering().values().stream().map(node -> node.json().getJsonObject("backupSchedule")).filter(Objects::nonNull)
+    return pulse.answering().values().stream().map(node -> node.json().getJsonObject("backupSchedule"))
+        .filter(Objects::nonNull)
         .max(Comparator.comparingLong(told -> told.getLong("number"))).orElseGet(JsonObject::new);
   }
 

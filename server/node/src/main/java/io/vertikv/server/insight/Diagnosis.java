@@ -336,7 +336,8 @@ final class Diagnosis {
       add("backup-old", WARNING, "backups", List.of(), "The last backup is older than the schedule allows.",
           "Run `vertikv ctl jobs`, which shows a job that fails, is slow or is paused.");
     if (schedule.getInteger("damaged") > 0)
-      add("backup-damaged", WARNING, "backups", List.of(), "Damaged full backups: " + schedule.getInteger("damaged") + ".",
+      add("backup-damaged", WARNING, "backups", List.of(),
+          "Damaged full backups: " + schedule.getInteger("damaged") + ".",
           "Run `vertikv backup verify`, and check the storage. Older backups stay in their place.");
   }
 

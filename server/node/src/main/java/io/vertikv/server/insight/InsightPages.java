@@ -132,7 +132,8 @@ final class InsightPages {
       case HEAT ->
         write.accept(() -> LoadPages.heat(service.history(), pulse, query, request.user, core.routing().routes(),
             frontEnd.databases().latest()::stored));
-      case BACKUPS -> write.accept(() -> BackupsPage.of(pulse).put("jobs", BackupsPage.jobs(jobs.get(), pulse.lastBackupAt())));
+      case BACKUPS ->
+        write.accept(() -> BackupsPage.of(pulse).put("jobs", BackupsPage.jobs(jobs.get(), pulse.lastBackupAt())));
       case SLOWLOG -> slowlog.get(SHARED_MILLIS,
           told -> write.accept(() -> ClientPages.slowlog(told.value(), frontEnd.config().slowMicros())));
       case CLIENTS -> clients.get(ClientPages.Sort.of(query)).get(SHARED_MILLIS,

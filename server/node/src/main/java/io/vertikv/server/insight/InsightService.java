@@ -70,12 +70,14 @@ public final class InsightService implements Service {
   }
 
   /** Adds the pages to the admin port, and the topics to the store. Before the store starts. */
-  public static InsightService open(NodeContext context, StoreService store, FrontEnd frontEnd, Supplier<JobsStatus> jobs,
+  public static InsightService open(NodeContext context, StoreService store, FrontEnd frontEnd,
+      Supplier<JobsStatus> jobs,
       AdminBackend admin) {
     InsightService service = new InsightService(context, store, frontEnd, jobs, admin.questions());
     new InsightPages(context.vertx(), store.core(), frontEnd, service, jobs).addTo(admin);
     admin.get("/jobs",
-        _ -> Future.succeededFuture(AdminPage.json(BackupsPage.jobs(jobs.get(), Timestamps.millis(store.leases().lastBackupTs())))));
+        _ -> Future.succeededFuture(
+            AdminPage.json(BackupsPage.jobs(jobs.get(), Timestamps.millis(store.leases().lastBackupTs())))));
     return service;
   }
 

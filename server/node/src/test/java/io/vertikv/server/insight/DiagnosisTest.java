@@ -117,7 +117,8 @@ class DiagnosisTest {
 
   @Test
   void aScheduleDecidesWhenABackupIsOldAndAStandbyNeedsNone() {
-    JsonObject schedule = JsonObject.of("runsHere", true, "failures", 0, "ageMillis", 5L, "ageMillisMax", 5L, "damaged", 0);
+    JsonObject schedule = JsonObject.of("runsHere", true, "failures", 0, "ageMillis", 5L, "ageMillisMax", 5L, "damaged",
+        0);
     JsonObject told = JsonObject.of("number", 2L, "schedule", schedule, "copyProblem", "");
     cluster.nodes.values().forEach(JsonObject::clear);
     cluster.nodes.get(1L).put("backupSchedule", JsonObject.of("number", 1L, "copyProblem", "of an older record"));

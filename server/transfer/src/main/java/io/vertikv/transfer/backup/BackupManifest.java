@@ -39,7 +39,8 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
     }
 
     public static List<Part> readList(ByteReader in) {
-      return in.list(in.count(), _ -> new Part(in.text(), in.varint(), in.varint(), HexFormat.of().formatHex(in.sized())));
+      return in.list(in.count(),
+          _ -> new Part(in.text(), in.varint(), in.varint(), HexFormat.of().formatHex(in.sized())));
     }
   }
 

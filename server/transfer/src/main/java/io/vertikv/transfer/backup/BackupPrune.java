@@ -53,7 +53,8 @@ public final class BackupPrune {
   }
 
   /** Prunes only these backups. Returns the number for {@link #requireNoFaults}. */
-  public static int runOn(OwnBackups own, BackupStorage storage, int keep, Verifier verifier, Instant now, Report report)
+  public static int runOn(OwnBackups own, BackupStorage storage, int keep, Verifier verifier, Instant now,
+      Report report)
       throws IOException {
     return new BackupPrune(storage, keep, verifier, now, report).run(List.of(own.sets()));
   }

@@ -157,7 +157,8 @@ public final class BackupWriter {
   }
 
   private static boolean needsNewSnapshot(IOException ended) {
-    return !(ended instanceof Refusal refusal) || (refusal.is(ErrorKind.TOO_OLD) && !refusal.is(ErrorKind.OTHER_TIMELINE));
+    return !(ended instanceof Refusal refusal)
+        || (refusal.is(ErrorKind.TOO_OLD) && !refusal.is(ErrorKind.OTHER_TIMELINE));
   }
 
   /** Finishes a full backup that another writer has begun, and whose lease the caller renews. False: its snapshot has ended. */

@@ -90,7 +90,8 @@ public final class Restore {
     }
     cleared = spaces.toClear();
     BackupContents contents = work.contents();
-    refuse(RestoreCheck.obstacles(cluster, link, cleared, contents, moment.full().bytes(), users(link), settings(link)));
+    refuse(
+        RestoreCheck.obstacles(cluster, link, cleared, contents, moment.full().bytes(), users(link), settings(link)));
     return contents.functions();
   }
 

@@ -7,7 +7,9 @@ import java.io.IOException;
 /** Moves the data of a {@link Restore}: in the restore's own process, or on the nodes. Blocks; for one thread. */
 public interface RestoreWork {
   /** What a restore that goes on from another process must not do again. */
-  enum RestoreStep { CHECKED, CLEARED, WRITTEN }
+  enum RestoreStep {
+    CHECKED, CLEARED, WRITTEN
+  }
 
   CopyLeases leases();
 

@@ -44,7 +44,9 @@ public record StorageOwner(long generation, String cluster) {
   }
 
   /** An administrator can give a cluster any text as its id. */
-  private static String inName(String id) { return id.replaceAll("[^\\w-]", "_"); }
+  private static String inName(String id) {
+    return id.replaceAll("[^\\w-]", "_");
+  }
 
   private String file() { return String.format(Locale.ROOT, "%s/owner-%010d-%s", FOLDER, generation, cluster); }
 }

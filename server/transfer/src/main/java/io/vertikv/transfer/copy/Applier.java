@@ -145,7 +145,9 @@ public final class Applier implements Closeable {
   }
 
   /** True if the command needs more than its keys, so that REPLAY does not take it. */
-  public static boolean runsAlone(WriteCommand command) { return ALONE.contains(command.name()); }
+  public static boolean runsAlone(WriteCommand command) {
+    return ALONE.contains(command.name());
+  }
 
   private static boolean deletesRange(WriteCommand command) { return KeySpaces.ofCommand(command, "DELRANGE") != null; }
 

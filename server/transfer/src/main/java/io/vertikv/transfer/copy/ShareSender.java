@@ -130,8 +130,9 @@ final class ShareSender implements Closeable {
         .getFirst();
     if (reply instanceof RespReply.Failure) {
       if (hasCommands) mayBatchCommands = false;
-      else mayBatch = !reply.is(ErrorKind.UNKNOWN_COMMAND) && !reply.is(ErrorKind.NO_PERMISSION)
-          && !reply.is(ErrorKind.UNKNOWN_TO_SOME);
+      else
+        mayBatch = !reply.is(ErrorKind.UNKNOWN_COMMAND) && !reply.is(ErrorKind.NO_PERMISSION)
+            && !reply.is(ErrorKind.UNKNOWN_TO_SOME);
       // Only one key may be at fault, or the size of the batch.
       resize(batch.length() / 2);
       return 0;

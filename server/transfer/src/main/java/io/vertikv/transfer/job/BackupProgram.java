@@ -45,7 +45,8 @@ final class BackupProgram implements JobProgram, BackupWork {
     try (ClusterLink link = new ClusterLink(term.cluster())) {
       if (begun.isPresent() && writer.resume(link, begun.get().id(), begun.get().snapshot())) return;
       term.leases().keepOnly(Set.of());
-      BackupChain chain = new BackupChain(writer, term.storage(), link, Duration.ofHours(goal.keepHours()), term.report());
+      BackupChain chain = new BackupChain(writer, term.storage(), link, Duration.ofHours(goal.keepHours()),
+          term.report());
       if (goal.incremental()) chain.increment();
       else if (term.job().order().isFollowedByIncrements()) chain.fullBeforeIncrements();
       else chain.full();
@@ -54,7 +55,9 @@ final class BackupProgram implements JobProgram, BackupWork {
 
   private static String chainLease(JournalEntry.FullSet set) { return BackupSet.lease(BackupSet.chainOf(set.id())); }
 
-  private static Set<String> leasesOf(JournalEntry.FullSet set) { return Set.of(set.snapshot().lease(), chainLease(set)); }
+  private static Set<String> leasesOf(JournalEntry.FullSet set) {
+    return Set.of(set.snapshot().lease(), chainLease(set));
+  }
 
   @Override
   public CopyLeases leases() { return term.leases(); }
@@ -97,12 +100,14 @@ final class BackupProgram implements JobProgram, BackupWork {
     // The workers read in the timeline of the end. With both checks, all their commits are of one history, which has the start.
     after.check(link);
     List<UnitResult> results = spread(set.id(), "writing the changes",
-        new UnitTask.StoreCommits(set.id(), set.end().timeline()), new WorkDivision.ByTime(set.fromTs(), set.end().ts()));
+        new UnitTask.StoreCommits(set.id(), set.end().timeline()),
+        new WorkDivision.ByTime(set.fromTs(), set.end().ts()));
     set.end().check(link);
     return new StoredChanges(set.id(), set.end(), partsOf(results));
   }
 
-  private List<UnitResult> spread(String set, String activity, UnitTask task, WorkDivision division) throws IOException {
+  private List<UnitResult> spread(String set, String activity, UnitTask task, WorkDivision division)
+      throws IOException {
     String content = UnitAttempt.series(term.token(), term.nextAttempt());
     UnitTask.FindProbe probe = new UnitTask.FindProbe(set + "/probe-" + content, content);
     term.storage().put(probe.file(), content.getBytes(StandardCharsets.UTF_8));

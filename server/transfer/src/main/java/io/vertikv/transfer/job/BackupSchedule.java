@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param lease       of the chain that the incremental backups extend; empty: none
  * @param released    leases that are still to be dropped
  */
-record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String copyProblem, String lease, List<String> released) {
+record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String copyProblem, String lease,
+    List<String> released) {
   static final BackupSchedule NONE = new BackupSchedule(0, null, null, "", "", List.of());
 
   private static final int VERSION = 1;
@@ -30,7 +31,9 @@ record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String 
   private static final int RELEASED_MAX = 8;
 
   /** The clock's reading makes a later change win over one that another cluster has made since their common revision. */
-  private long nextRevision(long wallMillis) { return Math.max(revision + 1, wallMillis); }
+  private long nextRevision(long wallMillis) {
+    return Math.max(revision + 1, wallMillis);
+  }
 
   /** With the same storage, the run goes on. */
   BackupSchedule set(SchedulePlan next, long wallMillis) {
@@ -51,12 +54,15 @@ record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String 
   BackupSchedule suspended() { return withRun(null).withLease(""); }
 
   /** For a cluster that has become the primary. */
-  BackupSchedule takenOver(long wallMillis) { return withRun(ScheduleRun.beginningWith(ScheduleStep.TAKE_OVER, wallMillis)); }
+  BackupSchedule takenOver(long wallMillis) {
+    return withRun(ScheduleRun.beginningWith(ScheduleStep.TAKE_OVER, wallMillis));
+  }
 
   /** @param order of the job, with its secrets. @param ended the job, which has just ended */
   BackupSchedule after(JobOrder order, Job ended) {
     if (!(order.goal() instanceof JobOrder.Scheduled goal)) return this;
-    if (!goal.step().setsPlan()) return run == null ? this : withRun(run.after(goal.step(), ended, plan.terms()).under(plan.terms()));
+    if (!goal.step().setsPlan())
+      return run == null ? this : withRun(run.after(goal.step(), ended, plan.terms()).under(plan.terms()));
     if (ended.state() != Job.JobState.SUCCEEDED) return this;
     BackupSchedule next = set(SchedulePlan.of(order), ended.endedMillis());
     return next.withRun(next.run.checked());
@@ -69,7 +75,8 @@ record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String 
   }
 
   private BackupSchedule withLease(String name) {
-    Stream<String> unused = Stream.concat(Stream.of(lease), released.stream()).filter(old -> !old.isEmpty() && !old.equals(name));
+    Stream<String> unused = Stream.concat(Stream.of(lease), released.stream())
+        .filter(old -> !old.isEmpty() && !old.equals(name));
     return new BackupSchedule(revision, plan, run, copyProblem, name, unused.distinct().limit(RELEASED_MAX).toList());
   }
 
@@ -78,14 +85,18 @@ record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String 
         released.stream().filter(name -> !dropped.contains(name)).toList());
   }
 
-  BackupSchedule withRun(ScheduleRun next) { return new BackupSchedule(revision, plan, next, copyProblem, lease, released); }
+  BackupSchedule withRun(ScheduleRun next) {
+    return new BackupSchedule(revision, plan, next, copyProblem, lease, released);
+  }
 
   BackupSchedule withCopyProblem(String problem) {
     return new BackupSchedule(revision, plan, run, JobProgress.shortened(problem), lease, released);
   }
 
   /** The plan's secrets; empty: there are none. */
-  String sealed() { return plan == null ? "" : plan.target().sealed(); }
+  String sealed() {
+    return plan == null ? "" : plan.target().sealed();
+  }
 
   BackupSchedule resealed(UnaryOperator<String> change) {
     if (sealed().isEmpty()) return this;

@@ -30,7 +30,9 @@ public record JobBoard(long number, List<Job> jobs, BackupSchedule schedule) {
 
   JobBoard(long number, List<Job> jobs) { this(number, jobs, BackupSchedule.NONE); }
 
-  JobBoard withSchedule(BackupSchedule next) { return next.equals(schedule) ? this : new JobBoard(number + 1, jobs, next); }
+  JobBoard withSchedule(BackupSchedule next) {
+    return next.equals(schedule) ? this : new JobBoard(number + 1, jobs, next);
+  }
 
   public Optional<Job> active() { return jobs.stream().findFirst().filter(Job::isActive); }
 

@@ -58,7 +58,9 @@ public final class JobClient {
   public void unschedule() throws IOException { call(List.of("UNSCHEDULE")); }
 
   /** As {@link JobsStatus#toJson} has it. */
-  public JsonObject status() throws IOException { return new JsonObject(ReplyParts.text(call(List.of("STATUS")))); }
+  public JsonObject status() throws IOException {
+    return new JsonObject(ReplyParts.text(call(List.of("STATUS"))));
+  }
 
   public void control(ClusterJobs.Control control, String id) throws IOException { call(List.of(control.name(), id)); }
 
@@ -101,7 +103,9 @@ public final class JobClient {
     if (isIn(job, Job.JobState.CANCELLED)) throw new IOException("job " + job.getString("id") + " was cancelled");
   }
 
-  private static boolean isIn(JsonObject job, Job.JobState state) { return job.getString("state").equals(state.label()); }
+  private static boolean isIn(JsonObject job, Job.JobState state) {
+    return job.getString("state").equals(state.label());
+  }
 
   /** For people: how far an active job is. */
   public static String progress(JsonObject job) {
@@ -125,5 +129,7 @@ public final class JobClient {
     return objects(new JsonArray(ReplyParts.text(reply)));
   }
 
-  private static List<JsonObject> objects(JsonArray array) { return array.stream().map(JsonObject.class::cast).toList(); }
+  private static List<JsonObject> objects(JsonArray array) {
+    return array.stream().map(JsonObject.class::cast).toList();
+  }
 }

@@ -135,7 +135,9 @@ final class JobCrew {
     return errands().mapToLong(errand -> errand.bytes).sum();
   }
 
-  private Stream<Errand> errands() { return members.values().stream().flatMap(member -> member.lanes.values().stream()); }
+  private Stream<Errand> errands() {
+    return members.values().stream().flatMap(member -> member.lanes.values().stream());
+  }
 
   private void send(Member member, int lane, UnitTask task, List<Piece> unit) {
     Errand errand = new Errand(member,
@@ -156,7 +158,8 @@ final class JobCrew {
       case WorkLink.Answered(WorkAnswer answer) -> take(errand, answer);
       case WorkLink.Unanswered(boolean mayHaveArrived, boolean reachable) -> {
         errand.mayHaveBegun |= mayHaveArrived;
-        if (errand.mayHaveBegun && reachable && ++errand.unanswered < UNANSWERED_MAX) ask(errand, errand.request.question());
+        if (errand.mayHaveBegun && reachable && ++errand.unanswered < UNANSWERED_MAX)
+          ask(errand, errand.request.question());
         else lose(errand);
       }
     }

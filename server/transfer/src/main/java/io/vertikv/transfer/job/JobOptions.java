@@ -63,12 +63,14 @@ public final class JobOptions {
   }
 
   private JobTarget target(String location) {
-    JobTarget target = new JobTarget(location, text("s3-endpoint", ENDPOINT, "an http:// or https:// URL without a login"),
+    JobTarget target = new JobTarget(location,
+        text("s3-endpoint", ENDPOINT, "an http:// or https:// URL without a login"),
         text("s3-region", "[\\w-]{1,64}", "the name of a region"),
         (int) number("s3-timeout", TIMEOUT_SECONDS, 1, TIMEOUT_SECONDS_MAX),
         (int) number("s3-retry-for", RETRY_SECONDS, 0, Integer.MAX_VALUE), "");
     if (!location.matches("(?i)(/|s3://[^/@])\\P{Cc}{0,1024}"))
-      throw new CommandError("ERR the target of a job is an absolute folder that all nodes share, or s3://BUCKET/PREFIX");
+      throw new CommandError(
+          "ERR the target of a job is an absolute folder that all nodes share, or s3://BUCKET/PREFIX");
     if (!target.isS3() && !(target.endpoint().isEmpty() && target.region().isEmpty()))
       throw new CommandError("ERR s3-endpoint and s3-region need a target s3://BUCKET/PREFIX");
     return target;

@@ -144,7 +144,8 @@ public final class JobService implements ClusterJobs {
     };
     records.change(board -> {
       Job job = board.named(id);
-      if (job.isDecided() && job.state() != wanted) throw new CommandError("ERR the job has ended: " + job.state().label());
+      if (job.isDecided() && job.state() != wanted)
+        throw new CommandError("ERR the job has ended: " + job.state().label());
       return board.withActive(job::equals, active -> active.in(wanted, ""));
     }, replying(done, () -> RespReply.OK));
   }

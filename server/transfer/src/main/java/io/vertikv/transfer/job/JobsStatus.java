@@ -22,26 +22,38 @@ public final class JobsStatus {
 
   public Optional<Job> running() { return board.active(); }
 
-  public Optional<Job> lastFailure() { return board.jobs().stream().filter(job -> job.state() == Job.JobState.FAILED).findFirst(); }
+  public Optional<Job> lastFailure() {
+    return board.jobs().stream().filter(job -> job.state() == Job.JobState.FAILED).findFirst();
+  }
 
   /** True also at a standby that has its primary's schedule. */
-  public boolean isScheduled() { return schedule.plan() != null; }
+  public boolean isScheduled() {
+    return schedule.plan() != null;
+  }
 
   public boolean hasCopyProblem() { return !schedule.copyProblem().isEmpty(); }
 
   /** Since the start of the last good scheduled backup, or else since this cluster began to run the schedule; 0: it runs none. */
-  public long backupAgeMillis() { return run == null ? 0 : ageMillis.applyAsLong(run.goodMark()); }
+  public long backupAgeMillis() {
+    return run == null ? 0 : ageMillis.applyAsLong(run.goodMark());
+  }
 
   /** The highest {@link #backupAgeMillis} that the schedule explains; 0: this cluster runs none. */
-  public long backupAgeMillisMax() { return run == null ? 0 : run.ageMillisMax(schedule.plan().terms()); }
+  public long backupAgeMillisMax() {
+    return run == null ? 0 : run.ageMillisMax(schedule.plan().terms());
+  }
 
   /** In a row, of the step that has most. */
-  public int failures() { return failing().map(step -> run.turns().get(step).failures()).orElse(0); }
+  public int failures() {
+    return failing().map(step -> run.turns().get(step).failures()).orElse(0);
+  }
 
   private Optional<ScheduleStep> failing() { return run == null ? Optional.empty() : run.failing(); }
 
   /** The full backups that the last prune has found damaged. */
-  public int damaged() { return run == null ? 0 : run.pruning().damaged(); }
+  public int damaged() {
+    return run == null ? 0 : run.pruning().damaged();
+  }
 
   /** When the last good backup that a job on record has taken began; 0: there is none. */
   private long lastBackupMillis() {
@@ -51,7 +63,8 @@ public final class JobsStatus {
 
   private static boolean isBackup(Job job) {
     return job.order().goal() instanceof JobOrder.BackUp
-        || ScheduleStep.of(job).filter(step -> step == ScheduleStep.FULL || step == ScheduleStep.INCREMENTAL).isPresent();
+        || ScheduleStep.of(job).filter(step -> step == ScheduleStep.FULL || step == ScheduleStep.INCREMENTAL)
+            .isPresent();
   }
 
   /** The reply to JOB STATUS. Standbys read "revision", and whether "schedule" is null. */
@@ -62,7 +75,9 @@ public final class JobsStatus {
   }
 
   /** All jobs on record, the newest first. */
-  public JsonArray historyJson() { return new JsonArray(board.jobs().stream().map(JobsStatus::brief).toList()); }
+  public JsonArray historyJson() {
+    return new JsonArray(board.jobs().stream().map(JobsStatus::brief).toList());
+  }
 
   /** The part of {@link #toJson} that is about the schedule. Of two nodes' answers, that with the higher "number" is newer. */
   public JsonObject scheduleJson() {
@@ -77,7 +92,8 @@ public final class JobsStatus {
     if (run == null) return json;
     JsonArray next = new JsonArray();
     for (ScheduleStep step : run.turns().keySet())
-      run.millisUntil(step, terms, ageMillis).ifPresent(millis -> next.add(JsonObject.of("kind", step.label(), "inMillis", millis)));
+      run.millisUntil(step, terms, ageMillis)
+          .ifPresent(millis -> next.add(JsonObject.of("kind", step.label(), "inMillis", millis)));
     return json.put("next", next).put("hasBackup", run.hasBackup()).put("ageMillis", backupAgeMillis())
         .put("ageMillisMax", backupAgeMillisMax()).put("damaged", damaged()).put("failures", failures())
         .put("failing", failing().map(ScheduleStep::label).orElse(""))

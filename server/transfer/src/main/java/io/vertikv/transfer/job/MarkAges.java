@@ -28,7 +28,8 @@ final class MarkAges {
     Set<Long> marks = board.schedule().run() == null ? Set.of() : board.schedule().run().marks();
     origins.keySet().retainAll(marks);
     // A mark in the future is of a wrong clock. It counts as that far in the past, or the schedule would wait for the wrong time.
-    for (long mark : marks) origins.putIfAbsent(mark, nowMillis() - (hasSeenBoard ? 0 : Math.abs(wallMillis.getAsLong() - mark)));
+    for (long mark : marks)
+      origins.putIfAbsent(mark, nowMillis() - (hasSeenBoard ? 0 : Math.abs(wallMillis.getAsLong() - mark)));
     hasSeenBoard = true;
   }
 

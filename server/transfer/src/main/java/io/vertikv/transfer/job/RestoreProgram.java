@@ -40,7 +40,8 @@ final class RestoreProgram implements JobProgram, RestoreWork {
   public void run() throws IOException {
     pin = term.journal().last(JournalEntry.Pinned.class).map(JournalEntry.Pinned::moment).orElse(null);
     if (pin == null) {
-      moment = new BackupMoment(term.storage(), goal.backup().isEmpty() ? null : goal.backup(), goal.ts(), term.report());
+      moment = new BackupMoment(term.storage(), goal.backup().isEmpty() ? null : goal.backup(), goal.ts(),
+          term.report());
       pin = moment.pin();
       term.journal().append(new JournalEntry.Pinned(pin));
     } else {
@@ -59,7 +60,8 @@ final class RestoreProgram implements JobProgram, RestoreWork {
   public String user(ClusterLink link) { return term.job().order().user(); }
 
   private Optional<JournalEntry.Milestone> milestone(String name) {
-    return term.journal().all(JournalEntry.Milestone.class).stream().filter(each -> each.name().equals(name)).findFirst();
+    return term.journal().all(JournalEntry.Milestone.class).stream().filter(each -> each.name().equals(name))
+        .findFirst();
   }
 
   @Override
@@ -72,7 +74,8 @@ final class RestoreProgram implements JobProgram, RestoreWork {
 
   private List<UnitResult> spread(UnitTask.FileUse use, String activity, int count) throws IOException {
     UnitTask task = new UnitTask.ReadFiles(use, pin);
-    return new UnitDispatcher(term, new JobPhase(use.name(), activity, task, task, new WorkDivision.ByFiles(files, count)))
+    return new UnitDispatcher(term,
+        new JobPhase(use.name(), activity, task, task, new WorkDivision.ByFiles(files, count)))
         .run();
   }
 
@@ -84,7 +87,8 @@ final class RestoreProgram implements JobProgram, RestoreWork {
 
   @Override
   public boolean findVersions() throws IOException {
-    return spread(UnitTask.FileUse.FIND_VERSIONS, "reading the files", files.count()).stream().anyMatch(UnitResult::found);
+    return spread(UnitTask.FileUse.FIND_VERSIONS, "reading the files", files.count()).stream()
+        .anyMatch(UnitResult::found);
   }
 
   /** A node that does not see the target must fail the job before clients are shut out. */

@@ -53,7 +53,8 @@ final class ScheduleChanges {
     if (loss.isPresent() && ScheduleStep.of(check).orElseThrow() != ScheduleStep.FORCED_SET)
       throw new CommandError("ERR " + loss.get() + ". Nothing was changed; --force accepts that");
     Job active = board.active().orElse(null);
-    if (active == null || isCheck(active) || board.schedule().run() == null || !opensAlike.test(present.target(), next.target()))
+    if (active == null || isCheck(active) || board.schedule().run() == null
+        || !opensAlike.test(present.target(), next.target()))
       return board.withSubmitted(check);
     // A prune that is under way would delete what the new plan keeps.
     JobBoard stopped = next.terms().keep() > present.terms().keep() ? cancel(board, ScheduleStep.PRUNE::equals) : board;
@@ -63,7 +64,9 @@ final class ScheduleChanges {
   private static boolean isCheck(Job job) { return ScheduleStep.of(job).filter(ScheduleStep::setsPlan).isPresent(); }
 
   /** Replaces the schedule by one that does not run here, and cancels its job. */
-  static JobBoard stop(JobBoard board, BackupSchedule next) { return cancel(board, _ -> true).withSchedule(next); }
+  static JobBoard stop(JobBoard board, BackupSchedule next) {
+    return cancel(board, _ -> true).withSchedule(next);
+  }
 
   /** An operator's order. @throws CommandError the job that is ending would put a plan in force afterwards */
   static JobBoard end(JobBoard board, BackupSchedule next) {
@@ -73,6 +76,7 @@ final class ScheduleChanges {
   }
 
   private static JobBoard cancel(JobBoard board, Predicate<ScheduleStep> steps) {
-    return board.withActive(job -> ScheduleStep.of(job).filter(steps).isPresent(), job -> job.in(Job.JobState.CANCELLED, ""));
+    return board.withActive(job -> ScheduleStep.of(job).filter(steps).isPresent(),
+        job -> job.in(Job.JobState.CANCELLED, ""));
   }
 }

@@ -72,10 +72,12 @@ final class ScheduleCopier {
   }
 
   private void copyWhileWanted(ClusterLink primary) throws IOException {
-    for (Backoff pause = new Backoff(LOOK_MILLIS, RETRY_MILLIS_MAX); isWanted(); roleChanged.await(pause.nextMillis())) {
+    for (Backoff pause = new Backoff(LOOK_MILLIS, RETRY_MILLIS_MAX); isWanted(); roleChanged
+        .await(pause.nextMillis())) {
       if (tryCopy(primary)) pause.reset();
       // The next connection may reach another node, or have a login that the operator has corrected.
-      else primary.close();
+      else
+        primary.close();
     }
   }
 
@@ -123,8 +125,10 @@ final class ScheduleCopier {
   private void adopt(BackupSchedule own, ScheduleExport export) throws IOException {
     SchedulePlan plan = export.sealedWith(node.cipher());
     change(own, board -> ScheduleChanges.stop(board, board.schedule().copyOf(export.revision(), plan)));
-    LOG.info("the other cluster's backup schedule is copied: {}", plan == null ? "it has none" : plan.target().location());
-    if (!export.secrets().isEmpty() && !node.cipher().protects()) LOG.warn("the backup schedule: {}", JobService.UNPROTECTED);
+    LOG.info("the other cluster's backup schedule is copied: {}",
+        plan == null ? "it has none" : plan.target().location());
+    if (!export.secrets().isEmpty() && !node.cipher().protects())
+      LOG.warn("the backup schedule: {}", JobService.UNPROTECTED);
   }
 
   private void note(BackupSchedule own, String problem) throws IOException {

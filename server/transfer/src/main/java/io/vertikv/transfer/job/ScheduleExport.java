@@ -22,11 +22,14 @@ record ScheduleExport(long revision, SchedulePlan plan, String secrets) {
   static ScheduleExport of(BackupSchedule schedule, PasswordCipher cipher) {
     if (schedule.sealed().isEmpty()) return new ScheduleExport(schedule.revision(), schedule.plan(), "");
     return new ScheduleExport(schedule.revision(), schedule.plan().withSealed(""), cipher.decrypt(schedule.sealed())
-        .orElseThrow(() -> new CommandError("ERR the schedule's credentials and keys are encrypted with another cluster secret")));
+        .orElseThrow(() -> new CommandError(
+            "ERR the schedule's credentials and keys are encrypted with another cluster secret")));
   }
 
   /** Blocks. Null: there is no plan. */
-  SchedulePlan sealedWith(PasswordCipher cipher) { return secrets.isEmpty() ? plan : plan.withSealed(cipher.encrypt(secrets)); }
+  SchedulePlan sealedWith(PasswordCipher cipher) {
+    return secrets.isEmpty() ? plan : plan.withSealed(cipher.encrypt(secrets));
+  }
 
   byte[] encode() {
     ByteWriter out = new ByteWriter().u8(VERSION).varint(revision);

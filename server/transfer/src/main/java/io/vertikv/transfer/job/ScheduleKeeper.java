@@ -39,7 +39,8 @@ final class ScheduleKeeper {
   /** The secrets that are known to be sealed for this node's cluster secrets; empty: none since the start. */
   private volatile String renewed = "";
 
-  ScheduleKeeper(JobNode node, JobHost host, JobRecords records, PrimaryAccess roles, MarkAges ages, Function<JobOrder, Job> newJob) {
+  ScheduleKeeper(JobNode node, JobHost host, JobRecords records, PrimaryAccess roles, MarkAges ages,
+      Function<JobOrder, Job> newJob) {
     this.node = node;
     this.host = host;
     this.records = records;
@@ -62,7 +63,8 @@ final class ScheduleKeeper {
       waitedTicks = 0;
       return;
     }
-    if (waitedTicks == 0) standInTicks = STAND_IN_TICKS_MIN + node.runtime().random().nextInt(1 + records.others().size());
+    if (waitedTicks == 0)
+      standInTicks = STAND_IN_TICKS_MIN + node.runtime().random().nextInt(1 + records.others().size());
     long first = board.jobs().isEmpty() ? role.owner() : board.jobs().getFirst().claim().store();
     if (waitedTicks++ < (first == node.store() ? 0 : standInTicks) + (failed ? RETRY_TICKS : 0)) return;
     waitedTicks = 0;
@@ -91,7 +93,8 @@ final class ScheduleKeeper {
       chore.run();
       failed = false;
     } catch (IOException | RejectedExecutionException failure) {
-      if (!failed && !Thread.currentThread().isInterrupted()) LOG.warn("the backup schedule is held up: {}", failure.getMessage());
+      if (!failed && !Thread.currentThread().isInterrupted())
+        LOG.warn("the backup schedule is held up: {}", failure.getMessage());
       failed = true;
     }
   }
@@ -104,16 +107,18 @@ final class ScheduleKeeper {
 
   private void suspend() throws IOException {
     if (!roles.read().follows()) return;
-    records.change(board -> board.schedule().run() == null ? board : ScheduleChanges.stop(board, board.schedule().suspended()));
+    records.change(
+        board -> board.schedule().run() == null ? board : ScheduleChanges.stop(board, board.schedule().suspended()));
     LOG.info("this cluster is a standby, and leaves the backup schedule to its primary");
   }
 
   private void takeOver() throws IOException {
     if (!roles.read().isPrimary()) return;
     long wallMillis = host.loop().wallMillis();
-    records.change(board -> board.active().isPresent() || board.schedule().plan() == null || board.schedule().run() != null
-        ? board
-        : board.withSchedule(board.schedule().takenOver(wallMillis)));
+    records
+        .change(board -> board.active().isPresent() || board.schedule().plan() == null || board.schedule().run() != null
+            ? board
+            : board.withSchedule(board.schedule().takenOver(wallMillis)));
     LOG.info("this cluster is the primary, and takes over the backup schedule");
   }
 

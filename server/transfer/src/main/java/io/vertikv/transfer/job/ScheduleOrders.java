@@ -18,7 +18,8 @@ final class ScheduleOrders {
   private final PrimaryAccess roles;
   private final BiFunction<String, JobOrder, Job> newJob;
 
-  ScheduleOrders(JobNode node, JobHost host, JobRecords records, PrimaryAccess roles, BiFunction<String, JobOrder, Job> newJob) {
+  ScheduleOrders(JobNode node, JobHost host, JobRecords records, PrimaryAccess roles,
+      BiFunction<String, JobOrder, Job> newJob) {
     this.node = node;
     this.host = host;
     this.records = records;
@@ -31,7 +32,9 @@ final class ScheduleOrders {
     if (!roles.known().isPrimary()) throw STANDBY;
     String id = request.id().isEmpty() ? JobService.newId(node.runtime()) : request.id();
     Consumer<CommandError> told = JobService.replying(done,
-        () -> records.current().jobs().stream().anyMatch(job -> job.id().equals(id)) ? RespReply.bulk(id) : RespReply.OK);
+        () -> records.current().jobs().stream().anyMatch(job -> job.id().equals(id))
+            ? RespReply.bulk(id)
+            : RespReply.OK);
     node.cipher().prepare(() -> {
       SchedulePlan plan = request.plan()
           .withSealed(request.secrets().equals(TargetSecrets.NONE) ? "" : request.secrets().seal(node.cipher()));
@@ -63,6 +66,7 @@ final class ScheduleOrders {
 
   void export(Consumer<RespReply> done) {
     node.cipher().prepare(() -> records.shared().refresh(host.loop(),
-        JobService.replying(done, () -> RespReply.bulk(ScheduleExport.of(records.current().schedule(), node.cipher()).encode()))));
+        JobService.replying(done,
+            () -> RespReply.bulk(ScheduleExport.of(records.current().schedule(), node.cipher()).encode()))));
   }
 }

@@ -30,7 +30,8 @@ record SchedulePlan(ScheduleTerms terms, JobTarget target, JobOrder.NodeShare sh
           + (present.target.endpoint().isEmpty() ? "" : " at " + present.target.endpoint())
           + ", where backups would no longer be taken or pruned");
     if (terms.keep() < present.terms.keep())
-      return Optional.of("the schedule keeps " + present.terms.keep() + " full backups, and would delete all but " + terms.keep());
+      return Optional
+          .of("the schedule keeps " + present.terms.keep() + " full backups, and would delete all but " + terms.keep());
     if (terms.retentionSeconds() < present.terms.retentionSeconds())
       return Optional.of("the schedule keeps backups for " + ScheduleTerms.span(present.terms.retentionSeconds())
           + ", and would delete them after " + ScheduleTerms.span(terms.retentionSeconds()));

@@ -26,16 +26,19 @@ record ScheduleRequest(String id, SchedulePlan plan, TargetSecrets secrets, bool
     String id = options.id();
     TargetSecrets secrets = options.secrets();
     if (!secrets.sessionToken().isEmpty())
-      throw new CommandError("ERR temporary credentials would expire; give the schedule lasting ones, or let the nodes use their own");
+      throw new CommandError(
+          "ERR temporary credentials would expire; give the schedule lasting ones, or let the nodes use their own");
     long fullSeconds = interval(options, "full-every");
     long incrementalSeconds = given.containsKey("incremental-every") ? interval(options, "incremental-every") : 0;
     int keep = (int) options.number("keep", 0, 1, KEEP_MAX);
     boolean forced = options.isOn("force");
     JobOrder backup = options.order(ClusterJobs.JobKind.BACKUP, target, user);
     int keepHours = ((JobOrder.BackUp) backup.goal()).keepHours();
-    if (incrementalSeconds >= fullSeconds) throw new CommandError("ERR incremental-every must be shorter than full-every");
+    if (incrementalSeconds >= fullSeconds)
+      throw new CommandError("ERR incremental-every must be shorter than full-every");
     if (2 * incrementalSeconds > TimeUnit.HOURS.toSeconds(keepHours))
-      throw new CommandError("ERR keep-changes must be at least twice incremental-every, or the changes would be dropped too early");
+      throw new CommandError(
+          "ERR keep-changes must be at least twice incremental-every, or the changes would be dropped too early");
     ScheduleTerms terms = new ScheduleTerms(fullSeconds, incrementalSeconds, keep, keepHours);
     return new ScheduleRequest(id, new SchedulePlan(terms, backup.target(), backup.share(), user), secrets, forced);
   }
@@ -44,6 +47,7 @@ record ScheduleRequest(String id, SchedulePlan plan, TargetSecrets secrets, bool
     long seconds = options.number(name, 0, 0, Long.MAX_VALUE);
     if (seconds >= INTERVAL_SECONDS_MIN && seconds <= INTERVAL_SECONDS_MAX) return seconds;
     throw new CommandError(
-        "ERR " + name + " must be from " + INTERVAL_SECONDS_MIN + " seconds to " + ScheduleTerms.span(INTERVAL_SECONDS_MAX));
+        "ERR " + name + " must be from " + INTERVAL_SECONDS_MIN + " seconds to "
+            + ScheduleTerms.span(INTERVAL_SECONDS_MAX));
   }
 }

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param goodMark   the start of the last good backup, or else of this run
  * @param fullMillis how long the last full backup has taken
  */
-record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean hasBackup, long fullMillis, Pruning pruning) {
+record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean hasBackup, long fullMillis,
+    Pruning pruning) {
   private static final long RETRY_MILLIS_MIN = TimeUnit.SECONDS.toMillis(30);
   private static final long RETRY_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
   private static final long LATE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(5);
@@ -85,7 +86,8 @@ record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean h
 
   /** 0: the step is due. Empty: it is not to come. */
   OptionalLong millisUntil(ScheduleStep step, ScheduleTerms terms, LongUnaryOperator ageMillis) {
-    if (!turns.containsKey(step) || (step == ScheduleStep.INCREMENTAL && !terms.hasIncrements())) return OptionalLong.empty();
+    if (!turns.containsKey(step) || (step == ScheduleStep.INCREMENTAL && !terms.hasIncrements()))
+      return OptionalLong.empty();
     long intervalMillis = TimeUnit.SECONDS
         .toMillis(step == ScheduleStep.INCREMENTAL ? terms.incrementalSeconds() : terms.fullSeconds());
     int failures = turns.get(step).failures;
@@ -98,7 +100,8 @@ record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean h
   /** The age above which the last good backup is too old. No backup runs during another one, or during a prune. */
   long ageMillisMax(ScheduleTerms terms) {
     long intervalMillis = TimeUnit.SECONDS.toMillis(terms.shortestSeconds());
-    return intervalMillis + Math.max(LATE_MILLIS_MIN, intervalMillis / 10) + 2 * Math.max(fullMillis, pruning.tookMillis);
+    return intervalMillis + Math.max(LATE_MILLIS_MIN, intervalMillis / 10)
+        + 2 * Math.max(fullMillis, pruning.tookMillis);
   }
 
   /** The step that has failed most often in a row; empty: none is failing. */
@@ -121,7 +124,8 @@ record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean h
     if (isCancelled && step == ScheduleStep.PRUNE) return without(step);
     if (isCancelled && step != ScheduleStep.TAKE_OVER) return with(step, Turn.since(turns.get(step).mark));
     return with(step,
-        new Turn(newMark(ended.endedMillis()), turns.get(step).failures + 1, isCancelled ? "it was cancelled" : ended.cause()));
+        new Turn(newMark(ended.endedMillis()), turns.get(step).failures + 1,
+            isCancelled ? "it was cancelled" : ended.cause()));
   }
 
   private ScheduleRun succeeded(ScheduleStep step, Job ended, ScheduleTerms terms) {
@@ -187,6 +191,7 @@ record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean h
     SortedMap<ScheduleStep, Turn> turns = new TreeMap<>();
     for (int left = in.count(); left > 0; left--)
       turns.put(ScheduleStep.valueOf(in.text()), new Turn(in.varint(), (int) in.varint(), in.text()));
-    return new ScheduleRun(turns, in.varint(), in.u8() != 0, in.varint(), new Pruning(in.u64(), (int) in.varint(), in.varint()));
+    return new ScheduleRun(turns, in.varint(), in.u8() != 0, in.varint(),
+        new Pruning(in.u64(), (int) in.varint(), in.varint()));
   }
 }

@@ -23,7 +23,8 @@ final class ScheduledBackup implements JobProgram {
     this.node = node;
     this.records = records;
     terms = goal.terms();
-    backup = new BackupProgram(term, new JobOrder.BackUp(goal.step() == ScheduleStep.INCREMENTAL, terms.keepHours()), routes);
+    backup = new BackupProgram(term, new JobOrder.BackUp(goal.step() == ScheduleStep.INCREMENTAL, terms.keepHours()),
+        routes);
   }
 
   @Override
@@ -47,7 +48,8 @@ final class ScheduledBackup implements JobProgram {
       String cluster = BackupMarks.clusterId(link);
       StorageOwner owner = StorageOwner.of(plain);
       if (owner.isOtherThan(cluster))
-        throw new IOException(owner.cluster() + " has taken over the schedule of " + target.location() + ", so this cluster writes "
+        throw new IOException(owner.cluster() + " has taken over the schedule of " + target.location()
+            + ", so this cluster writes "
             + "nothing there. Make it a standby, end its schedule, or take the storage back with backup schedule --force");
       // A bucket's lifecycle rule may have deleted the file.
       owner.passTo(cluster, plain);
@@ -66,6 +68,8 @@ final class ScheduledBackup implements JobProgram {
     try (ClusterLink link = new ClusterLink(term.cluster())) {
       if (!LeaseKeeper.all(link).containsKey(lease)) return;
     }
-    records.change(board -> board.claimedWith(term.token()).isEmpty() ? board : board.withSchedule(board.schedule().holding(lease)));
+    records.change(board -> board.claimedWith(term.token()).isEmpty()
+        ? board
+        : board.withSchedule(board.schedule().holding(lease)));
   }
 }

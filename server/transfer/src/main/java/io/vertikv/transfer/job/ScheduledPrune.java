@@ -41,12 +41,14 @@ final class ScheduledPrune implements JobProgram {
     ScheduleRun run = records.current().schedule().run();
     long verifiedTs = run == null ? 0 : run.pruning().verifiedTs();
     int damaged;
-    try (ClusterLink link = new ClusterLink(term.cluster()); Closeable _ = ScheduledBackup.renewChainLease(term, records)) {
+    try (ClusterLink link = new ClusterLink(term.cluster());
+        Closeable _ = ScheduledBackup.renewChainLease(term, records)) {
       OwnBackups own = OwnBackups.of(BackupMarks.clusterId(link), term.storage());
       if (own.fullOfOthers() > 0)
         term.report().warn("full backups that do not name this cluster, and are never pruned: " + own.fullOfOthers());
       trustedTs = own.full().isEmpty() ? 0 : Math.min(verifiedTs, own.full().getLast().untilTs() - 1);
-      damaged = BackupPrune.runOn(own, term.storage(), terms.keep(), this::verify, BackupSet.time(link.now()), term.report());
+      damaged = BackupPrune.runOn(own, term.storage(), terms.keep(), this::verify, BackupSet.time(link.now()),
+          term.report());
     }
     ScheduleRun.Pruning outcome = new ScheduleRun.Pruning(damaged == 0 ? readTs : trustedTs, damaged,
         ScheduleRun.tookMillis(term.job(), host.loop().wallMillis(), terms));

@@ -56,7 +56,9 @@ final class SetFileRanges implements WorkDivision {
     return new FileSpan(set, fileOf(piece.start()), endsInSet ? fileOf(piece.end()) : Integer.MAX_VALUE);
   }
 
-  private static String setOf(byte[] key) { return new String(key, 0, key.length - Long.BYTES, StandardCharsets.US_ASCII); }
+  private static String setOf(byte[] key) {
+    return new String(key, 0, key.length - Long.BYTES, StandardCharsets.US_ASCII);
+  }
 
   private static int fileOf(byte[] key) { return (int) new ByteReader(key, key.length - Long.BYTES, Long.BYTES).u64(); }
 

@@ -46,26 +46,31 @@ final class TargetCheck implements JobProgram {
       owner.passTo(cluster, plain);
     } catch (IOException failure) {
       if (step != ScheduleStep.TAKE_OVER) throw failure;
-      throw new IOException("this cluster has become the primary, but cannot use the schedule's target " + plan.target().location()
-          + ", so it takes no backups: " + JobFailure.of(failure).cause(), failure);
+      throw new IOException(
+          "this cluster has become the primary, but cannot use the schedule's target " + plan.target().location()
+              + ", so it takes no backups: " + JobFailure.of(failure).cause(),
+          failure);
     }
   }
 
   private void requireNoLoss(StorageOwner owner, String cluster, List<BackupSet> full, long nowTs) throws IOException {
     String location = plan.target().location();
     if (owner.isOtherThan(cluster))
-      throw new IOException(location + " belongs to the schedule of " + owner.cluster() + ", which would stop" + FORCE_ADVICE);
+      throw new IOException(
+          location + " belongs to the schedule of " + owner.cluster() + ", which would stop" + FORCE_ADVICE);
     // A plan that replaces another was compared with that one.
     SchedulePlan present = records.current().schedule().plan();
     if (full.isEmpty() || (present != null && present.hasStorageOf(plan))) return;
     ScheduleTerms terms = plan.terms();
     if (full.size() > terms.keep())
-      throw new IOException(location + " has " + full.size() + " full backups of this cluster, and the schedule would delete all but "
-          + terms.keep() + FORCE_ADVICE);
+      throw new IOException(
+          location + " has " + full.size() + " full backups of this cluster, and the schedule would delete all but "
+              + terms.keep() + FORCE_ADVICE);
     Instant oldest = BackupSet.time(full.getFirst().untilTs());
     if (oldest.plusSeconds(terms.retentionSeconds() + terms.fullSeconds()).isBefore(BackupSet.time(nowTs)))
-      throw new IOException(location + " has backups of this cluster since " + oldest + ", and the schedule would keep only those of "
-          + "the last " + ScheduleTerms.span(terms.retentionSeconds()) + FORCE_ADVICE);
+      throw new IOException(
+          location + " has backups of this cluster since " + oldest + ", and the schedule would keep only those of "
+              + "the last " + ScheduleTerms.span(terms.retentionSeconds()) + FORCE_ADVICE);
   }
 
   private void tryAtAllNodes() throws IOException {
@@ -76,9 +81,12 @@ final class TargetCheck implements JobProgram {
     try (Closeable _ = () -> storage.delete(probe.file())) {
       JobCrew crew = new JobCrew(term, new UnitTask.TryTarget(probe), new JobCrew.Listener() {});
       long beganNanos = term.runtime().nanoTime();
-      while (!crew.isGreeted() || (!crew.lost().isEmpty() && term.runtime().nanoTime() - beganNanos < LATE_STORES_NANOS)) crew.step();
+      while (!crew.isGreeted()
+          || (!crew.lost().isEmpty() && term.runtime().nanoTime() - beganNanos < LATE_STORES_NANOS))
+        crew.step();
       for (long store : crew.lost()) term.report().lost("the check at store " + store + ", which did not answer");
-      term.report().say("nodes that can read, write and delete files in " + plan.target().location() + ": " + crew.working().size());
+      term.report().say(
+          "nodes that can read, write and delete files in " + plan.target().location() + ": " + crew.working().size());
     }
   }
 

@@ -68,7 +68,8 @@ final class UnitAttempt {
       case UnitTask.VerifyFiles _ -> verify(request.ranges().getFirst());
     }
     synchronized (firstLost) {
-      return new UnitResult(job.node().store(), done, bytes(), keys, parts, found, needs, losses, List.copyOf(firstLost));
+      return new UnitResult(job.node().store(), done, bytes(), keys, parts, found, needs, losses,
+          List.copyOf(firstLost));
     }
   }
 
@@ -78,8 +79,10 @@ final class UnitAttempt {
       if (!probe.content().equals(new String(storage.get(probe.file()), StandardCharsets.UTF_8)))
         throw new IOException(probe.file() + " has another content");
     } catch (IOException failure) {
-      throw new IOException("this node does not see the file that the coordinating node has written to " + storage + " ("
-          + JobFailure.of(failure).cause() + ")" + SHARE_ADVICE, failure);
+      throw new IOException(
+          "this node does not see the file that the coordinating node has written to " + storage + " ("
+              + JobFailure.of(failure).cause() + ")" + SHARE_ADVICE,
+          failure);
     }
   }
 
@@ -162,8 +165,10 @@ final class UnitAttempt {
     try {
       return job.files(moment);
     } catch (IOException failure) {
-      throw new IOException("this node does not see the backups that the coordinating node has found in " + storage + " ("
-          + JobFailure.of(failure).cause() + ")" + SHARE_ADVICE, failure);
+      throw new IOException(
+          "this node does not see the backups that the coordinating node has found in " + storage + " ("
+              + JobFailure.of(failure).cause() + ")" + SHARE_ADVICE,
+          failure);
     }
   }
 

@@ -118,7 +118,8 @@ final class UnitDispatcher implements JobCrew.Listener {
     unrecorded.add(result);
     count(result);
     pending.putBack(unit.stream().flatMap(
-        piece -> piece.range().without(result.ranges()).stream().map(rest -> new Piece(rest, piece.weight()))).toList());
+        piece -> piece.range().without(result.ranges()).stream().map(rest -> new Piece(rest, piece.weight())))
+        .toList());
   }
 
   @Override

@@ -34,7 +34,8 @@ record UnitResult(long store, List<KeyRange> ranges, long bytes, long keys, List
   }
 
   static UnitResult readFrom(ByteReader in) {
-    return new UnitResult(in.varint(), KeyRange.readList(in), in.varint(), in.varint(), BackupManifest.Part.readList(in),
+    return new UnitResult(in.varint(), KeyRange.readList(in), in.varint(), in.varint(),
+        BackupManifest.Part.readList(in),
         in.u8() != 0, Bytes.of(in.sized()), in.varint(), in.list(in.count(), ByteReader::text));
   }
 }

@@ -35,15 +35,16 @@ final class WorkLink {
   }
 
   private void send(long store, WorkRequest request, Consumer<Reply> told) {
-    host.transport().request(store, request.encode(), host.loop().nanoTime() + DEADLINE_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) { told.accept(new Answered(WorkAnswer.decode(payload))); }
+    host.transport().request(store, request.encode(), host.loop().nanoTime() + DEADLINE_NANOS,
+        new Transport.ReplyTarget() {
+          @Override
+          public void answered(byte[] payload) { told.accept(new Answered(WorkAnswer.decode(payload))); }
 
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        told.accept(new Unanswered(failure != Transport.RequestFailure.NOT_SENT, host.reaches().test(store)));
-      }
-    });
+          @Override
+          public void failed(Transport.RequestFailure failure) {
+            told.accept(new Unanswered(failure != Transport.RequestFailure.NOT_SENT, host.reaches().test(store)));
+          }
+        });
     host.transport().flush();
   }
 }

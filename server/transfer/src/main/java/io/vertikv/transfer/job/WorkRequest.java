@@ -23,7 +23,8 @@ record WorkRequest(long token, int lane, long attempt, UnitTask task, List<KeyRa
   WorkRequest question() { return new WorkRequest(token, lane, attempt, null, List.of()); }
 
   byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(RequestKind.JOB_WORK.code()).u8(VERSION).u64(token).varint(lane).varint(attempt);
+    ByteWriter out = new ByteWriter().u8(RequestKind.JOB_WORK.code()).u8(VERSION).u64(token).varint(lane)
+        .varint(attempt);
     if (task != null) {
       task.writeTo(out);
       KeyRange.writeList(ranges, out);
@@ -36,7 +37,8 @@ record WorkRequest(long token, int lane, long attempt, UnitTask task, List<KeyRa
     in.expectVersion(VERSION, "a request for work");
     WorkRequest request = new WorkRequest(in.u64(), (int) in.varint(), in.varint(), null, List.of());
     if (in.remaining() > 0)
-      request = new WorkRequest(request.token, request.lane, request.attempt, UnitTask.readFrom(in), KeyRange.readList(in));
+      request = new WorkRequest(request.token, request.lane, request.attempt, UnitTask.readFrom(in),
+          KeyRange.readList(in));
     in.expectEnd();
     return request;
   }

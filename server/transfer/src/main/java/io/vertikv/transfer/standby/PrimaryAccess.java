@@ -19,7 +19,9 @@ public final class PrimaryAccess {
   PrimaryAccess(StandbyNode node) { this.node = node; }
 
   /** The newest role that this node has heard of. A node that has just started may take a standby for a primary. Does not block. */
-  public RoleView known() { return view(node.knownRole()); }
+  public RoleView known() {
+    return view(node.knownRole());
+  }
 
   /** The stored role. Blocks. */
   public RoleView read() throws IOException {
@@ -29,10 +31,13 @@ public final class PrimaryAccess {
   }
 
   /** With the standby's login. After a switchover it leads to the former primary. */
-  public RespLink.Opener peer() { return PeerCluster.of(node, node::knownRole); }
+  public RespLink.Opener peer() {
+    return PeerCluster.of(node, node::knownRole);
+  }
 
   private static RoleView view(ClusterRole role) {
     boolean isPrimary = role.phase() == ClusterRole.Phase.PRIMARY;
-    return new RoleView(isPrimary, !isPrimary && role.phase() != ClusterRole.Phase.YIELDED, role.owner(), role.switchover() != 0);
+    return new RoleView(isPrimary, !isPrimary && role.phase() != ClusterRole.Phase.YIELDED, role.owner(),
+        role.switchover() != 0);
   }
 }

@@ -52,7 +52,8 @@ class MomentFilesTest {
   @Test
   void aValueBelongsToTheRangeInWhichItBegins() throws IOException {
     PartFile file = new PartFile(new FolderStorage(folder), ID, 0, true);
-    for (int part = 0; part < 40; part++) file.add(page("large", part == 0 ? KeyPart.NEW : part * (long) MIB, new byte[MIB]));
+    for (int part = 0; part < 40; part++)
+      file.add(page("large", part == 0 ? KeyPart.NEW : part * (long) MIB, new byte[MIB]));
     file.add(page("last", KeyPart.NEW, new byte[MIB]));
     MomentFiles files = finish(file);
     List<Long> mebibytes = new ArrayList<>();

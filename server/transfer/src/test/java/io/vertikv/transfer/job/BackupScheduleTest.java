@@ -32,12 +32,14 @@ class BackupScheduleTest {
   private int jobs;
 
   private static SchedulePlan plan(String target, long fullSeconds, long incrementalSeconds, int keep) {
-    return new SchedulePlan(new ScheduleTerms(fullSeconds, incrementalSeconds, keep, 48), new JobTarget(target, "", "", 30, 120, "s"),
+    return new SchedulePlan(new ScheduleTerms(fullSeconds, incrementalSeconds, keep, 48),
+        new JobTarget(target, "", "", 30, 120, "s"),
         new JobOrder.NodeShare(4, 9, 5), "u");
   }
 
   private Job job(JobOrder order) {
-    return new Job("j" + ++jobs, order, wallMillis, Job.JobState.RUNNING, "", 0, Job.Claim.reservedFor(1), JobProgress.NONE);
+    return new Job("j" + ++jobs, order, wallMillis, Job.JobState.RUNNING, "", 0, Job.Claim.reservedFor(1),
+        JobProgress.NONE);
   }
 
   private void store(JobBoard next) {
@@ -59,7 +61,9 @@ class BackupScheduleTest {
     store(board.withActive(_ -> true, job -> job.in(state, "cause").endedAt(wallMillis)));
   }
 
-  private void order(SchedulePlan plan, ScheduleStep step) { store(ScheduleChanges.set(board, job(plan.order(step)), Object::equals)); }
+  private void order(SchedulePlan plan, ScheduleStep step) {
+    store(ScheduleChanges.set(board, job(plan.order(step)), Object::equals));
+  }
 
   private void set(SchedulePlan plan) {
     order(plan, ScheduleStep.SET);
@@ -158,7 +162,8 @@ class BackupScheduleTest {
       pass(500);
       end(Job.JobState.SUCCEEDED);
     }
-    assertEquals(EnumSet.of(ScheduleStep.FULL, ScheduleStep.INCREMENTAL, ScheduleStep.PRUNE), EnumSet.copyOf(steps.subList(5, 9)));
+    assertEquals(EnumSet.of(ScheduleStep.FULL, ScheduleStep.INCREMENTAL, ScheduleStep.PRUNE),
+        EnumSet.copyOf(steps.subList(5, 9)));
   }
 
   @Test
@@ -176,7 +181,8 @@ class BackupScheduleTest {
   @Test
   void aPlanThatLosesBackupsMustBeForced() {
     set(plan("/b", DAY, HOUR, 7));
-    for (SchedulePlan slip : List.of(plan("/c", DAY, HOUR, 7), plan("/b", 7 * DAY, HOUR, 6), plan("/b", 2 * HOUR, HOUR, 7),
+    for (SchedulePlan slip : List.of(plan("/c", DAY, HOUR, 7), plan("/b", 7 * DAY, HOUR, 6),
+        plan("/b", 2 * HOUR, HOUR, 7),
         plan("/b", DAY, 0, 7))) {
       assertTrue(assertThrows(CommandError.class, () -> order(slip, ScheduleStep.SET)).text().contains("--force"));
       order(slip, ScheduleStep.FORCED_SET);
@@ -193,7 +199,8 @@ class BackupScheduleTest {
     set(plan("/b", DAY, 0, 2));
     play(1);
     assertEquals(Optional.of(ScheduleStep.PRUNE), submitDue());
-    assertTrue(assertThrows(CommandError.class, () -> order(plan("/c", DAY, 0, 2), ScheduleStep.FORCED_SET)).is(ErrorKind.JOB_ACTIVE));
+    assertTrue(assertThrows(CommandError.class, () -> order(plan("/c", DAY, 0, 2), ScheduleStep.FORCED_SET))
+        .is(ErrorKind.JOB_ACTIVE));
     order(plan("/b", DAY, 0, 3), ScheduleStep.SET);
     assertEquals(3, board.schedule().plan().terms().keep());
     assertEquals(Job.JobState.CANCELLED, board.active().orElseThrow().state());
@@ -205,13 +212,15 @@ class BackupScheduleTest {
     BackupSchedule holding = board.schedule().holding("a");
     assertEquals(List.of(), holding.set(plan("/b", DAY, 60, 2), 1).released());
     for (BackupSchedule left : List.of(holding.holding("b"), holding.ended(1), holding.suspended(),
-        holding.set(plan("/c", DAY, HOUR, 2), 1), holding.set(plan("/b", DAY, 0, 2), 1), board.schedule().ended(1).holding("a")))
+        holding.set(plan("/c", DAY, HOUR, 2), 1), holding.set(plan("/b", DAY, 0, 2), 1),
+        board.schedule().ended(1).holding("a")))
       assertEquals(List.of("a"), left.released());
   }
 
   @Test
   void wrongTermsAreRefused() {
-    Map<String, String> right = Map.of("full-every", "864000", "keep", "2", "s3-access-key-id", "a", "s3-secret-access-key", "b");
+    Map<String, String> right = Map.of("full-every", "864000", "keep", "2", "s3-access-key-id", "a",
+        "s3-secret-access-key", "b");
     assertEquals(new ScheduleTerms(10 * DAY, 0, 2, 48), ScheduleRequest.parse("s3://b", right, "u").plan().terms());
     for (String wrong : List.of("keep 0", "full-every 9", "incremental-every 0", "incremental-every 864000",
         "incremental-every 86401", "incremental yes", "s3-session-token t")) {
@@ -241,10 +250,13 @@ class BackupScheduleTest {
     WorkRequest tried = new WorkRequest(1, 2, 3, new UnitTask.TryTarget(new UnitTask.FindProbe("f", "c")), List.of());
     WorkRequest verified = new WorkRequest(1, 2, 3, new UnitTask.VerifyFiles(), List.of());
     assertEquals(List.of(stored, export, tried, verified), List.of(JobBoard.decode(stored.encode()),
-        ScheduleExport.decode(export.encode()), WorkRequest.decode(tried.encode()), WorkRequest.decode(verified.encode())));
-    assertEquals(List.of("0101000000000000000000010701022f6200001e78017301750409050303534554140a02300101" + "0446554c4c000000"
-        + "03000000000000000000040506" + "0170016c010172", "0107022f6200001e780001750409050303534554140a02300178",
-        "3e0100000000000000010203060166016300", "3e01000000000000000102030700"),
-        Stream.of(stored.encode(), export.encode(), tried.encode(), verified.encode()).map(HexFormat.of()::formatHex).toList());
+        ScheduleExport.decode(export.encode()), WorkRequest.decode(tried.encode()),
+        WorkRequest.decode(verified.encode())));
+    assertEquals(
+        List.of("0101000000000000000000010701022f6200001e78017301750409050303534554140a02300101" + "0446554c4c000000"
+            + "03000000000000000000040506" + "0170016c010172", "0107022f6200001e780001750409050303534554140a02300178",
+            "3e0100000000000000010203060166016300", "3e01000000000000000102030700"),
+        Stream.of(stored.encode(), export.encode(), tried.encode(), verified.encode()).map(HexFormat.of()::formatHex)
+            .toList());
   }
 }

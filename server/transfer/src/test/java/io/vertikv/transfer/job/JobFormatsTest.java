@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Pins the bytes of the records and messages of jobs. */
 class JobFormatsTest {
-  private static final SnapshotPoint SNAPSHOT = new SnapshotPoint("l", new CopyState.WholeMoment(5, new CopyState("r", "f")),
+  private static final SnapshotPoint SNAPSHOT = new SnapshotPoint("l",
+      new CopyState.WholeMoment(5, new CopyState("r", "f")),
       "t", List.of(1L, 0L));
   private static final BackupMoment.Pin PIN = new BackupMoment.Pin("f", 6, "d");
   private static final List<BackupManifest.Part> PARTS = List.of(new BackupManifest.Part("p", 7, 8, "abcd"));
@@ -32,7 +33,8 @@ class JobFormatsTest {
       Bytes.utf8("n"), 5, List.of("x"));
 
   private static Job job(String id, JobOrder.Goal goal) {
-    JobOrder order = new JobOrder(goal, new JobTarget("/b", "e", "r", 30, 120, "s"), new JobOrder.NodeShare(4, 9, 5), "u");
+    JobOrder order = new JobOrder(goal, new JobTarget("/b", "e", "r", 30, 120, "s"), new JobOrder.NodeShare(4, 9, 5),
+        "u");
     return new Job(id, order, 1, Job.JobState.RUNNING, "", 0, new Job.Claim(2, 3, 4),
         new JobProgress("a", 50, 6, 7, 8, List.of(new JobProgress.Line(true, "w"))));
   }
@@ -63,7 +65,8 @@ class JobFormatsTest {
     TimelinePosition end = new TimelinePosition(9, "t");
     List<JournalEntry> entries = List.of(new JournalEntry.LeaseNamed("l"), new JournalEntry.FullSet("s", SNAPSHOT),
         new JournalEntry.FullSetEnd("s", new BackupWork.FullEnd(end, PARTS)), new JournalEntry.ChangeSet("s", 8, end),
-        new JournalEntry.Pinned(PIN), new JournalEntry.Milestone("m", 3), new JournalEntry.Results("p", List.of(RESULT)),
+        new JournalEntry.Pinned(PIN), new JournalEntry.Milestone("m", 3),
+        new JournalEntry.Results("p", List.of(RESULT)),
         new JournalEntry.Erasing(9));
     assertEquals("""
         01016a01016c

@@ -40,7 +40,8 @@ class JobTargetTest {
     for (String location : List.of("", "backups", "../b", "s3://", "ftp://host/b", "/a\0b"))
       assertThrows(CommandError.class, () -> order(location, Map.of()), location);
     Map<String, String> wrong = Map.of("threads", "0", "cpu-percent", "101", "replace", "yes", "id", "sesame",
-        "s3-access-key-id", "sesame", "encryption-keys", "sesame", "s3-endpoint", "https://a:sesame@host", "sesame", "1");
+        "s3-access-key-id", "sesame", "encryption-keys", "sesame", "s3-endpoint", "https://a:sesame@host", "sesame",
+        "1");
     wrong.forEach((name, value) -> assertFalse(
         assertThrows(CommandError.class, () -> order("s3://b", Map.of(name, value)), name).text().contains("sesame")));
   }

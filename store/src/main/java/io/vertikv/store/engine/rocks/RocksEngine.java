@@ -181,7 +181,9 @@ public final class RocksEngine implements Engine {
   public boolean hasRoomForTable() { return query("room for a table", () -> open.hasRoomForTable()); }
 
   @Override
-  public boolean ingestRun(EngineBatch batch, SortedRun run) { return query("ingest", () -> open.runs.ingest(batch, run)); }
+  public boolean ingestRun(EngineBatch batch, SortedRun run) {
+    return query("ingest", () -> open.runs.ingest(batch, run));
+  }
 
   @Override
   public void awaitCompactions() {

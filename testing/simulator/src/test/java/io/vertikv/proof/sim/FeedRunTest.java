@@ -74,7 +74,8 @@ class FeedRunTest {
     assertEquals(calls * (STORES - 1L), feedRequests() - before);
     assertEquals(0, costs.messages().get(TrafficKind.OPERATIONS));
     assertTrue(cluster.replicas().stream().noneMatch(replica -> replica.executor().wantsTicks()));
-    assertTrue(until(quiet.ask(1, "CHANGES " + ts + " BLOCK 3000")) > ts, "an idle position advances every few seconds");
+    assertTrue(until(quiet.ask(1, "CHANGES " + ts + " BLOCK 3000")) > ts,
+        "an idle position advances every few seconds");
   }
 
   @Test

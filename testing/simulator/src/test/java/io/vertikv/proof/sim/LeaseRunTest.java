@@ -117,7 +117,8 @@ class LeaseRunTest {
     quiet.pass(QuietCluster.SETTLING_MILLIS);
     for (SimReplica leader : leaders()) {
       long peer = cluster.replica(3, leader.region()).group().peer();
-      if (leader.store().id() != 3) leader.loop().execute(() -> leader.executor().reconfiguration().transferLeader(peer));
+      if (leader.store().id() != 3)
+        leader.loop().execute(() -> leader.executor().reconfiguration().transferLeader(peer));
     }
     quiet.runUntil(() -> leaders().stream().filter(leader -> leader.store().id() == 3).count() > 4);
     writeKeys(3, "w");

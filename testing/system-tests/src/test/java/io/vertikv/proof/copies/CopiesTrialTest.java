@@ -26,7 +26,8 @@ class CopiesTrialTest {
   void aFullDiskARefusingS3AndADamagedFileEndAJobWithTheCauseAndLeaveNothing() {
     StringWriter printed = new StringWriter();
     PrintWriter out = new PrintWriter(printed);
-    int code = new CommandLine(new CopiesCommand()).setOut(out).setErr(out).execute("--only=failures", "--folder=" + folder);
+    int code = new CommandLine(new CopiesCommand()).setOut(out).setErr(out).execute("--only=failures",
+        "--folder=" + folder);
     assertEquals(ExitCode.OK, code, printed::toString);
     assertTrue(printed.toString().contains("the repaired backup is restored"), printed::toString);
   }

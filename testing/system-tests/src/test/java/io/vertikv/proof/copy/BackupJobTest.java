@@ -65,7 +65,8 @@ class BackupJobTest {
       node.restore(storage, "--on-nodes").expect(1, "has encrypted backups");
       node.restore(storage, "--on-nodes", "--encryption-key-file", keys).expect(1, "the cluster has keys");
       node.run("SET b 1");
-      node.restore(storage, "--on-nodes", "--encryption-key-file", keys, "--replace").expect(0, "2 keys, then 1 commands");
+      node.restore(storage, "--on-nodes", "--encryption-key-file", keys, "--replace").expect(0,
+          "2 keys, then 1 commands");
       assertEquals(contents, node.contents());
       backup("verify", storage, "--encryption-key-file", keys).expect(0, "2 sets are whole");
     }
@@ -76,16 +77,19 @@ class BackupJobTest {
   void threeNodesBackUpToS3AndRestoreWhileAWorkingNodeIsKilled() throws IOException, InterruptedException {
     FakeS3.useTestCredentials();
     try (FakeS3 s3 = new FakeS3();
-        ChaosCluster cluster = ChaosCluster.of(Shape.OPEN.withoutLease(), 3, Main.class, folder, List.of("--sync", "never"))) {
+        ChaosCluster cluster = ChaosCluster.of(Shape.OPEN.withoutLease(), 3, Main.class, folder,
+            List.of("--sync", "never"))) {
       cluster.start();
       RedisServer server = MoveTrial.local(cluster.node(0).redisPort());
       List<Object> address = List.of("-p", cluster.node(0).redisPort());
-      List<Object> job = List.of(FakeS3.BUCKET + "b", "--on-nodes", "--send-credentials", "--s3-endpoint", s3.endpoint(),
+      List<Object> job = List.of(FakeS3.BUCKET + "b", "--on-nodes", "--send-credentials", "--s3-endpoint",
+          s3.endpoint(),
           "--s3-region", "eu-test-1", "--cpu-percent", 100, "-p", cluster.node(0).redisPort());
       fill(server);
       List<String> contents = contents(server);
 
-      s3.fault = request -> request.getRequestURI().getPath().contains("/part-") && request.getRequestMethod().equals("PUT")
+      s3.fault = request -> request.getRequestURI().getPath().contains("/part-")
+          && request.getRequestMethod().equals("PUT")
           && FakeS3.refuse(request, 403, "AccessDenied", "Access Denied");
       BackupRun.start("create", job).expect(1, "AccessDenied");
       assertEquals(Set.of(), s3.objects.keySet());
@@ -110,7 +114,8 @@ class BackupJobTest {
   /** All requests for parts wait until the node is dead. */
   private static FakeS3.Fault killingAtFirstPart(ChaosNode node, String method) {
     return request -> {
-      if (!request.getRequestMethod().equals(method) || !request.getRequestURI().getPath().contains("/part-")) return false;
+      if (!request.getRequestMethod().equals(method) || !request.getRequestURI().getPath().contains("/part-"))
+        return false;
       synchronized (node) {
         try {
           if (node.isUp()) node.kill();
@@ -144,7 +149,8 @@ class BackupJobTest {
         LeaseKeeper lease = LeaseKeeper.create(server, "contents", LeaseKeeper.SHORT, RetentionLease.Kind.SNAPSHOT)) {
       PastReader.snapshot(link, lease.ts(), PastReader.ALL,
           page -> page.commands().stream().filter(command -> !command.text(1).equals("large"))
-              .forEach(command -> lines.add(command.text(1) + command.words().stream().map(Arrays::hashCode).toList())));
+              .forEach(
+                  command -> lines.add(command.text(1) + command.words().stream().map(Arrays::hashCode).toList())));
       for (RespReply element : ReplyParts.items(link.call("LRANGE", "large", 0, -1)))
         lines.add(Integer.toString(Arrays.hashCode(ReplyParts.bytes(element))));
     }

@@ -200,8 +200,10 @@ class BulkLoaderTest {
         RespLink noSql = new RedisServer(LocalServer.HOST, node.port(), "nosql", "secret", null).open()) {
       byte[] ofSql = batch(raw("RAW.SET", SqlRange.versionKey(), "v"));
       byte[] plain = batch(raw("RAW.SET", "k", "v"));
-      assertTrue(assertThrows(Refusal.class, () -> noRaw.call(RestoreKeysCommand.NAME, plain)).is(ErrorKind.NO_PERMISSION));
-      assertTrue(assertThrows(Refusal.class, () -> noSql.call(RestoreKeysCommand.NAME, ofSql)).is(ErrorKind.NO_PERMISSION));
+      assertTrue(
+          assertThrows(Refusal.class, () -> noRaw.call(RestoreKeysCommand.NAME, plain)).is(ErrorKind.NO_PERMISSION));
+      assertTrue(
+          assertThrows(Refusal.class, () -> noSql.call(RestoreKeysCommand.NAME, ofSql)).is(ErrorKind.NO_PERMISSION));
       assertEquals(RespReply.integer(1), noSql.call(RestoreKeysCommand.NAME, plain));
     } finally {
       server.call("ACL", "DELUSER", "noraw", "nosql");

@@ -193,7 +193,8 @@ class StandbyTest {
   @Test
   void theBackupScheduleGoesOnAtTheNewPrimaryIfItsLoginIsAnAdministrators(@TempDir Path folder) throws IOException {
     String key = "5e5a3e".repeat(10) + "5e5a";
-    List<Object> storage = List.of(folder.resolve("backups"), "--encryption-key-file", Files.writeString(folder.resolve("key"), key));
+    List<Object> storage = List.of(folder.resolve("backups"), "--encryption-key-file",
+        Files.writeString(folder.resolve("key"), key));
     try (BackedUpNode a = new BackedUpNode(); BackedUpNode b = new BackedUpNode()) {
       follow(b, a).expect(0);
       a.run("SET k old", "CONFIG SET slowlog-log-slower-than 0");
@@ -215,7 +216,8 @@ class StandbyTest {
       BackupRun.start("status", atA).expect(0, "once it is the primary");
       BackupRun.start("verify", storage).expect(0, "2 sets are whole");
       BackupRun.start("unschedule", "-p", b.running().port(), "--user", BackedUpNode.OPERATOR).expect(0, "has ended");
-      MoveTrial.await(() -> !b.run("RETENTION LIST").contains("backup-") && a.ctl("jobs").output().contains("schedule: none"));
+      MoveTrial.await(
+          () -> !b.run("RETENTION LIST").contains("backup-") && a.ctl("jobs").output().contains("schedule: none"));
     }
   }
 

@@ -92,7 +92,8 @@ class ChartTest {
         + "backup.existingClaim=shared,backup.enabled=";
     String rendered = render(values + true);
     assertEquals(List.of(0L, 1L, 1L, 1L, 1L), Stream
-        .of("kind: CronJob", "hook: post-install,post-upgrade", "value: \"15m\"", "secretName: \"key\"", "claimName: \"shared\"")
+        .of("kind: CronJob", "hook: post-install,post-upgrade", "value: \"15m\"", "secretName: \"key\"",
+            "claimName: \"shared\"")
         .map(part -> count(rendered, part)).toList());
     assertEquals(1, count(render(values + true, NODES), "mountPath: /backups"));
     String ended = render(values + false);

@@ -76,13 +76,15 @@ final class BulkCosts {
   private LoadCosts costsOf(Path baseline) throws IOException, InterruptedException {
     Program program = Program.of(baseline);
     String conditions = plan.megabytes() + " MB, " + plan.shape().withRegions(plan.regions()) + ", " + program.flags();
-    Path file = fixtures.kept().resolve("baseline-%s-%08x.json".formatted(baseline.getFileName(), conditions.hashCode()));
+    Path file = fixtures.kept()
+        .resolve("baseline-%s-%08x.json".formatted(baseline.getFileName(), conditions.hashCode()));
     if (Files.exists(file)) {
       report.say("the baseline's figures in %s are used again", file);
     } else {
       LoadCosts costs = measureBaseline(program);
       Files.writeString(file, JsonObject
-          .of("conditions", conditions, "importSeconds", costs.importSeconds, "restoreSeconds", costs.restoreSeconds).encode());
+          .of("conditions", conditions, "importSeconds", costs.importSeconds, "restoreSeconds", costs.restoreSeconds)
+          .encode());
     }
     JsonObject figures = new JsonObject(Files.readString(file));
     return new LoadCosts(figures.getDouble("importSeconds"), figures.getDouble("restoreSeconds"));
@@ -97,7 +99,8 @@ final class BulkCosts {
     CopiedCluster target = fixtures.start("baseline-restored", plan.regions(), program, Feature.FLOOR);
     double restoreSeconds = load(target, "restore", storage).cpuSeconds;
     long keys = target.keyCount();
-    if (keys != data.keys()) throw new TrialFailed("the baseline has restored " + keys + " of " + data.keys() + " keys");
+    if (keys != data.keys())
+      throw new TrialFailed("the baseline has restored " + keys + " of " + data.keys() + " keys");
     target.discard();
     Folders.delete(storage);
     return new LoadCosts(importSeconds, restoreSeconds);
@@ -111,12 +114,14 @@ final class BulkCosts {
     report.say("%s", client.lastLine());
     cluster.awaitIdleDisks();
     double nodeSeconds = cluster.cpuSeconds() - beforeSeconds;
-    report.say("CPU of the %s: %.1f s in the client, %.1f s in the nodes, and %.1f s more until they were idle", words[0],
+    report.say("CPU of the %s: %.1f s in the client, %.1f s in the nodes, and %.1f s more until they were idle",
+        words[0],
         client.cpuSeconds(), duringSeconds, nodeSeconds - duringSeconds);
     return new MeasuredLoad(client, client.cpuSeconds() + nodeSeconds);
   }
 
-  private void backUp(CopiedCluster source, Path storage, FileTraffic startUp) throws IOException, InterruptedException {
+  private void backUp(CopiedCluster source, Path storage, FileTraffic startUp)
+      throws IOException, InterruptedException {
     List<JobTraffic> traffic = watch(source);
     ToolProcess.Ended client = source.tool("backup", "create", storage, "--on-nodes", "--cpu-percent", 100);
     report.say("%s", client.lastLine());

@@ -82,13 +82,15 @@ public final class CopiesCommand extends TrialCommand {
     Path scratch = Files.createTempDirectory(kept, "run");
     CopiesReport report = new CopiesReport(out);
     List<String> failed = new ArrayList<>();
-    try (CopyFixtures fixtures = new CopyFixtures(new CopiesPlan(shape.shape(), megabytes, regions, seconds), kept, scratch,
+    try (CopyFixtures fixtures = new CopyFixtures(new CopiesPlan(shape.shape(), megabytes, regions, seconds), kept,
+        scratch,
         report)) {
       for (CopiesPart part : parts) if (!passes(part, fixtures, out)) failed.add(part.label());
     }
     report.repeatFigures();
     if (failed.isEmpty()) Folders.delete(folder == null ? kept : scratch);
-    out.println(failed.isEmpty() ? "PASSED" : "FAILED: " + String.join(", ", failed) + "; data and output are in " + scratch);
+    out.println(
+        failed.isEmpty() ? "PASSED" : "FAILED: " + String.join(", ", failed) + "; data and output are in " + scratch);
     return failed.isEmpty();
   }
 
@@ -101,7 +103,8 @@ public final class CopiesCommand extends TrialCommand {
   }
 
   /** A failed part does not end the run, because the other parts start clusters of their own. */
-  private boolean passes(CopiesPart part, CopyFixtures fixtures, PrintWriter out) throws IOException, InterruptedException {
+  private boolean passes(CopiesPart part, CopyFixtures fixtures, PrintWriter out)
+      throws IOException, InterruptedException {
     out.println("== " + part.label());
     try {
       switch (part) {

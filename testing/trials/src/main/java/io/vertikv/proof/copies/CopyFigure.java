@@ -44,5 +44,7 @@ enum CopyFigure {
     return value <= floor ? "floor met" : "MISSED";
   }
 
-  private static String text(double value) { return Double.isFinite(value) ? String.format(Locale.ROOT, "%.2f", value) : ""; }
+  private static String text(double value) {
+    return Double.isFinite(value) ? String.format(Locale.ROOT, "%.2f", value) : "";
+  }
 }

@@ -52,7 +52,8 @@ final class FailingJobs {
     try (SmallDisk disk = SmallDisk.mount(folder)) {
       disk.fillExcept(data.bytes() / DATA_OVER_ROOM);
       Path storage = folder.resolve("backups");
-      String cause = fail("No space left", "backup", "create", storage, "--incremental", "--on-nodes", "--cpu-percent", 100);
+      String cause = fail("No space left", "backup", "create", storage, "--incremental", "--on-nodes", "--cpu-percent",
+          100);
       requireNothingLeft("a full disk", cause, filesIn(storage));
     }
   }

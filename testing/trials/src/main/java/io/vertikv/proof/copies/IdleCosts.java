@@ -96,7 +96,8 @@ final class IdleCosts {
       int renewalsBefore = consumer.renewals;
       consumer.waitFor(seconds);
       RaftWork work = count(cluster).perSecondSince(before);
-      report.say("each second: %.1f entries and %.1f messages alone; %.1f and %.1f with the consumer, which renewed %d times",
+      report.say(
+          "each second: %.1f entries and %.1f messages alone; %.1f and %.1f with the consumer, which renewed %d times",
           alone.entries, alone.messages, work.entries, work.messages, consumer.renewals - renewalsBefore);
       link.call("SET", MARK, 1);
       if (!Poll.until(PATIENCE, 0, consumer::read)) throw new TrialFailed("the waiting consumer does not get a write");
@@ -127,10 +128,12 @@ final class IdleCosts {
     report.say("by the client: %s", cluster.tool("backup", "create", fixtures.newFolder("client-backup")).lastLine());
     cluster.call("DEL", MARK);
     Path storage = fixtures.newFolder("backup");
-    report.say("by the nodes: %s", cluster.tool("backup", "create", storage, "--on-nodes", "--cpu-percent", 100).lastLine());
+    report.say("by the nodes: %s",
+        cluster.tool("backup", "create", storage, "--on-nodes", "--cpu-percent", 100).lastLine());
     cluster.call("SET", MARK, 2);
     report.say("%s", cluster.tool("restore", storage, "--on-nodes", "--replace").lastLine());
-    if (cluster.call("GET", MARK) instanceof RespReply.Bulk) throw new TrialFailed("the restore has not replaced the data");
+    if (cluster.call("GET", MARK) instanceof RespReply.Bulk)
+      throw new TrialFailed("the restore has not replaced the data");
     data.requireIn(cluster);
     report.say("the restored cluster has every key");
   }

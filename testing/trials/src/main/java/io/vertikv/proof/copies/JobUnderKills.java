@@ -99,7 +99,8 @@ final class JobUnderKills {
   private JsonObject activeJob() throws IOException {
     cluster.requireNoCrash();
     JsonObject job = cluster.job(id);
-    if (!job.getBoolean("active")) throw new TrialFailed("the job has ended after " + kills.size() + " of 3 kills: " + job);
+    if (!job.getBoolean("active"))
+      throw new TrialFailed("the job has ended after " + kills.size() + " of 3 kills: " + job);
     return job;
   }
 
@@ -122,7 +123,8 @@ final class JobUnderKills {
     Map<String, Long> parts = storage.parts();
     double percentBytes = parts.values().stream().mapToLong(Long::longValue).sum() / 100.0;
     double keptPercent = storage.bytesUntouchedSince(kill.moment) / percentBytes;
-    report.say("%d %% were finished at the kill of %s; %.0f %% of the parts were not moved again, and %.0f %% moved after it",
+    report.say(
+        "%d %% were finished at the kill of %s; %.0f %% of the parts were not moved again, and %.0f %% moved after it",
         kill.finishedPercent, kill.victim, keptPercent, storage.bytesMovedSince(kill.moment) / percentBytes);
     // A restore that repeats a range also reads the next range's first part, unless that begins a series and so a value.
     long sharedBytes = parts.entrySet().stream().filter(part -> !part.getKey().endsWith("-00000.gz"))

@@ -62,7 +62,8 @@ final class KilledJobs {
 
   private void requireTransfers(String bank, long restored, long beforeBackup) {
     if (restored < beforeBackup)
-      throw new TrialFailed("the bank in " + bank + " has " + restored + " of the " + beforeBackup + " earlier transfers");
+      throw new TrialFailed(
+          "the bank in " + bank + " has " + restored + " of the " + beforeBackup + " earlier transfers");
     report.say("the restored bank in %s is exact, with %d transfers", bank, restored);
   }
 
@@ -85,7 +86,8 @@ final class KilledJobs {
     for (RespReply from = RespReply.bulk(""); !(from instanceof RespReply.Nil);) {
       List<RespReply> page = ReplyParts.items(cluster.call("TIKV.SCAN", ReplyParts.bytes(from), ""));
       List<RespReply> items = ReplyParts.items(page.getLast());
-      for (int i = 0; i < items.size(); i += 2) found.put(ReplyParts.text(items.get(i)), ReplyParts.text(items.get(i + 1)));
+      for (int i = 0; i < items.size(); i += 2)
+        found.put(ReplyParts.text(items.get(i)), ReplyParts.text(items.get(i + 1)));
       from = page.getFirst();
     }
     if (!found.equals(tikvKeys())) throw new TrialFailed("the " + found.size() + " restored keys of TiKV differ");

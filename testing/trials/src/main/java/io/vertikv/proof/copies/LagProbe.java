@@ -51,11 +51,13 @@ final class LagProbe implements AutoCloseable {
   /** Blocks until the standby has a write that was sent after this call began. */
   void awaitCaughtUp() throws IOException, InterruptedException {
     int goal = acknowledgedNanos.size() + 2;
-    if (!Poll.until(PATIENCE, PERIOD_MILLIS, () -> applied() >= goal)) throw new TrialFailed("the standby does not catch up");
+    if (!Poll.until(PATIENCE, PERIOD_MILLIS, () -> applied() >= goal))
+      throw new TrialFailed("the standby does not catch up");
   }
 
   private int applied() throws IOException {
-    if (failure instanceof IOException failed) throw new TrialFailed("the primary does not take the probe's writes", failed);
+    if (failure instanceof IOException failed)
+      throw new TrialFailed("the primary does not take the probe's writes", failed);
     return standby.call("GET", KEY) instanceof RespReply.Bulk value ? Integer.parseInt(ReplyParts.text(value)) : 0;
   }
 

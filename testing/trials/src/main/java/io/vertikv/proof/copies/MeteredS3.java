@@ -87,7 +87,9 @@ final class MeteredS3 implements AutoCloseable {
   synchronized boolean holdsAPart() { return allowedBytes <= 0 && held > 0; }
 
   /** How many times a part has been moved so far, which names a moment for the following methods. */
-  synchronized int moveCount() { return moves.size(); }
+  synchronized int moveCount() {
+    return moves.size();
+  }
 
   synchronized long bytesMovedSince(int moment) { return moves.stream().skip(moment).mapToLong(PartMove::bytes).sum(); }
 
@@ -187,7 +189,8 @@ final class MeteredS3 implements AutoCloseable {
 
   private static void refuse(HttpExchange request, int status, String code) throws IOException {
     answer(request, status,
-        ("<Error><Code>" + code + "</Code><Message>the trial refuses</Message></Error>").getBytes(StandardCharsets.UTF_8));
+        ("<Error><Code>" + code + "</Code><Message>the trial refuses</Message></Error>")
+            .getBytes(StandardCharsets.UTF_8));
   }
 
   private static void answer(HttpExchange request, int status, byte[] body) throws IOException {

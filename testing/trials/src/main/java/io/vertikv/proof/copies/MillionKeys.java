@@ -54,7 +54,8 @@ final class MillionKeys {
     long beganNanos = System.nanoTime();
     try (RedisProcess redis = RedisProcess.start(program, "--dir", file.getParent().toString());
         RespWire wire = RespWire.connect(redis.port())) {
-      if (!Poll.until(PATIENCE, LOOK_MILLIS, () -> hasAllKeys(wire))) throw new TrialFailed("Redis does not load the file");
+      if (!Poll.until(PATIENCE, LOOK_MILLIS, () -> hasAllKeys(wire)))
+        throw new TrialFailed("Redis does not load the file");
       return CopiesReport.secondsSince(beganNanos);
     }
   }

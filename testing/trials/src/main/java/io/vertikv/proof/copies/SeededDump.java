@@ -67,7 +67,8 @@ record SeededDump(Path file, long keys) {
   long bytes() { return KEYS.bytesOf(keys); }
 
   private void writeTo(Path draft) throws IOException {
-    try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(draft), BUFFER_BYTES))) {
+    try (DataOutputStream out = new DataOutputStream(
+        new BufferedOutputStream(Files.newOutputStream(draft), BUFFER_BYTES))) {
       out.writeBytes("REDIS0011" + (char) SELECT_DB + "\0");
       forEachKey((name, value, valueBytes) -> {
         out.write(STRING);

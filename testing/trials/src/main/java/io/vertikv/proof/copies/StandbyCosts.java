@@ -107,7 +107,8 @@ final class StandbyCosts {
       probe.awaitCaughtUp();
       double primaryMicros = 1e6 * (primary.cpuSeconds() - primaryBefore) / load.answered();
       double standbyMicros = 1e6 * (standby.cpuSeconds() - standbyBefore) / load.answered();
-      report.say("peak: %,.0f SETs a second for %d s; each took %.1f µs of CPU in the primary and %.1f µs in the standby",
+      report.say(
+          "peak: %,.0f SETs a second for %d s; each took %.1f µs of CPU in the primary and %.1f µs in the standby",
           peak, seconds, primaryMicros, standbyMicros);
       report.judge(CopyFigure.STANDBY_CPU, standbyMicros / primaryMicros);
       report.judge(CopyFigure.PEAK_LAG, lagSeconds);
@@ -142,7 +143,8 @@ final class StandbyCosts {
     int standbyPort = standby.anyNode().redisPort();
     try (TwoSiteBank bank = new TwoSiteBank(ports); SetLoad load = startLoad(perSecond)) {
       bank.open();
-      if (!Poll.until(Duration.ofMinutes(10), LOOK_MILLIS, () -> standby.call("GET", "account:0") instanceof RespReply.Bulk))
+      if (!Poll.until(Duration.ofMinutes(10), LOOK_MILLIS,
+          () -> standby.call("GET", "account:0") instanceof RespReply.Bulk))
         throw new TrialFailed("the bank does not reach the standby");
       ports.addAll(standby.redisPorts());
       bank.awaitProgressAt(standbyPort);
@@ -153,7 +155,8 @@ final class StandbyCosts {
       report.say("the primary is killed under load, after %,d further SETs and %s", load.answered(), bank);
       report.say("%s", standby.ctl("standby", "promote", "--yes").printed());
       long kept = bank.auditAt(standbyPort).transfers();
-      if (kept < seen) throw new TrialFailed("the standby has shown " + seen + " transfers, but has only " + kept + " now");
+      if (kept < seen)
+        throw new TrialFailed("the standby has shown " + seen + " transfers, but has only " + kept + " now");
       bank.awaitProgressAt(standbyPort);
       report.say("the promoted standby takes transfers, and its bank is exact: at least %d of %d were kept; %s", seen,
           acknowledged, bank);

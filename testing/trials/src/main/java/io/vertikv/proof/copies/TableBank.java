@@ -104,7 +104,8 @@ final class TableBank implements AutoCloseable {
       try (ResultSet rows = sql.executeQuery("SELECT id, balance FROM accounts")) {
         while (rows.next()) balances.put(rows.getInt(1), rows.getInt(2));
       }
-      if (!balances.equals(explained)) throw new TrialFailed("the balances are " + balances + " instead of " + explained);
+      if (!balances.equals(explained))
+        throw new TrialFailed("the balances are " + balances + " instead of " + explained);
       transfer(connection, new SplittableRandom(1));
       return transfers;
     } catch (SQLException failed) {

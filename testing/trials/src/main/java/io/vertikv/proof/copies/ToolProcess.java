@@ -55,8 +55,9 @@ final class ToolProcess implements AutoCloseable {
     Map<String, String> variables = builder.environment();
     // The only S3 server is the trial's own, which must not get the user's real credentials.
     variables.keySet().removeIf(name -> name.startsWith("AWS_"));
-    variables.putAll(Map.of("AWS_ACCESS_KEY_ID", "trial", "AWS_SECRET_ACCESS_KEY", "trial-secret", "VERTIKV_CTL_PASSWORD",
-        Credentials.DEFAULT.password(), "VERTIKV_MASTER_PASSWORD", Credentials.DEFAULT.password()));
+    variables
+        .putAll(Map.of("AWS_ACCESS_KEY_ID", "trial", "AWS_SECRET_ACCESS_KEY", "trial-secret", "VERTIKV_CTL_PASSWORD",
+            Credentials.DEFAULT.password(), "VERTIKV_MASTER_PASSWORD", Credentials.DEFAULT.password()));
     return new ToolProcess(arguments, output, builder.start());
   }
 

@@ -51,7 +51,9 @@ public final class TwoSiteBank implements AutoCloseable {
   private volatile boolean closed;
 
   /** Takes the nodes' Redis ports. The list may grow meanwhile. */
-  public TwoSiteBank(List<Integer> ports) { this.ports = ports; }
+  public TwoSiteBank(List<Integer> ports) {
+    this.ports = ports;
+  }
 
   private static RedisServer server(int port) { return MoveTrial.local(Credentials.APP, port); }
 

@@ -33,7 +33,8 @@ public final class OldestLockServer implements RequestDispatcher.RequestHandler 
     try {
       query = OldestLockQuery.decode(payload);
     } catch (MalformedBytes malformed) {
-      LOG.warn("store {} sent a query for the oldest lock that cannot be decoded: {}", fromStore, malformed.getMessage());
+      LOG.warn("store {} sent a query for the oldest lock that cannot be decoded: {}", fromStore,
+          malformed.getMessage());
       return;
     }
     report(query, report -> {

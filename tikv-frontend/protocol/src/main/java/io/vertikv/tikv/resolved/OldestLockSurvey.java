@@ -167,7 +167,8 @@ public final class OldestLockSurvey {
       long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWER_MILLIS);
       byte[] payload = query.encode();
       for (long store : stores) {
-        if (store == environment.ownStore().store()) environment.ownStore().report(query, report -> take(store, report));
+        if (store == environment.ownStore().store())
+          environment.ownStore().report(query, report -> take(store, report));
         else environment.transport().request(store, payload, deadlineNanos, replyOf(store));
       }
       environment.transport().flush();

@@ -57,7 +57,8 @@ final class BatchMembers {
     if (listener == null) return;
     for (Member member : members) {
       if (!member.footprint.wrote) continue;
-      Stream<byte[]> delegated = tx.delegated().stream().map(each -> Bytes.of(each.unit())).distinct().map(Bytes::array);
+      Stream<byte[]> delegated = tx.delegated().stream().map(each -> Bytes.of(each.unit())).distinct()
+          .map(Bytes::array);
       List<byte[]> keys = Stream.concat(member.footprint.written.stream().map(unit -> unit.start), delegated).toList();
       home.runApart(() -> listener.changed(member.origin(), keys, tx.deletedRanges()));
     }

@@ -26,10 +26,12 @@ record LeaseChange(LeaseAnswer.Verdict verdict, LeaseRecord record) {
 
   private static LeaseChange create(RetentionLease lease, LeaseRecord live, long ts) {
     Optional<LeaseRecord.Registered> namesake = live.find(lease.name());
-    if (live.lastCommands().contains(lease.fromTs()) || namesake.filter(its -> its.createdTs() == lease.fromTs()).isPresent())
+    if (live.lastCommands().contains(lease.fromTs())
+        || namesake.filter(its -> its.createdTs() == lease.fromTs()).isPresent())
       return done(live);
     if (namesake.isPresent()) return new LeaseChange(LeaseAnswer.Verdict.NAME_TAKEN, live);
-    if (live.registered().size() >= RetentionLeases.COUNT_MAX) return new LeaseChange(LeaseAnswer.Verdict.TOO_MANY, live);
+    if (live.registered().size() >= RetentionLeases.COUNT_MAX)
+      return new LeaseChange(LeaseAnswer.Verdict.TOO_MANY, live);
     return done(live.created(lease, ts));
   }
 

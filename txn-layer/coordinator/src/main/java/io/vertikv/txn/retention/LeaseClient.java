@@ -73,11 +73,12 @@ public final class LeaseClient implements ClusterLeases {
     refreshing = true;
     secondsSinceRefresh = 0;
     // A leader whose record is older than the copy has lost entries, and must answer with a fresh timestamp to replace the copy.
-    ask(new LeaseCommand.Read(Math.max(wantedTs, view.copy().record().changedTs())), _ -> refreshing = false, reason -> {
-      LOG.debug("the record of leases was not read: {}", reason);
-      refreshing = false;
-      inDoubt = true;
-    });
+    ask(new LeaseCommand.Read(Math.max(wantedTs, view.copy().record().changedTs())), _ -> refreshing = false,
+        reason -> {
+          LOG.debug("the record of leases was not read: {}", reason);
+          refreshing = false;
+          inDoubt = true;
+        });
   }
 
   private void ask(LeaseCommand command, Consumer<LeaseAnswer> answered, Consumer<String> failed) {

@@ -121,6 +121,7 @@ public final class LeaseLeader implements PlacementHandler.LeaseCommands {
 
   private PlacementAnswer answerOf(LeaseChange change, long asOfTs) {
     return new PlacementAnswer.Leases(
-        LeaseWire.encode(new LeaseAnswer(change.verdict(), new DatedLeases(asOfTs, change.record()), loop.wallMillis())));
+        LeaseWire
+            .encode(new LeaseAnswer(change.verdict(), new DatedLeases(asOfTs, change.record()), loop.wallMillis())));
   }
 }

@@ -39,7 +39,9 @@ public final class LeasePushes implements RequestDispatcher.RequestHandler {
   }
 
   /** Sends the record, and waits for no store. */
-  public void spread(DatedLeases leases) { spread(new LeaseWire.Push(leases, false), _ -> {}); }
+  public void spread(DatedLeases leases) {
+    spread(new LeaseWire.Push(leases, false), _ -> {});
+  }
 
   /** @param done runs when all stores that are not silent have answered or failed, and gets true if all stores have answered */
   void spread(LeaseWire.Push push, Consumer<Boolean> done) {

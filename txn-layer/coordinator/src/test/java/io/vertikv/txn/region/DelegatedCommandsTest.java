@@ -156,7 +156,8 @@ class DelegatedCommandsTest {
             new SingleKeys());
     byte[] sent = ByteWriter.measured(prewrite::writeTo);
     assertEquals("13" + "02" + "01610131" + "01620132" + "00000000000000030000000000000004" + "0000000000000000"
-        + "1000000000000000010000000000000002" + "020170000000" + "0000000000000000000000", HexFormat.of().formatHex(sent));
+        + "1000000000000000010000000000000002" + "020170000000" + "0000000000000000000000",
+        HexFormat.of().formatHex(sent));
     assertArrayEquals(sent, ByteWriter.measured(Action.read(new ByteReader(sent), new SingleKeys())::writeTo));
   }
 }

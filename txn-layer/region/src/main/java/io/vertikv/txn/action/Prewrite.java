@@ -173,7 +173,9 @@ public final class Prewrite extends Action {
   }
 
   /** The units of the commands that the region is to run. They are not among {@link #held}. */
-  public List<Held> delegated() { return share == null ? List.of() : share.held(); }
+  public List<Held> delegated() {
+    return share == null ? List.of() : share.held();
+  }
 
   public byte[] key() { return key; }
 
@@ -185,7 +187,9 @@ public final class Prewrite extends Action {
   }
 
   /** Of the values that it writes. */
-  public long valueBytes() { return record.effects().valueBytes() + (share == null ? 0 : share.bytes()); }
+  public long valueBytes() {
+    return record.effects().valueBytes() + (share == null ? 0 : share.bytes());
+  }
 
   public Verdict verdict() { return verdict; }
 
@@ -258,7 +262,9 @@ public final class Prewrite extends Action {
   }
 
   /** About what its writes take in an entry. Those of a share count only after {@link #checkOnly}. */
-  public long writtenBytes() { return (checked == null ? record : checked).effects().bytes(); }
+  public long writtenBytes() {
+    return (checked == null ? record : checked).effects().bytes();
+  }
 
   public boolean changesRegion() { return share != null || !record.effects().isNone(); }
 

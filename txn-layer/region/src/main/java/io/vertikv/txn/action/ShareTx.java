@@ -47,7 +47,9 @@ final class ShareTx extends BufferedTx {
   }
 
   /** True if the last command has missed a row, which the region loads before the step runs again. */
-  boolean missedRow() { return missedRow; }
+  boolean missedRow() {
+    return missedRow;
+  }
 
   Effects effects() {
     List<OverlayCursor.Entry> rows = written();

@@ -33,10 +33,14 @@ public final class KnownLeases {
    */
   public record View(DatedLeases copy, LeaseNotice notice, RetentionLeases leases) {
     /** True if the record has replaced the regions' own leases. */
-    public boolean hasRecord() { return !notice.isNone(); }
+    public boolean hasRecord() {
+      return !notice.isNone();
+    }
 
     /** True if the copy is recent enough to say which leases of this generation are left. */
-    public boolean covers(long generation) { return generation <= copy.asOfTs(); }
+    public boolean covers(long generation) {
+      return generation <= copy.asOfTs();
+    }
   }
 
   private final AtomicLong wantedTs = new AtomicLong();
@@ -45,7 +49,9 @@ public final class KnownLeases {
   private BooleanSupplier recordMayExist = () -> false;
 
   /** Before the replicas start. @param isPossible false while the cluster's version cannot have reached that of the record */
-  public void expectRecordWhen(BooleanSupplier isPossible) { recordMayExist = isPossible; }
+  public void expectRecordWhen(BooleanSupplier isPossible) {
+    recordMayExist = isPossible;
+  }
 
   public View view() { return view; }
 

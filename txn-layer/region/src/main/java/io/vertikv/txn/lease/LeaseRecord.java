@@ -37,7 +37,8 @@ public record LeaseRecord(long changedTs, long generation, List<Registered> regi
 
   /** The first record, with the leases that the regions have had. */
   public static LeaseRecord adopting(RetentionLeases ofRegions, long ts) {
-    return new LeaseRecord(ts, ts, ofRegions.all().stream().map(lease -> new Registered(lease.fromTs(), lease)).toList(),
+    return new LeaseRecord(ts, ts,
+        ofRegions.all().stream().map(lease -> new Registered(lease.fromTs(), lease)).toList(),
         List.of());
   }
 
@@ -46,7 +47,9 @@ public record LeaseRecord(long changedTs, long generation, List<Registered> regi
   public RetentionLeases leases() { return new RetentionLeases(registered.stream().map(Registered::lease).toList()); }
 
   /** The changes up to this timestamp are kept for no lease, and for none that is created later. */
-  public long releasedTs() { return Math.min(changedTs, leases().keptFrom(RetentionLease.Kind.CHANGES)); }
+  public long releasedTs() {
+    return Math.min(changedTs, leases().keptFrom(RetentionLease.Kind.CHANGES));
+  }
 
   public Optional<Registered> find(Bytes name) {
     return registered.stream().filter(each -> each.lease.name().equals(name)).findFirst();

@@ -39,10 +39,14 @@ public record RetentionLease(Bytes name, Set<Kind> kinds, long fromTs, long mill
   }
 
   /** See {@link #unknown}. Clients cannot give a lease an empty name. */
-  public boolean isUnknown() { return name.length() == 0; }
+  public boolean isUnknown() {
+    return name.length() == 0;
+  }
 
   /** The same lease, which no clock ends. */
-  RetentionLease endless() { return new RetentionLease(name, kinds, fromTs, millis, Long.MAX_VALUE); }
+  RetentionLease endless() {
+    return new RetentionLease(name, kinds, fromTs, millis, Long.MAX_VALUE);
+  }
 
   /** Its snapshot may be read without the ranges that were deleted since, because its changes name those. */
   public boolean outlastsDeletions() {

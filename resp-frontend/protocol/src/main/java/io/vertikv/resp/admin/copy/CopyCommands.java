@@ -243,7 +243,8 @@ public final class CopyCommands {
 
   private static RespReply drop(Session session, Args args) {
     Bytes name = name(args);
-    return RegionTour.answer(session, tour -> new LeaseSteps(tour).drop(name).map(found -> RespReply.integer(found ? 1 : 0)));
+    return RegionTour.answer(session,
+        tour -> new LeaseSteps(tour).drop(name).map(found -> RespReply.integer(found ? 1 : 0)));
   }
 
   private static RespReply changes(Session session, Args args) {
@@ -265,7 +266,8 @@ public final class CopyCommands {
     FeedRequest request = new FeedRequest(afterTs, timeline == null ? Timeline.UNKNOWN : TimelineIds.parse(timeline),
         timeline != null, cursor != null, share);
     // Regions drop released changes in their own time, and an idle one has none. A consumer learns at once that its lease has ended.
-    if (afterTs < session.frontEnd().clusterLeases().map(ClusterLeases::releasedTs).orElse(0L)) return RegionTour.TOO_OLD;
+    if (afterTs < session.frontEnd().clusterLeases().map(ClusterLeases::releasedTs).orElse(0L))
+      return RegionTour.TOO_OLD;
     if (cursor != null && !cursor.equals(CommitCursor.NONE)) return continueCommit(session, request, cursor);
     long commits = Math.min(count, FeedPage.Limits.MAX.commits());
     long millis = Math.min(blockMillis, BLOCK_MILLIS_MAX);
@@ -290,7 +292,8 @@ public final class CopyCommands {
 
   /** The routes may be old. The cursors cover all keys all the same, and a scan goes on from region to region. */
   private static RespReply cursors(Session session, Args args) {
-    List<KeyRange> ranges = session.frontEnd().regionRoutes().map().divide(KeyRange.ALL, CURSORS_MAX, Integer.MAX_VALUE);
+    List<KeyRange> ranges = session.frontEnd().regionRoutes().map().divide(KeyRange.ALL, CURSORS_MAX,
+        Integer.MAX_VALUE);
     return RespReply.array(ranges.stream().map(range -> SnapshotCursor.at(range).toReply()).toList());
   }
 

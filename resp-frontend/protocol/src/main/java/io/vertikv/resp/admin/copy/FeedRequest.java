@@ -22,10 +22,14 @@ record FeedRequest(long afterTs, long timeline, boolean withTimeline, boolean wi
   }
 
   /** The reply that leaves the consumer where it is. It gives out no new position, so the timeline need not record it. */
-  RespReply unchanged() { return reply(afterTs, List.of(), CommitCursor.NONE, timeline); }
+  RespReply unchanged() {
+    return reply(afterTs, List.of(), CommitCursor.NONE, timeline);
+  }
 
   /** The reply after a failure between two commits. */
-  RespReply unchangedIfPassing(RespReply failure) { return RegionTour.isPassing(failure) ? unchanged() : failure; }
+  RespReply unchangedIfPassing(RespReply failure) {
+    return RegionTour.isPassing(failure) ? unchanged() : failure;
+  }
 
   /** @param cursor {@link CommitCursor#NONE} between two commits */
   RespReply reply(long untilTs, List<RespReply> commits, String cursor, long presentTimeline) {

@@ -66,7 +66,8 @@ public final class JobCommands {
   private static CommandSpec row(String name, int arity, String syntax, String summary) {
     CommandSpec command = CopyCommands.admin(name, arity).checking(Subject.ALL_KEYS);
     return (syntax.isEmpty() ? command : command.syntax(syntax))
-        .with(Flag.LOADING, Flag.SKIP_SLOWLOG).with(Trait.GRANTED_ONLY_AS_ADMIN).doc(SERVER, "VertiKV", "O(1)", summary);
+        .with(Flag.LOADING, Flag.SKIP_SLOWLOG).with(Trait.GRANTED_ONLY_AS_ADMIN)
+        .doc(SERVER, "VertiKV", "O(1)", summary);
   }
 
   public static Map<String, SessionCommand> code(ClusterJobs jobs) {

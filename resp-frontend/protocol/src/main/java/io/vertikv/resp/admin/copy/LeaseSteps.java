@@ -69,7 +69,8 @@ final class LeaseSteps {
   }
 
   /** Sealed leases show that the cluster's version has risen, although this node may not know that yet. */
-  private <T> LoopPromise<T, RespReply> inRecordOr(LoopPromise<T, RespReply> inRegions, LoopPromise<T, RespReply> inRecord) {
+  private <T> LoopPromise<T, RespReply> inRecordOr(LoopPromise<T, RespReply> inRegions,
+      LoopPromise<T, RespReply> inRecord) {
     if (record.isEmpty()) return inRegions;
     if (record.get().isSupported()) return inRecord;
     return (succeeded, failed) -> inRegions.start(succeeded, refusal -> {
@@ -113,5 +114,7 @@ final class LeaseSteps {
     };
   }
 
-  private static <T> LoopPromise<T, RespReply> refusal(String text) { return LoopPromise.failure(RespReply.error(text)); }
+  private static <T> LoopPromise<T, RespReply> refusal(String text) {
+    return LoopPromise.failure(RespReply.error(text));
+  }
 }

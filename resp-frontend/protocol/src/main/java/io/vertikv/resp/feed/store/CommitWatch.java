@@ -68,7 +68,8 @@ final class CommitWatch {
       try {
         committed = WatchServer.hasCommitted(payload);
       } catch (MalformedBytes malformed) {
-        LOG.warn("store {} sent an answer to a watch for commits that cannot be decoded: {}", store, malformed.getMessage());
+        LOG.warn("store {} sent an answer to a watch for commits that cannot be decoded: {}", store,
+            malformed.getMessage());
         committed = true;
       }
       ended(committed);

@@ -38,7 +38,8 @@ record FeedQuery(StoreFeeds.Wanted wanted, List<KeyRange> sections) {
   }
 
   byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(RequestKind.FEED.code()).u8(VERSION).u64(wanted.afterTs()).u64(wanted.untilTs());
+    ByteWriter out = new ByteWriter().u8(RequestKind.FEED.code()).u8(VERSION).u64(wanted.afterTs())
+        .u64(wanted.untilTs());
     wanted.limits().writeTo(wanted.share().writeTo(out));
     KeyRange.writeList(sections, out);
     return out.toByteArray();

@@ -106,7 +106,8 @@ public final class FeedServer implements RequestDispatcher.RequestHandler {
       }
     } catch (EngineFailure | MalformedBytes damage) {
       // The visit of the damaged region meets the same failure, and takes the replica out of service.
-      LOG.warn("the change logs of this store cannot be merged, so its regions are read one by one: {}", damage.toString());
+      LOG.warn("the change logs of this store cannot be merged, so its regions are read one by one: {}",
+          damage.toString());
       lost = changed;
     }
     if (lost.isEmpty()) return;

@@ -192,7 +192,8 @@ public final class FeedSurvey implements StoreFeeds {
         FeedPage.Limits part = budgets.of(store, stores.size(), survey.favoured, whole.limits());
         limits.put(store, part);
         FeedQuery query = new FeedQuery(new Wanted(whole.afterTs(), whole.untilTs(), whole.share(), part), sections);
-        if (store == environment.ownStore.store()) environment.ownStore.answer(query, loop, answer -> take(store, answer));
+        if (store == environment.ownStore.store())
+          environment.ownStore.answer(query, loop, answer -> take(store, answer));
         else environment.transport.request(store, query.encode(), deadlineNanos, replyOf(store));
       }
       environment.transport.flush();

@@ -44,7 +44,8 @@ class FeedQueryTest {
     answer.rangeSinceTs = 3;
     answer.skip(0, new KeyRange(new byte[]{1}, new byte[]{2}));
     answer.page.add(7, new byte[]{4}, new byte[]{1, 8});
-    String pinned = "0100" + "0000000000000003" + "01" + "0000000000000002" + "0101010102" + "0000000000000009" + "010104"
+    String pinned = "0100" + "0000000000000003" + "01" + "0000000000000002" + "0101010102" + "0000000000000009"
+        + "010104"
         + "01" + "0000000000000007" + "01" + "00020108";
     assertEquals(pinned, HEX.formatHex(answer.encode()));
     assertEquals(pinned, HEX.formatHex(FeedAnswer.decode(HEX.parseHex(pinned), 1).encode()));
@@ -64,7 +65,8 @@ class FeedQueryTest {
     FeedPage.Limits whole = FeedPage.Limits.MAX;
     StoreBudgets budgets = new StoreBudgets();
     for (int round = 0; round < 4; round++) {
-      List<FeedPage.Limits> parts = LongStream.range(0, stores).mapToObj(store -> budgets.of(store, stores, Set.of(), whole))
+      List<FeedPage.Limits> parts = LongStream.range(0, stores)
+          .mapToObj(store -> budgets.of(store, stores, Set.of(), whole))
           .toList();
       assertTrue(parts.stream().mapToLong(FeedPage.Limits::commits).sum() < 2 * whole.commits());
       assertTrue(parts.stream().mapToLong(FeedPage.Limits::bytes).sum() < 2 * whole.bytes());

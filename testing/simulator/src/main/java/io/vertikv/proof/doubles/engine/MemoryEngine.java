@@ -120,7 +120,8 @@ public final class MemoryEngine implements Engine {
 
   @Override
   public boolean ingestRun(EngineBatch batch, SortedRun run) {
-    if (hasRows(flushed, run.range()) || unflushed.stream().anyMatch(state -> hasRows(state, run.range()))) return false;
+    if (hasRows(flushed, run.range()) || unflushed.stream().anyMatch(state -> hasRows(state, run.range())))
+      return false;
     EngineBatch rows = new EngineBatch();
     batch.forEachRow(run, (key, value) -> rows.put(Family.WRITE, key, value));
     writeDurably(rows);

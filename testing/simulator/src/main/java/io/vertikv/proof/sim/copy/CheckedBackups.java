@@ -163,8 +163,9 @@ final class CheckedBackups {
     SimProcess tool = new SimProcess(world, random.nextLong());
     try {
       if (asJob) restoreByJob(tool, target);
-      else new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, random.nextBoolean(), false)
-          .run(tool.to(target).allowingOom());
+      else
+        new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, random.nextBoolean(), false)
+            .run(tool.to(target).allowingOom());
     } catch (IOException failure) {
       throw new SimViolation("a backup that has reported success cannot be restored: " + failure.getMessage(), failure);
     }

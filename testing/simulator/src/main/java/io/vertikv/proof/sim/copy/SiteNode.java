@@ -76,7 +76,8 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
     watch = new StandbyWatch(node, core.store()::appliedSettings);
     orders = new StandbyOrders(node);
     jobService = new JobService(new JobNode(store.id(), process.inside(this),
-        (target, _, _) -> world.storage(target.location(), store.id()), PasswordCipher.withoutSecret(), false, PROCESSORS,
+        (target, _, _) -> world.storage(target.location(), store.id()), PasswordCipher.withoutSecret(), false,
+        PROCESSORS,
         HEAP_BYTES), watch.primaryAccess());
     jobs = new JobsFeature(jobService);
   }

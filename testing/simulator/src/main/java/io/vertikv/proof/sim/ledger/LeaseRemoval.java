@@ -20,7 +20,9 @@ public final class LeaseRemoval implements OnlineWorkload {
   private WireReply listing;
 
   /** @param anyLease gives the name of a lease that the cluster has */
-  public LeaseRemoval(Supplier<Optional<String>> anyLease) { this.anyLease = anyLease; }
+  public LeaseRemoval(Supplier<Optional<String>> anyLease) {
+    this.anyLease = anyLease;
+  }
 
   @Override
   public int clients() { return 1; }

@@ -228,7 +228,8 @@ final class SimProbe implements CoreProbe {
     store.replicas().add(replica);
     if (mutation != Mutation.STALE_LEASE_RECORD_TRUSTED) return;
     KnownLeases known = store.core().store().host().holds().leases();
-    if (!known.view().hasRecord()) known.learn(new DatedLeases(replica.executor().applied().appliedTs(), LeaseRecord.NONE));
+    if (!known.view().hasRecord())
+      known.learn(new DatedLeases(replica.executor().applied().appliedTs(), LeaseRecord.NONE));
   }
 
   @Override

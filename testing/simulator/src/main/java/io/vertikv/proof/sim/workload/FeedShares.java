@@ -119,7 +119,8 @@ final class FeedShares implements OnlineWorkload {
     return new Question(command, reply -> {
       if (!present.equals(attempt)) return;
       if (reply instanceof WireReply.Failure(String message)) {
-        SimViolation.check(message.startsWith("TOOOLD") && losses.endChangesAfter(afterTs), "%s was answered %s", command,
+        SimViolation.check(message.startsWith("TOOOLD") && losses.endChangesAfter(afterTs), "%s was answered %s",
+            command,
             message);
         abandoned.add(present.lease);
         attempt = null;
@@ -157,7 +158,9 @@ final class FeedShares implements OnlineWorkload {
     return words.get(List.of("XGROUP", "COPY", "RENAME").contains(words.getFirst()) ? 2 : 1);
   }
 
-  private int shareOf(String key) { return KeyHash.slot(key.getBytes(StandardCharsets.ISO_8859_1)) * count / KeyHash.SLOTS; }
+  private int shareOf(String key) {
+    return KeyHash.slot(key.getBytes(StandardCharsets.ISO_8859_1)) * count / KeyHash.SLOTS;
+  }
 
   private void compare(Attempt present, int index) {
     long untilTs = Math.min(present.shares.get(index).ts, present.expected.get(index).ts);

@@ -125,8 +125,10 @@ class JobFaultsTest {
     for (int i = 1; i < REGIONS; i++) {
       byte[] cut = RedisKeys.slot(0, i * KeyHash.SLOTS / REGIONS).start();
       assertTrue(world.poll(50, () -> {
-        leaderOf(cut).ifPresent(leader -> SimNemesis.split(site.cluster(), leader, new TreeSet<>(Set.of(Bytes.of(cut)))));
-        return leaderOf(cut).filter(leader -> Arrays.equals(leader.executor().region().range().start(), cut)).isPresent();
+        leaderOf(cut)
+            .ifPresent(leader -> SimNemesis.split(site.cluster(), leader, new TreeSet<>(Set.of(Bytes.of(cut)))));
+        return leaderOf(cut).filter(leader -> Arrays.equals(leader.executor().region().range().start(), cut))
+            .isPresent();
       }));
     }
     for (int i = 0; i < KEYS; i++) link.call("RPUSH", "list:" + i, "first");
@@ -135,7 +137,8 @@ class JobFaultsTest {
   /** A full backup with a file for each region, and changes that must not be repeated twice. */
   private void backUpChain() throws IOException {
     fill();
-    BackupChain chain = new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage,
+    BackupChain chain = new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report),
+        storage,
         link, Duration.ofDays(1), report);
     chain.increment();
     for (int i = 0; i < KEYS; i++) link.call("RPUSH", "list:" + i, "second");
@@ -245,7 +248,8 @@ class JobFaultsTest {
     fault = (_, file) -> {
       if (!isRestoring()) return;
       loads.merge(file, 1, Integer::sum);
-      if (file.equals(lastFile) && !threads.await(mayGoOn::get, SimThreads.FOREVER, true)) throw ClusterLink.interrupted();
+      if (file.equals(lastFile) && !threads.await(mayGoOn::get, SimThreads.FOREVER, true))
+        throw ClusterLink.interrupted();
     };
     String id = jobs.submitRestore(folder, true);
     assertTrue(world.eventually(() -> loads.size() == REGIONS));
@@ -272,7 +276,8 @@ class JobFaultsTest {
         .beginningWith(_ -> true, "STANDBY", "WRITER", token.get()), Duration.ZERO);
     assertTrue(assertThrows(Refusal.class, () -> late.call("DEL", "list:1")).is(ErrorKind.READ_ONLY));
     assertTrue(assertThrows(Refusal.class, () -> late.call("FLUSHALL")).is(ErrorKind.READ_ONLY));
-    String refusal = assertThrows(Refusal.class, () -> late.call("STANDBY", "SET", "", token.get(), "{\"restoring\":true}"))
+    String refusal = assertThrows(Refusal.class,
+        () -> late.call("STANDBY", "SET", "", token.get(), "{\"restoring\":true}"))
         .getMessage();
     assertTrue(refusal.contains("another node coordinates"), refusal);
     assertLists(2);

@@ -103,14 +103,16 @@ class ScheduledBackupsTest {
   }
 
   private CheckedStandby standbyOf(Site primary) {
-    CheckedStandby standby = new CheckedStandby(world, histories, bank, new Site(world, "standby", true, Set.of()), primary, false);
+    CheckedStandby standby = new CheckedStandby(world, histories, bank, new Site(world, "standby", true, Set.of()),
+        primary, false);
     standby.follow(false);
     standby.awaitCopy();
     return standby;
   }
 
   private void schedule(Site site, String fullSeconds, int keep, String... more) throws IOException {
-    Map<String, String> options = new TreeMap<>(Map.of("full-every", fullSeconds, "keep", "" + keep, "cpu-percent", "100"));
+    Map<String, String> options = new TreeMap<>(
+        Map.of("full-every", fullSeconds, "keep", "" + keep, "cpu-percent", "100"));
     for (int i = 0; i < more.length; i += 2) options.put(more[i], more[i + 1]);
     new JobClient(link(site)).schedule(folder, options, report);
   }
@@ -128,12 +130,15 @@ class ScheduledBackupsTest {
   /** Waits for the end of the next job of a kind, and returns that job. */
   private Job next(Site site, ScheduleStep step) {
     Set<String> earlier = jobs(site).map(Job::id).collect(Collectors.toSet());
-    Predicate<Job> isNext = job -> job.order().kind().equals(step.label()) && !job.isActive() && !earlier.contains(job.id());
+    Predicate<Job> isNext = job -> job.order().kind().equals(step.label()) && !job.isActive()
+        && !earlier.contains(job.id());
     await(site, _ -> jobs(site).anyMatch(isNext));
     return jobs(site).filter(isNext).findFirst().orElseThrow();
   }
 
-  private static Stream<Job> jobs(Site site) { return site.running().stream().flatMap(node -> node.jobBoard().jobs().stream()); }
+  private static Stream<Job> jobs(Site site) {
+    return site.running().stream().flatMap(node -> node.jobBoard().jobs().stream());
+  }
 
   private List<BackupSet> fullOf(Site site) throws IOException {
     return OwnBackups.of(BackupMarks.clusterId(link(site)), storage).full();
@@ -199,8 +204,9 @@ class ScheduledBackupsTest {
     next(next, ScheduleStep.INCREMENTAL);
     for (Site site : List.of(old, next)) {
       JsonObject status = new JobClient(link(site)).status();
-      assertEquals(List.of(11, site.equals(next), ""), List.of(status.getJsonObject("schedule").getInteger("incrementalSeconds"),
-          status.getJsonObject("schedule").getBoolean("runsHere"), status.getString("copyProblem")));
+      assertEquals(List.of(11, site.equals(next), ""),
+          List.of(status.getJsonObject("schedule").getInteger("incrementalSeconds"),
+              status.getJsonObject("schedule").getBoolean("runsHere"), status.getString("copyProblem")));
     }
     assertTrue(jobs(next).anyMatch(job -> job.order().kind().equals(ScheduleStep.PRUNE.label())));
     assertEquals(List.of(ofOld, List.of()), List.of(fullOf(old), chainLeases(old)));
@@ -218,7 +224,8 @@ class ScheduledBackupsTest {
     isReadOnlyAt = _ -> true;
     standby.order(orders -> orders.promote(true));
     String cause = next(next, ScheduleStep.TAKE_OVER).cause();
-    assertTrue(cause.contains("has become the primary, but cannot use") && cause.contains("Read-only file system"), cause);
+    assertTrue(cause.contains("has become the primary, but cannot use") && cause.contains("Read-only file system"),
+        cause);
     link(next).call("SET", "k", "promoted");
     isReadOnlyAt = _ -> false;
     next(next, ScheduleStep.FULL);

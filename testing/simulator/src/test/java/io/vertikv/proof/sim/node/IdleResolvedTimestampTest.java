@@ -29,7 +29,8 @@ class IdleResolvedTimestampTest {
   @ParameterizedTest
   @ValueSource(ints = {4, 40})
   void pollsAdvanceTheTimestampAndWakeNoRegion(int cuts) {
-    quiet.beginSplit(IntStream.range(0, cuts).mapToObj(i -> TxnRows.KEYS.placeBefore(new byte[]{(byte) (i + 1)})).toList());
+    quiet.beginSplit(
+        IntStream.range(0, cuts).mapToObj(i -> TxnRows.KEYS.placeBefore(new byte[]{(byte) (i + 1)})).toList());
     quiet.pass(2 * QuietCluster.SETTLING_MILLIS);
     assertEquals(QuietCluster.STORES * (cuts + 1), cluster.replicas().size());
     StoreRouting routing = cluster.store(1).core().routing();

@@ -78,7 +78,8 @@ class KeyPermissionsTest {
 
   /** They send all data. Only a whole node can run them, so they have to be refused as soon as one key may not be read. */
   private static final List<String> SENDING_ALL = List.of("SYNC", "PSYNC ? -1", "CHANGES 1", "SNAPSHOT SCAN 1 0",
-      "SNAPSHOT SCAN-KEPT 1 0 lease", "STANDBY YIELD a b c", "JOB BACKUP /b", "JOB RESTORE /b", "JOB LIST", "JOB PAUSE a",
+      "SNAPSHOT SCAN-KEPT 1 0 lease", "STANDBY YIELD a b c", "JOB BACKUP /b", "JOB RESTORE /b", "JOB LIST",
+      "JOB PAUSE a",
       "JOB RESUME a", "JOB CANCEL a", "JOB SCHEDULE /b", "JOB UNSCHEDULE", "JOB STATUS", "JOB EXPORT-SCHEDULE");
   /** They cannot succeed in this server, and return no data. */
   private static final Set<String> WITHOUT_DATA = Set.of("ACL|LOAD", "ACL|SAVE", "CONFIG|REWRITE", "SHUTDOWN",

@@ -59,7 +59,9 @@ public final class Links {
   }
 
   /** The same for connections that no store has dialed, such as those through a proxy in front of a Redis port. */
-  public void strangerLatency(int oneWayMillis) { strangerLatencyMillis = oneWayMillis; }
+  public void strangerLatency(int oneWayMillis) {
+    strangerLatencyMillis = oneWayMillis;
+  }
 
   int latencyMillis(int from, int to) {
     return from == STRANGER || to == STRANGER ? strangerLatencyMillis : locked(() -> latencyMillis[from][to]);

@@ -70,7 +70,9 @@ public final class RegionAnswers {
   public boolean isSilent(long region) { return !silent.isEmpty() && silent.contains(region); }
 
   /** The same for the region of a key. */
-  public boolean isSilentAt(byte[] key) { return !silent.isEmpty() && silent.contains(steps.regionOf(key)); }
+  public boolean isSilentAt(byte[] key) {
+    return !silent.isEmpty() && silent.contains(steps.regionOf(key));
+  }
 
   /** The region of this key. */
   public void answered(byte[] key) {

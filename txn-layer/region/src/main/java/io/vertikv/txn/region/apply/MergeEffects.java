@@ -35,7 +35,8 @@ final class MergeEffects {
     joinFloors(left, leftRange, right, rightRange);
     if (right.settings.number() > left.settings.number()) left.settings = right.settings;
     // Sealed leases are final: the right region may still have one that was dropped.
-    if (left.leaseGeneration == 0) left.leases = left.leases.at(left.clockMillis).with(right.leases.at(left.clockMillis));
+    if (left.leaseGeneration == 0)
+      left.leases = left.leases.at(left.clockMillis).with(right.leases.at(left.clockMillis));
     left.leaseGeneration = Math.max(left.leaseGeneration, right.leaseGeneration);
     for (int i = 0; i < right.counters.length; i++) if (right.counters[i] != 0) left.count(i, right.counters[i]);
   }

@@ -377,16 +377,22 @@ public final class RegionApplier implements RegionWrite.Visitor {
   public InheritedLogs inheritedLogs() { return recorder.inherited(); }
 
   /** Any thread: as applied last, perhaps before the engine has it. */
-  public KeyRange range() { return record.range(); }
+  public KeyRange range() {
+    return record.range();
+  }
 
   /** Any thread: see {@link AppliedState#changesFloor}. It rises before the engine drops any change. */
-  public long changesFloor() { return kept.changesFloor; }
+  public long changesFloor() {
+    return kept.changesFloor;
+  }
 
   /** Any thread: see {@link AppliedState#lastChangeTs}. */
   public long lastChangeTs() { return kept.lastChangeTs; }
 
   /** Any thread: all later changes were logged under the present range. The time of a split is not stored, so opening the replica counts as one. */
-  public long rangeSinceTs() { return rangeSinceTs; }
+  public long rangeSinceTs() {
+    return rangeSinceTs;
+  }
 
   private void noteNewRange() { rangeSinceTs = Math.max(state.commitTs, state.lastChangeTs); }
 
@@ -548,7 +554,8 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (listener == null) return;
     byte[] row = key.toByteArray();
     if (listener.follows(row))
-      listener.replaced(index, row, gap == null ? unwritten.get(row) : null, value == null ? null : value.toByteArray());
+      listener.replaced(index, row, gap == null ? unwritten.get(row) : null,
+          value == null ? null : value.toByteArray());
   }
 
   private void keepReplaced(byte[] key) {

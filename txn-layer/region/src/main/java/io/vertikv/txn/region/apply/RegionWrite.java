@@ -137,7 +137,9 @@ public final class RegionWrite {
     if (batch.safePoint != 0) out.u8(SAFE_POINT).u64(batch.safePoint);
   }
 
-  private static void encodeGap(KeyRange gap, ByteWriter out) { out.u8(TABLE_ENTRY).sized(gap.start()).sized(gap.end()); }
+  private static void encodeGap(KeyRange gap, ByteWriter out) {
+    out.u8(TABLE_ENTRY).sized(gap.start()).sized(gap.end());
+  }
 
   public static boolean isTableEntry(LogEntry entry) {
     return entry.kind() == EntryKind.COMMAND && entry.payload() instanceof EntryBytes command && command.sizeBytes() > 0

@@ -134,7 +134,9 @@ public final class BatchQueue {
   }
 
   /** The listener gets the timestamp of each batch that is committed. */
-  void onCommit(LongConsumer listener) { onCommit = listener; }
+  void onCommit(LongConsumer listener) {
+    onCommit = listener;
+  }
 
   /** Returns the sequence of the youngest batch that has any write. Until the engine has that batch, {@link #isAwaited} is true. */
   long awaitEngine() {

@@ -238,7 +238,9 @@ public final class LockTable implements Participant {
   }
 
   /** As {@link #passPreparedBefore}, for a reader that is no operation and asks {@link #hasPreparedBefore} instead of waiting. */
-  public void readAllAt(long ts) { readTs = Math.max(readTs, ts); }
+  public void readAllAt(long ts) {
+    readTs = Math.max(readTs, ts);
+  }
 
   /** Whether a transaction is prepared that may commit at this timestamp or an earlier one. */
   public boolean hasPreparedBefore(long ts) {

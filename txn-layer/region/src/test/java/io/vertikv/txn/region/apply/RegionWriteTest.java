@@ -112,7 +112,8 @@ class RegionWriteTest {
     Batch batch = new Batch(1);
     batch.commitTs = 7;
     batch.bulk = Batch.Bulk.filling(new PackedRows().add(List.of(new OverlayCursor.Entry(bytes("a"), bytes("x"))))
-        .add(List.of(new OverlayCursor.Entry(bytes("b"), bytes("y")), new OverlayCursor.Entry(bytes("c"), bytes("z")))));
+        .add(
+            List.of(new OverlayCursor.Entry(bytes("b"), bytes("y")), new OverlayCursor.Entry(bytes("c"), bytes("z")))));
     ByteWriter out = new ByteWriter();
     RegionWrite.encode(batch, 1, 9, KeptHistory.NOTHING, out);
     String hex = "4d 0161 026300 02 0000000000000007 0000000000000009 00 00 00 0b 04 01610178 0b 08 01620179 0163017a";

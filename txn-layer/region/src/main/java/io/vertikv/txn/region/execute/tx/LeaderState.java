@@ -55,7 +55,8 @@ public final class LeaderState {
   /** The batch that has raised it, while that may be uncommitted. */
   private Batch safePointIn;
 
-  LeaderState(RegionTx.Layers layers, LockTable locks, OpenRun run, UndoStack undo, LeaderRows rows, KnownLeases known) {
+  LeaderState(RegionTx.Layers layers, LockTable locks, OpenRun run, UndoStack undo, LeaderRows rows,
+      KnownLeases known) {
     this.known = known;
     this.engine = layers.engine();
     this.bounds = layers.bounds();
@@ -214,13 +215,16 @@ public final class LeaderState {
   }
 
   /** For an operation that leaves the loop. */
-  public RetentionLeases leasesNow() { return known.inForce(leases, run.nowMillis()); }
+  public RetentionLeases leasesNow() {
+    return known.inForce(leases, run.nowMillis());
+  }
 
   /** What the batch's entry says of the cluster's leases: nothing, unless it keeps data for them or concerns the region's own. */
   public LeaseNotice noticeFor(Batch batch) {
     LeaseNotice notice = known.view().notice();
     if (notice.isNone()) return batch.sealsLeases ? RegionWrite.SEAL : LeaseNotice.NONE;
-    boolean keeps = RetentionLease.Kind.CHANGES.isIn(notice.kinds()) || RetentionLease.Kind.SNAPSHOT.isIn(notice.kinds());
+    boolean keeps = RetentionLease.Kind.CHANGES.isIn(notice.kinds())
+        || RetentionLease.Kind.SNAPSHOT.isIn(notice.kinds());
     return keeps || batch.sealsLeases || !leases.isEmpty() ? notice : LeaseNotice.NONE;
   }
 
