@@ -228,6 +228,8 @@ final class ReplicaFeed {
   private void sendChanges(ClusterLink link) throws IOException {
     // Read before the changes: a stream may be padded to this offset only if it lacks nothing that was committed by then.
     long highest = position.highest();
+    // A reply without commits may end before the present, because a region has not resolved a later timestamp.
+    long paddingTs = highest > backlog.end() ? link.now() : Long.MAX_VALUE;
     if (marker == 0 && (marker = position.nextMarker()) != 0) markerTs = link.now();
     PastReader.Changes changes = PastReader.changes(link, sentTs, cursor);
     // A full copy begins with a flush.
@@ -236,7 +238,7 @@ final class ReplicaFeed {
     for (PastReader.Commit commit : changes.commits()) out.commit(commit.commands(), changes.endsWithinCommit());
     sentTs = changes.untilTs();
     cursor = changes.cursor();
-    if (changes.commits().isEmpty() && highest > backlog.end()) out.pad(highest - backlog.end());
+    if (changes.commits().isEmpty() && sentTs >= paddingTs) out.pad(highest - backlog.end());
     if (out.length() == 0 && System.nanoTime() - spokeNanos > PING_NANOS) out.command("PING");
     send(nextChunk());
     if (!changes.commits().isEmpty()) backoff.reset();
