@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
@@ -43,6 +44,10 @@ public final class ReplayCommand implements Keys {
 
   /** The checkpoint that says how much of its primary's feed a standby has. */
   public static final String STANDBY_POSITION = "standby";
+  /** The checkpoint that says whether a restore is unfinished. */
+  public static final String RESTORE_STATE = "restore";
+  /** These checkpoints describe the data, so only the writer of the data may move them. */
+  private static final Set<String> FENCED = Set.of(STANDBY_POSITION, RESTORE_STATE);
   private static final CommandError MOVED = new CommandError(ErrorKind.CHECKPOINT,
       "it matches neither of the two values: another client replays under this name");
   private static final int FIRST_COMMAND = 4;
@@ -114,7 +119,7 @@ public final class ReplayCommand implements Keys {
     List<Args> commands = commands(args).orElseThrow(() -> CommandError.SYNTAX);
     // A checkpoint alone is no data: a backup of a standby moves some.
     boolean ofStandby = args.writer() != WriteFence.CLIENTS;
-    if ((ofStandby || !commands.isEmpty() || args.text(1).equals(STANDBY_POSITION))
+    if ((ofStandby || !commands.isEmpty() || FENCED.contains(args.text(1)))
         && !WriteFence.admits(tx, args.writer()))
       throw Errors.REPLICA;
     if (Arrays.equals(checkpoint, args.bytes(3)))

@@ -125,7 +125,7 @@ public final class BackupChain {
         && changes.settings().equals(last.settings())
         && BackupSet.time(changes.untilTs()).isBefore(BackupSet.time(end.untilTs()).plus(IDLE_MAX));
     if (!idle) {
-      changes.writeTo(storage);
+      writer.complete(changes);
       if (last == null || changes.count() > 0)
         report.say("changes " + changes.id() + ": " + Report.count(changes.count()) + " commands until "
             + BackupSet.time(changes.untilTs()) + ", " + Report.size(changes.bytes()));

@@ -29,6 +29,9 @@ public interface BackupWork {
   /** Returns the end that {@code find} gives, or that it has given for this set before. */
   FullEnd decideEnd(String id, ClusterLink.Attempt<FullEnd> find) throws IOException;
 
+  /** Completes a set. */
+  void writeManifest(BackupManifest manifest) throws IOException;
+
   /** Stores the commits after a position and up to a timestamp. It may finish an unfinished set with the same start instead. */
   StoredChanges storeChanges(ClusterLink link, String id, TimelinePosition after, long untilTs) throws IOException;
 }

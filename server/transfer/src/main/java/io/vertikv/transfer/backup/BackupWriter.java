@@ -186,7 +186,7 @@ public final class BackupWriter {
         RestoredUsers.lines(link), settings(link));
     requireParts(manifest);
     manifest.end().check(link);
-    manifest.writeTo(storage);
+    complete(manifest);
     announce(link, manifest);
     return manifest.end();
   }
@@ -205,6 +205,11 @@ public final class BackupWriter {
     readChanges(link, read.at(snapshot.ts()), catchUp.untilTs(), work.pace(),
         commit -> later.add(catchUp.needed(commit)));
     return new BackupWork.FullEnd(read.at(catchUp.untilTs()), later.finish());
+  }
+
+  /** Writes the manifest, with which its set counts. */
+  void complete(BackupManifest manifest) throws IOException {
+    work.writeManifest(manifest);
   }
 
   private void announce(ClusterLink link, BackupManifest manifest) throws IOException {

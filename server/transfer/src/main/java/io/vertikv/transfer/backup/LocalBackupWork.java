@@ -59,6 +59,11 @@ record LocalBackupWork(RespLink.Opener cluster, BackupStorage storage, int threa
   public FullEnd decideEnd(String id, ClusterLink.Attempt<FullEnd> find) throws IOException { return find.run(); }
 
   @Override
+  public void writeManifest(BackupManifest manifest) throws IOException {
+    manifest.writeTo(storage);
+  }
+
+  @Override
   public StoredChanges storeChanges(ClusterLink link, String id, TimelinePosition after, long untilTs)
       throws IOException {
     PartFile file = new PartFile(storage, id, 0, false);

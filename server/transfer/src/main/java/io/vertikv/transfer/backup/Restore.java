@@ -56,7 +56,7 @@ public final class Restore {
       Optional<WriteCommand> functions = work.hasDone(RestoreStep.CHECKED)
           ? Optional.empty()
           : check(cluster, link, spaces);
-      // The lease stops expiry and eviction, on whose absence the changes rely. Its creation shows that all regions take writes.
+      // The lease stops expiry and eviction, on whose absence the changes rely. Its creation shows that all regions have leaders.
       LeaseKeeper lease = work.leases().hold(cluster, LeaseKeeper.newName(LEASE, cluster.runtime()), LeaseKeeper.SHORT,
           RetentionLease.Kind.EXPIRED);
       try {

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.copy;
 
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
@@ -30,7 +31,7 @@ import java.util.regex.Pattern;
 public record CopyState(String role, String restore) {
   /** The field of the role with the timestamp at which the last full sync has ended. */
   public static final String SYNCED_AT = "syncedAt";
-  private static final String RESTORE = "restore";
+  private static final String RESTORE = ReplayCommand.RESTORE_STATE;
   private static final String UNFINISHED = "unfinished";
   private static final String FINISHED = "finished";
   private static final Pattern FINISHED_AT = Pattern.compile(FINISHED + " ([0-8]?\\d{1,18})");

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 /** A backup as a job: {@link BackupChain} decides what to write, and the nodes move the data. */
 final class BackupProgram implements JobProgram, BackupWork {
   private static final Logger LOG = LoggerFactory.getLogger(BackupProgram.class);
+  /** Milestones, each followed by the id of a set. */
+  private static final String MANIFEST_BEGUN = "manifest begun ";
+  private static final String MANIFEST_FAILED = "manifest failed ";
 
   private final JobTerm term;
   private final JobOrder.BackUp goal;
@@ -87,6 +90,27 @@ final class BackupProgram implements JobProgram, BackupWork {
     return decided.end();
   }
 
+  /** A coordinator that stalls here writes the manifest after it was replaced. So the journal tells the cleanup to keep the set's files. */
+  @Override
+  public void writeManifest(BackupManifest manifest) throws IOException {
+    term.journal().append(new JournalEntry.Milestone(MANIFEST_BEGUN + manifest.id(), 0));
+    try {
+      manifest.writeTo(term.storage());
+    } catch (IOException failure) {
+      if (!Thread.currentThread().isInterrupted())
+        term.journal().append(new JournalEntry.Milestone(MANIFEST_FAILED + manifest.id(), 0));
+      throw failure;
+    }
+  }
+
+  private boolean mayGetManifest(BackupSet set) {
+    return !set.isComplete() && milestones(MANIFEST_BEGUN + set.id()) > milestones(MANIFEST_FAILED + set.id());
+  }
+
+  private long milestones(String name) {
+    return term.journal().all(JournalEntry.Milestone.class).stream().filter(each -> each.name().equals(name)).count();
+  }
+
   @Override
   public StoredChanges storeChanges(ClusterLink link, String id, TimelinePosition after, long untilTs)
       throws IOException {
@@ -140,7 +164,11 @@ final class BackupProgram implements JobProgram, BackupWork {
     try {
       List<BackupSet> sets = BackupSet.allIn(term.storage()).stream().filter(set -> own.contains(set.id())).toList();
       sets.stream().filter(BackupSet::isComplete).forEach(set -> complete.add(set.id()));
-      for (BackupSet set : sets) deleteUnnamedFiles(set);
+      for (BackupSet set : sets) {
+        if (mayGetManifest(set)) term.report().warn("the files of " + set.id() + " stay, because an earlier coordinator "
+            + "may still write their manifest; prune deletes an incomplete backup after a day");
+        else deleteUnnamedFiles(set);
+      }
     } catch (IOException failure) {
       if (Thread.currentThread().isInterrupted()) throw failure;
       LOG.debug("the files of job {} were not deleted", term.job().id(), failure);

@@ -43,7 +43,7 @@ sealed interface JournalEntry {
 
   record Pinned(BackupMoment.Pin moment) implements JournalEntry {}
 
-  /** A step of a restore is done. */
+  /** The job has reached a step. */
   record Milestone(String name, long count) implements JournalEntry {}
 
   record Results(String phase, List<UnitResult> units) implements JournalEntry {}

@@ -34,7 +34,7 @@ class CanaryTest {
       List<String> before = traces(wire);
       double index = metric(data, "vertikv_raft_commit_index{group=\"data\"}");
 
-      // The metric may have lacked the entries of the SET and the lease, five in all.
+      // The metric may have lacked the entries of the SET and the lease, five at most.
       until(() -> {
         data.page("overview");
         return metric(data, "vertikv_raft_commit_index{group=\"data\"}");

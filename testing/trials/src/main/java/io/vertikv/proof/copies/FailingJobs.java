@@ -45,10 +45,8 @@ final class FailingJobs {
   /** The first backup of a chain has the most to clean up, because it also creates the lease for the next one. */
   private void fillDisk() throws IOException, InterruptedException {
     Path folder = fixtures.newFolder("small-disk");
-    if (!SmallDisk.possible(folder)) {
-      report.say("a full disk: NOT RUN, because this process may not mount a file system");
-      return;
-    }
+    if (!SmallDisk.possible(folder))
+      throw new TrialFailed("a full disk cannot be tried, because this process may not mount a file system");
     try (SmallDisk disk = SmallDisk.mount(folder)) {
       disk.fillExcept(data.bytes() / DATA_OVER_ROOM);
       Path storage = folder.resolve("backups");

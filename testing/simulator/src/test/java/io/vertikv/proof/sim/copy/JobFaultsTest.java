@@ -80,6 +80,8 @@ class JobFaultsTest {
   private final Report report = new Report(new PrintWriter(said), new PrintWriter(said));
   private Fault fault = (_, _) -> {};
   private final String folder = world.mount(WatchedStorage::new);
+  /** While this is not null, a manifest goes here and its writer waits, as with a request that is on its way to S3. */
+  private Map<String, byte[]> delayedManifests;
 
   private final class WatchedStorage implements BackupStorage {
     private final long store;
@@ -89,6 +91,11 @@ class JobFaultsTest {
     @Override
     public void put(String name, byte[] content) throws IOException {
       if (name.contains("/part-")) fault.before(store, name);
+      if (delayedManifests != null && name.contains("/manifest")) {
+        delayedManifests.put(name, content);
+        threads.await(() -> false, SimThreads.FOREVER, true);
+        throw ClusterLink.interrupted();
+      }
       storage.put(name, content);
     }
 
@@ -237,6 +244,21 @@ class JobFaultsTest {
     jobs.client().control(ClusterJobs.Control.CANCEL, id);
     assertFails(id, "was cancelled");
     assertEquals(Map.of(), storage.list());
+  }
+
+  @Test
+  void aManifestThatArrivesAfterTheCleanupOfItsJobFindsAllItsFiles() throws IOException {
+    fill();
+    Map<String, byte[]> delayed = new TreeMap<>();
+    delayedManifests = delayed;
+    String id = jobs.submitBackup(folder, true);
+    assertTrue(world.eventually(() -> !delayed.isEmpty()));
+    jobs.client().control(ClusterJobs.Control.CANCEL, id);
+    assertFails(id, "was cancelled");
+    delayedManifests = null;
+    for (Map.Entry<String, byte[]> manifest : delayed.entrySet()) storage.put(manifest.getKey(), manifest.getValue());
+    jobs.follow(jobs.submitRestore(folder, true), report);
+    assertLists(1);
   }
 
   @Test

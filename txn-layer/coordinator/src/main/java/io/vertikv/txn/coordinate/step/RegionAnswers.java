@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -33,7 +34,7 @@ public final class RegionAnswers {
   /** By region, the oldest answer first. Answers that no longer count are dropped when others come. */
   private final SequencedMap<Long, Prewritten> prewritten = new LinkedHashMap<>();
   /** Regions that have not answered since a round was late there. */
-  private final Set<Long> silent = new HashSet<>();
+  private final Set<Long> silent = ConcurrentHashMap.newKeySet();
   /** Units for which a batch is late, and which all its members need. */
   private final Set<Bytes> awaited = new HashSet<>();
   private AtomicLong roundNanos = new AtomicLong();
@@ -69,7 +70,7 @@ public final class RegionAnswers {
 
   public boolean isSilent(long region) { return !silent.isEmpty() && silent.contains(region); }
 
-  /** The same for the region of a key. */
+  /** The same for the region of a key. Any thread, because an operation that delegates may run on a worker. */
   public boolean isSilentAt(byte[] key) {
     return !silent.isEmpty() && silent.contains(steps.regionOf(key));
   }
