@@ -70,12 +70,14 @@ record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean h
 
   /**
    * Of the steps that are due, the one that has waited longest. So a step that takes longer than its interval does not shut out the others.
+   * A prune has the mark of its full backup, and comes before the next one.
    *
    * @param ageMillis of a mark
    */
   Optional<ScheduleStep> due(ScheduleTerms terms, LongUnaryOperator ageMillis) {
     return turns.keySet().stream().filter(step -> millisUntil(step, terms, ageMillis).orElse(1) == 0)
-        .max(Comparator.comparingLong(step -> waitedMillis(step, ageMillis)));
+        .max(Comparator.comparingLong((ScheduleStep step) -> waitedMillis(step, ageMillis))
+            .thenComparing(ScheduleStep.PRUNE::equals));
   }
 
   private long waitedMillis(ScheduleStep step, LongUnaryOperator ageMillis) {
@@ -132,7 +134,7 @@ record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean h
     next.put(step, Turn.since(mark));
     if (step == ScheduleStep.INCREMENTAL) return new ScheduleRun(next, mark, true, fullMillis, pruning);
     next.putIfAbsent(ScheduleStep.INCREMENTAL, Turn.since(mark));
-    next.putIfAbsent(ScheduleStep.PRUNE, Turn.since(newMark(ended.endedMillis())));
+    next.putIfAbsent(ScheduleStep.PRUNE, Turn.since(mark));
     return new ScheduleRun(next, mark, true, tookMillis(ended, ended.endedMillis(), terms), pruning);
   }
 
