@@ -10,6 +10,8 @@ import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.tools.ctl.CtlCommand;
+import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.FolderStorage;
 import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -211,12 +213,20 @@ class StandbyTest {
 
       b.ctl("switchover").expect(0);
       MoveTrial.await(() -> b.ctl("status").output().contains("\"hasBackup\" : true"));
-      MoveTrial.await(() -> !a.run("RETENTION LIST").contains("backup-"));
+      MoveTrial.await(() -> !holdsAChainOf(a, folder.resolve("backups")));
+      assertTrue(holdsAChainOf(b, folder.resolve("backups")));
       BackupRun.start("status", atA).expect(0, "once it is the primary");
       BackupRun.start("verify", storage).expect(0, "2 sets are whole");
       BackupRun.start("unschedule", "-p", b.running().port(), "--user", BackedUpNode.OPERATOR).expect(0, "has ended");
-      MoveTrial.await(() -> !b.run("RETENTION LIST").contains("backup-") && a.ctl("jobs").output().contains("schedule: none"));
+      MoveTrial.await(() -> !holdsAChainOf(b, folder.resolve("backups")) && a.ctl("jobs").output().contains("schedule: none"));
     }
+  }
+
+  /** The production shape has another backup's lease. */
+  private static boolean holdsAChainOf(BackedUpNode node, Path storage) throws IOException {
+    String leases = node.run("RETENTION LIST");
+    return new FolderStorage(storage).list().keySet().stream().filter(file -> file.contains("-full-"))
+        .anyMatch(file -> leases.contains(BackupSet.lease(BackupSet.chainOf(file))));
   }
 
   @Test
