@@ -75,7 +75,8 @@ public final class InsightService implements Service {
     InsightService service = new InsightService(context, store, frontEnd, jobs, admin.questions());
     new InsightPages(context.vertx(), store.core(), frontEnd, service, jobs).addTo(admin);
     admin.get("/jobs",
-        _ -> Future.succeededFuture(AdminPage.json(BackupsPage.jobs(jobs.get(), Timestamps.millis(store.leases().lastBackupTs())))));
+        _ -> Future.succeededFuture(AdminPage.json(BackupsPage.jobs(jobs.get(),
+            Timestamps.millis(store.leases().lastBackupTs())))));
     return service;
   }
 

@@ -21,7 +21,7 @@ public final class BackupPrune {
   /** Reads the files of complete sets. */
   @FunctionalInterface
   public interface Verifier {
-    /** @throws DamagedBackup a restore would fail on one of them */
+    /** Returns if all sets are intact. @throws DamagedBackup a restore would fail on one of them */
     void verify(List<BackupSet> sets) throws IOException;
   }
 
@@ -58,7 +58,7 @@ public final class BackupPrune {
     return new BackupPrune(storage, keep, verifier, now, report).run(List.of(own.sets()));
   }
 
-  /** @param faults how many full backups did not count */
+  /** Fails a prune that has found damage. @param faults how many full backups did not count */
   public static void requireNoFaults(int faults) throws IOException {
     if (faults > 0)
       throw new IOException("full backups that are damaged or have damaged changes, and did not count: " + faults);

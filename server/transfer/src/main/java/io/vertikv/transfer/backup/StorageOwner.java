@@ -23,7 +23,7 @@ public record StorageOwner(long generation, String cluster) {
 
   private static final Pattern NAME = Pattern.compile(FOLDER + "/owner-(\\d{10})-([\\w-]+)");
 
-  /** @param plain the storage without its encryption */
+  /** Reads the present owner. @param plain the storage without its encryption */
   public static StorageOwner of(BackupStorage plain) throws IOException {
     return all(plain).reversed().stream().findFirst().orElse(new StorageOwner(0, ""));
   }

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param lease       of the chain that the incremental backups extend; empty: none
  * @param released    leases that are still to be dropped
  */
-record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String copyProblem, String lease, List<String> released) {
+record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String copyProblem, String lease,
+    List<String> released) {
   static final BackupSchedule NONE = new BackupSchedule(0, null, null, "", "", List.of());
 
   private static final int VERSION = 1;
@@ -56,7 +57,8 @@ record BackupSchedule(long revision, SchedulePlan plan, ScheduleRun run, String 
   /** @param order of the job, with its secrets. @param ended the job, which has just ended */
   BackupSchedule after(JobOrder order, Job ended) {
     if (!(order.goal() instanceof JobOrder.Scheduled goal)) return this;
-    if (!goal.step().setsPlan()) return run == null ? this : withRun(run.after(goal.step(), ended, plan.terms()).under(plan.terms()));
+    if (!goal.step().setsPlan())
+      return run == null ? this : withRun(run.after(goal.step(), ended, plan.terms()).under(plan.terms()));
     if (ended.state() != Job.JobState.SUCCEEDED) return this;
     BackupSchedule next = set(SchedulePlan.of(order), ended.endedMillis());
     return next.withRun(next.run.checked());

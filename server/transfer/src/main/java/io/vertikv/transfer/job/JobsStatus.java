@@ -22,7 +22,9 @@ public final class JobsStatus {
 
   public Optional<Job> running() { return board.active(); }
 
-  public Optional<Job> lastFailure() { return board.jobs().stream().filter(job -> job.state() == Job.JobState.FAILED).findFirst(); }
+  public Optional<Job> lastFailure() {
+    return board.jobs().stream().filter(job -> job.state() == Job.JobState.FAILED).findFirst();
+  }
 
   /** True also at a standby that has its primary's schedule. */
   public boolean isScheduled() { return schedule.plan() != null; }

@@ -39,7 +39,8 @@ final class ScheduleKeeper {
   /** The secrets that are known to be sealed for this node's cluster secrets; empty: none since the start. */
   private volatile String renewed = "";
 
-  ScheduleKeeper(JobNode node, JobHost host, JobRecords records, PrimaryAccess roles, MarkAges ages, Function<JobOrder, Job> newJob) {
+  ScheduleKeeper(JobNode node, JobHost host, JobRecords records, PrimaryAccess roles, MarkAges ages,
+      Function<JobOrder, Job> newJob) {
     this.node = node;
     this.host = host;
     this.records = records;

@@ -63,6 +63,7 @@ final class ScheduleOrders {
 
   void export(Consumer<RespReply> done) {
     node.cipher().prepare(() -> records.shared().refresh(host.loop(),
-        JobService.replying(done, () -> RespReply.bulk(ScheduleExport.of(records.current().schedule(), node.cipher()).encode()))));
+        JobService.replying(done,
+            () -> RespReply.bulk(ScheduleExport.of(records.current().schedule(), node.cipher()).encode()))));
   }
 }

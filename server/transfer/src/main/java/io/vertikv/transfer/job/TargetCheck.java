@@ -76,7 +76,8 @@ final class TargetCheck implements JobProgram {
     try (Closeable _ = () -> storage.delete(probe.file())) {
       JobCrew crew = new JobCrew(term, new UnitTask.TryTarget(probe), new JobCrew.Listener() {});
       long beganNanos = term.runtime().nanoTime();
-      while (!crew.isGreeted() || (!crew.lost().isEmpty() && term.runtime().nanoTime() - beganNanos < LATE_STORES_NANOS)) crew.step();
+      while (!crew.isGreeted() || (!crew.lost().isEmpty() && term.runtime().nanoTime() - beganNanos < LATE_STORES_NANOS))
+        crew.step();
       for (long store : crew.lost()) term.report().lost("the check at store " + store + ", which did not answer");
       term.report().say("nodes that can read, write and delete files in " + plan.target().location() + ": " + crew.working().size());
     }

@@ -32,7 +32,8 @@ class BackupScheduleTest {
   private int jobs;
 
   private static SchedulePlan plan(String target, long fullSeconds, long incrementalSeconds, int keep) {
-    return new SchedulePlan(new ScheduleTerms(fullSeconds, incrementalSeconds, keep, 48), new JobTarget(target, "", "", 30, 120, "s"),
+    return new SchedulePlan(new ScheduleTerms(fullSeconds, incrementalSeconds, keep, 48),
+        new JobTarget(target, "", "", 30, 120, "s"),
         new JobOrder.NodeShare(4, 9, 5), "u");
   }
 
@@ -59,7 +60,9 @@ class BackupScheduleTest {
     store(board.withActive(_ -> true, job -> job.in(state, "cause").endedAt(wallMillis)));
   }
 
-  private void order(SchedulePlan plan, ScheduleStep step) { store(ScheduleChanges.set(board, job(plan.order(step)), Object::equals)); }
+  private void order(SchedulePlan plan, ScheduleStep step) {
+    store(ScheduleChanges.set(board, job(plan.order(step)), Object::equals));
+  }
 
   private void set(SchedulePlan plan) {
     order(plan, ScheduleStep.SET);
@@ -158,7 +161,8 @@ class BackupScheduleTest {
       pass(500);
       end(Job.JobState.SUCCEEDED);
     }
-    assertEquals(EnumSet.of(ScheduleStep.FULL, ScheduleStep.INCREMENTAL, ScheduleStep.PRUNE), EnumSet.copyOf(steps.subList(5, 9)));
+    assertEquals(EnumSet.of(ScheduleStep.FULL, ScheduleStep.INCREMENTAL, ScheduleStep.PRUNE),
+        EnumSet.copyOf(steps.subList(5, 9)));
   }
 
   @Test
@@ -193,7 +197,8 @@ class BackupScheduleTest {
     set(plan("/b", DAY, 0, 2));
     play(1);
     assertEquals(Optional.of(ScheduleStep.PRUNE), submitDue());
-    assertTrue(assertThrows(CommandError.class, () -> order(plan("/c", DAY, 0, 2), ScheduleStep.FORCED_SET)).is(ErrorKind.JOB_ACTIVE));
+    assertTrue(assertThrows(CommandError.class, () -> order(plan("/c", DAY, 0, 2), ScheduleStep.FORCED_SET))
+        .is(ErrorKind.JOB_ACTIVE));
     order(plan("/b", DAY, 0, 3), ScheduleStep.SET);
     assertEquals(3, board.schedule().plan().terms().keep());
     assertEquals(Job.JobState.CANCELLED, board.active().orElseThrow().state());
