@@ -165,8 +165,9 @@ final class BackupProgram implements JobProgram, BackupWork {
       List<BackupSet> sets = BackupSet.allIn(term.storage()).stream().filter(set -> own.contains(set.id())).toList();
       sets.stream().filter(BackupSet::isComplete).forEach(set -> complete.add(set.id()));
       for (BackupSet set : sets) {
-        if (mayGetManifest(set)) term.report().warn("the files of " + set.id() + " stay, because an earlier coordinator "
-            + "may still write their manifest; prune deletes an incomplete backup after a day");
+        if (mayGetManifest(set))
+          term.report().warn("the files of " + set.id() + " stay, because an earlier coordinator "
+              + "may still write their manifest; prune deletes an incomplete backup after a day");
         else deleteUnnamedFiles(set);
       }
     } catch (IOException failure) {

@@ -16,7 +16,6 @@ import picocli.CommandLine;
 
 /** The part of {@code vertikv trial copies} whose checks do not depend on the size of the data. */
 @Tag("slow")
-@Tag("long")
 class CopiesTrialTest {
   @TempDir
   private Path folder;

@@ -219,7 +219,8 @@ class StandbyTest {
       BackupRun.start("status", atA).expect(0, "once it is the primary");
       BackupRun.start("verify", storage).expect(0, "2 sets are whole");
       BackupRun.start("unschedule", "-p", b.running().port(), "--user", BackedUpNode.OPERATOR).expect(0, "has ended");
-      MoveTrial.await(() -> !holdsAChainOf(b, folder.resolve("backups")) && a.ctl("jobs").output().contains("schedule: none"));
+      MoveTrial.await(
+          () -> !holdsAChainOf(b, folder.resolve("backups")) && a.ctl("jobs").output().contains("schedule: none"));
     }
   }
 
