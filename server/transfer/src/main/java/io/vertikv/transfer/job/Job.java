@@ -71,6 +71,11 @@ public record Job(String id, JobOrder order, long submittedMillis, JobState stat
     return new Job(id, order, submittedMillis, state, cause, endedMillis, claim, progress.withLastLineOnly());
   }
 
+  private String activity() {
+    if (!isActive() || !progress.activity().isEmpty()) return progress.activity();
+    return isDecided() ? "cleaning up" : "starting";
+  }
+
   /** For JOB LIST; it has no secrets. */
   public JsonObject toJson() {
     JsonArray lines = new JsonArray();
@@ -78,7 +83,7 @@ public record Job(String id, JobOrder order, long submittedMillis, JobState stat
     return new JsonObject().put("id", id).put("kind", order.kind()).put("target", order.target().location())
         .put("user", order.user()).put("state", state.label()).put("active", isActive()).put("cause", cause)
         .put("submittedMillis", submittedMillis).put("endedMillis", endedMillis).put("coordinator", claim.store)
-        .put("activity", progress.activity()).put("percent", progress.percent()).put("bytes", progress.bytes())
+        .put("activity", activity()).put("percent", progress.percent()).put("bytes", progress.bytes())
         .put("secondsLeft", progress.secondsLeft()).put("losses", progress.losses()).put("lines", lines);
   }
 
