@@ -66,7 +66,7 @@ public final class BackupCommand implements Callable<Integer> {
         throw new IllegalArgumentException("--keep-changes must be from 1 to " + HOURS_MAX);
     }
 
-    /** The same as options of JOB BACKUP. */
+    /** Returns the values as options of JOB BACKUP. */
     Map<String, String> forJob(boolean incremental) {
       check();
       return Map.of("threads", Integer.toString(threads), "bytes-per-second",

@@ -55,7 +55,7 @@ final class StorageOptions {
 
   String location() { return location; }
 
-  /** The same as options of JOB BACKUP and JOB RESTORE, with the keys. */
+  /** Returns the values as options of JOB BACKUP and JOB RESTORE, with the keys. */
   Map<String, String> forJob() {
     check();
     if (!isS3() && !Path.of(location).isAbsolute())

@@ -62,7 +62,7 @@ public final class PackedRows {
     for (byte[] chunk : chunks) forEach(Span.whole(chunk), row);
   }
 
-  /** The same for the rows of one chunk. */
+  /** Visits the rows of one chunk. */
   public static void forEach(Span chunk, BiConsumer<Span, Span> row) {
     Span key = new Span();
     Span value = new Span();

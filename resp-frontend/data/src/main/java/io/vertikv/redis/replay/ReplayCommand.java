@@ -46,7 +46,7 @@ public final class ReplayCommand implements Keys {
   public static final String STANDBY_POSITION = "standby";
   /** The checkpoint that says whether a restore is unfinished. */
   public static final String RESTORE_STATE = "restore";
-  /** These checkpoints describe the data, so only the writer of the data may move them. */
+  /** The checkpoints that describe the data, which only the writer of the data may move. */
   private static final Set<String> FENCED = Set.of(STANDBY_POSITION, RESTORE_STATE);
   private static final CommandError MOVED = new CommandError(ErrorKind.CHECKPOINT,
       "it matches neither of the two values: another client replays under this name");

@@ -198,7 +198,7 @@ public final class Applier implements Closeable {
 
   private void append(WriteCommand given, Place end, boolean whole) throws IOException {
     boolean alone = runsAlone(given);
-    // These do the same in whichever database was selected last, also in one that this cluster lacks.
+    // Such commands do the same in whichever database was selected last, also in one that this cluster lacks.
     WriteCommand command = alone && COMMANDS.find(given.name()).is(Trait.ANY_DATABASE)
         ? new WriteCommand(WriteCommand.NO_DATABASE, given.words())
         : given;

@@ -100,7 +100,7 @@ final class ShareSender implements Closeable {
     return to;
   }
 
-  /** The same for ordered commands, which keep their order. So none is passed over, unless it is the only one. */
+  /** Chooses a batch of ordered commands. To keep their order, no command is passed over, unless it is the only one. */
   private int chooseCommands(SortBuffer buffer, int from, int to) {
     batchKeys = 0;
     if (!mayBatch || !mayBatchCommands || buffer.entryBytes(from) > batchBytesMax) return from + 1;

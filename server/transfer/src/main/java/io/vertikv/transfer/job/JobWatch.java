@@ -32,7 +32,7 @@ final class JobWatch {
   private CopyRuntime.Task thread;
   private boolean serves;
 
-  // These belong to the thread.
+  // Only the watch's thread uses the fields below.
   private JobCoordinator coordinator;
   private long pulsedNanos;
   private Job.Claim seen;

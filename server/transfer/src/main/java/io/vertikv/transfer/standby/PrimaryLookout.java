@@ -49,7 +49,7 @@ final class PrimaryLookout implements Closeable {
   boolean mustWorkerRead(boolean interrupted, boolean tls) throws IOException {
     if (look.hasOutcome()) {
       boolean before = workerMustRead;
-      // It stays so if the look has failed.
+      // The value stays true if the look has failed.
       workerMustRead = true;
       workerMustRead = !adopted.includes(look.take()) || before;
     }

@@ -78,7 +78,7 @@ final class MeteredS3 implements AutoCloseable {
     notifyAll();
   }
 
-  /** The same, but the later parts are refused for good. */
+  /** Lets so many bytes of parts pass, and refuses all later parts. */
   synchronized void refuseAfter(long bytes) {
     refuses = true;
     allow(bytes);

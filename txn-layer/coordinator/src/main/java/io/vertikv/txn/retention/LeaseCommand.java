@@ -24,7 +24,7 @@ public sealed interface LeaseCommand {
    * @param asOfTs the answer should be at least so recent
    */
   record Read(long asOfTs) implements LeaseCommand {
-    /** Its answer has every change that was acknowledged before. */
+    /** The read whose answer has every change that was acknowledged before. */
     public static final Read LATEST = new Read(Long.MAX_VALUE);
   }
 }

@@ -93,7 +93,7 @@ public final class Prewrite extends Action {
   private static final int WITH_TS = 0x80;
   /** A holder that is older by more has probably lost its coordinator, and takes seconds to end. */
   private static final long HOLDER_AGE_MILLIS_MAX = 250;
-  /** The same for a share. The holder is usually the previous transaction of the same client, which may have had thousands of regions. */
+  /** The age limit for a share. The holder is usually the previous transaction of the same client, which may have had thousands of regions. */
   private static final long SHARE_HOLDER_AGE_MILLIS_MAX = 5_000;
   private static final Version NO_TS = () -> 0;
 

@@ -200,7 +200,7 @@ final class RegionTour {
     return over(List.of(KeyRange.ALL), asOf, task, windowMax, each);
   }
 
-  /** The same for the regions of some ranges, which are in order. The last region of a range may reach beyond it. */
+  /** Visits the regions of some ranges, which are in order. The last region of a range may reach beyond it. */
   LoopPromise<Void, RespReply> over(List<KeyRange> ranges, LongSupplier asOf, RegionTask task, IntSupplier windowMax,
       BiConsumer<RespReply, KeyRange> each) {
     return over(ranges, asOf, task, windowMax, _ -> {}, each);

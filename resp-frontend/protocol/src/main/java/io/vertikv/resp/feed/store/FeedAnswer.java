@@ -26,7 +26,7 @@ final class FeedAnswer {
   final long[] digests;
   /** The regions that only a visit can read. */
   final List<KeyRange> skipped = new ArrayList<>();
-  /** Its end is the store's resolved timestamp, or earlier if the page is full. */
+  /** The page ends at the store's resolved timestamp, or earlier if the page is full. */
   FeedPage page;
   /** A region has dropped some of the wanted changes. */
   boolean dropped;

@@ -58,7 +58,7 @@ public final class Links {
     });
   }
 
-  /** The same for connections that no store has dialed, such as those through a proxy in front of a Redis port. */
+  /** Delays connections that no store has dialed, such as those through a proxy in front of a Redis port. */
   public void strangerLatency(int oneWayMillis) {
     strangerLatencyMillis = oneWayMillis;
   }

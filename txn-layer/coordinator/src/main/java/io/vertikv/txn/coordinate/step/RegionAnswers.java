@@ -70,7 +70,7 @@ public final class RegionAnswers {
 
   public boolean isSilent(long region) { return !silent.isEmpty() && silent.contains(region); }
 
-  /** The same for the region of a key. Any thread, because an operation that delegates may run on a worker. */
+  /** Whether the region of a key is silent. Any thread, because an operation that delegates may run on a worker. */
   public boolean isSilentAt(byte[] key) {
     return !silent.isEmpty() && silent.contains(steps.regionOf(key));
   }

@@ -47,7 +47,7 @@ public final class AppliedState {
   public long historyFloor;
   /** The same for readers of raw keys; never above {@link #historyFloor}. */
   public long rawHistoryFloor;
-  /** The same for readers who ignore deleted ranges and new settings; never above {@link #historyFloor}. */
+  /** The floor for readers who ignore deleted ranges and new settings; never above {@link #historyFloor}. */
   public long versionsFloor;
   /** The replica has collected by the cluster's record, so the region's own {@link #leases} do not imply {@link #versionsFloor}. */
   public boolean storesVersionsFloor;
