@@ -72,7 +72,8 @@ public final class Rules {
         "STANDBY|HELP", "STANDBY|NODES", "STANDBY|SET", "STANDBY|SETUSERS", "STANDBY|USERS", "STANDBY|WRITER",
         "STANDBY|YIELD");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "jobs need a storage", "JOB|BACKUP", "JOB|CANCEL",
-        "JOB|HELP", "JOB|LIST", "JOB|PAUSE", "JOB|RESTORE", "JOB|RESUME");
+        "JOB|EXPORT-SCHEDULE", "JOB|HELP", "JOB|LIST", "JOB|PAUSE", "JOB|RESTORE", "JOB|RESUME", "JOB|SCHEDULE",
+        "JOB|STATUS", "JOB|UNSCHEDULE");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT, "replies are counted", "CLIENT|REPLY");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "they answer once for each channel: the scripts compare them", "SUBSCRIBE",
