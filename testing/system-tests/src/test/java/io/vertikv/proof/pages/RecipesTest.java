@@ -90,7 +90,7 @@ class RecipesTest {
   void noRecipeIsLeftOut() throws IOException {
     assertEquals(List.of("Live migration", "Comparing the data", "Importing files", "Users", "Settings",
         "Migrating back to Redis"), Page.of(MIGRATION).sectionsWithCommands());
-    assertEquals(List.of("Nightly backups", "Encryption", "After a mistake", "After a disaster"),
+    assertEquals(List.of("Nightly backups", "Jobs", "Encryption", "After a mistake", "After a disaster"),
         Page.of(BACKUPS).sectionsWithCommands());
     assertEquals(List.of("Forming a cluster", "Growing a single node"), Page.of(OPERATIONS).sectionsWithCommands());
     assertEquals(lines(OPERATIONS, "Forming a cluster"), lines(OPERATIONS, "Growing a single node"));
@@ -187,6 +187,22 @@ class RecipesTest {
       names.add(name());
     }
     assertEquals(List.of("", "mistake", "ada"), names);
+  }
+
+  @Test
+  void theNodesBackUpAndRestore() throws Exception {
+    terminal.replace("/mnt/backups", folder.resolve("shared"));
+    terminal.replace("s3://bucket/shop", folder.resolve("bucket"));
+    terminal.run("redis-cli HSET user:1 name ada");
+    for (String line : lines(BACKUPS, "Jobs")) {
+      String printed = terminal.run(line);
+      if (!line.contains("--detach")) continue;
+      String follow = printed.lines().toList().getLast().replace("job ", "jobs follow ");
+      terminal.replace("jobs follow ID", follow);
+      assertTrue(terminal.run("vertikv backup " + follow).contains("full backup"));
+      terminal.run("redis-cli HSET user:1 name mistake");
+    }
+    assertEquals("ada", name());
   }
 
   @Test
