@@ -66,6 +66,8 @@ public final class StoreHealth {
   private OptionalLong stalledAtNanos = OptionalLong.empty();
   /** It is stalled, and most other stores are not. */
   private volatile boolean evacuates;
+  /** For how long this store has led the placement group, up to {@link #TIMESTAMP_WAIT_SECONDS}. */
+  private int placementLedSeconds;
   private final AtomicLong seconds = new AtomicLong();
   private volatile boolean stopped;
 
@@ -147,6 +149,7 @@ public final class StoreHealth {
     boolean asks = !waits && others.stream().anyMatch(other -> other.timestampWaitSeconds() > 0);
     timestamps.everySecond(waits || asks, peer.timestampsReceived());
     if (asks) peer.fetchTimestamps(1, _ -> {});
+    placementLedSeconds = peer.led().isEmpty() ? 0 : Math.min(placementLedSeconds + 1, TIMESTAMP_WAIT_SECONDS);
   }
 
   private int ofSlowestLoop(ToIntFunction<LoopSampler> figure) {
@@ -204,7 +207,9 @@ public final class StoreHealth {
         ? progressing
         : progressing(recent.and(answer -> answer.status().pace().timestampWaitSeconds() == 0));
     evacuates = 2 * better.size() > probes.stores();
-    evacuate(better, progressing);
+    // A wait that began under another leader says nothing about this one. If all stores wait, each would hand over before it serves.
+    boolean keepsPlacement = pace.stalledSeconds() < STALL_SECONDS && placementLedSeconds < TIMESTAMP_WAIT_SECONDS;
+    evacuate(better, keepsPlacement ? Set.of() : progressing);
   }
 
   /** If all disks take seconds for a sync, another store may have just finished one. */
