@@ -47,7 +47,7 @@ final class ChangeAnalyzer {
 
   RowSource insert(QuerySyntax.Insert insert) {
     RowSource rows = newRows(insert.rows(), outer);
-    Action action = inserting(Term.TRUE, insert.rows(), rows.columns());
+    Action action = inserting(Term.Constant.TRUE, insert.rows(), rows.columns());
     ChangePlan.Upsert upsert = insert.conflict() == null
         ? null
         : upsert(H2Leniency.replacing(insert.conflict(), table, positions(insert.rows(), rows.columns().size())));
@@ -61,8 +61,8 @@ final class ChangeAnalyzer {
     TermAnalyzer terms = new TermAnalyzer(all.within(outer));
     JoinedRows rows = all.rows().filtered(terms.condition(update.where(), "WHERE"));
     Action action = update.assignments() == null
-        ? action(Term.TRUE, Kind.DELETE, List.of(), List.of())
-        : updating(Term.TRUE, update.assignments(), terms);
+        ? action(Term.Constant.TRUE, Kind.DELETE, List.of(), List.of())
+        : updating(Term.Constant.TRUE, update.assignments(), terms);
     Term limit = update.limit() == null
         ? null
         : analyzer.coercions.argument(new TermAnalyzer(outer).term(update.limit()), PgType.INT8, "LIMIT");
@@ -205,7 +205,7 @@ final class ChangeAnalyzer {
   }
 
   private static List<Term> fields(SqlExpr value, TermAnalyzer terms) {
-    if (!(value instanceof SqlExpr.Special row && row.is("row") && row.operands().contains(SqlExpr.DEFAULT)))
+    if (!(value instanceof SqlExpr.Special row && row.is("row") && row.operands().contains(SqlExpr.Special.DEFAULT)))
       return terms.row(value);
     return row.operands().stream().map(field -> valueOrDefault(field, terms)).toList();
   }

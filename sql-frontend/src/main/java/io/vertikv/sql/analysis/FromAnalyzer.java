@@ -131,7 +131,7 @@ final class FromAnalyzer {
     Relation relation = use == null ? null : analyzer.scope.catalog().relation(use.oid());
     if (relation == null && name.equals(List.of("dual"))
         && (outer.view != null || analyzer.scope.relation(name) == null))
-      return range(RowSource.ONE_ROW, "dual", table.alias(), List.of(), null);
+      return range(RowSource.Values.ONE_ROW, "dual", table.alias(), List.of(), null);
     if (relation == null) relation = analyzer.scope.existingRelation(name);
     String alias = table.alias() == null ? name.getLast() : table.alias().name();
     analyzer.rights.add(new StatementAnalyzer.Right(Privilege.SELECT, relation, outer.view));
@@ -159,7 +159,7 @@ final class FromAnalyzer {
         ? numbers.stream().filter(use.columns()::containsKey).toList()
         : use.columns().keySet().stream().sorted().toList();
     return seen.stream().map(number -> new Labelled(use.columns().get(number),
-        numbers.contains(number) ? source.columns().get(numbers.indexOf(number)) : Term.TRUE)).toList();
+        numbers.contains(number) ? source.columns().get(numbers.indexOf(number)) : Term.Constant.TRUE)).toList();
   }
 
   private RowSource stored(TableDefinition table, RowLock intended) {

@@ -116,12 +116,13 @@ final class H2Calls {
     List<SqlExpr> branches = new ArrayList<>(arguments.subList(1, arguments.size()));
     for (int i = 0; i < branches.size() - 1; i += 2)
       branches.set(i, special("not", special("is distinct from", first, branches.get(i))));
-    if (branches.size() % 2 == 0) branches.add(SqlExpr.NULL);
+    if (branches.size() % 2 == 0) branches.add(SqlExpr.Literal.NULL);
     return new SqlExpr.Case(null, branches);
   }
 
   private SqlExpr joined() {
-    List<QuerySyntax.Order> order = written.order().stream().filter(key -> !key.expression().equals(SqlExpr.NULL))
+    List<QuerySyntax.Order> order = written.order().stream()
+        .filter(key -> !key.expression().equals(SqlExpr.Literal.NULL))
         .toList();
     return new SqlExpr.Call("string_agg", List.of(cast(first, PgType.TEXT), arguments.size() == 1 ? string(",") : last),
         written.distinct(),

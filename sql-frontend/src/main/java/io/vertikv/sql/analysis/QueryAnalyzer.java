@@ -135,7 +135,7 @@ final class QueryAnalyzer {
 
   private RowSource distinct(RowSource rows) {
     List<Term> keys = rows.columns().isEmpty()
-        ? List.of(Term.TRUE)
+        ? List.of(Term.Constant.TRUE)
         : rows.columns().stream().map(coercions::comparable).toList();
     return new JoinedRows(rows).select(analyzer.copies(rows.columns()), rows.columns(),
         new SelectBlock.Arrangement(keys, List.of(), null, false, null));

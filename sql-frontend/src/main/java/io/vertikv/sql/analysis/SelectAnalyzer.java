@@ -35,7 +35,7 @@ final class SelectAnalyzer {
     this.tail = tail;
     FromAnalyzer.Part from = new FromAnalyzer(outer, tail.locks()).all(select.from());
     names = from.within(outer);
-    JoinedRows rows = select.from().isEmpty() ? new JoinedRows(RowSource.ONE_ROW) : from.rows();
+    JoinedRows rows = select.from().isEmpty() ? new JoinedRows(RowSource.Values.ONE_ROW) : from.rows();
     stages = new QueryStages(names, rows, select.windows());
     terms = new TermAnalyzer(names, stages);
     targets = terms.targets(select.targets());

@@ -54,7 +54,7 @@ final class TermAnalyzer {
 
   /** @param condition may be null */
   Term condition(SqlExpr condition, String construct) {
-    return condition == null ? Term.TRUE : coercions.argument(term(condition), PgType.BOOL, construct);
+    return condition == null ? Term.Constant.TRUE : coercions.argument(term(condition), PgType.BOOL, construct);
   }
 
   List<Term> terms(List<SqlExpr> expressions) { return expressions.stream().map(this::term).toList(); }

@@ -54,7 +54,7 @@ final class BlockText {
         term -> block.tablesOf(term.inputs().isVolatile() ? Inputs.of(input.variables()) : term.inputs()),
         LinkedHashMap::new, Collectors.toList()));
     // Without a condition, H2 takes a count or an end from the table, and ignores FILTER.
-    if (where.isEmpty() && select.calls().stream().anyMatch(call -> !call.filter().equals(Term.TRUE)))
+    if (where.isEmpty() && select.calls().stream().anyMatch(call -> !call.filter().equals(Term.Constant.TRUE)))
       where.put(new BitSet(), List.of());
     if (!where.isEmpty())
       sql.append(where.entrySet().stream().map(each -> condition(each.getValue(), each.getKey()))
@@ -103,7 +103,8 @@ final class BlockText {
     String text = !block.gathers(call)
         ? ofEngine(call.call(), call.distinct())
         : "gather(measure(?1, " + block.gathering(call) + "))";
-    if (!call.filter().equals(Term.TRUE)) text += " filter (where holds(?1, " + block.computation(call.filter()) + "))";
+    if (!call.filter().equals(Term.Constant.TRUE))
+      text += " filter (where holds(?1, " + block.computation(call.filter()) + "))";
     if (call.over() == null) return text;
     return text + call.counting() + " over (" + window(call.over(), call.call().name()) + ")";
   }
@@ -124,7 +125,7 @@ final class BlockText {
         : window.frame().replace("?", "%s").formatted(window.offsets().stream().map(this::measure).toArray());
     // H2 wants an order for some functions and frames. By a constant, all rows are peers.
     List<SortTerm> order = window.order().isEmpty() && (ignoresFrame || !frame.isEmpty())
-        ? List.of(new SortTerm(Term.TRUE, false, false))
+        ? List.of(new SortTerm(Term.Constant.TRUE, false, false))
         : window.order();
     boolean measures = frame.startsWith("range") && !window.offsets().isEmpty();
     return list("partition by ", window.partition(), this::opaque, "")

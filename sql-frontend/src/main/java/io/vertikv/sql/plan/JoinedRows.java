@@ -15,7 +15,9 @@ public record JoinedRows(List<Joined> sources, List<Term> where) {
   }
 
   public JoinedRows filtered(Term condition) {
-    return condition.equals(Term.TRUE) ? this : join(new JoinedRows(List.of(), Predicates.conjuncts(condition)));
+    return condition.equals(Term.Constant.TRUE)
+        ? this
+        : join(new JoinedRows(List.of(), Predicates.conjuncts(condition)));
   }
 
   /** Several sources on the right become a query of their own, which runs for each row on the left. */

@@ -48,7 +48,7 @@ public record Restriction(Term own, String symbol, Term value) {
   }
 
   private static Stream<Restriction> implied(Term condition) {
-    if (!(condition instanceof Applied applied)) return Stream.of(new Restriction(condition, "=", Term.TRUE));
+    if (!(condition instanceof Applied applied)) return Stream.of(new Restriction(condition, "=", Term.Constant.TRUE));
     if (applied.arguments().isEmpty()) return Stream.empty();
     Term left = applied.argument(0).bare();
     Term right = applied.arguments().getLast().bare();
@@ -56,9 +56,9 @@ public record Restriction(Term own, String symbol, Term value) {
       return Stream
           .of(new Restriction(left, applied.name(), right), new Restriction(right, MIRRORED.get(applied.name()), left))
           .flatMap(each -> Stream.concat(Stream.of(each), each.belowCast()));
-    if (applied.is("is null")) return Stream.of(new Restriction(left, "is null", Term.TRUE));
+    if (applied.is("is null")) return Stream.of(new Restriction(left, "is null", Term.Constant.TRUE));
     if (applied.is("not") && left instanceof Term.Variable)
-      return Stream.of(new Restriction(left, "=", Predicates.not(Term.TRUE)));
+      return Stream.of(new Restriction(left, "=", Predicates.not(Term.Constant.TRUE)));
     return switch (applied.form()) {
       case MEMBER -> Stream.of(applied.name().equals("rows") && left instanceof Applied row
           ? ofFirstField(row, right)

@@ -10,8 +10,6 @@ import java.util.List;
 public sealed interface RowSource
     permits SelectBlock, ChangePlan, RowSource.Stored, RowSource.Listed, RowSource.Values, RowSource.Calls,
     RowSource.Combined, RowSource.Shared, RowSource.Recursive, RowSource.Working, RowSource.Locked {
-  RowSource ONE_ROW = new Values(List.of(), List.of(List.of()));
-
   List<Term.Variable> columns();
 
   default Inputs inputs() { return Inputs.NONE; }
@@ -24,6 +22,8 @@ public sealed interface RowSource
   record Listed(List<Term.Variable> columns, Relation relation) implements RowSource {}
 
   record Values(List<Term.Variable> columns, List<List<Term>> rows) implements RowSource {
+    public static final RowSource ONE_ROW = new Values(List.of(), List.of(List.of()));
+
     @Override
     public Inputs inputs() { return Inputs.of(rows.stream().flatMap(List::stream).toList()); }
   }

@@ -10,8 +10,6 @@ import java.util.function.UnaryOperator;
 
 /** A typed expression. Equal terms give equal values, unless they are volatile. */
 public sealed interface Term permits Term.Constant, Term.Parameter, Term.Variable, Term.Subquery, Applied {
-  Term TRUE = new Constant(PgType.BOOL.single(), true);
-
   ColumnType type();
 
   /** What its value depends on. */
@@ -26,6 +24,8 @@ public sealed interface Term permits Term.Constant, Term.Parameter, Term.Variabl
   default Term bare() { return this; }
 
   record Constant(ColumnType type, Object value) implements Term {
+    public static final Term TRUE = new Constant(PgType.BOOL.single(), true);
+
     @Override
     public boolean equals(Object other) {
       return other instanceof Constant that && type.equals(that.type) && Objects.deepEquals(value, that.value);

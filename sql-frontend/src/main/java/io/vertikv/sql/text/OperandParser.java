@@ -77,8 +77,8 @@ final class OperandParser {
     if (!in.peek().isOneOf(Keywords.RESERVED) && !in.has("current_schema")) return named(in);
     String word = in.name();
     return switch (word) {
-      case "null" -> SqlExpr.NULL;
-      case "default" -> SqlExpr.DEFAULT;
+      case "null" -> SqlExpr.Literal.NULL;
+      case "default" -> SqlExpr.Special.DEFAULT;
       case "true", "false" -> new SqlExpr.Literal(PgType.BOOL, word.equals("true"));
       case "case" -> branches(in);
       case "array" -> array(in);
@@ -125,7 +125,7 @@ final class OperandParser {
       in.expect("then");
       branches.add(expression(in));
     } while (in.has("when"));
-    branches.add(in.skip("else") ? expression(in) : SqlExpr.NULL);
+    branches.add(in.skip("else") ? expression(in) : SqlExpr.Literal.NULL);
     in.expect("end");
     return operand == null ? new SqlExpr.Case(null, branches) : H2Syntax.choice(operand, branches);
   }

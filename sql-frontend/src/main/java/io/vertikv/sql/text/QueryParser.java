@@ -63,7 +63,7 @@ public final class QueryParser {
     while (true) {
       if (in.skip("for", "read", "only")) continue;
       if (in.skip("for")) locks.add(locking(in));
-      else if (limit == null && in.skip("limit")) limit = in.skip("all") ? SqlExpr.NULL : expression(in);
+      else if (limit == null && in.skip("limit")) limit = in.skip("all") ? SqlExpr.Literal.NULL : expression(in);
       else if (limit != null && offset == null && in.skip(",")) {
         // H2's LIMIT offset, count.
         offset = limit;

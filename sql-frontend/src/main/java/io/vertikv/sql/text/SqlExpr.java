@@ -6,11 +6,12 @@ import java.util.List;
 
 /** An expression as it was written. Its names and types are not resolved yet. */
 public sealed interface SqlExpr {
-  SqlExpr NULL = new Literal(PgType.UNKNOWN, null);
-  SqlExpr DEFAULT = new Special("default", List.of());
+  // Constants stand in their records. In this interface, two threads could deadlock while they initialize the classes.
 
   /** A string and NULL have the type UNKNOWN. */
-  record Literal(PgType type, Object value) implements SqlExpr {}
+  record Literal(PgType type, Object value) implements SqlExpr {
+    public static final SqlExpr NULL = new Literal(PgType.UNKNOWN, null);
+  }
 
   /** @param number from 1 */
   record Parameter(int number) implements SqlExpr {}
@@ -26,7 +27,9 @@ public sealed interface SqlExpr {
   record Operator(String symbol, List<SqlExpr> operands) implements SqlExpr {}
 
   /** A construct of the grammar, by its keywords, such as "is null" or "coalesce". */
-  record Special(String name, List<SqlExpr> operands) implements SqlExpr {}
+  record Special(String name, List<SqlExpr> operands) implements SqlExpr {
+    public static final SqlExpr DEFAULT = new Special("default", List.of());
+  }
 
   /** A keyword that stands for a call, such as CURRENT_DATE. */
   record Keyword(String name, SqlExpr meaning) implements SqlExpr {}
