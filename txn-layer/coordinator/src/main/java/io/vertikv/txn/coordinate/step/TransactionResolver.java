@@ -1,11 +1,16 @@
 package io.vertikv.txn.coordinate.step;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Decision.Intent;
 import io.vertikv.txn.action.TransactionRecord.State;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -15,8 +20,15 @@ import java.util.function.Consumer;
  * <p>What cannot be reached is left as it is: {@code TransactionCleaner} comes back to it.
  */
 public final class TransactionResolver {
+  /** With more records, only the primary's region decides for all. If each region did, the steps would grow with the square of their number. */
+  static final int SHARED_RECORDS_MAX = 16;
+
   private final StepBatcher steps;
   private final boolean forOthers;
+  /** By the key of a primary whose CHECK is under way: the silent records that wait for the answer. */
+  private final Map<Bytes, List<byte[]>> waiting = new HashMap<>();
+  /** The primaries of wide transactions whose other records are being asked or ended. */
+  private final Set<Bytes> ending = new HashSet<>();
 
   /** @param forOthers it ends transactions that others have begun, who may be alive and ask how they have ended */
   public TransactionResolver(StepBatcher steps, boolean forOthers) {
@@ -74,21 +86,37 @@ public final class TransactionResolver {
   public void settle(byte[] record) {
     ask(Intent.CHECK, record, found -> {
       if (found == null || found.state() == State.ROLLED_BACK) return;
-      if (found.primary().length == 0) settlePrimary(found, record);
-      else
-        ask(Intent.CHECK, found.primary(), primary -> {
-          if (primary != null) settlePrimary(primary, record);
-        });
+      if (found.primary().length == 0) endAll(found);
+      else askPrimary(Bytes.of(found.primary()), record);
     });
   }
 
-  /** @param record that is to follow, whether the primary names it or not */
-  private void settlePrimary(Decision primary, byte[] record) {
-    switch (primary.state()) {
-      case COMMITTED -> followCommit(primary, primary.others(), () -> {});
-      case ROLLED_BACK -> ask(Intent.ROLLBACK, record, rolledBack -> {});
-      case PREPARED -> askAll(primary, () -> {});
-    }
+  /** The answer lists all records of the transaction, so the records on this loop share one. */
+  private void askPrimary(Bytes key, byte[] record) {
+    List<byte[]> records = waiting.computeIfAbsent(key, _ -> new ArrayList<>());
+    records.add(record);
+    if (records.size() > 1) return;
+    ask(Intent.CHECK, key.array(), primary -> {
+      waiting.remove(key);
+      if (primary != null) follow(primary, records);
+    });
+  }
+
+  /** A primary that is rolled back names no records. One that is prepared is silent too, so its own region will decide. */
+  private void follow(Decision primary, List<byte[]> records) {
+    if (primary.state() == State.ROLLED_BACK) rollBackEach(records, () -> {});
+    else if (!isWide(primary)) endAll(primary);
+    else if (primary.state() == State.COMMITTED) askEach(Intent.COMMIT, primary.ts(), records, _ -> {});
+  }
+
+  private static boolean isWide(Decision primary) { return primary.others().size() >= SHARED_RECORDS_MAX; }
+
+  /** A wide transaction may take longer than the silence after which its primary is reported again. @param primary prepared or committed */
+  private void endAll(Decision primary) {
+    Bytes key = Bytes.of(primary.key());
+    if (isWide(primary) && !ending.add(key)) return;
+    if (primary.state() == State.COMMITTED) followCommit(primary, primary.others(), () -> ending.remove(key));
+    else askAll(primary, () -> ending.remove(key));
   }
 
   /** All prepared: it is committed, and its client may know. One that is not never will be. */

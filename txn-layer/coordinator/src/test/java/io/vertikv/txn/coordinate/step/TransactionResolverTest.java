@@ -1,0 +1,116 @@
+package io.vertikv.txn.coordinate.step;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.action.Decision;
+import io.vertikv.txn.action.Decision.Intent;
+import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.route.ActionOperation;
+import io.vertikv.txn.route.RouteTime;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One transaction whose coordinator is silent, and the cleaners of six loops. Record 0 is the primary. */
+class TransactionResolverTest implements RegionGateway {
+  private static final int LOOPS = 6;
+  private static final long TS = 7;
+
+  private final RouteTime time = new RouteTime();
+  private final Loop loop = time.loop();
+  private final List<TransactionResolver> resolvers = IntStream.range(0, LOOPS)
+      .mapToObj(_ -> new TransactionResolver(new StepBatcher(loop, this, new RouteCache(), null), true)).toList();
+  private final List<State> states = new ArrayList<>();
+  private int steps;
+  private int checksOfPrimary;
+
+  private static byte[] key(int record) { return new ByteWriter().u64(record).toByteArray(); }
+
+  @Override
+  public void submit(RegionOperation operation) {
+    steps++;
+    loop.schedule(1, () -> {
+      run((Decision) ((ActionOperation) operation).action());
+      operation.completed();
+    });
+  }
+
+  @Override
+  public void flush() {}
+
+  private void run(Decision decision) {
+    ByteWriter body = new ByteWriter();
+    decision.writeTo(body);
+    Intent intent = Intent.values()[body.toByteArray()[1]];
+    int record = (int) new ByteReader(decision.key()).u64();
+    if (record == 0 && intent == Intent.CHECK) checksOfPrimary++;
+    if (states.get(record) == State.PREPARED && intent == Intent.COMMIT) states.set(record, State.COMMITTED);
+    if (states.get(record) == State.PREPARED && intent == Intent.ROLLBACK) states.set(record, State.ROLLED_BACK);
+    int others = record == 0 && states.get(0) != State.ROLLED_BACK ? states.size() - 1 : 0;
+    ByteWriter outcome = new ByteWriter().u8((int) states.get(record).dueMillis()).u64(TS)
+        .sized(record == 0 ? new byte[0] : key(0)).varint(others);
+    for (int other = 1; other <= others; other++) outcome.sized(key(other));
+    decision.readOutcome(new ByteReader(outcome.toByteArray()));
+  }
+
+  private void prepare(int records) { states.addAll(Collections.nCopies(records, State.PREPARED)); }
+
+  private void report(int from, int to) {
+    for (int record = from; record < to; record++) resolvers.get(record % LOOPS).settle(key(record));
+  }
+
+  private void assertAllAre(State state) {
+    time.pass(100);
+    assertEquals(Set.of(state), Set.copyOf(states));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {100, 1_000})
+  void aWideTransactionIsCommittedInAFewStepsForEachRecord(int records) {
+    prepare(records);
+    report(0, records);
+    report(0, 1);
+    assertAllAre(State.COMMITTED);
+    assertTrue(steps <= 3 * records + 2 * LOOPS, () -> steps + " steps");
+    assertEquals(2 + LOOPS, checksOfPrimary);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 1_000})
+  void oneRecordThatIsRolledBackEndsAll(int records) {
+    prepare(records);
+    states.set(records - 1, State.ROLLED_BACK);
+    report(0, records);
+    assertAllAre(State.ROLLED_BACK);
+    assertTrue(steps <= 4 * records + 2 * LOOPS, () -> steps + " steps");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"COMMITTED", "ROLLED_BACK"})
+  void recordsFollowADecidedPrimaryWhoseRegionDoesNothing(State decided) {
+    prepare(1_000);
+    states.set(0, decided);
+    report(1, 1_000);
+    assertAllAre(decided);
+    assertTrue(steps <= 2 * 1_000 + LOOPS, () -> steps + " steps");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, TransactionResolver.SHARED_RECORDS_MAX})
+  void anyRecordEndsANarrowTransaction(int records) {
+    prepare(records);
+    report(1, 2);
+    assertAllAre(State.COMMITTED);
+  }
+}
