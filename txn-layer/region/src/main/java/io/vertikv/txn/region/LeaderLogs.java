@@ -21,7 +21,7 @@ public interface LeaderLogs {
 
   /**
    * Makes later writes get greater timestamps, and hurries earlier ones into the engine (R5). Call it again until it returns the
-   * timestamp or a greater one. The result holds only if {@link #hasLease} does.
+   * timestamp or a greater one. The result holds only if {@link #hasLease} has been true since the timestamp was issued, at least once.
    *
    * @param ts was issued before this call
    * @return the resolved timestamp: the engine has every change of these logs up to it, and no further one can appear. 0: none is known.

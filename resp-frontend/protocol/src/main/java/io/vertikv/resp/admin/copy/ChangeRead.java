@@ -62,6 +62,8 @@ final class ChangeRead {
   private long heardMillis;
   private long waitedSinceMillis;
   private boolean woken;
+  /** A survey ends by itself. Giving up before that would waste its work, and on a busy cluster that of each later one. */
+  private boolean surveying;
   private Loop.Cancellable timer = () -> {};
   private Loop.Cancellable watch = () -> {};
 
@@ -111,8 +113,14 @@ final class ChangeRead {
 
   private void read(long untilTs) {
     FeedPage.Limits room = new FeedPage.Limits(commitsMax - commits.size(), bytesMax - bytes, bytesMax - bytes);
-    new FeedReading(tour, new StoreFeeds.Wanted(reachedTs, untilTs, request.share(), room),
-        () -> heardMillis = elapsedMillis()).read(favoured).start(found -> take(found, untilTs), this::failed);
+    surveying = true;
+    new FeedReading(tour, new StoreFeeds.Wanted(reachedTs, untilTs, request.share(), room), this::heard).read(favoured)
+        .start(found -> take(found, untilTs), this::failed);
+  }
+
+  private void heard() {
+    surveying = false;
+    heardMillis = elapsedMillis();
   }
 
   private void take(StoreFeeds.Found found, long untilTs) {
@@ -148,6 +156,7 @@ final class ChangeRead {
   }
 
   private void failed(RespReply failure) {
+    surveying = false;
     if (state != State.READING) return;
     if (!RegionTour.isPassing(failure)) end(failure);
     else if (isPatient()) loop.schedule(backoff.nextMillis(), this::takeTimestamp);
@@ -189,7 +198,7 @@ final class ChangeRead {
     if (state == State.WAITING) {
       if (session.isClosing() || repeatsPosition()) end(request.unchanged());
       else wake();
-    } else if (state == State.READING && silentMillis >= PATIENCE_MILLIS) {
+    } else if (state == State.READING && !surveying && silentMillis >= PATIENCE_MILLIS) {
       conclude();
     } else if (state == State.CONFIRMING && silentMillis >= CONFIRM_MILLIS_MAX) {
       end(request.unchanged());

@@ -18,7 +18,9 @@ import io.vertikv.txn.region.LeaderLogs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -36,6 +38,11 @@ public final class FeedServer implements RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(FeedServer.class);
   /** A region that is not resolved after this time reports an earlier timestamp, or is skipped. */
   static final long RESOLVE_MILLIS_MAX = 500;
+  /**
+   * The same for a leader that has no lease, or has resolved nothing new. In a busy store that is true of many leaders at once. Their visits
+   * would wait for the same messages and batches, and only a few at a time.
+   */
+  static final long PROGRESS_MILLIS_MAX = 3_000;
   private static final long PAUSE_MILLIS_MAX = 16;
   /** The leaders that one task looks at: about a millisecond. */
   private static final int SLICE_LEADERS = 2048;
@@ -160,8 +167,10 @@ public final class FeedServer implements RequestDispatcher.RequestHandler {
     private final StoreFeeds.Wanted wanted;
     private final Loop loop;
     private final Consumer<Pass> then;
-    private final long deadlineNanos;
+    private final long beganNanos;
     private final Backoff backoff = new Backoff(1, PAUSE_MILLIS_MAX);
+    /** Unresolved leaders that have had a lease during this pass. Once is enough, because the query's timestamp was issued before. */
+    private final Set<LoopFeed.Led> leased = new HashSet<>();
     private List<LoopFeed.Led> leaders;
     private List<LoopFeed.Led> unresolved = new ArrayList<>();
     private int next;
@@ -173,7 +182,7 @@ public final class FeedServer implements RequestDispatcher.RequestHandler {
       found = FeedAnswer.empty(query);
       loop = feed.loop();
       leaders = feed.leaders();
-      deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RESOLVE_MILLIS_MAX);
+      beganNanos = loop.nanoTime();
     }
 
     /** The clock is read after the query's timestamp was issued, and no region changes within a task. So one reading serves a slice. */
@@ -201,19 +210,22 @@ public final class FeedServer implements RequestDispatcher.RequestHandler {
       KeyRange range = logs.range();
       int section = FeedQuery.indexOf(range.start(), query.sections());
       if (section < 0) return true;
-      boolean mayWait = nowNanos - deadlineNanos < 0;
-      boolean steady = logs.isSteady();
-      if (!steady && mayWait) return false;
-      // Without a lease, a visit proves the leadership by a round of messages.
-      if (!steady || !logs.hasLease(nowNanos)) return skip(logs, section, range);
+      long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - beganNanos);
+      boolean mayWait = waitedMillis < RESOLVE_MILLIS_MAX;
+      if (!logs.isSteady()) return !mayWait && skip(logs, section, range);
       boolean needed = wanted.share().needs(range);
-      if (needed || logs.rangeSinceTs() > wanted.afterTs()) {
-        long resolvedTs = Math.min(logs.resolve(wanted.untilTs()), wanted.untilTs());
-        if (resolvedTs < wanted.untilTs() && mayWait) return false;
-        if (resolvedTs < wanted.untilTs() && resolvedTs <= wanted.afterTs()) return skip(logs, section, range);
-        found.page.endAt(resolvedTs);
-        if (wanted.readsLogs()) noteChanges(led, section, range, resolvedTs);
+      boolean readsRegion = needed || logs.rangeSinceTs() > wanted.afterTs();
+      long resolvedTs = readsRegion ? Math.min(logs.resolve(wanted.untilTs()), wanted.untilTs()) : wanted.untilTs();
+      boolean leads = logs.hasLease(nowNanos) || leased.contains(led);
+      if (!leads || resolvedTs < wanted.untilTs()) {
+        if (leads) leased.add(led);
+        if (mayWait) return false;
+        // A visit proves the leadership by a round of messages.
+        if (!leads || resolvedTs <= wanted.afterTs())
+          return (!needed || waitedMillis >= PROGRESS_MILLIS_MAX) && skip(logs, section, range);
       }
+      found.page.endAt(resolvedTs);
+      if (readsRegion && wanted.readsLogs()) noteChanges(led, section, range, resolvedTs);
       if (needed) found.rangeSinceTs = Math.max(found.rangeSinceTs, logs.rangeSinceTs());
       found.digests[section] += logs.digest();
       return true;

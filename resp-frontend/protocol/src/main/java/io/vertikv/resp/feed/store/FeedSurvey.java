@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class FeedSurvey implements StoreFeeds {
   private static final Logger LOG = LoggerFactory.getLogger(FeedSurvey.class);
-  /** A store that takes longer is not asked in later rounds. */
-  static final long ANSWER_MILLIS = 2_000;
+  /** A store that takes longer is not asked in later rounds. The request to a dead store fails earlier, with its link. */
+  static final long ANSWER_MILLIS = FeedServer.PROGRESS_MILLIS_MAX + 2_000;
   /** The fourth round has sections of one region, among 500,000. */
   private static final int ROUNDS_MAX = 4;
   /** A longer key is not used to cut sections, which bounds a query. */
