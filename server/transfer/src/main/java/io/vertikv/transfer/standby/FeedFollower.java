@@ -28,7 +28,7 @@ final class FeedFollower implements Closeable {
   private static final int GATHER_FACTOR = 3;
   private static final long GATHER_MILLIS_MIN = 5;
   private static final long GATHER_MILLIS_MAX = 600;
-  /** With a greater lag nothing gathers, because a primary with low limits cuts its pages before they look full. */
+  /** With a greater lag the applier never waits for commits to gather, because a primary with low limits cuts its pages before they look full. */
   private static final long BEHIND_MILLIS = 2_000;
 
   private final StandbyNode node;
@@ -40,6 +40,8 @@ final class FeedFollower implements Closeable {
   /** Has arrived, and is not yet applied to its end; null: none. */
   private FeedBatch batch;
   private long applyMillis;
+  /** Of the last read ahead, without its pause. */
+  private volatile long readMillis;
 
   FeedFollower(StandbyNode node, FeedReader reader, AppliedFeed applied, LoadMark loading) {
     this.node = node;
@@ -75,14 +77,20 @@ final class FeedFollower implements Closeable {
   }
 
   private long gatherMillis() {
-    if (batch.full() || node.wallMillis() - Timestamps.millis(batch.until().ts()) > BEHIND_MILLIS) return 0;
-    return Math.clamp(GATHER_FACTOR * applyMillis, GATHER_MILLIS_MIN, GATHER_MILLIS_MAX);
+    if (batch.full()) return 0;
+    // A batch that is read earlier only waits for this one, and lacks the commits of that time.
+    long spareMillis = Math.clamp(applyMillis - readMillis, 0, BEHIND_MILLIS);
+    if (node.wallMillis() - Timestamps.millis(batch.until().ts()) > BEHIND_MILLIS) return spareMillis;
+    return Math.max(spareMillis, Math.clamp(GATHER_FACTOR * applyMillis, GATHER_MILLIS_MIN, GATHER_MILLIS_MAX));
   }
 
   private void readAhead(TimelinePosition after, long pauseMillis) {
     ahead.start(() -> {
       if (pauseMillis > 0) node.runtime().pause(pauseMillis);
-      return reader.read(after);
+      long beganNanos = node.runtime().nanoTime();
+      FeedBatch next = reader.read(after);
+      readMillis = TimeUnit.NANOSECONDS.toMillis(node.runtime().nanoTime() - beganNanos);
+      return next;
     });
   }
 
