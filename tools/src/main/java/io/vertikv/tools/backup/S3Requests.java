@@ -74,13 +74,19 @@ final class S3Requests {
   <T> T send(String what, Request<T> request) throws IOException {
     long deadlineNanos = 0;
     Backoff backoff = new Backoff(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
-    for (boolean first = true;; first = false) {
+    for (StorageOutage first = null;;) {
       try {
         return attempt(what, request);
       } catch (StorageOutage outage) {
-        if (first) deadlineNanos = System.nanoTime() + retryFor.toNanos();
+        if (first == null) deadlineNanos = System.nanoTime() + retryFor.toNanos();
         if (System.nanoTime() - deadlineNanos >= 0) throw outage;
-        if (first) warn.accept(outage.getMessage() + "; retrying for " + retryFor.toSeconds() + " s");
+        if (first == null) {
+          first = outage;
+          warn.accept(outage.getMessage() + "; retrying for " + retryFor.toSeconds() + " s");
+        }
+      } catch (IOException refusal) {
+        if (first != null) refusal.addSuppressed(first);
+        throw refusal;
       }
       ClusterLink.pause(backoff.nextMillis());
     }

@@ -8,6 +8,7 @@ import io.vertikv.transfer.backup.BackupWriter;
 import io.vertikv.transfer.backup.CopyLeases;
 import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.SnapshotPoint;
+import io.vertikv.transfer.backup.StorageOutage;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.TimelinePosition;
 import io.vertikv.txn.route.cache.RouteCache;
@@ -27,6 +28,7 @@ final class BackupProgram implements JobProgram, BackupWork {
   /** Milestones, each followed by the id of a set. */
   private static final String MANIFEST_BEGUN = "manifest begun ";
   private static final String MANIFEST_FAILED = "manifest failed ";
+  private static final String LEFT_TO_PRUNE = "; prune deletes an incomplete backup after a day";
 
   private final JobTerm term;
   private final JobOrder.BackUp goal;
@@ -90,14 +92,17 @@ final class BackupProgram implements JobProgram, BackupWork {
     return decided.end();
   }
 
-  /** A coordinator that stalls here writes the manifest after it was replaced. So the journal tells the cleanup to keep the set's files. */
+  /**
+   * The manifest may arrive after the job has ended: from a coordinator that stalls here, or by a request that has timed out. So the journal
+   * tells the cleanup to keep the set's files, unless the storage has refused the manifest.
+   */
   @Override
   public void writeManifest(BackupManifest manifest) throws IOException {
     term.journal().append(new JournalEntry.Milestone(MANIFEST_BEGUN + manifest.id(), 0));
     try {
       manifest.writeTo(term.storage());
     } catch (IOException failure) {
-      if (!Thread.currentThread().isInterrupted())
+      if (!Thread.currentThread().isInterrupted() && !StorageOutage.mayStillHappen(failure))
         term.journal().append(new JournalEntry.Milestone(MANIFEST_FAILED + manifest.id(), 0));
       throw failure;
     }
@@ -107,9 +112,7 @@ final class BackupProgram implements JobProgram, BackupWork {
     return !set.isComplete() && milestones(MANIFEST_BEGUN + set.id()) > milestones(MANIFEST_FAILED + set.id());
   }
 
-  private long milestones(String name) {
-    return term.journal().all(JournalEntry.Milestone.class).stream().filter(each -> each.name().equals(name)).count();
-  }
+  private int milestones(String name) { return term.journal().milestones(name).size(); }
 
   @Override
   public StoredChanges storeChanges(ClusterLink link, String id, TimelinePosition after, long untilTs)
@@ -166,15 +169,13 @@ final class BackupProgram implements JobProgram, BackupWork {
       sets.stream().filter(BackupSet::isComplete).forEach(set -> complete.add(set.id()));
       for (BackupSet set : sets) {
         if (mayGetManifest(set))
-          term.report().warn("the files of " + set.id() + " stay, because an earlier coordinator "
-              + "may still write their manifest; prune deletes an incomplete backup after a day");
+          term.report().warn("the files of " + set.id() + " stay, because their manifest may still arrive" + LEFT_TO_PRUNE);
         else deleteUnnamedFiles(set);
       }
     } catch (IOException failure) {
       if (Thread.currentThread().isInterrupted()) throw failure;
       LOG.debug("the files of job {} were not deleted", term.job().id(), failure);
-      term.report().warn("files of unfinished work may be left; prune deletes an incomplete backup after a day: "
-          + JobFailure.of(failure).cause());
+      term.report().warn("files of unfinished work may be left" + LEFT_TO_PRUNE + ": " + JobFailure.of(failure).cause());
     }
     return complete;
   }

@@ -34,6 +34,10 @@ final class JobJournal {
 
   <T extends JournalEntry> Optional<T> last(Class<T> kind) { return all(kind).reversed().stream().findFirst(); }
 
+  List<JournalEntry.Milestone> milestones(String name) {
+    return all(JournalEntry.Milestone.class).stream().filter(each -> each.name().equals(name)).toList();
+  }
+
   /** The finished units of a phase. */
   List<UnitResult> results(String phase) {
     return all(JournalEntry.Results.class).stream().filter(results -> results.phase().equals(phase))

@@ -60,8 +60,7 @@ final class RestoreProgram implements JobProgram, RestoreWork {
   public String user(ClusterLink link) { return term.job().order().user(); }
 
   private Optional<JournalEntry.Milestone> milestone(String name) {
-    return term.journal().all(JournalEntry.Milestone.class).stream().filter(each -> each.name().equals(name))
-        .findFirst();
+    return term.journal().milestones(name).stream().findFirst();
   }
 
   @Override

@@ -28,6 +28,7 @@ import io.vertikv.transfer.backup.BackupWriter;
 import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.RestorePlan;
+import io.vertikv.transfer.backup.StorageOutage;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -82,6 +83,8 @@ class JobFaultsTest {
   private final String folder = world.mount(WatchedStorage::new);
   /** While this is not null, a manifest goes here and its writer waits, as with a request that is on its way to S3. */
   private Map<String, byte[]> delayedManifests;
+  /** Null: the writer of a delayed manifest waits until it is interrupted. */
+  private IOException manifestFailure;
 
   private final class WatchedStorage implements BackupStorage {
     private final long store;
@@ -93,6 +96,7 @@ class JobFaultsTest {
       if (name.contains("/part-")) fault.before(store, name);
       if (delayedManifests != null && name.contains("/manifest")) {
         delayedManifests.put(name, content);
+        if (manifestFailure != null) throw manifestFailure;
         threads.await(() -> false, SimThreads.FOREVER, true);
         throw ClusterLink.interrupted();
       }
@@ -259,6 +263,28 @@ class JobFaultsTest {
     for (Map.Entry<String, byte[]> manifest : delayed.entrySet()) storage.put(manifest.getKey(), manifest.getValue());
     jobs.follow(jobs.submitRestore(folder, true), report);
     assertLists(1);
+  }
+
+  @Test
+  void aManifestThatArrivesAfterItsTimeoutFindsAllItsFiles() throws IOException {
+    fill();
+    Map<String, byte[]> delayed = new TreeMap<>();
+    delayedManifests = delayed;
+    manifestFailure = new StorageOutage("no progress for 30 s", null);
+    assertFails(jobs.submitBackup(folder, true), "no progress for 30 s");
+    delayedManifests = null;
+    for (Map.Entry<String, byte[]> manifest : delayed.entrySet()) storage.put(manifest.getKey(), manifest.getValue());
+    jobs.follow(jobs.submitRestore(folder, true), report);
+    assertLists(1);
+  }
+
+  @Test
+  void aRefusedManifestLeavesNoFile() throws IOException {
+    fill();
+    delayedManifests = new TreeMap<>();
+    manifestFailure = new IOException("HTTP 403");
+    assertFails(jobs.submitBackup(folder, true), "HTTP 403");
+    assertEquals(Map.of(), storage.list());
   }
 
   @Test
