@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** A command's answer, independent of the protocol version; the encoder knows how each one looks in RESP2 and RESP3. */
-public sealed interface RespReply {
+public sealed interface RespReply extends MaybeError {
   RespReply OK = new Simple("OK");
   RespReply QUEUED = new Simple("QUEUED");
   RespReply NIL = new Nil(false);
@@ -72,11 +72,6 @@ public sealed interface RespReply {
 
   /** What one command answers with one reply after the other, in an array too: SUBSCRIBE. */
   record Several(List<RespReply> replies) implements RespReply {}
-
-  /** Whether this is an error of that kind. */
-  default boolean is(ErrorKind kind) {
-    return this instanceof Failure failure && failure.kind().is(kind);
-  }
 
   static RespReply integer(long value) {
     return value >= 0 && value < Integers.CACHED ? Integers.SMALL[(int) value] : new Int(value);

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -218,6 +220,20 @@ class TidyTest {
         () -> assertEquals(NO_VIOLATIONS, code.where(Layout::splitsElseIf), "keep else and if on one line"),
         () -> assertEquals(NO_VIOLATIONS, code.where(Layout::misplacesElse),
             "use braces: the else is not under its if"));
+  }
+
+  /**
+   * Java initializes such an interface before its own records, and the constant needs a record: two threads can wait for each other.
+   * The client's NIL is released, and only its own initializer creates that record.
+   */
+  @Test
+  void noInterfaceWithDefaultMethodsHasAConstantOfItsOwnRecords() {
+    Pattern constant = Pattern.compile("  (\\w+)(?:<.*>)? [A-Z_]+ = new (\\w+)\\b.*");
+    assertEquals(NO_VIOLATIONS, sources.main().except("/client/Reply.java").where((lines, i) -> {
+      Matcher found = constant.matcher(lines.get(i));
+      return found.matches() && lines.stream().anyMatch(line -> line.startsWith("  default "))
+          && lines.stream().anyMatch(line -> line.matches("  (record|final class) " + found.group(2) + "\\b.*"));
+    }));
   }
 
   @Test
