@@ -185,10 +185,10 @@ public final class ReferenceStore {
 
   public LeaseLosses losses() { return format; }
 
-  /** The name of a lease that some region has in its own state. */
-  public Optional<String> anyLease() {
+  /** The name of a lease that some region has in its own state, and that has not lapsed by this time. */
+  public Optional<String> anyLease(long nowMillis) {
     return copies.keySet().stream()
-        .flatMap(region -> AppliedState.read(engine, region, ReadTier.DISK).leases.all().stream())
+        .flatMap(region -> AppliedState.read(engine, region, ReadTier.DISK).leases.at(nowMillis).all().stream())
         .map(lease -> new String(lease.name().array(), StandardCharsets.ISO_8859_1)).findFirst();
   }
 

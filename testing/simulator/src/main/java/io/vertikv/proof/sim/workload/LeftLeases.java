@@ -26,8 +26,14 @@ final class LeftLeases implements Supplier<Optional<String>> {
       LeaseRecord record = LeaseRecord.of(node.store().replicas().oracle().oracle().leases().stored());
       if (record.changedTs() > newest.changedTs()) newest = record;
     }
-    if (!newest.exists()) return reference.anyLease();
+    // A region's own lease that has lapsed holds nothing, and stays in its state until the next change of its leases.
+    if (!newest.exists()) return reference.anyLease(earliestMillis());
     return newest.leases().all().stream().findFirst()
         .map(lease -> new String(lease.name().array(), StandardCharsets.ISO_8859_1));
+  }
+
+  private long earliestMillis() {
+    return cluster.nodes().stream().filter(SimNode::up).mapToLong(node -> node.store().loop().wallMillis()).min()
+        .orElse(0);
   }
 }
