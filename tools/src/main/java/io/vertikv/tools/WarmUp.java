@@ -9,6 +9,7 @@ import io.vertikv.server.shell.NodeShell;
 import io.vertikv.server.shell.StopSignal;
 import io.vertikv.tools.folder.Folders;
 import io.vertikv.tools.warmup.WarmUpCluster;
+import io.vertikv.tools.warmup.WarmUpImport;
 import io.vertikv.tools.warmup.WarmUpTraffic;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -54,6 +55,7 @@ final class WarmUp {
     try (WarmUpCluster cluster = new WarmUpCluster(); WarmUpTraffic traffic = new WarmUpTraffic()) {
       // A new cluster mostly waits for elections and reports, so the single node works meanwhile.
       cluster.start(data);
+      importKeys(data, shell, services);
       traffic.connect(shell);
       traffic.run(SINGLE_NODE_TRAFFIC);
       exercise(cluster, out);
@@ -61,6 +63,13 @@ final class WarmUp {
       shell.stop();
       signal.ignore();
     }
+  }
+
+  /** Before all other writes, because an import takes another path into an empty node. */
+  private static void importKeys(Path data, NodeShell node, NodeServices services) throws IOException {
+    String[] arguments = WarmUpImport.prepare(data, node);
+    int code = Commands.toRun(arguments, services, List::of).execute(arguments);
+    if (code != ExitCode.OK) throw new IOException("the import has ended with " + code);
   }
 
   /** A cache without the cluster's part is still worth having. */

@@ -84,7 +84,7 @@ public final class WarmUpTraffic implements Closeable {
   }
 
   static RespLink redis(NodeShell node) throws IOException {
-    OpenPort port = port(node, "Redis");
+    OpenPort port = redisPort(node);
     return new RedisServer(port.host(), port.port(), "", "", null).open(TIMEOUT_MILLIS, TIMEOUT_MILLIS);
   }
 
@@ -98,6 +98,8 @@ public final class WarmUpTraffic implements Closeable {
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
   }
+
+  static OpenPort redisPort(NodeShell node) { return port(node, "Redis"); }
 
   private static OpenPort port(NodeShell node, String what) {
     return node.listening().stream().filter(port -> port.what().startsWith(what)).findFirst().orElseThrow();
