@@ -74,7 +74,7 @@ public final class PastReader {
   public static Changes next(ClusterLink link, Changes last, Object... options) throws IOException {
     return link.patiently(() -> {
       Changes changes = read(link, last, List.of(options));
-      // Without BLOCK, a node repeats the position only if it has waited in vain for a region.
+      // Without BLOCK, a node repeats the position only if a region has not answered in time.
       if (changes.untilTs == last.untilTs && changes.commits.isEmpty())
         throw new Refusal(ErrorKind.TRY_AGAIN,
             "the change feed does not advance: a region or the placement group has no leader, or does not answer");

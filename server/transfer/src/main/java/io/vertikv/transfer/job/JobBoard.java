@@ -34,6 +34,11 @@ public record JobBoard(long number, List<Job> jobs, BackupSchedule schedule) {
     return next.equals(schedule) ? this : new JobBoard(number + 1, jobs, next);
   }
 
+  /** Changes nothing unless the active job's claim has this token. */
+  JobBoard withScheduleOfClaim(long token, UnaryOperator<BackupSchedule> change) {
+    return claimedWith(token).isEmpty() ? this : withSchedule(change.apply(schedule));
+  }
+
   public Optional<Job> active() { return jobs.stream().findFirst().filter(Job::isActive); }
 
   /** The active job, if its claim has this token. */

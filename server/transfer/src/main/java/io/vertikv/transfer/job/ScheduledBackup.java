@@ -68,8 +68,6 @@ final class ScheduledBackup implements JobProgram {
     try (ClusterLink link = new ClusterLink(term.cluster())) {
       if (!LeaseKeeper.all(link).containsKey(lease)) return;
     }
-    records.change(board -> board.claimedWith(term.token()).isEmpty()
-        ? board
-        : board.withSchedule(board.schedule().holding(lease)));
+    records.change(board -> board.withScheduleOfClaim(term.token(), schedule -> schedule.holding(lease)));
   }
 }

@@ -52,9 +52,8 @@ final class ScheduledPrune implements JobProgram {
     }
     ScheduleRun.Pruning outcome = new ScheduleRun.Pruning(damaged == 0 ? readTs : trustedTs, damaged,
         ScheduleRun.tookMillis(term.job(), host.loop().wallMillis(), terms));
-    records.change(board -> board.claimedWith(term.token()).isEmpty() || board.schedule().run() == null
-        ? board
-        : board.withSchedule(board.schedule().withRun(board.schedule().run().pruned(outcome))));
+    records.change(board -> board.withScheduleOfClaim(term.token(),
+        schedule -> schedule.run() == null ? schedule : schedule.withRun(schedule.run().pruned(outcome))));
     BackupPrune.requireNoFaults(damaged);
   }
 

@@ -57,7 +57,7 @@ final class IdleCosts {
 
     void waitFor(int seconds) throws IOException {
       for (long beganNanos = System.nanoTime(); CopiesReport.secondsSince(beganNanos) < seconds;)
-        if (read()) throw new TrialFailed("the consumer has got a commit, although nobody writes");
+        if (read()) throw new TrialFailed("the consumer has got a commit, in a cluster without writes");
     }
   }
 

@@ -43,7 +43,7 @@ public record RetentionLease(Bytes name, Set<Kind> kinds, long fromTs, long mill
     return name.length() == 0;
   }
 
-  /** The same lease, which no clock ends. */
+  /** Returns a copy of this lease that never expires. */
   RetentionLease endless() {
     return new RetentionLease(name, kinds, fromTs, millis, Long.MAX_VALUE);
   }
