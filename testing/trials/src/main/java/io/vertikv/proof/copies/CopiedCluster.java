@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.copy.MoveTrial;
 import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
@@ -32,6 +33,9 @@ final class CopiedCluster implements AutoCloseable {
   private static final int CONNECT_MILLIS = 5_000;
   /** A command that visits thousands of regions can take minutes on a small machine. */
   private static final int SILENCE_MILLIS = 300_000;
+  /** The usual heap of a trial's node is too small for a transaction over 10,000 regions. */
+  private static final int MANY_REGIONS = 1_000;
+  private static final int MANY_REGIONS_HEAP_MEGABYTES = 1_024;
 
   private final Program program;
   private final Path folder;
@@ -47,6 +51,8 @@ final class CopiedCluster implements AutoCloseable {
   }
 
   void start(int regions, int clusterVersion) throws IOException, InterruptedException {
+    if (regions >= MANY_REGIONS)
+      for (ChaosNode node : nodes()) node.useJavaFlags(NodeProcess.memoryFlags(MANY_REGIONS_HEAP_MEGABYTES, folder));
     processes.startFounders(clusterVersion);
     new RegionSetUp(processes, NODES, regions).establish();
   }

@@ -23,6 +23,7 @@ final class MillionKeys {
   private static final int KEYS = 1_000_000;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int LOOK_MILLIS = 5;
+  private static final int IDLE_SECONDS_MAX = 60;
 
   private final CopyFixtures fixtures;
 
@@ -60,11 +61,12 @@ final class MillionKeys {
     }
   }
 
-  /** The time includes the start of the command's Java, but not that of the node. */
+  /** The time includes the start of the command's Java, but not that of the node, nor the compiling that follows it. */
   private double importSeconds(Shape shape, Path file) throws IOException, InterruptedException {
     Path folder = fixtures.newFolder("single");
     try (NodeProcess node = NodeProcess.start(shape, List.of(), folder.resolve("data"), folder.resolve("node.log"),
         List.of("--sync", "always")); RespWire wire = shape.login().connect(node.awaitPort())) {
+      node.awaitIdle(IDLE_SECONDS_MAX);
       long beganNanos = System.nanoTime();
       ToolProcess.start(fixtures.own(), folder, "import", file, "--port", node.awaitPort()).await(ExitCode.OK);
       double seconds = CopiesReport.secondsSince(beganNanos);

@@ -7,7 +7,6 @@ import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.Main;
 import io.vertikv.tools.bench.BenchCommand;
-import io.vertikv.tools.bench.ProcessUsage;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import jdk.jfr.consumer.RecordedClass;
 import jdk.jfr.consumer.RecordedEvent;
@@ -30,8 +28,7 @@ final class ScaleNode implements AutoCloseable {
   static final int REGIONS = 16;
   private static final int POLL_MILLIS = 200;
   private static final int SPLIT_POLLS_MAX = 600;
-  private static final int IDLE_POLLS_MAX = 25;
-  private static final long IDLE_CPU_NANOS = TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS / 10);
+  private static final int IDLE_SECONDS_MAX = 5;
 
   private final NodeProcess process;
   private final Path folder;
@@ -88,13 +85,7 @@ final class ScaleNode implements AutoCloseable {
   }
 
   /** Waits a few seconds at most for flushes and compactions, which would slow down another node's turn. */
-  void awaitIdle() throws InterruptedException {
-    for (int poll = 0; poll < IDLE_POLLS_MAX; poll++) {
-      long before = ProcessUsage.of(pid()).cpuNanos();
-      Thread.sleep(POLL_MILLIS);
-      if (ProcessUsage.of(pid()).cpuNanos() - before <= IDLE_CPU_NANOS) return;
-    }
-  }
+  void awaitIdle() throws InterruptedException { process.awaitIdle(IDLE_SECONDS_MAX); }
 
   /** Whether RocksDB lets several threads insert into a memtable at once, according to its file of options. */
   boolean insertsConcurrently() throws IOException {
