@@ -93,7 +93,9 @@ public enum Feature {
   /** The nodes run backups and restores as jobs, which the cluster keeps in its records. A restore job holds the write fence. */
   JOBS(25),
   /** A prewrite may carry commands of a REPLAY, which the region's leader runs. */
-  PARALLEL_REPLAY(25);
+  PARALLEL_REPLAY(25),
+  /** A transaction over thousands of regions may close a region for a longer silence. */
+  LASTING_CLOSURES(26);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -170,6 +170,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
       public void endEra() {}
 
       @Override
+      public void allowSilence(long extraNanos) {}
+
+      @Override
       public long quietNanos() { return 0; }
 
       @Override

@@ -147,7 +147,7 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
     long id = hosted.id();
     hosted.executor().runner().traffic().onLoad(() -> loop.execute(() -> reporter.changed(id)));
     return ports.probe().placedRegion(new RaftRegion(hosted::region, hosted.group(), peer.membersOf(hosted),
-        hosted.executor().reconfiguration()::transferLeader, progresses, () -> sizes.of(hosted.region()), flow,
+        hosted.executor().reconfiguration()::transferUnlessClosed, progresses, () -> sizes.of(hosted.region()), flow,
         (order, parents) -> split(hosted, order, parents),
         hosted.executor().merges()::mergeInto));
   }

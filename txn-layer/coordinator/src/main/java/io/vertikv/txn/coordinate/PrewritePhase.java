@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Announcement;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Decision;
@@ -10,6 +11,8 @@ import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.coordinate.step.CommitPhase;
+import io.vertikv.txn.coordinate.step.StepWindow;
+import io.vertikv.txn.coordinate.step.TransactionResolver;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +50,7 @@ final class PrewritePhase {
 
   /** A region loads the units that it checks, unless they are locked. If they take more than this, regions prewrite one after the other. */
   private static final long AT_ONCE_BYTES_MAX = 128L << 20;
+  private static final int HEARTBEAT_MILLIS = 1_000;
 
   private final Coordinator home;
   private final List<Prewrite> parts;
@@ -56,6 +60,7 @@ final class PrewritePhase {
   private final List<Runnable> tasks;
   /** Records that are prepared, or may be. */
   private final List<byte[]> prepared = new ArrayList<>();
+  private Loop.Cancellable heartbeat = () -> {};
   private int open;
   private boolean all = true;
   private boolean conflict;
@@ -99,12 +104,23 @@ final class PrewritePhase {
       return;
     }
     open = parts.size();
-    if (inTurn) prewriteFrom(0);
-    else if (!commitsJointly()) prewriteAll();
+    if (inTurn) prewriteAll(1);
+    else if (!commitsJointly()) prewriteAll(StepWindow.STEPS_MAX);
   }
 
-  private void prewriteAll() {
-    for (Prewrite part : parts) home.steps().ask(part, settings, failure -> prewritten(part, failure));
+  /** After a loss, the parts that had to wait for their turn are not sent. */
+  private void prewriteAll(int atOnce) {
+    StepWindow.send(parts, atOnce, (part, ended) -> {
+      if (!all && parts.size() > atOnce) {
+        partEnded();
+        ended.run();
+        return;
+      }
+      home.steps().ask(part, settings, failure -> {
+        prewritten(part, failure);
+        ended.run();
+      });
+    });
   }
 
   private boolean commitsJointly() {
@@ -134,19 +150,17 @@ final class PrewritePhase {
     }
 
     @Override
-    public void declined() { prewriteAll(); }
+    public void declined() { prewriteAll(StepWindow.STEPS_MAX); }
 
     @Override
     public void unknown() { rolledBack(null); }
   }
 
-  private void prewriteFrom(int next) {
-    home.steps().ask(parts.get(next), settings, failure -> {
-      boolean goesOn = failure == null && parts.get(next).verdict() == Verdict.PREPARED && next + 1 < parts.size();
-      // After a loss the remaining parts are not sent.
-      if (!goesOn) open = 1;
-      prewritten(parts.get(next), failure);
-      if (goesOn) prewriteFrom(next + 1);
+  /** The primary's region alone decides about a wide transaction, whose prewrites may take longer than that region waits for a coordinator. */
+  private void keepPrimaryAlive() {
+    heartbeat = home.loop().schedule(HEARTBEAT_MILLIS, () -> {
+      home.steps().ask(new Decision(Decision.Intent.CHECK, parts.getFirst().key()), _ -> {});
+      keepPrimaryAlive();
     });
   }
 
@@ -165,7 +179,13 @@ final class PrewritePhase {
       prepared.add(part.key());
     if (failure != null || part.verdict() == Verdict.MUST_READ) home.answers().prewritten(part.key(), false);
     else if (part.verdict() == Verdict.PREPARED) home.answers().prewritten(part.key(), true);
+    if (all && part == parts.getFirst() && parts.size() > TransactionResolver.SHARED_RECORDS_MAX) keepPrimaryAlive();
+    partEnded();
+  }
+
+  private void partEnded() {
     if (--open > 0) return;
+    heartbeat.cancel();
     byte[] primary = parts.getFirst().key();
     List<byte[]> others = parts.subList(1, parts.size()).stream().map(Prewrite::key).toList();
     if (conflict || changed) home.counters().conflicts.increment();

@@ -3,11 +3,14 @@ package io.vertikv.txn.coordinate;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Lock;
+import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.TransactionHeartbeat;
 import io.vertikv.txn.coordinate.gather.RunPlace;
+import io.vertikv.txn.coordinate.step.StepWindow;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,12 +22,24 @@ import java.util.function.Supplier;
 final class RegionLocks {
   /** Regions forget after three seconds of silence. */
   private static final int BEAT_MILLIS = 1_000;
+  /** Further closures are {@linkplain RegionScan#lasting lasting}: a heartbeat a second for each of 10,000 regions would fill the coordinator's loop. */
+  static final int BRIEF_PLACES_MAX = 1_024;
+  private static final int BEATS_PER_LASTING_BEAT = 10;
 
   private final Coordinator home;
   private final TransactionId owner;
   private final Supplier<String> busy;
   /** A key of each. */
   private final NavigableSet<byte[]> places = new TreeSet<>(Arrays::compareUnsigned);
+  /** Those of the places whose closure is not lasting. */
+  private final Set<byte[]> brief = new TreeSet<>(Arrays::compareUnsigned);
+  /**
+   * The places whose heartbeat is under way, or whose region has prepared the transaction. More heartbeats for thousands of regions would
+   * delay the transaction's own steps without bound.
+   */
+  private final Set<byte[]> skipped = new TreeSet<>(Arrays::compareUnsigned);
+  private boolean allClosed;
+  private int beats;
   private Loop.Cancellable timer;
 
   /** @param busy see {@link RunPlace#busy} */
@@ -36,25 +51,45 @@ final class RegionLocks {
 
   boolean isEmpty() { return places.isEmpty(); }
 
-  void add(byte[] place) {
-    places.add(place);
+  int count() { return places.size(); }
+
+  /** Returns true if the scan at this place must ask for a lasting closure. */
+  boolean add(byte[] place, boolean mayLast) {
+    if (places.add(place) && !(mayLast && places.size() > BRIEF_PLACES_MAX)) brief.add(place);
     if (timer == null) timer = home.loop().schedule(BEAT_MILLIS, this::beat);
+    return !brief.contains(place);
   }
+
+  /** No region is closed after this, so one that does not know the closure needs no further heartbeat. */
+  void prewritesBegin() { allClosed = true; }
 
   private void beat() {
     timer = home.loop().schedule(BEAT_MILLIS, this::beat);
-    for (List<byte[]> region : home.byRegion(places, Function.identity())) {
-      home.steps().ask(new TransactionHeartbeat(owner, region.getFirst(), List.of(), List.of(), busy.get()),
-          heard -> {});
-    }
+    Set<byte[]> due = ++beats % BEATS_PER_LASTING_BEAT == 0 ? places : brief;
+    StepWindow.send(List.copyOf(home.byRegion(due, Function.identity())), StepWindow.STEPS_MAX, this::beat);
+  }
+
+  private void beat(List<byte[]> region, Runnable ended) {
+      byte[] place = region.getFirst();
+      if (timer == null || !skipped.add(place)) {
+        ended.run();
+        return;
+      }
+      boolean wasClosed = allClosed;
+      TransactionHeartbeat heartbeat = new TransactionHeartbeat(owner, place, List.of(), List.of(), busy.get());
+      home.steps().ask(heartbeat, failure -> {
+        if (failure != null || heartbeat.known() || !wasClosed) skipped.remove(place);
+        ended.run();
+      });
   }
 
   void open() {
     if (timer != null) timer.cancel();
     timer = null;
-    for (List<byte[]> region : home.byRegion(places, Function.identity())) {
-      home.steps().ask(new Lock(Lock.Intent.FREE, owner, List.of(region.getFirst())), freed -> {});
-    }
+    if (places.isEmpty()) return;
+    StepWindow.send(List.copyOf(home.byRegion(places, Function.identity())), StepWindow.STEPS_MAX,
+        (region, ended) -> home.steps().ask(new Lock(Lock.Intent.FREE, owner, List.of(region.getFirst())), _ -> ended.run()));
     places.clear();
+    brief.clear();
   }
 }

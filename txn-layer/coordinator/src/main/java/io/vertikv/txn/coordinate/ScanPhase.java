@@ -1,6 +1,7 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
@@ -82,8 +83,8 @@ final class ScanPhase {
 
   private void ask(RegionScan.Query wish, int pages) {
     open++;
-    closures.add(wish.range().start());
     RegionScan regionScan = new RegionScan(home.units(), id, wish);
+    if (closures.add(wish.range().start(), tx.supports(Feature.LASTING_CLOSURES))) regionScan.lasting();
     home.steps().ask(regionScan, tx.settingsNumber(), failure -> heard(regionScan, pages, failure));
   }
 

@@ -318,6 +318,7 @@ final class TransactionBatch {
     home.learnFrom(tx);
     if (claim != null && !locks.isEmpty()) renewContention();
     rounds.begin(this::giveWay);
+    closures.prewritesBegin();
     PrewritePhase.of(home, tx, plan, locked, new Outcome());
     // Joint commits share the log's syncs by themselves, and cost little else.
     if (claim != null && home.commitsJointly()) home.scheduler().letOthersStart(claim);

@@ -32,7 +32,7 @@ public final class Decision extends Action {
   /** The order is on the wire. */
   public enum Intent {
     COMMIT, ROLLBACK,
-    /** What is the state? A transaction that is not known here never will be: it is rolled back. */
+    /** What is the state? A transaction that is not known here never will be: it is rolled back. From the coordinator, this is a heartbeat too. */
     CHECK,
     /** The primary was committed, and so are all others: nobody will ask any more. */
     FORGET,
@@ -109,6 +109,7 @@ public final class Decision extends Action {
     LeaderDuties.of(tx).actFor(Bytes.of(key));
     TransactionRecord known = TransactionRecord.find(tx, key);
     version = UNKNOWN;
+    if (wish == Intent.CHECK && !forAnother) region.hear(List.of(), null);
     TransactionRecord now = switch (wish) {
       case COMMIT, APPLY -> known != null && known.state() == State.PREPARED && !lacksTimestamp(tx, known)
           ? commit(tx, region, known)

@@ -13,6 +13,7 @@ import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -23,7 +24,7 @@ import java.util.function.Consumer;
  * body:    transaction, 16 bytes | from sized | until sized | closed since u64, 0: it is to be closed | flags u8 | counter varint, 0: none, else its number + 1
  * outcome: closed since u64, 0: it is not, and nothing else is true | clock ms u64 | region's start sized, end sized | count i64
  *     | end of the page sized | count varint, (unit sized | outline sized)*
- * flags: 1 units are wanted, 2 it is patient
+ * flags: 1 units are wanted, 2 it is patient, 4 the closure is lasting
  * </pre>
  */
 public final class RegionScan extends Action {
@@ -33,6 +34,9 @@ public final class RegionScan extends Action {
   private static final long BYTES_MAX = 1 << 20;
   private static final int UNITS = 1;
   private static final int PATIENT = 2;
+  private static final int LASTING = 4;
+  /** With the usual three seconds, a {@linkplain #lasting lasting} closure outlives 30 seconds of silence. */
+  private static final long LASTING_EXTRA_NANOS = TimeUnit.SECONDS.toNanos(27);
   /** Parts of one unit behind its first key; a seek costs about as much. */
   private static final int STEPS_MAX = 8;
 
@@ -53,6 +57,7 @@ public final class RegionScan extends Action {
   private final KeyUnits units;
   private final TransactionId surveyor;
   private final Query wish;
+  private boolean lasting;
   private long closedSince;
   private long clockMillis;
   private KeyRange region = KeyRange.ALL;
@@ -64,6 +69,12 @@ public final class RegionScan extends Action {
     this.units = units;
     this.surveyor = surveyor;
     this.wish = wish;
+  }
+
+  /** Before it is sent, and only with {@code Feature.LASTING_CLOSURES}: the closure needs a tenth of the heartbeats. */
+  public RegionScan lasting() {
+    lasting = true;
+    return this;
   }
 
   public Query wish() { return wish; }
@@ -110,6 +121,7 @@ public final class RegionScan extends Action {
     if (closedSince == 0) return;
     count = wish.counter == NO_COUNTER ? 0 : tx.region().counter(wish.counter);
     if (wish.units) look(tx, region.intersect(wish.range));
+    if (lasting) LeaderDuties.of(tx).participant().allowSilence(LASTING_EXTRA_NANOS);
   }
 
   private void look(Tx tx, KeyRange range) {
@@ -147,7 +159,7 @@ public final class RegionScan extends Action {
   public void writeTo(ByteWriter out) {
     out.u8(REGION_SCAN).raw(surveyor.toByteArray()).sized(wish.range.start()).sized(wish.range.end())
         .u64(wish.closedSince)
-        .u8((wish.units ? UNITS : 0) | (wish.patient ? PATIENT : 0)).varint(wish.counter + 1);
+        .u8((wish.units ? UNITS : 0) | (wish.patient ? PATIENT : 0) | (lasting ? LASTING : 0)).varint(wish.counter + 1);
   }
 
   static RegionScan readFrom(ByteReader in, KeyUnits units) {
@@ -155,9 +167,10 @@ public final class RegionScan extends Action {
     KeyRange range = new KeyRange(in.sized(), in.sized());
     long closedSince = in.u64();
     int flags = in.u8();
-    if (flags > (UNITS | PATIENT)) throw new MalformedBytes("unknown flags " + flags);
-    return new RegionScan(units, surveyor, new Query(range, (flags & UNITS) != 0, closedSince, (flags & PATIENT) != 0,
-        (int) in.varint() - 1));
+    if (flags > (UNITS | PATIENT | LASTING)) throw new MalformedBytes("unknown flags " + flags);
+    RegionScan scan = new RegionScan(units, surveyor,
+        new Query(range, (flags & UNITS) != 0, closedSince, (flags & PATIENT) != 0, (int) in.varint() - 1));
+    return (flags & LASTING) == 0 ? scan : scan.lasting();
   }
 
   @Override

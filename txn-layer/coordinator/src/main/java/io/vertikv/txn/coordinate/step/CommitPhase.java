@@ -71,10 +71,14 @@ public final class CommitPhase {
 
   /** @param askForVersions that ends a region's entry, so that a prewrite behind the commit needs another one */
   private void commitOthers(boolean askForVersions) {
-    for (Part other : parts.subList(1, parts.size())) {
-      if (other.step == Step.WAITING) other.commit(askForVersions);
-      else if (other.step == Step.APPLIED && decided) other.deleteRecord();
-    }
+    StepWindow.send(parts.subList(1, parts.size()), StepWindow.STEPS_MAX, (other, ended) -> {
+      if (other.step == Step.WAITING) {
+        other.commit(askForVersions, ended);
+        return;
+      }
+      if (other.step == Step.APPLIED && decided) other.deleteRecord();
+      ended.run();
+    });
   }
 
   private void recordEnded() {
@@ -114,16 +118,18 @@ public final class CommitPhase {
       });
     }
 
-    private void commit(boolean askForVersion) {
+    private void commit(boolean askForVersion, Runnable ended) {
       step = Step.ENDING;
       if (!decided) {
         applied(0);
+        ended.run();
         return;
       }
       Decision commit = decision(Intent.COMMIT, askForVersion);
       steps.ask(commit, failure -> {
         if (failure == null) recordEnded();
         applied(failure == null ? commit.versionTs() : 0);
+        ended.run();
       });
     }
 

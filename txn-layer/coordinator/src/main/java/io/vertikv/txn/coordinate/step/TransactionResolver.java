@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  */
 public final class TransactionResolver {
   /** With more records, only the primary's region decides for all. If each region did, the steps would grow with the square of their number. */
-  static final int SHARED_RECORDS_MAX = 16;
+  public static final int SHARED_RECORDS_MAX = 16;
 
   private final StepBatcher steps;
   private final boolean forOthers;
@@ -140,12 +140,11 @@ public final class TransactionResolver {
     List<Decision> answers = new ArrayList<>(records.size());
     int[] open = {records.size()};
     if (records.isEmpty()) then.accept(answers);
-    for (byte[] record : records) {
-      ask(decision(wish, commitTs, record), answer -> {
-        if (answer != null) answers.add(answer);
-        if (--open[0] == 0) then.accept(answers);
-      });
-    }
+    StepWindow.send(records, StepWindow.STEPS_MAX, (record, ended) -> ask(decision(wish, commitTs, record), answer -> {
+      if (answer != null) answers.add(answer);
+      ended.run();
+      if (--open[0] == 0) then.accept(answers);
+    }));
   }
 
   private Decision decision(Intent wish, long commitTs, byte[] record) {

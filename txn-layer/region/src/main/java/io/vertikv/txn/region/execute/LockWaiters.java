@@ -36,7 +36,7 @@ final class LockWaiters {
     long lateSinceNanos = nowNanos - PATIENCE * leaderWaitNanos;
     tx.locks().endIdleWatch(nowNanos);
     tx.locks().tickNames(nowNanos).forEach(parking::wake);
-    unlock(nowNanos - SILENCE_NANOS_MAX);
+    tx.locks().unlockSilentSince(nowNanos - SILENCE_NANOS_MAX).forEach(parking::wake);
     tx.locks().takeWaitersOfBusy()
         .forEach((waiter, error) -> parking.refuse(waiter.operation, new RegionFailure.Busy(error)));
     for (ParkedOperation late : tx.locks().waitingSince(lateSinceNanos, true)) {
@@ -50,16 +50,12 @@ final class LockWaiters {
 
   /** Locks hang on rows, and those are about to be forgotten. Whoever has them takes them again with the next heartbeat. */
   void forgetLocks() {
-    unlock(loop.nanoTime());
+    tx.locks().unlockAll().forEach(parking::wake);
   }
 
   /** For what runs alone by its nature. */
   void reopen() {
     tx.locks().reopen().forEach(parking::wake);
-  }
-
-  private void unlock(long silentSinceNanos) {
-    tx.locks().unlockSilentSince(silentSinceNanos).forEach(parking::wake);
   }
 
   /** Of an operation that writes where nobody looks at locks. False: nothing that it names is locked, nor the region closed. */

@@ -98,6 +98,12 @@ public final class Reconfiguration implements ApplyGate {
   }
 
   /**
+   * The same for placement, which asks again. A closure is lost with its leader, and a transaction over thousands of regions would never
+   * commit while placement balances the leaders.
+   */
+  public boolean transferUnlessClosed(long peer) { return !runner.isClosed() && transferLeader(peer); }
+
+  /**
    * Stops the intake, so that the replica can be closed without leaving any outcome unknown. Nothing happens if this replica does not serve,
    * is being split or transferred, or is not quiet soon.
    *

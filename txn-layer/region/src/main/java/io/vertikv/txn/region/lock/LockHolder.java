@@ -19,6 +19,8 @@ final class LockHolder {
   long aboveTs;
   /** Since when nothing was heard of it. */
   long silentSinceNanos;
+  /** For so much longer than others it may be silent. */
+  long extraSilenceNanos;
   /** What names its closure of the region, see {@link io.vertikv.txn.LeaderDuties#close}; 0: it has not closed it. */
   long closedSince;
   /** Of one that has locked: for whom it waits itself, as it has told last. */

@@ -493,6 +493,9 @@ public final class LockTable implements Participant {
   }
 
   @Override
+  public void allowSilence(long extraNanos) { actors.extraSilenceNanos = extraNanos; }
+
+  @Override
   public Obstacle obstacle(List<byte[]> units) {
     for (byte[] unit : units) {
       UnitLock lock = rows.apply(unit).lock;
@@ -700,10 +703,17 @@ public final class LockTable implements Participant {
 
   /** What was locked by transactions of which nothing was heard since that time is free. Returns those that may run now. */
   public List<ParkedOperation> unlockSilentSince(long nanos) {
+    return unlock(hold -> hold.silentSinceNanos + hold.extraSilenceNanos - nanos <= 0);
+  }
+
+  /** Ends all locks and closures that are not prepared. Returns those that may run now. */
+  public List<ParkedOperation> unlockAll() { return unlock(_ -> true); }
+
+  private List<ParkedOperation> unlock(Predicate<LockHolder> ends) {
     awake.clear();
     List<LockHolder> silent = new ArrayList<>(0);
     for (LockHolder hold : all.values()) {
-      if (!hold.isRemembered() && hold.silentSinceNanos - nanos <= 0) silent.add(hold);
+      if (!hold.isRemembered() && ends.test(hold)) silent.add(hold);
     }
     silent.forEach(this::remove);
     return awake;
