@@ -273,6 +273,13 @@ public final class RaftGroup implements AckTarget {
     return node.isQuiesced() && host.loop().nanoTime() - usedNanos > idleNanosMax();
   }
 
+  /** An idle leader sends heartbeats, which renew its lease. Call {@link #pump} at the end of the turn. */
+  public void wakeForLease() {
+    stir();
+    used();
+    node.wake();
+  }
+
   /** The group does not become idle for the next election timeout. */
   public void keepActive() {
     activeUntilNanos = host.loop().nanoTime() + electionTimeoutNanos();

@@ -36,9 +36,10 @@ public interface LeaderDuties {
    *
    * @param since   0 to close the region; otherwise checks that this closure still holds
    * @param patient whether to wait for another transaction that has closed it
+   * @param extraSilenceNanos a new closure outlasts so much more silence of its transaction than a lock does
    * @return a number that identifies the closure within the region; 0 if it is not closed
    */
-  long close(long since, boolean patient);
+  long close(long since, boolean patient, long extraSilenceNanos);
 
   /** Whether a transaction has locked the unit that begins with this key. A hint for work that can be postponed and should not wait. */
   boolean isHeld(byte[] unit);

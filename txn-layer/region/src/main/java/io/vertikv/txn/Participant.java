@@ -149,9 +149,6 @@ public interface Participant {
    */
   boolean hear(List<Wait> waits, String busy);
 
-  /** The transaction has closed the region, and may be silent for so much longer than usual. */
-  void allowSilence(long extraNanos);
-
   /** What keeps the transaction from locking these; null: nothing. */
   Obstacle obstacle(List<byte[]> units);
 

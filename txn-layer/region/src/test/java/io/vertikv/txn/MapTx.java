@@ -146,7 +146,7 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public boolean isHeld(byte[] unit) { return Arrays.equals(unit, held); }
 
   @Override
-  public long close(long since, boolean patient) { return 1; }
+  public long close(long since, boolean patient, long extraSilenceNanos) { return 1; }
 
   @Override
   public boolean mayHaveDeleted(byte[] key, long afterTs) { return false; }
@@ -168,9 +168,6 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
 
       @Override
       public void endEra() {}
-
-      @Override
-      public void allowSilence(long extraNanos) {}
 
       @Override
       public long quietNanos() { return 0; }

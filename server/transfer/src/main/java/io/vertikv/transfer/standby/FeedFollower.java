@@ -28,8 +28,9 @@ final class FeedFollower implements Closeable {
   private static final int GATHER_FACTOR = 3;
   private static final long GATHER_MILLIS_MIN = 5;
   private static final long GATHER_MILLIS_MAX = 600;
-  /** With a greater lag the applier never waits for commits to gather, because a primary with low limits cuts its pages before they look full. */
+  /** With a greater lag nothing gathers, because a primary with low limits cuts its pages before they look full. */
   private static final long BEHIND_MILLIS = 2_000;
+  private static final long SPARE_STEP_MILLIS = 50;
 
   private final StandbyNode node;
   private final FeedReader reader;
@@ -42,6 +43,7 @@ final class FeedFollower implements Closeable {
   private long applyMillis;
   /** Of the last read ahead, without its pause. */
   private volatile long readMillis;
+  private volatile boolean applying;
 
   FeedFollower(StandbyNode node, FeedReader reader, AppliedFeed applied, LoadMark loading) {
     this.node = node;
@@ -73,20 +75,23 @@ final class FeedFollower implements Closeable {
     loading.until(batch.loadedAtTs());
     long beganNanos = node.runtime().nanoTime();
     applied.apply(batch);
+    applying = false;
     applyMillis = TimeUnit.NANOSECONDS.toMillis(node.runtime().nanoTime() - beganNanos);
   }
 
   private long gatherMillis() {
-    if (batch.full()) return 0;
-    // A batch that is read earlier only waits for this one, and lacks the commits of that time.
-    long spareMillis = Math.clamp(applyMillis - readMillis, 0, BEHIND_MILLIS);
-    if (node.wallMillis() - Timestamps.millis(batch.until().ts()) > BEHIND_MILLIS) return spareMillis;
-    return Math.max(spareMillis, Math.clamp(GATHER_FACTOR * applyMillis, GATHER_MILLIS_MIN, GATHER_MILLIS_MAX));
+    if (batch.full() || node.wallMillis() - Timestamps.millis(batch.until().ts()) > BEHIND_MILLIS) return 0;
+    return Math.clamp(GATHER_FACTOR * applyMillis, GATHER_MILLIS_MIN, GATHER_MILLIS_MAX);
   }
 
   private void readAhead(TimelinePosition after, long pauseMillis) {
+    // A batch that is read earlier only waits for the present one, and lacks the commits of that time.
+    long spareMillis = batch.full() ? 0 : applyMillis - readMillis;
+    applying = true;
     ahead.start(() -> {
       if (pauseMillis > 0) node.runtime().pause(pauseMillis);
+      for (long paused = pauseMillis; applying && paused + SPARE_STEP_MILLIS <= spareMillis; paused += SPARE_STEP_MILLIS)
+        node.runtime().pause(SPARE_STEP_MILLIS);
       long beganNanos = node.runtime().nanoTime();
       FeedBatch next = reader.read(after);
       readMillis = TimeUnit.NANOSECONDS.toMillis(node.runtime().nanoTime() - beganNanos);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
@@ -57,8 +58,10 @@ public final class QuietCluster implements AutoCloseable {
     }
   }
 
-  public void pass(long millis) {
-    long endNanos = time.nowNanos() + millis * SimScheduler.MILLI;
+  public void pass(long millis) { passMicros(TimeUnit.MILLISECONDS.toMicros(millis)); }
+
+  public void passMicros(long micros) {
+    long endNanos = time.nowNanos() + TimeUnit.MICROSECONDS.toNanos(micros);
     runUntil(() -> time.nowNanos() >= endNanos);
   }
 

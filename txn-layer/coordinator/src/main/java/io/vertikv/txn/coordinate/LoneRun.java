@@ -26,8 +26,6 @@ import java.util.stream.Stream;
 final class LoneRun {
   /** A worker reads so many units of the last attempt before it starts. */
   private static final int EARLY_UNITS_MAX = 100;
-  /** Each closed region extends the deadline by this, or a large cluster could not change its settings. */
-  private static final long NANOS_PER_REGION = 3_000_000;
 
   private final TransactionBatch batch;
   private final Coordinator home;
@@ -71,6 +69,7 @@ final class LoneRun {
   }
 
   private void beginRun() {
+    member.closedRegions = Math.max(member.closedRegions, batch.closures.count());
     tx.begin();
     member.footprint = tx.beginMember(member.seed);
   }
@@ -108,7 +107,7 @@ final class LoneRun {
       batch.resubmitAll();
     } else if (tx.missing() == null) {
       batch.read(tx.access().wanted(), false, batch::runOn, batch::refused);
-    } else if (member.isLate(home.loop().nanoTime() - NANOS_PER_REGION * batch.closures.count())) {
+    } else if (member.isLate(home.loop().nanoTime())) {
       batch.fail(new RegionFailure.Unavailable("scanning all keys takes too long"));
     } else {
       batch.scans.bring(tx.missing(), failure -> batch.unless(failure, this::runOnLoop));

@@ -45,6 +45,8 @@ final class Member {
   private static final int BREAKABLE_LOSSES_MAX = 8;
   /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
   private static final int SLOW_ATTEMPTS_MIN = 16;
+  /** Each closed region extends the deadline by this, or a large cluster could not change its settings. */
+  private static final long NANOS_PER_REGION = 3_000_000;
   /** With more it runs alone. */
   private static final int SHARED_UNITS_MAX = 256;
 
@@ -76,6 +78,8 @@ final class Member {
   RunFootprint footprint;
   /** 0: it has not been in a batch. */
   long deadlineNanos;
+  /** The most regions that one of its attempts has closed. */
+  int closedRegions;
 
   Member(RegionOperation operation, Consumer<RegionFailure> end, MemberPipeline pipeline, long seed, Coordinator home) {
     this.operation = operation;
@@ -120,6 +124,6 @@ final class Member {
 
   boolean isLate(long nowNanos) {
     boolean slow = place == Place.WORKER || operation.is(OperationTrait.MAY_RUN_LONG);
-    return nowNanos - deadlineNanos >= 0 && (losses >= SLOW_ATTEMPTS_MIN || !slow);
+    return nowNanos - deadlineNanos >= NANOS_PER_REGION * closedRegions && (losses >= SLOW_ATTEMPTS_MIN || !slow);
   }
 }

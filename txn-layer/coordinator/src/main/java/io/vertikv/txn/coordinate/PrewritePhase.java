@@ -159,8 +159,8 @@ final class PrewritePhase {
   /** The primary's region alone decides about a wide transaction, whose prewrites may take longer than that region waits for a coordinator. */
   private void keepPrimaryAlive() {
     heartbeat = home.loop().schedule(HEARTBEAT_MILLIS, () -> {
-      home.steps().ask(new Decision(Decision.Intent.CHECK, parts.getFirst().key()), _ -> {});
       keepPrimaryAlive();
+      home.steps().ask(new Decision(Decision.Intent.CHECK, parts.getFirst().key()), _ -> {});
     });
   }
 

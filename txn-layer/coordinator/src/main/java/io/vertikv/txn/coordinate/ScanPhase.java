@@ -84,7 +84,8 @@ final class ScanPhase {
   private void ask(RegionScan.Query wish, int pages) {
     open++;
     RegionScan regionScan = new RegionScan(home.units(), id, wish);
-    if (closures.add(wish.range().start(), tx.supports(Feature.LASTING_CLOSURES))) regionScan.lasting();
+    if (wish.closedSince() == 0 && closures.add(wish.range().start(), tx.supports(Feature.LASTING_CLOSURES)))
+      regionScan.lasting();
     home.steps().ask(regionScan, tx.settingsNumber(), failure -> heard(regionScan, pages, failure));
   }
 

@@ -115,13 +115,12 @@ public final class RegionScan extends Action {
     region = tx.region().range();
     // Met outside of the region, it sends the step to where it is.
     if (!region.contains(wish.range.start())) tx.get(wish.range.start());
-    closedSince = LeaderDuties.of(tx).close(wish.closedSince, wish.patient);
+    closedSince = LeaderDuties.of(tx).close(wish.closedSince, wish.patient, lasting ? LASTING_EXTRA_NANOS : 0);
     clockMillis = tx.nowMillis();
     heads = List.of();
     if (closedSince == 0) return;
     count = wish.counter == NO_COUNTER ? 0 : tx.region().counter(wish.counter);
     if (wish.units) look(tx, region.intersect(wish.range));
-    if (lasting) LeaderDuties.of(tx).participant().allowSilence(LASTING_EXTRA_NANOS);
   }
 
   private void look(Tx tx, KeyRange range) {

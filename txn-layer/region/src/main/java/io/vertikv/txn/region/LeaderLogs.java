@@ -16,6 +16,9 @@ public interface LeaderLogs {
   /** Whether no other replica can have led the region between the start of this reign and this reading of the clock (R9). */
   boolean hasLease(long nowNanos);
 
+  /** An idle leader that has lost its lease gets a new one only after this call. */
+  void renewLease();
+
   /** False while a split, a merge or a transfer is being decided. The other methods may then disagree about the range. */
   boolean isSteady();
 

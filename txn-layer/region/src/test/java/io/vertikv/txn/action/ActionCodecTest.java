@@ -50,8 +50,11 @@ class ActionCodecTest {
     byte[] later = hex("06" + ID_HEX + "01 61 01 7a 0000000000000007 00 04");
     assertArrayEquals(later,
         written(new RegionScan(new SingleKeys(), ID, new RegionScan.Query(range, false, 7, false, 3))));
-    for (byte[] each : List.of(first, later)) assertArrayEquals(each, written(read(each)));
-    assertThrows(MalformedBytes.class, () -> read(hex("06" + ID_HEX + "01 61 01 7a 0000000000000000 04 00")));
+    byte[] lasting = hex("06" + ID_HEX + "01 61 01 7a 0000000000000000 04 04");
+    assertArrayEquals(lasting,
+        written(new RegionScan(new SingleKeys(), ID, new RegionScan.Query(range, false, 0, false, 3)).lasting()));
+    for (byte[] each : List.of(first, later, lasting)) assertArrayEquals(each, written(read(each)));
+    assertThrows(MalformedBytes.class, () -> read(hex("06" + ID_HEX + "01 61 01 7a 0000000000000000 08 00")));
   }
 
   @Test

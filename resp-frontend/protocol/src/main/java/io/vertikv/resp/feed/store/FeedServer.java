@@ -219,6 +219,7 @@ public final class FeedServer implements RequestDispatcher.RequestHandler {
       boolean leads = logs.hasLease(nowNanos) || leased.contains(led);
       if (!leads || resolvedTs < wanted.untilTs()) {
         if (leads) leased.add(led);
+        else logs.renewLease();
         if (mayWait) return false;
         // A visit proves the leadership by a round of messages.
         if (!leads || resolvedTs <= wanted.afterTs())

@@ -44,6 +44,8 @@ public final class FeedSurvey implements StoreFeeds {
   private static final Logger LOG = LoggerFactory.getLogger(FeedSurvey.class);
   /** A store that takes longer is not asked in later rounds. The request to a dead store fails earlier, with its link. */
   static final long ANSWER_MILLIS = FeedServer.PROGRESS_MILLIS_MAX + 2_000;
+  /** Of all rounds together. A standby gives up its connection after 15 seconds without a reply. */
+  private static final long SURVEY_MILLIS_MAX = 8_000;
   /** The fourth round has sections of one region, among 500,000. */
   private static final int ROUNDS_MAX = 4;
   /** A longer key is not used to cut sections, which bounds a query. */
@@ -100,6 +102,7 @@ public final class FeedSurvey implements StoreFeeds {
     private final FeedPage page;
     private final List<KeyRange> gaps = new ArrayList<>();
     private final Set<Long> cramped = new TreeSet<>();
+    private final long beganNanos = loop.nanoTime();
     private long rangeSinceTs;
     private int rounds;
 
@@ -109,6 +112,8 @@ public final class FeedSurvey implements StoreFeeds {
       this.then = then;
       page = new FeedPage(wanted.untilTs(), wanted.limits());
     }
+
+    long millisLeft() { return SURVEY_MILLIS_MAX - TimeUnit.NANOSECONDS.toMillis(loop.nanoTime() - beganNanos); }
 
     void take(Round round) {
       if (round.answers.values().stream().anyMatch(answer -> answer.dropped)) {
@@ -145,7 +150,7 @@ public final class FeedSurvey implements StoreFeeds {
       RouteMap map = environment.routes.map();
       List<KeyRange> sections = new ArrayList<>();
       for (KeyRange range : ranges) {
-        if (rounds == ROUNDS_MAX || liveStores.isEmpty() || map.countWithin(range) <= 1) gaps.add(range);
+        if (rounds == ROUNDS_MAX || millisLeft() <= 0 || liveStores.isEmpty() || map.countWithin(range) <= 1) gaps.add(range);
         else sections.addAll(map.divide(range, FeedQuery.SECTIONS_MAX / ranges.size(), CUT_BYTES_MAX));
       }
       return sections;
@@ -185,8 +190,9 @@ public final class FeedSurvey implements StoreFeeds {
 
     void ask(Set<Long> stores) {
       missing = stores.size();
-      timer = loop.schedule(ANSWER_MILLIS, this::end);
-      long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWER_MILLIS);
+      long millis = Math.clamp(survey.millisLeft(), 1, ANSWER_MILLIS);
+      timer = loop.schedule(millis, this::end);
+      long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
       Wanted whole = survey.wanted;
       for (long store : stores) {
         FeedPage.Limits part = budgets.of(store, stores.size(), survey.favoured, whole.limits());

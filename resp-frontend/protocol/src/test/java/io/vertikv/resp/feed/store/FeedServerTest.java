@@ -20,6 +20,7 @@ class FeedServerTest implements LeaderLogs {
 
   private final VirtualRegionLoop loop = new VirtualRegionLoop();
   private boolean hasLease = true;
+  private boolean isAwake;
   private long resolvedTs;
   private FeedAnswer answer;
 
@@ -56,7 +57,7 @@ class FeedServerTest implements LeaderLogs {
     resolvedTs = UNTIL_TS;
     ask();
     assertUnansweredFor(2_000);
-    hasLease = true;
+    hasLease = isAwake;
     assertAnswered(UNTIL_TS, List.of());
   }
 
@@ -94,6 +95,9 @@ class FeedServerTest implements LeaderLogs {
 
   @Override
   public boolean hasLease(long nowNanos) { return hasLease; }
+
+  @Override
+  public void renewLease() { isAwake = true; }
 
   @Override
   public boolean isSteady() { return true; }

@@ -73,6 +73,13 @@ final class ChangeResolver implements LeaderLogs {
   @Override
   public boolean hasLease(long nowNanos) { return group.leaseHolds(nowNanos); }
 
+  @Override
+  public void renewLease() {
+    if (!group.isIdle()) return;
+    group.wakeForLease();
+    loop.execute(group::pump);
+  }
+
   /** The apply thread learns of a new range before the loop does, and a grown region gets a new resolver with its fresh timestamp. */
   @Override
   public boolean isSteady() {

@@ -110,7 +110,7 @@ public final class Reconfiguration implements ApplyGate {
    * @param close runs on the loop once it is quiet, and calls {@link RegionExecutor#end}
    */
   public void closeWhenQuiet(Runnable close) {
-    if (role.serving() && !busy()) handover.beginMove(close);
+    if (role.serving() && !busy() && !runner.isClosed()) handover.beginMove(close);
   }
 
   /**

@@ -310,7 +310,7 @@ public final class LockTable implements Participant {
   public boolean admits() { return !closed && wantEmpty.isEmpty() && !region.keepsOut(actors); }
 
   /** @param number for a new closure */
-  public long close(long since, boolean patient, long number) {
+  public long close(long since, boolean patient, long extraSilenceNanos, long number) {
     if (region.isHeldBy(actors)) actors.silentSinceNanos = nowNanos;
     if (since != 0) return since == closedSince() ? since : 0;
     if (closedSince() != 0) return closedSince();
@@ -322,6 +322,7 @@ public final class LockTable implements Participant {
     if (isClosed()) return 0;
     if (actors == null) actors = new LockHolder(actor, null, nowNanos);
     all.put(actor, actors);
+    actors.extraSilenceNanos = extraSilenceNanos;
     region.close(actors, number);
     return number;
   }
@@ -491,9 +492,6 @@ public final class LockTable implements Participant {
     });
     return true;
   }
-
-  @Override
-  public void allowSilence(long extraNanos) { actors.extraSilenceNanos = extraNanos; }
 
   @Override
   public Obstacle obstacle(List<byte[]> units) {

@@ -270,7 +270,7 @@ class MergeTest {
   void aRegionThatATransactionHasClosedIsNotMerged(long closed) {
     stores.run(closed, new TestOperation(Mode.READ, null, tx -> {
       LeaderDuties.of(tx).actFor(Bytes.utf8("scan"));
-      return LeaderDuties.of(tx).close(0, true);
+      return LeaderDuties.of(tx).close(0, true, 0);
     }));
     RegionExecutor right = begin(RIGHT);
     stores.loop.until(() -> !right.merges().isMerging());

@@ -247,7 +247,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   /** It was closed, or not, before the operation left the loop. */
   @Override
-  public long close(long since, boolean patient) {
+  public long close(long since, boolean patient, long extraSilenceNanos) {
     return since == 0 || since == moment.closedSince() ? moment.closedSince() : 0;
   }
 
