@@ -169,13 +169,15 @@ final class BackupProgram implements JobProgram, BackupWork {
       sets.stream().filter(BackupSet::isComplete).forEach(set -> complete.add(set.id()));
       for (BackupSet set : sets) {
         if (mayGetManifest(set))
-          term.report().warn("the files of " + set.id() + " stay, because their manifest may still arrive" + LEFT_TO_PRUNE);
+          term.report()
+              .warn("the files of " + set.id() + " stay, because their manifest may still arrive" + LEFT_TO_PRUNE);
         else deleteUnnamedFiles(set);
       }
     } catch (IOException failure) {
       if (Thread.currentThread().isInterrupted()) throw failure;
       LOG.debug("the files of job {} were not deleted", term.job().id(), failure);
-      term.report().warn("files of unfinished work may be left" + LEFT_TO_PRUNE + ": " + JobFailure.of(failure).cause());
+      term.report()
+          .warn("files of unfinished work may be left" + LEFT_TO_PRUNE + ": " + JobFailure.of(failure).cause());
     }
     return complete;
   }

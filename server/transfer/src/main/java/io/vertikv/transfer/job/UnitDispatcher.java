@@ -135,7 +135,8 @@ final class UnitDispatcher implements JobCrew.Listener {
         .collect(Collectors.groupingBy(UnitResult::store, Collectors.summingLong(UnitResult::bytes)));
     long all = bytes.values().stream().mapToLong(Long::longValue).sum();
     long most = bytes.values().stream().mapToLong(Long::longValue).max().orElse(0);
-    return Report.size(all) + " in " + Report.count(results.size()) + (results.size() == 1 ? " unit, by " : " units, by ") + bytes.size()
+    return Report.size(all) + " in " + Report.count(results.size())
+        + (results.size() == 1 ? " unit, by " : " units, by ") + bytes.size()
         + (bytes.size() == 1 ? " node" : " nodes; the busiest has moved " + 100 * most / Math.max(1, all) + " %");
   }
 }

@@ -90,7 +90,8 @@ final class FeedFollower implements Closeable {
     applying = true;
     ahead.start(() -> {
       if (pauseMillis > 0) node.runtime().pause(pauseMillis);
-      for (long paused = pauseMillis; applying && paused + SPARE_STEP_MILLIS <= spareMillis; paused += SPARE_STEP_MILLIS)
+      for (long paused = pauseMillis; applying
+          && paused + SPARE_STEP_MILLIS <= spareMillis; paused += SPARE_STEP_MILLIS)
         node.runtime().pause(SPARE_STEP_MILLIS);
       long beganNanos = node.runtime().nanoTime();
       FeedBatch next = reader.read(after);

@@ -85,7 +85,9 @@ final class ScaleNode implements AutoCloseable {
   }
 
   /** Waits a few seconds at most for flushes and compactions, which would slow down another node's turn. */
-  void awaitIdle() throws InterruptedException { process.awaitIdle(IDLE_SECONDS_MAX); }
+  void awaitIdle() throws InterruptedException {
+    process.awaitIdle(IDLE_SECONDS_MAX);
+  }
 
   /** Whether RocksDB lets several threads insert into a memtable at once, according to its file of options. */
   boolean insertsConcurrently() throws IOException {

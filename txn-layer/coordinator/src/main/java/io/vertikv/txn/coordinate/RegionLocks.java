@@ -31,7 +31,7 @@ final class RegionLocks {
   private final Supplier<String> busy;
   /** A key of each. */
   private final NavigableSet<byte[]> places = new TreeSet<>(Arrays::compareUnsigned);
-  /** Those of the places whose closure is not lasting. */
+  /** The places whose closure is not lasting. */
   private final Set<byte[]> brief = new TreeSet<>(Arrays::compareUnsigned);
   /**
    * The places whose heartbeat is under way, or whose region has prepared the transaction. More heartbeats for thousands of regions would
@@ -61,7 +61,9 @@ final class RegionLocks {
   }
 
   /** No region is closed after this, so one that does not know the closure needs no further heartbeat. */
-  void prewritesBegin() { allClosed = true; }
+  void prewritesBegin() {
+    allClosed = true;
+  }
 
   private void beat() {
     timer = home.loop().schedule(BEAT_MILLIS, this::beat);
@@ -70,17 +72,17 @@ final class RegionLocks {
   }
 
   private void beat(List<byte[]> region, Runnable ended) {
-      byte[] place = region.getFirst();
-      if (timer == null || !skipped.add(place)) {
-        ended.run();
-        return;
-      }
-      boolean wasClosed = allClosed;
-      TransactionHeartbeat heartbeat = new TransactionHeartbeat(owner, place, List.of(), List.of(), busy.get());
-      home.steps().ask(heartbeat, failure -> {
-        if (failure != null || heartbeat.known() || !wasClosed) skipped.remove(place);
-        ended.run();
-      });
+    byte[] place = region.getFirst();
+    if (timer == null || !skipped.add(place)) {
+      ended.run();
+      return;
+    }
+    boolean wasClosed = allClosed;
+    TransactionHeartbeat heartbeat = new TransactionHeartbeat(owner, place, List.of(), List.of(), busy.get());
+    home.steps().ask(heartbeat, failure -> {
+      if (failure != null || heartbeat.known() || !wasClosed) skipped.remove(place);
+      ended.run();
+    });
   }
 
   void open() {
@@ -88,7 +90,8 @@ final class RegionLocks {
     timer = null;
     if (places.isEmpty()) return;
     StepWindow.send(List.copyOf(home.byRegion(places, Function.identity())), StepWindow.STEPS_MAX,
-        (region, ended) -> home.steps().ask(new Lock(Lock.Intent.FREE, owner, List.of(region.getFirst())), _ -> ended.run()));
+        (region, ended) -> home.steps().ask(new Lock(Lock.Intent.FREE, owner, List.of(region.getFirst())),
+            _ -> ended.run()));
     places.clear();
     brief.clear();
   }

@@ -150,7 +150,8 @@ public final class FeedSurvey implements StoreFeeds {
       RouteMap map = environment.routes.map();
       List<KeyRange> sections = new ArrayList<>();
       for (KeyRange range : ranges) {
-        if (rounds == ROUNDS_MAX || millisLeft() <= 0 || liveStores.isEmpty() || map.countWithin(range) <= 1) gaps.add(range);
+        if (rounds == ROUNDS_MAX || millisLeft() <= 0 || liveStores.isEmpty() || map.countWithin(range) <= 1)
+          gaps.add(range);
         else sections.addAll(map.divide(range, FeedQuery.SECTIONS_MAX / ranges.size(), CUT_BYTES_MAX));
       }
       return sections;

@@ -705,7 +705,9 @@ public final class LockTable implements Participant {
   }
 
   /** Ends all locks and closures that are not prepared. Returns those that may run now. */
-  public List<ParkedOperation> unlockAll() { return unlock(_ -> true); }
+  public List<ParkedOperation> unlockAll() {
+    return unlock(_ -> true);
+  }
 
   private List<ParkedOperation> unlock(Predicate<LockHolder> ends) {
     awake.clear();

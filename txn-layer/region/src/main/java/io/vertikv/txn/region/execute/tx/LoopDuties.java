@@ -66,7 +66,9 @@ public final class LoopDuties implements LeaderDuties {
   public Participant participant() { return locks.participate(); }
 
   @Override
-  public long close(long since, boolean patient, long extraSilenceNanos) { return locks.close(since, patient, extraSilenceNanos, uniqueId.getAsLong()); }
+  public long close(long since, boolean patient, long extraSilenceNanos) {
+    return locks.close(since, patient, extraSilenceNanos, uniqueId.getAsLong());
+  }
 
   @Override
   public boolean isHeld(byte[] unit) { return locks.keepsFromChange(unit); }
