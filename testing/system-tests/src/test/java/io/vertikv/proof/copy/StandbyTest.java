@@ -315,8 +315,9 @@ class StandbyTest {
         awaitRole(atB, false);
       }
       sql(portOfB, "insert into t (s) values ('c')");
-      assertRefusesWrites(portOfA);
+      // A serializable reader of the table would conflict with the arriving row.
       catchUp(a, b);
+      assertRefusesWrites(portOfA);
       assertEquals("abc", sql(portOfA, "select string_agg(s, '' order by id) from t"));
     }
   }
