@@ -10,6 +10,7 @@ import io.vertikv.proof.wire.WireReply;
 import io.vertikv.txn.coordinate.step.StepWindow;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +51,32 @@ class WideTransactionRunTest {
       assertFalse(closed.executor().reconfiguration().transferUnlessClosed(peer));
     }
     assertEquals(List.of(OK), swap.await());
+    assertKeysIn(1, 2);
+  }
+
+  /** Returns the attempts that a transaction has lost, when a region that it has closed changes its leader. */
+  private long lossesAtLeaderChange(List<String> commands, WireReply last) {
+    Pipeline pipeline = quiet.send(1, commands);
+    while (closedLeaders().size() < 2) quiet.passMicros(100);
+    SimReplica closed = closedLeaders().stream().filter(each -> each.executor().region().range().start().length > 0)
+        .findFirst().orElseThrow();
+    assertTrue(LongStream.rangeClosed(1, QuietCluster.STORES)
+        .map(store -> closed.group().addresses().peerOn(store, closed.group().membership()))
+        .anyMatch(closed.executor().reconfiguration()::transferLeader));
+    assertEquals(last, pipeline.await().getLast());
+    return quiet.cluster().node(1).store().transactions().conflicts.sum();
+  }
+
+  @Test
+  void aRegionInWhichNothingWasReadMayChangeItsLeader() {
+    assertEquals(0, lossesAtLeaderChange(List.of("SWAPDB 0 1"), OK));
+    assertKeysIn(1, 2);
+  }
+
+  @Test
+  void aRegionThatWasCountedMayNotChangeItsLeader() {
+    WireReply replies = new WireReply.Items(List.of(new WireReply.Number(KEYS), OK));
+    assertEquals(1, lossesAtLeaderChange(List.of("MULTI", "DBSIZE", "SWAPDB 0 1", "EXEC"), replies));
     assertKeysIn(1, 2);
   }
 

@@ -69,7 +69,6 @@ final class LoneRun {
   }
 
   private void beginRun() {
-    member.closedRegions = Math.max(member.closedRegions, batch.closures.count());
     tx.begin();
     member.footprint = tx.beginMember(member.seed);
   }
@@ -107,7 +106,7 @@ final class LoneRun {
       batch.resubmitAll();
     } else if (tx.missing() == null) {
       batch.read(tx.access().wanted(), false, batch::runOn, batch::refused);
-    } else if (member.isLate(home.loop().nanoTime())) {
+    } else if (batch.isLate(member, home.loop().nanoTime())) {
       batch.fail(new RegionFailure.Unavailable("scanning all keys takes too long"));
     } else {
       batch.scans.bring(tx.missing(), failure -> batch.unless(failure, this::runOnLoop));

@@ -35,6 +35,11 @@ final class PrewritePhase {
     /** Nothing was done, or {@link RegionFailure.Unknown}. */
     void failed(RegionFailure failure);
 
+    /** For a part that {@linkplain Prewrite#closedSince needs a closure}: the task sends it. */
+    default void beforeClosedPart(Prewrite part, Runnable send) {
+      send.run();
+    }
+
     /** Before {@link #lost}: a unit of this part has changed, or another transaction holds it. */
     default void conflictIn(Prewrite part) {}
 
@@ -116,10 +121,15 @@ final class PrewritePhase {
         ended.run();
         return;
       }
-      home.steps().ask(part, settings, failure -> {
-        prewritten(part, failure);
-        ended.run();
-      });
+      if (part.closedSince() != 0) told.beforeClosedPart(part, () -> send(part, ended));
+      else send(part, ended);
+    });
+  }
+
+  private void send(Prewrite part, Runnable ended) {
+    home.steps().ask(part, settings, failure -> {
+      prewritten(part, failure);
+      ended.run();
     });
   }
 
@@ -179,7 +189,7 @@ final class PrewritePhase {
       prepared.add(part.key());
     if (failure != null || part.verdict() == Verdict.MUST_READ) home.answers().prewritten(part.key(), false);
     else if (part.verdict() == Verdict.PREPARED) home.answers().prewritten(part.key(), true);
-    if (all && part == parts.getFirst() && parts.size() > TransactionResolver.SHARED_RECORDS_MAX) keepPrimaryAlive();
+    if (all && part == parts.getFirst() && TransactionResolver.isWide(parts.size())) keepPrimaryAlive();
     partEnded();
   }
 

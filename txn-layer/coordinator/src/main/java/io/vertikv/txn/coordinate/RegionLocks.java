@@ -23,7 +23,7 @@ final class RegionLocks {
   /** Regions forget after three seconds of silence. */
   private static final int BEAT_MILLIS = 1_000;
   /** Further closures are {@linkplain RegionScan#lasting lasting}: a heartbeat a second for each of 10,000 regions would fill the coordinator's loop. */
-  static final int BRIEF_PLACES_MAX = 1_024;
+  private static final int BRIEF_PLACES_MAX = 1_024;
   private static final int BEATS_PER_LASTING_BEAT = 10;
 
   private final Coordinator home;
@@ -53,9 +53,14 @@ final class RegionLocks {
 
   int count() { return places.size(); }
 
+  /** True if an attempt takes seconds, and so probably loses a closure. */
+  boolean areMany() {
+    return places.size() > BRIEF_PLACES_MAX;
+  }
+
   /** Returns true if the scan at this place must ask for a lasting closure. */
   boolean add(byte[] place, boolean mayLast) {
-    if (places.add(place) && !(mayLast && places.size() > BRIEF_PLACES_MAX)) brief.add(place);
+    if (places.add(place) && !(mayLast && areMany())) brief.add(place);
     if (timer == null) timer = home.loop().schedule(BEAT_MILLIS, this::beat);
     return !brief.contains(place);
   }

@@ -3,6 +3,7 @@ package io.vertikv.txn.coordinate;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
@@ -60,6 +61,24 @@ final class ScanPhase {
     }
   }
 
+  /**
+   * Directly before a prewrite: closes its region again, if the closure is lost and the transaction has read nothing there, as in a flush.
+   * Some of 10,000 regions change their leaders during every attempt. If this fails, the prewrite finds out.
+   */
+  void closeAgain(Prewrite part, Runnable then) {
+    ScannedKeyspace.Region region = tx.overview().unread(part.key(), part.closedSince());
+    if (region == null || !part.held().isEmpty()) {
+      then.run();
+      return;
+    }
+    RegionScan scan = scanOf(new RegionScan.Query(region.range, false, 0, false, RegionScan.NO_COUNTER));
+    home.steps().ask(scan, tx.settingsNumber(), failure -> {
+      if (failure == null && scan.closedSince() != 0 && scan.region().equals(region.range))
+        part.closedAgain(scan.closedSince());
+      then.run();
+    });
+  }
+
   private void begin(Consumer<RegionFailure> then) {
     told = then;
     refusal = null;
@@ -83,10 +102,15 @@ final class ScanPhase {
 
   private void ask(RegionScan.Query wish, int pages) {
     open++;
-    RegionScan regionScan = new RegionScan(home.units(), id, wish);
-    if (wish.closedSince() == 0 && closures.add(wish.range().start(), tx.supports(Feature.LASTING_CLOSURES)))
-      regionScan.lasting();
+    RegionScan regionScan = scanOf(wish);
     home.steps().ask(regionScan, tx.settingsNumber(), failure -> heard(regionScan, pages, failure));
+  }
+
+  private RegionScan scanOf(RegionScan.Query wish) {
+    RegionScan scan = new RegionScan(home.units(), id, wish);
+    boolean lasts = wish.closedSince() == 0
+        && closures.add(wish.range().start(), tx.supports(Feature.LASTING_CLOSURES));
+    return lasts ? scan.lasting() : scan;
   }
 
   private void heard(RegionScan regionScan, int pages, RegionFailure failure) {

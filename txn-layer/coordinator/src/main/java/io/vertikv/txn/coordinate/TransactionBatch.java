@@ -335,6 +335,7 @@ final class TransactionBatch {
   private final class Outcome implements PrewritePhase.Listener {
     /** Null: no later batch starts from this one's units. */
     private Claim committed;
+    private int refusals;
 
     @Override
     public void committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {
@@ -372,7 +373,16 @@ final class TransactionBatch {
     }
 
     @Override
+    public void beforeClosedPart(Prewrite part, Runnable send) {
+      if (closures.areMany() || members.get(0).losses > 0) scans.closeAgain(part, send);
+      else send.run();
+    }
+
+    @Override
     public void notPrepared(Prewrite part, RegionFailure failure) {
+      if (closures.areMany() && refusals++ == 0)
+        Coordinator.LOG.info("a transaction over {} regions has lost an attempt in region {}: {}", closures.count(),
+            home.regionOf(part.key()), failure == null ? part.verdict() : failure);
       Member member = members.get(0);
       if (member.delegation != null) member.delegation.notPrepared(part, failure, member.losses);
     }
@@ -489,7 +499,7 @@ final class TransactionBatch {
     remember();
     end();
     List<MemberPipeline> left = members.fail(member -> {
-      if (member.isLate(nowNanos)) return reason;
+      if (isLate(member, nowNanos)) return reason;
       member.losses++;
       if (size > 1) member.batchMax = member.onlyReads() && member.locksAll() ? 1 : size / 2;
       return null;
@@ -499,6 +509,11 @@ final class TransactionBatch {
     if (tx.access().isBlind()) resubmit.run();
     else
       home.loop().schedule(home.random().nextInt(1 + (int) Backoff.millisAfter(losses, 1, PAUSE_MILLIS_MAX)), resubmit);
+  }
+
+  boolean isLate(Member member, long nowNanos) {
+    member.closedRegions = Math.max(member.closedRegions, closures.count());
+    return member.isLate(nowNanos);
   }
 
   /** The members begin anew at once, and hold nothing until then. */

@@ -98,7 +98,7 @@ public final class Prewrite extends Action {
   private static final Version NO_TS = () -> 0;
 
   private final TransactionId locker;
-  private final long closedSince;
+  private long closedSince;
   private final byte[] key;
   private TransactionRecord record;
   private final List<Expected> expected;
@@ -170,6 +170,16 @@ public final class Prewrite extends Action {
   public Prewrite running(List<DelegatedCommand> commands, KeyUnits units) {
     share = new CommandShare(commands, units);
     return this;
+  }
+
+  /** Before it is sent: the region was closed anew. Only if the transaction has read nothing there. */
+  public void closedAgain(long since) {
+    closedSince = since;
+  }
+
+  /** The closure that the part needs; 0: none. */
+  public long closedSince() {
+    return closedSince;
   }
 
   /** The units of the commands that the region is to run. They are not among {@link #held}. */

@@ -38,6 +38,7 @@ import io.vertikv.store.rpc.link.PeerAuthentication;
 import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.coordinate.TransactionCounters;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
@@ -214,6 +215,8 @@ public final class SimStore {
   }
 
   NodeCore core() { return core; }
+
+  public TransactionCounters transactions() { return core.routing().counters(); }
 
   /** Fails the run if the counts that probes and readiness read differ from the replicas. */
   public void checkLeaderCounts() {

@@ -29,6 +29,8 @@ public final class ScannedKeyspace {
     private final Map<Integer, Long> counts = new HashMap<>();
     /** By the last run. */
     private boolean touched;
+    /** The last run has used its keys or counts, and not only its range. */
+    private boolean read;
 
     private Region(KeyRange range, long closedSince) {
       this.range = range;
@@ -69,7 +71,10 @@ public final class ScannedKeyspace {
   /** For another run. */
   public void begin() {
     missing = null;
-    for (Region region : regions) region.touched = false;
+    for (Region region : regions) {
+      region.touched = false;
+      region.read = false;
+    }
   }
 
   /** What the last run has missed; null: nothing. */
@@ -90,6 +95,15 @@ public final class ScannedKeyspace {
   public Region regionOf(byte[] key) {
     Map.Entry<byte[], Region> before = byStart.floorEntry(key);
     return before != null && before.getValue().range.contains(key) ? before.getValue() : null;
+  }
+
+  /**
+   * The region of a closure, if the last run has used only its range; else null. A region that has merged since is another one with
+   * the same start, and must not pass for it.
+   */
+  public Region unread(byte[] key, long closedSince) {
+    Region region = regionOf(key);
+    return region != null && region.closedSince == closedSince && !region.read ? region : null;
   }
 
   /** True when nobody need be asked for what is wanted from this key on. */
@@ -141,17 +155,22 @@ public final class ScannedKeyspace {
 
   /** The transaction rests on every region there is. */
   public void all() {
-    count(ANY_COUNTER);
+    touchAll(ANY_COUNTER, false);
   }
 
   /** Over all regions. */
   public long count(int counter) {
+    return touchAll(counter, true);
+  }
+
+  private long touchAll(int counter, boolean reads) {
     long sum = 0;
     byte[] from = KeyRange.ALL.start();
     while (true) {
       while (!knows(from, counter)) miss(from, KeyRange.ALL.end(), counter);
       Region region = regionOf(from);
       region.touched = true;
+      region.read |= reads;
       sum += region.counts.get(counter);
       if (region.range.unbounded()) return sum;
       from = region.range.end();
@@ -190,6 +209,7 @@ public final class ScannedKeyspace {
       while (pageOf(from) == null) miss(from, range.end(), RegionScan.NO_COUNTER);
       page = pageOf(from);
       page.region.touched = true;
+      page.region.read = true;
       at = page.indexOf(from);
       from = page.range.end();
     }

@@ -24,7 +24,8 @@ public final class StepWindow<T> {
 
   /** @param send runs the task once when the step has ended, perhaps within the call */
   public static <T> void send(List<T> steps, int size, BiConsumer<T, Runnable> send) {
-    new StepWindow<>(steps, size, send).fill();
+    if (steps.size() > size) new StepWindow<>(steps, size, send).fill();
+    else for (T step : steps) send.accept(step, () -> {});
   }
 
   private void fill() {

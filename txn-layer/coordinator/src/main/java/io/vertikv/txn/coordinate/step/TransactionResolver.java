@@ -109,7 +109,12 @@ public final class TransactionResolver {
     else if (primary.state() == State.COMMITTED) askEach(Intent.COMMIT, primary.ts(), records, _ -> {});
   }
 
-  private static boolean isWide(Decision primary) { return primary.others().size() >= SHARED_RECORDS_MAX; }
+  /** True if only the primary's region decides about a transaction with so many records. */
+  public static boolean isWide(int records) {
+    return records > SHARED_RECORDS_MAX;
+  }
+
+  private static boolean isWide(Decision primary) { return isWide(primary.others().size() + 1); }
 
   /** A wide transaction may take longer than the silence after which its primary is reported again. @param primary prepared or committed */
   private void endAll(Decision primary) {
