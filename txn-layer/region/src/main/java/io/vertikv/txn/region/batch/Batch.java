@@ -122,6 +122,14 @@ public final class Batch implements Version, CommitTimes {
     counterDeltas[counter] += delta;
   }
 
+  /** Once it is applied. An idle leader still refers to its last batch, and a thousand of those may have megabytes each. */
+  public void releaseRows() {
+    bulk = Bulk.NONE;
+    states.clear();
+    objects.clear();
+    reminders.clear();
+  }
+
   /** What its writes take in its entry, about. */
   public long loggedBytes() {
     long bytes = bulk.loggedBytes;

@@ -67,6 +67,7 @@ public final class UnappliedBatches {
       done.applied = true;
       payloadBytes -= done.payloadBytes;
       each.accept(done);
+      done.releaseRows();
     }
     batches.subList(0, count).clear();
     committed = Math.max(0, committed - count);
