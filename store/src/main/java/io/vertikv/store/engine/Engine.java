@@ -58,7 +58,7 @@ public interface Engine extends EngineReader, AutoCloseable {
   int ingest(FamilyRange place, TableFolder from, List<String> tables);
 
   /** False: {@link #ingestRun} would harm the engine at present, as on a disk that is nearly full. */
-  default boolean hasRoomForTable() {
+  default boolean hasRoomForTable(Family family) {
     return false;
   }
 

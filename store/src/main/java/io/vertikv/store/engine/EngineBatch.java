@@ -156,13 +156,16 @@ public final class EngineBatch {
     return taken;
   }
 
-  /** Shows the key and the value of each put of a run. */
-  public void forEachRow(SortedRun run, BiConsumer<byte[], byte[]> each) {
+  /** Shows the key and the value of each put of a run. The spans are valid during the call. */
+  public void forEachRow(SortedRun run, BiConsumer<Span, Span> each) {
+    Span key = new Span();
+    Span value = new Span();
+    int family = run.family().id();
     ByteReader in = new ByteReader(records.buffer(), run.fromSizeBytes(), run.toSizeBytes() - run.fromSizeBytes());
     while (in.remaining() > 0) {
-      if (in.u8() != Tag.PUT.inFamily || in.varint() != Family.WRITE.id())
+      if (in.u8() != Tag.PUT.inFamily || in.varint() != family)
         throw new IllegalStateException("a sorted run has a change that is no put of a row");
-      each.accept(in.sized(), in.sized());
+      each.accept(in.sized(key), in.sized(value));
     }
   }
 

@@ -13,6 +13,8 @@ import java.util.List;
  * <pre>
  * key 'i' | stamp sized | first key        value version u8 = 1 | end of the range sized
  * </pre>
+ *
+ * An empty stamp means {@link Family#HISTORY}. An earlier release looks for that row in WRITE, finds none, and only deletes the marker.
  */
 record IngestionMarker(KeyRange range, Bytes stamp) {
   private static final int VERSION = 1;
@@ -22,6 +24,8 @@ record IngestionMarker(KeyRange range, Bytes stamp) {
   byte[] key() {
     return new ByteWriter().raw(PREFIX).sized(stamp.array()).raw(range.start()).toByteArray();
   }
+
+  Family family() { return SortedRun.familyOf(stamp); }
 
   byte[] value() { return new ByteWriter().u8(VERSION).sized(range.end()).toByteArray(); }
 

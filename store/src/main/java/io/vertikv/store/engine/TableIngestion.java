@@ -1,6 +1,5 @@
 package io.vertikv.store.engine;
 
-import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
@@ -22,6 +21,7 @@ import org.slf4j.LoggerFactory;
  * A marker that {@link #recover} finds belongs to a lost batch, so all later batches are lost too. If step 2 was done, the run's range was
  * empty in every state that a crash can leave: it was empty before step 1, and the engine refuses a table where it has unflushed
  * changes. Deleting the range therefore restores that state exactly. The stamp of the first row shows whether step 2 was done.
+ * A range of history needs no such test, because no other batch writes there.
  *
  * <p><b>Readers</b> may see the table's rows between the steps 2 and 3, without the rest of the batch.
  */
@@ -35,7 +35,7 @@ public final class TableIngestion {
     // From the last run on, so that a removal does not move the other runs.
     for (SortedRun run : batch.takeRuns().reversed()) {
       try {
-        if (engine.hasRoomForTable() && isEmpty(engine, run.range())) ingest(engine, batch, run);
+        if (engine.hasRoomForTable(run.family()) && isEmpty(engine, run)) ingest(engine, batch, run);
       } catch (EngineFailure failure) {
         // If the engine has failed for good, the write of the batch reports that.
         LOG.warn("{} rows are written without a table file: {}", run.count(), failure.getMessage());
@@ -51,8 +51,8 @@ public final class TableIngestion {
   }
 
   /** False also if many deleted rows lie there. */
-  private static boolean isEmpty(Engine engine, KeyRange range) {
-    try (EngineCursor rows = engine.cursor(Family.WRITE, range, ReadTier.DISK_BOUNDED)) {
+  private static boolean isEmpty(Engine engine, SortedRun run) {
+    try (EngineCursor rows = engine.cursor(run.family(), run.range(), ReadTier.DISK_BOUNDED)) {
       return !rows.next();
     } catch (NotInMemory _) {
       return false;
@@ -65,12 +65,13 @@ public final class TableIngestion {
     if (markers.isEmpty()) return;
     EngineBatch undo = new EngineBatch();
     for (IngestionMarker marker : markers) {
-      if (wasIngested(engine, marker)) undo.vacate(marker.range());
+      if (marker.family() == Family.HISTORY) undo.deleteRange(Family.HISTORY, marker.range());
+      else if (wasIngested(engine, marker)) undo.vacate(marker.range());
       undo.delete(Family.META, marker.key());
     }
     engine.write(undo);
     LOG.info("{} table files were ahead of the engine's other data: their rows are applied again",
-        undo.vacated().size());
+        undo.count() - markers.size());
   }
 
   private static boolean wasIngested(Engine engine, IngestionMarker marker) {

@@ -85,6 +85,27 @@ class TableIngestionTest {
   }
 
   @Test
+  void aRunOfHistoryStaysOnlyWithItsBatch() {
+    try (RocksEngine engine = open()) {
+      for (String key : List.of("a", "b")) {
+        engine.flush();
+        EngineBatch batch = new EngineBatch();
+        int from = batch.sizeBytes();
+        batch.put(Family.HISTORY, bytes(key), new byte[0]).put(Family.HISTORY, bytes(key + "1"), new byte[300_000]);
+        batch.offerRun(new SortedRun(from, batch.sizeBytes(), 2, KeyRange.prefix(bytes(key)), Bytes.EMPTY));
+        apply(engine, withRun(batch, key, "1"));
+      }
+      assertEquals(2, engine.tables(Family.HISTORY).size());
+    }
+    try (RocksEngine engine = open()) {
+      assertEquals("1 a1", state(engine));
+      assertEquals(0, engine.get(Family.HISTORY, bytes("a"), ReadTier.DISK).length);
+      assertEquals(300_000, engine.get(Family.HISTORY, bytes("a1"), ReadTier.DISK).length);
+      assertNull(engine.get(Family.HISTORY, bytes("b"), ReadTier.DISK));
+    }
+  }
+
+  @Test
   void aStartRemovesOnlyTheTablesOfLostBatches() throws IOException {
     try (RocksEngine engine = open()) {
       apply(engine, withRun(new EngineBatch(), "ab", "1"));

@@ -57,8 +57,8 @@ public final class RedisChanges {
   private final Consumer<byte[]> records;
   private final int[] stored;
   private final List<StagedChange> staged = new ArrayList<>(0);
-  /** Null: no command waits. */
-  private ByteWriter out;
+  /** The commands that wait. The records of a large commit share its buffer, which then grows only once. */
+  private final ByteWriter out = new ByteWriter();
   private long stagedBytes;
 
   private RedisChanges(CommittedWrite write, Limits limits, Consumer<byte[]> records) {
@@ -104,21 +104,21 @@ public final class RedisChanges {
       was.dropKept();
       is.dropKept();
     });
-    if (out != null) endRecord();
+    if (out.length() > 0) endRecord();
     if (!staged.isEmpty()) records.accept(ChangeRecord.of(staged));
   }
 
   /** @param command null: there is nothing to emit */
   private void emit(WriteCommand command) {
     if (command == null) return;
-    if (out == null) out = new ByteWriter().u8(ChangeRecord.PLAIN);
+    if (out.length() == 0) out.u8(ChangeRecord.PLAIN);
     command.writeTo(out);
     if (out.length() >= limits.record) endRecord();
   }
 
   private void endRecord() {
-    byte[] record = out.finish();
-    out = null;
+    byte[] record = out.toByteArray();
+    out.clear();
     records.accept(record);
   }
 

@@ -69,7 +69,7 @@ final class RocksDatabase {
     for (Family family : Family.values())
       catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling()));
     ingestion = new RocksIngestion(db, this::flush);
-    runs = new RunTables(db, families, handle(Family.WRITE), options, folder, freeBytes, tableSet.readLock());
+    runs = new RunTables(db, families, options, folder, freeBytes, tableSet.readLock());
     blobFiles = new BlobFiles(db, folder);
     blobRepair = new BlobRepair(db, handle(Family.WRITE), folder, blobFiles);
     readahead = new BlobReadahead(folder, options.sampling(), catalogs.get(Family.WRITE),
@@ -115,8 +115,8 @@ final class RocksDatabase {
   }
 
   /** See {@link RocksEngine#hasRoomForTable}. */
-  boolean hasRoomForTable() throws RocksDBException {
-    return !reclaimer.picks() && damagedAtTop.isEmpty() && runs.hasRoom(catalogs.get(Family.WRITE).known());
+  boolean hasRoomForTable(Family family) throws RocksDBException {
+    return !reclaimer.picks() && damagedAtTop.isEmpty() && runs.hasRoom(family, catalogs.get(family).known());
   }
 
   /** See {@link RocksEngine#giveBack}. */

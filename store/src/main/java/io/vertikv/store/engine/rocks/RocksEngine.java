@@ -178,7 +178,9 @@ public final class RocksEngine implements Engine {
   }
 
   @Override
-  public boolean hasRoomForTable() { return query("room for a table", () -> open.hasRoomForTable()); }
+  public boolean hasRoomForTable(Family family) {
+    return query("room for a table", () -> open.hasRoomForTable(family));
+  }
 
   @Override
   public boolean ingestRun(EngineBatch batch, SortedRun run) {

@@ -1,10 +1,13 @@
 package io.vertikv.store.engine.rocks;
 
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.SlicedExport;
 import io.vertikv.store.engine.TableFolder;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.rocksdb.EnvOptions;
@@ -31,7 +34,7 @@ final class RocksTables implements SlicedExport.Tables {
   @Override
   public SlicedExport.Writer create(Family family, String name) { return writer(options, family, folder.path(name)); }
 
-  static SlicedExport.Writer writer(RocksOptions options, Family family, Path file) {
+  static Table writer(RocksOptions options, Family family, Path file) {
     Table table = new Table(options, family);
     try {
       table.writer.open(file.toString());
@@ -76,9 +79,13 @@ final class RocksTables implements SlicedExport.Tables {
     throw new EngineFailure(EngineFailure.Kind.CORRUPTION, table.getFileName() + " has keys outside of " + place, null);
   }
 
-  private static final class Table implements SlicedExport.Writer {
+  static final class Table implements SlicedExport.Writer {
     private final EnvOptions files = new EnvOptions().setBytesPerSync(SYNCED_BYTES);
     private final SstFileWriter writer;
+    /** Null until a span is put. An export passes its table from thread to thread, and puts no spans. */
+    private Arena memory;
+    private ByteBuffer nativeKey = ByteBuffer.allocate(0);
+    private ByteBuffer nativeValue = ByteBuffer.allocate(0);
 
     Table(RocksOptions options, Family family) { writer = new SstFileWriter(files, options.table(family)); }
 
@@ -89,6 +96,24 @@ final class RocksTables implements SlicedExport.Tables {
       } catch (RocksDBException e) {
         throw RocksFailures.of("export", e);
       }
+    }
+
+    /** Copies the row once. For arrays, RocksDB's Java API would allocate and copy twice more. */
+    void put(Span key, Span value) {
+      if (memory == null) memory = Arena.ofConfined();
+      nativeKey = filled(nativeKey, key);
+      nativeValue = filled(nativeValue, value);
+      try {
+        writer.put(nativeKey, nativeValue);
+      } catch (RocksDBException e) {
+        throw RocksFailures.of("export", e);
+      }
+    }
+
+    private ByteBuffer filled(ByteBuffer buffer, Span bytes) {
+      boolean fits = buffer.isDirect() && buffer.capacity() >= bytes.length();
+      ByteBuffer room = fits ? buffer : memory.allocate(2L * bytes.length() + 1).asByteBuffer();
+      return room.clear().put(bytes.bytes(), bytes.at(), bytes.length()).flip();
     }
 
     @Override
@@ -104,6 +129,7 @@ final class RocksTables implements SlicedExport.Tables {
     public void close() {
       writer.close();
       files.close();
+      if (memory != null) memory.close();
     }
   }
 }

@@ -3,7 +3,6 @@ package io.vertikv.store.engine.rocks;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
-import io.vertikv.store.engine.SlicedExport;
 import io.vertikv.store.engine.SortedRun;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -37,7 +36,6 @@ final class RunTables {
 
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
-  private final ColumnFamilyHandle family;
   private final RocksOptions options;
   private final Path folder;
   private final LongSupplier freeBytes;
@@ -45,11 +43,10 @@ final class RunTables {
   private final AtomicLong numbers = new AtomicLong();
 
   /** @param adding is held while a table is added */
-  RunTables(RocksDB db, List<ColumnFamilyHandle> families, ColumnFamilyHandle family, RocksOptions options, Path folder,
-      LongSupplier freeBytes, Lock adding) {
+  RunTables(RocksDB db, List<ColumnFamilyHandle> families, RocksOptions options, Path folder, LongSupplier freeBytes,
+      Lock adding) {
     this.db = db;
     this.families = families;
-    this.family = family;
     this.options = options;
     this.folder = folder;
     this.freeBytes = freeBytes;
@@ -65,10 +62,13 @@ final class RunTables {
     }
   }
 
-  boolean hasRoom(TableList tables) throws RocksDBException {
+  private ColumnFamilyHandle handle(Family family) { return families.get(family.ordinal()); }
+
+  boolean hasRoom(Family family, TableList tables) throws RocksDBException {
     long usualTables = tables.sums().tableBytes() / options.config().tableFileBytes();
     // Above deleted data, a table goes to level 0.
-    return Integer.parseInt(db.getProperty(family, "rocksdb.num-files-at-level0")) < RocksIngestion.LEVEL_0_FILES_MAX
+    int atTop = Integer.parseInt(db.getProperty(handle(family), "rocksdb.num-files-at-level0"));
+    return atTop < RocksIngestion.LEVEL_0_FILES_MAX
         && tables.all().size() < usualTables + EXTRA_TABLES_MAX && freeBytes.getAsLong() >= FREE_BYTES_MIN;
   }
 
@@ -76,13 +76,13 @@ final class RunTables {
   boolean ingest(EngineBatch batch, SortedRun run) throws RocksDBException {
     Path file = folder.resolve(numbers.incrementAndGet() + SUFFIX);
     try {
-      try (SlicedExport.Writer table = RocksTables.writer(options, Family.WRITE, file)) {
+      try (RocksTables.Table table = RocksTables.writer(options, run.family(), file)) {
         batch.forEachRow(run, table::put);
         table.finish();
       }
       if (!adding.tryLock()) return false;
       try {
-        return add(file);
+        return add(handle(run.family()), file);
       } finally {
         adding.unlock();
       }
@@ -91,20 +91,20 @@ final class RunTables {
     }
   }
 
-  private boolean add(Path file) throws RocksDBException {
+  private boolean add(ColumnFamilyHandle family, Path file) throws RocksDBException {
     try (IngestExternalFileOptions moving = new IngestExternalFileOptions()) {
       moving.setMoveFiles(true).setWriteGlobalSeqno(false).setAllowBlockingFlush(false).setSnapshotConsistency(true);
       db.ingestExternalFile(family, List.of(file.toString()), moving);
       return true;
     } catch (RocksDBException refused) {
       if (refused.getStatus() == null || refused.getStatus().getCode() != Status.Code.InvalidArgument) throw refused;
-      beginFlush();
+      beginFlush(family);
       return false;
     }
   }
 
   /** A memtable has a deletion in the run's range. That is mostly a deleted range, which the following runs would meet too. */
-  private void beginFlush() throws RocksDBException {
+  private void beginFlush(ColumnFamilyHandle family) throws RocksDBException {
     if (db.getLongProperty(family, "rocksdb.num-immutable-mem-table") > 0) return;
     try (FlushOptions background = new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
       db.flush(background, families);

@@ -50,6 +50,11 @@ public final class ChangeLog {
     return new KeyRange(HistoryKeys.of(start, 0), HistoryKeys.of(start, 1));
   }
 
+  /** The records of one write. */
+  public static KeyRange ofWrite(byte[] start, long ts, long index) {
+    return new KeyRange(key(start, ts, index, 0), key(start, ts, index + 1, 0));
+  }
+
   /** Changes behind one timestamp, up to and with another. */
   public static KeyRange between(byte[] start, long afterTs, long untilTs) {
     return new KeyRange(key(start, afterTs + 1, 0, 0), key(start, untilTs + 1, 0, 0));

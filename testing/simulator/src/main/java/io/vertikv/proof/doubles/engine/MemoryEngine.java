@@ -116,21 +116,20 @@ public final class MemoryEngine implements Engine {
   }
 
   @Override
-  public boolean hasRoomForTable() { return true; }
+  public boolean hasRoomForTable(Family family) { return true; }
 
   @Override
   public boolean ingestRun(EngineBatch batch, SortedRun run) {
-    if (hasRows(flushed, run.range()) || unflushed.stream().anyMatch(state -> hasRows(state, run.range())))
-      return false;
+    if (hasRows(flushed, run) || unflushed.stream().anyMatch(state -> hasRows(state, run))) return false;
     EngineBatch rows = new EngineBatch();
-    batch.forEachRow(run, (key, value) -> rows.put(Family.WRITE, key, value));
+    batch.forEachRow(run, (key, value) -> rows.put(run.family(), key.toByteArray(), value.toByteArray()));
     writeDurably(rows);
     return true;
   }
 
-  private static boolean hasRows(EngineState state, KeyRange range) {
-    SortedTree root = state.root(Family.WRITE);
-    return SortedTree.sumBelow(root, range.end()) != SortedTree.sumBelow(root, range.start());
+  private static boolean hasRows(EngineState state, SortedRun run) {
+    SortedTree root = state.root(run.family());
+    return SortedTree.sumBelow(root, run.range().end()) != SortedTree.sumBelow(root, run.range().start());
   }
 
   /**

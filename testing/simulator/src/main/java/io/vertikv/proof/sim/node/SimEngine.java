@@ -174,7 +174,7 @@ public final class SimEngine implements Engine {
 
   /** The replicas of a region decide differently, and must agree all the same. */
   @Override
-  public boolean hasRoomForTable() { return random.nextInt(TABLES_PER_REFUSAL) != 0; }
+  public boolean hasRoomForTable(Family family) { return random.nextInt(TABLES_PER_REFUSAL) != 0; }
 
   @Override
   public boolean ingestRun(EngineBatch batch, SortedRun run) {

@@ -26,8 +26,13 @@ final class HistoryWriter {
 
   /** The batch must not have a deletion of the key, which would be written after the row. */
   void put(byte[] key, byte[] value, EngineBatch batch) {
+    put(key, value, batch, 0);
+  }
+
+  /** The same for rows that should stay together in the batch. @param otherBytes of the batch, which do not count against its limit */
+  void put(byte[] key, byte[] value, EngineBatch batch, int otherBytes) {
     if (diskFull) return;
-    if (batch.sizeBytes() + (long) value.length <= BATCH_BYTES_MAX) {
+    if (batch.sizeBytes() - otherBytes + (long) value.length <= BATCH_BYTES_MAX) {
       batch.put(Family.HISTORY, key, value);
       return;
     }
