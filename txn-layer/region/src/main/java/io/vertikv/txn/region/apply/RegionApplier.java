@@ -51,6 +51,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class RegionApplier implements RegionWrite.Visitor {
   private static final Logger LOG = LoggerFactory.getLogger(RegionApplier.class);
+  /**
+   * Fewer records of requests are deleted one by one. After each deleted range, RocksDB's next read sorts all deleted ranges of the memtable,
+   * and a thousand regions with few writes each would add thousands.
+   */
+  private static final int RANGE_RECORDS_MIN = 256;
   private static final int LARGE_BYTES = 1 << 20;
   /** A deleted range is copied into the history up to this size: the copy takes memory, and delays the other regions of the apply thread. */
   static final int DELETED_ROWS_MAX = 100_000;
@@ -489,9 +494,13 @@ public final class RegionApplier implements RegionWrite.Visitor {
     done.add(entry);
     List<RequestWindow.Entry> old = requests.next(entry);
     if (old.isEmpty()) return;
-    out.deleteRange(Family.META, new KeyRange(RegionKeys.requests(region, old.getFirst().index()),
-        RegionKeys.requests(region, old.getLast().index() + 1)));
     floorsChanged = true;
+    if (old.size() < RANGE_RECORDS_MIN) {
+      for (RequestWindow.Entry each : old) out.delete(Family.META, RegionKeys.requests(region, each.index()));
+    } else {
+      out.deleteRange(Family.META, new KeyRange(RegionKeys.requests(region, old.getFirst().index()),
+          RegionKeys.requests(region, old.getLast().index() + 1)));
+    }
   }
 
   /** Returns what it takes. */
