@@ -257,9 +257,7 @@ public final class StoreRouting {
     for (RegionHost.Hosted region : regions) {
       if (!region.executor().serving()) continue;
       own.cleaner.settle(region.executor().runner().silentTransactions(TransactionCleaner.SILENCE_NANOS_MAX));
-      long steps = region.executor().runner().steps();
-      if (!own.cleaner.isClean(region.id(), steps))
-        own.cleaner.clean(region.id(), steps, own.router.whereLed(region.id()));
+      if (region.executor().applied().remembersEndedTransactions()) own.cleaner.clean(own.router.whereLed(region.id()));
     }
   }
 

@@ -7,9 +7,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.role.OperationTrait;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,8 +23,6 @@ public final class TransactionCleaner {
   private static final int RECORDS_PER_LOOK = 256;
 
   private final Coordinator coordinator;
-  /** By region: how many steps had come to it when no rollback was remembered there. */
-  private final Map<Long, Long> clean = new HashMap<>();
   /** The wall time less the monotonic time, at the last look. */
   private long offsetMillis;
   private long lastStepMillis;
@@ -43,21 +39,10 @@ public final class TransactionCleaner {
     records.forEach(coordinator.settlementForOthers()::settle);
   }
 
-  /** Whether the region is known to remember no rollback, after so many steps of transactions. */
-  public boolean isClean(long region, long steps) {
-    return clean.getOrDefault(region, -1L) == steps;
-  }
-
-  /**
-   * About once a second for each region that is led here and not {@linkplain #isClean clean}, so that it forgets rollbacks.
-   *
-   * @param steps   of transactions that have come to the region so far; a new reign counts as one
-   * @param gateway to the region, where it is led
-   */
-  public void clean(long region, long steps, RegionGateway gateway) {
+  /** About once a second for each region that is led here and remembers ended transactions. @param gateway to the region, where it is led */
+  public void clean(RegionGateway gateway) {
     gateway.submit(
         new CleanupOperation(RegionOperation.Mode.READ, tx -> EndedRecords.find(tx, RECORDS_PER_LOOK), found -> {
-          if (found.nothing()) clean.put(region, steps);
           if (isClockSteady() && !found.old().isEmpty()) forget(gateway, found);
         }));
     gateway.flush();

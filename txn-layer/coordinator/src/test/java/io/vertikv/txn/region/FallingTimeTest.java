@@ -173,7 +173,7 @@ class FallingTimeTest {
   }
 
   private boolean isKeptAfterCleaning(TransactionCleaner cleaner, byte[] record) {
-    cleaner.clean(TestReplicas.REGION, 1, regions.leader.region);
+    cleaner.clean(regions.leader.region);
     loop.elapse(500);
     return run(Mode.READ, tx -> tx.get(record) == null ? 0L : 1L) == 1;
   }

@@ -9,24 +9,20 @@ import java.util.List;
 /**
  * What a region remembers of transactions that have ended, so that whoever asks late is told the truth.
  *
- * @param old     records of those that nobody can ask for any more
- * @param nothing there is none at all
+ * @param old records of those that nobody can ask for any more
  */
-public record EndedRecords(List<byte[]> old, boolean nothing) {
+public record EndedRecords(List<byte[]> old) {
   /** Twice as long as a prewrite may take, so that it is refused by its age before its rollback is forgotten. */
   public static final long KEPT_MILLIS = 2 * TransactionRecord.PREWRITE_MILLIS_MAX;
 
   /** At most so many. Reads only. */
   public static EndedRecords find(Tx tx, int recordsMax) {
     List<byte[]> old = new ArrayList<>();
-    boolean nothing = true;
     try (Cursor records = tx.region().due(State.ROLLED_BACK.dueMillis(), new byte[0], State.ROLLED_BACK.dueMillis())) {
-      while (old.size() < recordsMax && records.next()) {
-        nothing = false;
+      while (old.size() < recordsMax && records.next())
         if (areForgotten(tx, records.key())) old.add(records.key());
-      }
     }
-    return new EndedRecords(old, nothing);
+    return new EndedRecords(old);
   }
 
   /** The transaction is so old that nobody knows any more how it has ended, once nothing is remembered of it. */

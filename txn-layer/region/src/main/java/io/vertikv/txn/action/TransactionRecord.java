@@ -60,6 +60,11 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
       return code;
     }
 
+    /** True for the {@link #dueMillis} of any state. */
+    public static boolean hasDueTime(long millis) {
+      return millis >= PREPARED.code && millis <= ROLLED_BACK.code;
+    }
+
     static State of(int code) {
       for (State state : values()) if (state.code == code) return state;
       throw new MalformedBytes("a transaction in unknown state " + code);

@@ -746,14 +746,17 @@ class TransactionStepsTest {
 
   @Test
   void rollbacksAreForgottenWhenNobodyCanAskForThem() {
+    long reminders = leader.region.remindersApplied();
     decide(Intent.ROLLBACK, record(1));
-    assertFalse(leftovers().nothing());
+    replicas.loop.until(() -> leader.region.applied().remembersEndedTransactions());
+    assertEquals(reminders, leader.region.remindersApplied(), "a record is no work for expiry or the collection");
     assertTrue(leftovers().old().isEmpty());
     replicas.loop.elapse(2 * MINUTE_MILLIS + 1_000);
     leader = replicas.leader();
     assertEquals(1, leftovers().old().size());
     forgetLeftovers();
-    assertTrue(leftovers().nothing());
+    replicas.loop.until(() -> !leader.region.applied().remembersEndedTransactions());
+    assertTrue(leftovers().old().isEmpty());
   }
 
   private EndedRecords leftovers() {

@@ -109,6 +109,11 @@ public final class AppliedReplica {
   /** Any thread. */
   public SharedSettings settings() { return applier.settings(); }
 
+  /** Any thread. */
+  public boolean remembersEndedTransactions() {
+    return !applier.ended().isEmpty();
+  }
+
   /** The keys at which the region's change logs lie. Any thread. */
   public List<byte[]> changeLogs() {
     return applier.inheritedLogs().starts(bounds.region().range());

@@ -8,6 +8,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
@@ -67,7 +68,7 @@ public final class BatchQueue {
   private long openOutcomeBytes;
   private long sequence;
   private long maxTs;
-  /** The sequence of the last proposed batch that has moved a reminder. */
+  /** The sequence of the last proposed batch that has moved a reminder, other than that of a transaction's record. */
   private long lastReminding;
   /** Of batches that did nothing: negative, and another one for each, here and at any earlier leader. */
   private long lastVoid;
@@ -278,7 +279,9 @@ public final class BatchQueue {
     if (held.joint != null) group.join(atIndex, held.joint);
     held.proposedNanos = loop.nanoTime();
     pending.add(held);
-    if (!held.reminders.isEmpty()) lastReminding = held.sequence;
+    for (Batch.Reminder reminder : held.reminders)
+      if (!State.hasDueTime(reminder.oldDueMillis()) && !State.hasDueTime(reminder.newDueMillis()))
+        lastReminding = held.sequence;
     onProposed.accept(held);
     held = null;
     return true;

@@ -118,7 +118,6 @@ public final class OperationRunner implements MergeIntake {
   private long inboxSinceNanos;
   private long turnBeganAtRows;
   private long stalls;
-  private long steps;
 
   /**
    * @param flush lets the region run again
@@ -196,11 +195,6 @@ public final class OperationRunner implements MergeIntake {
 
   public RegionTraffic traffic() { return traffic; }
 
-  /** Of transactions over several regions that have come here so far; a new reign counts as one. */
-  public long steps() {
-    return steps;
-  }
-
   void trim() { table.trim(); }
 
   long cachedBytes() { return table.sizeBytes(); }
@@ -214,7 +208,6 @@ public final class OperationRunner implements MergeIntake {
    * @param ended   as far as it is applied, always
    */
   void begin(AppliedState state, long freshTs, EndedTransactions ended) {
-    steps++;
     table.shared().inherited(loop.nanoTime());
     batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
     tx.duties().deletes().forget(batches.maxTs());
@@ -611,7 +604,6 @@ public final class OperationRunner implements MergeIntake {
         return false;
       }
       if (endsWithoutCommit(operation)) return true;
-      if (tx.locks().acts()) steps++;
     } catch (NotInMemory cold) {
       // A step of a transaction may not wait until no transaction is under way.
       boolean stays = tx.locks().acts();

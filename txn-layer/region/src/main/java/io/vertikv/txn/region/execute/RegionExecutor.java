@@ -445,7 +445,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     directReadsSeen = directReads;
   }
 
-  /** Rises when reminders are written or moved; negative while the engine lacks some of that. For its loop. */
+  /** Rises when reminders are written or moved, except those of transactions' records; negative while the engine lacks some of that. For its loop. */
   public long remindersApplied() {
     long ofWrites = runner.remindersApplied();
     return ofWrites < 0 || group.appliedIndex() < replica.neededIndex() ? -1 : ofWrites + replica.neededIndex();

@@ -19,6 +19,8 @@ public final class EndedTransactions {
     return dueMillis == State.COMMITTED.dueMillis() || dueMillis == State.ROLLED_BACK.dueMillis();
   }
 
+  public boolean isEmpty() { return records.isEmpty(); }
+
   public void add(byte[] record) { records.add(record); }
 
   /** A reminder was moved. */
