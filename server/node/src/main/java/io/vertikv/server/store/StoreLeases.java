@@ -25,16 +25,23 @@ import org.slf4j.LoggerFactory;
 final class StoreLeases implements ReplicaObserver {
   private static final Logger LOG = LoggerFactory.getLogger(StoreLeases.class);
 
+  /** While more replicas are written, each is measured only in one of {@link #LOOKS_PER_TURN} looks. */
+  private static final int MEASURED_AT_ONCE_MAX = 128;
+  private static final int LOOKS_PER_TURN = 8;
+
   private final StoreDisk disk;
   private final RegionHost host;
   private final StorageConfig config;
   private final LeaseSizes sizes;
   private final byte[] backupKey = BackupMarks.lastBackupKey();
-  /** The regions whose replicas may have changed since they were measured. */
+  /** The regions that the next look must measure. */
   private final Set<Long> changed = ConcurrentHashMap.newKeySet();
+  /** The regions whose replicas may have been written since they were measured. */
+  private final Set<Long> written = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean measuring = new AtomicBoolean();
   /** The record by which the replicas were measured. Of the worker that measures. */
   private LeaseRecord record = LeaseRecord.NONE;
+  private long looks;
   private volatile LeaseReadings readings = LeaseReadings.NONE;
 
   StoreLeases(StoreDisk disk, RegionHost host, StorageConfig config) {
@@ -51,7 +58,7 @@ final class StoreLeases implements ReplicaObserver {
 
   @Override
   public void visit(StoreLoop loop, List<RegionHost.Hosted> replicas) {
-    for (RegionHost.Hosted replica : replicas) changed.add(replica.id());
+    for (RegionHost.Hosted replica : replicas) written.add(replica.id());
   }
 
   @Override
@@ -66,6 +73,7 @@ final class StoreLeases implements ReplicaObserver {
   private void measure(long nowMillis) {
     try {
       follow(host.holds().leases().view().copy().record());
+      takeWritten();
       for (long region : List.copyOf(changed)) {
         changed.remove(region);
         measure(region, nowMillis);
@@ -77,6 +85,13 @@ final class StoreLeases implements ReplicaObserver {
     } finally {
       measuring.set(false);
     }
+  }
+
+  private void takeWritten() {
+    boolean few = written.size() <= MEASURED_AT_ONCE_MAX;
+    looks++;
+    for (long region : written)
+      if ((few || (region + looks) % LOOKS_PER_TURN == 0) && written.remove(region)) changed.add(region);
   }
 
   /** Marks the replicas whose shares differ under this record: all for a new lease, and for a renewed one those that have its changes. */
