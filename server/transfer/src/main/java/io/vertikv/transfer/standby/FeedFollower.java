@@ -81,7 +81,8 @@ final class FeedFollower implements Closeable {
 
   private long gatherMillis() {
     if (batch.full() || node.wallMillis() - Timestamps.millis(batch.until().ts()) > BEHIND_MILLIS) return 0;
-    return Math.clamp(GATHER_FACTOR * applyMillis, GATHER_MILLIS_MIN, GATHER_MILLIS_MAX);
+    // Commits also gather while the next batch is read.
+    return Math.max(GATHER_MILLIS_MIN, Math.min(GATHER_FACTOR * applyMillis, GATHER_MILLIS_MAX) - readMillis);
   }
 
   private void readAhead(TimelinePosition after, long pauseMillis) {

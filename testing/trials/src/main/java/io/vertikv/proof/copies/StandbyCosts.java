@@ -22,6 +22,8 @@ final class StandbyCosts {
   private static final int ROUND_TRIP_MILLIS = 80;
   private static final int CONNECTIONS_PER_NODE = 4;
   private static final int BATCH = 200;
+  /** Six new nodes on a small machine compile their code for minutes. */
+  private static final int WARM_UPS = 3;
   private static final int LOOK_MILLIS = 100;
   private static final int COPY_SECONDS_MAX = 3_000;
 
@@ -64,7 +66,7 @@ final class StandbyCosts {
       standby.awaitIdleDisks();
       double peak;
       try (LagProbe probe = new LagProbe(primary, standby)) {
-        warmUp(probe);
+        for (int round = 0; round < WARM_UPS; round++) warmUp(probe);
         peak = measurePeak(probe);
         link.delay(ROUND_TRIP_MILLIS);
         measureDistant(probe, peak / 2);
