@@ -10,9 +10,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Small files that are replaced as a whole. */
+/** Files that are replaced as a whole. */
 public final class AtomicFiles {
   public static final String DRAFT = ".new";
+  /** A backup's file that reached the disk at once would delay the syncs of the Raft log. */
+  private static final int SYNCED_BYTES = 1 << 20;
 
   private AtomicFiles() {}
 
@@ -22,8 +24,11 @@ public final class AtomicFiles {
     try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
         StandardOpenOption.TRUNCATE_EXISTING)) {
       keepPrivate(draft);
-      ByteBuffer bytes = ByteBuffer.wrap(content);
-      while (bytes.hasRemaining()) channel.write(bytes);
+      for (int at = 0; at < content.length; at += Math.min(SYNCED_BYTES, content.length - at)) {
+        if (at > 0) channel.force(false);
+        ByteBuffer slice = ByteBuffer.wrap(content, at, Math.min(SYNCED_BYTES, content.length - at));
+        while (slice.hasRemaining()) channel.write(slice);
+      }
       channel.force(true);
     }
     publish(draft, file);

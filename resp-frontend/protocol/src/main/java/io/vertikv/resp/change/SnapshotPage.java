@@ -26,7 +26,8 @@ import java.util.List;
  */
 final class SnapshotPage {
   private static final int ROWS_MAX = 4_000;
-  private static final int BYTES_MAX = 1 << 20;
+  /** A page's buffers stay below 512 KiB. Larger arrays start cycles of the garbage collector, whose pauses the node's clients would feel. */
+  private static final int BYTES_MAX = 224 << 10;
 
   private final Tx tx;
   private final SnapshotCursor start;

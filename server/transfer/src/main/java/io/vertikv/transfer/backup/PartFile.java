@@ -7,13 +7,10 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Digest;
 import io.vertikv.transfer.copy.PastReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.zip.GZIPInputStream;
 
 /**
  * Writes commits, or the pages of a snapshot, as files of some megabytes. They hold commands and not our rows, so any later version and any number of
@@ -112,16 +109,14 @@ public final class PartFile {
   }
 
   static void read(byte[] file, PastReader.Sink each) throws IOException {
-    try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(file))) {
-      ByteReader in = new ByteReader(gzip.readAllBytes());
-      int version = in.u8();
-      if (version != VERSION && version != WITH_CONTINUED_COMMIT)
-        throw new DamagedBackup("a part was written by a later version of VertiKV");
-      while (in.remaining() > 0) {
-        PastReader.Commit commit = new PastReader.Commit(in.u64(), new ArrayList<>());
-        for (long left = in.varint(); left > 0; left--) commit.commands().add(WriteCommand.readFrom(in));
-        each.accept(commit);
-      }
+    ByteReader in = new ByteReader(PartGzip.unpack(file));
+    int version = in.u8();
+    if (version != VERSION && version != WITH_CONTINUED_COMMIT)
+      throw new DamagedBackup("a part was written by a later version of VertiKV");
+    while (in.remaining() > 0) {
+      PastReader.Commit commit = new PastReader.Commit(in.u64(), new ArrayList<>());
+      for (long left = in.varint(); left > 0; left--) commit.commands().add(WriteCommand.readFrom(in));
+      each.accept(commit);
     }
   }
 }
