@@ -3,13 +3,15 @@ package io.vertikv.transfer.job;
 import io.vertikv.transfer.job.WorkDivision.Piece;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The pieces of a phase that no store works on. Each waits for its home, or for any store if its home does not work. For one thread. */
+/** The pieces of a phase that no store works on. Each waits for its home, unless its home does not work, or has far more than its share. For one thread. */
 final class PendingPieces {
   /** The bounds of a unit's ranges are keys, which may be long. */
   private static final int UNIT_KEY_BYTES_MAX = 64 << 10;
@@ -36,10 +38,11 @@ final class PendingPieces {
     queueOf(piece).addLast(piece);
   }
 
-  /** For what is left of a unit: it comes next, so that the files of a backup follow the order of the keys. */
-  void putBack(List<Piece> pieces) {
+  /** For what a store has left of a unit: it comes next, so that the files of a backup follow the order of the keys. */
+  void putBack(long store, List<Piece> pieces) {
     for (Piece piece : pieces.reversed()) {
       weight += piece.weight();
+      if (loads.containsKey(store)) count(store, -Math.min(piece.weight(), loads.get(store)));
       queueOf(piece).addFirst(piece);
     }
   }
@@ -66,20 +69,39 @@ final class PendingPieces {
     Deque<Piece> own = byHome.get(store);
     for (int keyBytes = 0; unit.size() < division.piecesPerUnitMax() && keyBytes < UNIT_KEY_BYTES_MAX;) {
       Piece piece = own.isEmpty() && isFairTo(store) ? homeless.poll() : own.poll();
+      boolean relieves = piece == null;
+      if (relieves) piece = ofOverloadedStore(store);
       if (piece == null) break;
       // Leaders move while a job runs.
       long home = division.home(piece.range());
-      if (home != store && byHome.containsKey(home)) {
+      if (!relieves && home != store && byHome.containsKey(home)) {
         byHome.get(home).addLast(piece);
         continue;
       }
       unit.add(piece);
       keyBytes += piece.range().start().length + piece.range().end().length;
       weight -= piece.weight();
-      loads.merge(store, piece.weight(), Long::sum);
-      loadSum += piece.weight();
+      count(store, piece.weight());
     }
     return unit;
+  }
+
+  private void count(long store, long load) {
+    loads.merge(store, load, Long::sum);
+    loadSum += load;
+  }
+
+  /** For a store that leads few regions, as after its restart; null: none. The piece's data then crosses the network. */
+  private Piece ofOverloadedStore(long idle) {
+    double fairLoad = (double) (loadSum + weight) / loads.size();
+    if (loads.get(idle) + 1 > fairLoad) return null;
+    long busiest = Collections.max(byHome.keySet(), Comparator.comparingLong(this::finalLoad));
+    return finalLoad(busiest) > Math.ceil(LOAD_OVER_MEAN_MAX * fairLoad) ? byHome.get(busiest).poll() : null;
+  }
+
+  /** Pieces with a home are regions, and weigh 1 each. */
+  private long finalLoad(long store) {
+    return loads.get(store) + byHome.get(store).size();
   }
 
   private boolean isFairTo(long store) { return loads.get(store) <= LOAD_OVER_MEAN_MAX * loadSum / loads.size(); }

@@ -117,7 +117,7 @@ final class UnitDispatcher implements JobCrew.Listener {
   public void finished(List<Piece> unit, UnitResult result) {
     unrecorded.add(result);
     count(result);
-    pending.putBack(unit.stream().flatMap(
+    pending.putBack(result.store(), unit.stream().flatMap(
         piece -> piece.range().without(result.ranges()).stream().map(rest -> new Piece(rest, piece.weight())))
         .toList());
   }
@@ -125,7 +125,7 @@ final class UnitDispatcher implements JobCrew.Listener {
   @Override
   public void abandoned(long store, List<Piece> unit, boolean mayStillRun) {
     warnOfLoss(store);
-    pending.putBack(unit);
+    pending.putBack(store, unit);
     if (mayStillRun && phase.writesToCluster()) unfenced = store;
   }
 

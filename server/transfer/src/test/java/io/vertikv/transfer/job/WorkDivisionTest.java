@@ -13,6 +13,7 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,27 @@ class WorkDivisionTest {
       results.add(done(unit.toArray(KeyRange[]::new)));
     }
     assertEquals(List.of(), JobRanges.gaps(KeyRange.ALL, results));
+  }
+
+  @Test
+  void aStoreWithoutLeadersRelievesTheOthers() {
+    RouteCache routes = new RouteCache();
+    routes.put(IntStream.range(0, 1_000)
+        .mapToObj(i -> new RegionRoute(i + 1L, JobRanges.of(i, i + 1L), new RegionEpoch(1, 1), 1 + i % 2, List.of()))
+        .toList());
+    WorkDivision division = new WorkDivision.ByRegions(routes);
+    PendingPieces pending = new PendingPieces(division);
+    for (long store = 1; store <= 3; store++) pending.join(store);
+    division.cut(KeyRange.ALL, 3).forEach(pending::add);
+    int[] done = new int[4];
+    for (int store = 1; !pending.isEmpty(); store = store % 3 + 1) {
+      List<Piece> unit = pending.take(store);
+      int finished = Math.min(20, unit.size());
+      done[store] += finished;
+      pending.putBack(store, unit.subList(finished, unit.size()));
+    }
+    assertEquals(1_001, IntStream.of(done).sum());
+    assertTrue(IntStream.of(done).allMatch(regions -> regions <= 400), Arrays.toString(done));
   }
 
   @Test
