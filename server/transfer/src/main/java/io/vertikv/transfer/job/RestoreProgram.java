@@ -97,6 +97,7 @@ final class RestoreProgram implements JobProgram, RestoreWork {
       JobCrew crew = new JobCrew(term, new UnitTask.ReadFiles(UnitTask.FileUse.LOAD, pin), new JobCrew.Listener() {});
       while (!crew.isGreeted()) crew.step();
     }
+    term.log().doing(goal.replaces() ? "shutting out clients, and deleting the old data" : "shutting out clients");
     RestoreFence.take(term.cluster(), term.token());
     return RestoreFence.writingAs(term.cluster(), term.token());
   }
@@ -135,7 +136,10 @@ final class RestoreProgram implements JobProgram, RestoreWork {
   }
 
   @Override
-  public void endWrites() throws IOException { RestoreFence.release(term.cluster(), term.token()); }
+  public void endWrites() throws IOException {
+    term.log().doing("letting clients in");
+    RestoreFence.release(term.cluster(), term.token());
+  }
 
   @Override
   public String written() {
