@@ -53,7 +53,12 @@ final class SortBuffer {
 
   SortBuffer(int capacityBytes) {
     this.capacityBytes = capacityBytes;
-    packed = new ByteWriter(capacityBytes);
+    packed = new ByteWriter(0);
+  }
+
+  /** The memory is taken with the first command, because a load's last buffer mostly stays empty. */
+  private ByteWriter room() {
+    return count == 0 ? packed.expect(capacityBytes) : packed;
   }
 
   int bytes() { return packed.length(); }
@@ -80,7 +85,7 @@ final class SortBuffer {
   }
 
   void add(int database, BatchedKey key) {
-    key.writeTo(packed.u8(key.isString() ? STRING : COLLECTION));
+    key.writeTo(room().u8(key.isString() ? STRING : COLLECTION));
     added(database, key.key());
   }
 
@@ -90,10 +95,10 @@ final class SortBuffer {
     if (part != null && part.isFirst()) {
       add(part.db(), BatchedKey.of(part));
     } else if (part == null && BatchedCommand.takes(command)) {
-      BatchedCommand.write(command, packed.u8(ORDERED));
+      BatchedCommand.write(command, room().u8(ORDERED));
       added(command.db(), ORDERED_PLACE);
     } else {
-      command.writeTo(packed.u8(OTHER));
+      command.writeTo(room().u8(OTHER));
       boolean isOrdered = part == null && KeySpaces.ofCommand(command.name()) instanceof OrderedKeySpace;
       added(command.db(), isOrdered ? ORDERED_PLACE : placeOf(command.words().get(1)));
     }
@@ -218,7 +223,7 @@ final class SortBuffer {
 
   /** Adds a command that was saved with this place. */
   void load(int database, long place, Span saved) {
-    packed.raw(saved.bytes(), saved.at(), saved.length());
+    room().raw(saved.bytes(), saved.at(), saved.length());
     added(database, place);
   }
 
