@@ -53,9 +53,9 @@ final class WarmUp {
     StopSignal signal = StopSignal.await();
     NodeShell shell = NodeShell.start(config, services, ProductVersion.number(), out);
     try (WarmUpCluster cluster = new WarmUpCluster(); WarmUpTraffic traffic = new WarmUpTraffic()) {
+      importKeys(data, shell, services, out);
       // A new cluster mostly waits for elections and reports, so the single node works meanwhile.
       cluster.start(data);
-      importKeys(data, shell, services);
       traffic.connect(shell);
       traffic.run(SINGLE_NODE_TRAFFIC);
       exercise(cluster, out);
@@ -66,10 +66,11 @@ final class WarmUp {
   }
 
   /** Before all other writes, because an import takes another path into an empty node. */
-  private static void importKeys(Path data, NodeShell node, NodeServices services) throws IOException {
+  private static void importKeys(Path data, NodeShell node, NodeServices services, PrintWriter out) throws IOException {
     String[] arguments = WarmUpImport.prepare(data, node);
     int code = Commands.toRun(arguments, services, List::of).execute(arguments);
-    if (code != ExitCode.OK) throw new IOException("the import has ended with " + code);
+    // A cache without the import's part is still worth having.
+    if (code != ExitCode.OK) out.println("the training's import has ended with " + code);
   }
 
   /** A cache without the cluster's part is still worth having. */

@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** The import of the training. It is the first command of many users, and a short import otherwise spends most of its time in Java's start. */
 public final class WarmUpImport {
-  static final int KEYS = 300_000;
+  private static final int KEYS = 300_000;
   private static final int KEYS_PER_TTL = 1_000;
   private static final long FAR_MILLIS = 1L << 42;
 
