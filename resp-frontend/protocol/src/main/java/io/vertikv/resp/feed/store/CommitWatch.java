@@ -19,6 +19,8 @@ final class CommitWatch {
   private static final Logger LOG = LoggerFactory.getLogger(CommitWatch.class);
   /** After a failed request. The regions of a dead store get other leaders, whose stores answer. */
   private static final long RETRY_MILLIS = 500;
+  /** For the answer to arrive, once the store has held the request. */
+  private static final long ANSWER_MILLIS = 2_000;
 
   private final FeedSurvey.Environment environment;
   private final Loop loop;
@@ -48,7 +50,7 @@ final class CommitWatch {
       return;
     }
     long deadlineNanos = loop.nanoTime()
-        + TimeUnit.MILLISECONDS.toNanos(WatchServer.HOLD_MILLIS + FeedSurvey.ANSWER_MILLIS);
+        + TimeUnit.MILLISECONDS.toNanos(WatchServer.HOLD_MILLIS + ANSWER_MILLIS);
     environment.transport().request(store, WatchServer.request(afterTs), deadlineNanos, request);
     environment.transport().flush();
   }

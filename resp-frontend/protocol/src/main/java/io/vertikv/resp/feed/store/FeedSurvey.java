@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class FeedSurvey implements StoreFeeds {
   private static final Logger LOG = LoggerFactory.getLogger(FeedSurvey.class);
   /** A store that takes longer is not asked in later rounds. The request to a dead store fails earlier, with its link. */
-  static final long ANSWER_MILLIS = FeedServer.PROGRESS_MILLIS_MAX + 2_000;
+  private static final long ANSWER_MILLIS = FeedServer.PROGRESS_MILLIS_MAX + 2_000;
   /** Of all rounds together. A standby gives up its connection after 15 seconds without a reply. */
   private static final long SURVEY_MILLIS_MAX = 8_000;
   /** The fourth round has sections of one region, among 500,000. */
