@@ -1,12 +1,12 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.proof.run.IdleProcesses;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.bench.ProcessUsage;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A running server or cluster of a {@link Competitor}. All methods block.
@@ -16,10 +16,6 @@ import java.util.concurrent.TimeUnit;
  * @param allPorts those over which a {@linkplain BenchmarkLoad#atAllNodes load at all nodes} is spread
  */
 record Contender(String name, boolean isPeer, int port, int otherPort, List<Long> pids, List<Integer> allPorts) {
-  private static final int POLL_MILLIS = 100;
-  /** Of each process in one poll; this is one tick of the kernel's count. */
-  private static final long IDLE_CPU_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
   Contender(String name, boolean isPeer, int port, int otherPort, List<Long> pids) {
     this(name, isPeer, port, otherPort, pids, List.of(port));
   }
@@ -45,10 +41,6 @@ record Contender(String name, boolean isPeer, int port, int otherPort, List<Long
 
   /** Waits for background work such as compactions, but no longer than this. */
   void awaitIdle(int secondsMax) throws InterruptedException {
-    for (long poll = TimeUnit.SECONDS.toMillis(secondsMax) / POLL_MILLIS; poll > 0; poll--) {
-      long before = cpuNanos();
-      Thread.sleep(POLL_MILLIS);
-      if (cpuNanos() - before <= IDLE_CPU_NANOS * pids.size()) return;
-    }
+    IdleProcesses.await(pids, secondsMax);
   }
 }

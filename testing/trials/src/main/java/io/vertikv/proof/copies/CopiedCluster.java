@@ -33,7 +33,7 @@ final class CopiedCluster implements AutoCloseable {
   private static final int CONNECT_MILLIS = 5_000;
   /** A command that visits thousands of regions can take minutes on a small machine. */
   private static final int SILENCE_MILLIS = 300_000;
-  /** The usual heap of a trial's node is too small for a transaction over 10,000 regions. */
+  /** From so many regions on, a node gets a larger heap than usual in trials. */
   private static final int MANY_REGIONS = 1_000;
   private static final int MANY_REGIONS_HEAP_MEGABYTES = 1_024;
 

@@ -1,7 +1,6 @@
 package io.vertikv.proof.run;
 
 import io.vertikv.tools.Main;
-import io.vertikv.tools.bench.ProcessUsage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,8 +27,6 @@ import java.util.stream.Stream;
  * distribution nor a shell stands in between and a kill hits the node itself. What it prints goes to a file.
  */
 public final class NodeProcess implements AutoCloseable {
-  private static final int IDLE_POLL_MILLIS = 200;
-  private static final long IDLE_CPU_NANOS = TimeUnit.MILLISECONDS.toNanos(IDLE_POLL_MILLIS / 10);
   private static final Pattern REDIS_PORT = Pattern.compile("\\s+Redis protocol\\s+\\S+:(\\d+)\\s.*");
   private static final Pattern ADMIN_PORT = Pattern.compile("\\s+admin HTTP\\s+\\S+:(\\d+)\\s.*");
   private static final Pattern READY = Pattern.compile("Ready after .*");
@@ -203,11 +200,7 @@ public final class NodeProcess implements AutoCloseable {
 
   /** Blocks until the node hardly uses a processor, or the time is over. */
   public void awaitIdle(int secondsMax) throws InterruptedException {
-    for (long poll = TimeUnit.SECONDS.toMillis(secondsMax) / IDLE_POLL_MILLIS; poll > 0; poll--) {
-      long before = ProcessUsage.of(pid()).cpuNanos();
-      Thread.sleep(IDLE_POLL_MILLIS);
-      if (ProcessUsage.of(pid()).cpuNanos() - before <= IDLE_CPU_NANOS) return;
-    }
+    IdleProcesses.await(List.of(pid()), secondsMax);
   }
 
   public boolean isAlive() { return process.isAlive(); }
