@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
@@ -211,16 +212,16 @@ public final class PercolatorBank {
     });
   }
 
-  /** Waits until the resolved timestamp has reached a fresh one, which it must once no lock is left. */
-  public void awaitResolved(Runnable done) {
+  /** Waits until the resolved timestamp has reached a fresh one, which it must once no lock is left, or until there is a lock. */
+  public void awaitResolved(BooleanSupplier hasLock, Runnable done) {
     ClientLife client = new ClientLife(world);
-    client.timestamp(ts -> awaitResolved(client, ts, done));
+    client.timestamp(ts -> awaitResolved(client, ts, hasLock, done));
   }
 
-  private void awaitResolved(ClientLife client, long wantedTs, Runnable done) {
+  private void awaitResolved(ClientLife client, long wantedTs, BooleanSupplier hasLock, Runnable done) {
     world.port().resolvedTimestamp(ts -> {
-      if (ts >= wantedTs) done.run();
-      else client.after(lifeMillis, () -> awaitResolved(client, wantedTs, done));
+      if (ts >= wantedTs || hasLock.getAsBoolean()) done.run();
+      else client.after(lifeMillis, () -> awaitResolved(client, wantedTs, hasLock, done));
     });
   }
 

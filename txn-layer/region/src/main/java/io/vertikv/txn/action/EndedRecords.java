@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * What a region remembers of transactions that have ended, so that whoever asks late is told the truth.
  *
- * @param old records of those that nobody can ask for any more
+ * @param old the records of transactions that are too old to be asked for
  */
 public record EndedRecords(List<byte[]> old) {
   /** Twice as long as a prewrite may take, so that it is refused by its age before its rollback is forgotten. */

@@ -100,7 +100,11 @@ final class TikvTraffic implements SimTraffic {
     if (left.isEmpty()) {
       awaited = "the resolved timestamp";
       port.collect(0);
-      awaitResolved(() -> finish("has collected all of TiKV's garbage"));
+      awaitResolved(() -> {
+        // A dead client's prewrite may have been under way. Its lock holds the resolved timestamp until it is collected too.
+        if (hasLock()) awaitCollection(0, lastTs);
+        else finish("has collected all of TiKV's garbage");
+      });
       return;
     }
     awaited = "the collection of the rows " + left;
@@ -118,8 +122,13 @@ final class TikvTraffic implements SimTraffic {
 
   /** Below the version of surveys, the resolved timestamp is the safe point, which stays behind. */
   private void awaitResolved(Runnable then) {
-    if (port.hasSurveys()) bank.awaitResolved(then);
+    if (port.hasSurveys()) bank.awaitResolved(this::hasLock, then);
     else then.run();
+  }
+
+  private boolean hasLock() {
+    return rows(cluster.ledger().reference().engine()).keySet().stream()
+        .anyMatch(row -> TxnRows.kindOf(row) == TxnRows.LOCK);
   }
 
   private boolean hasWrongClocks() {

@@ -29,7 +29,7 @@ final class HistoryWriter {
     put(key, value, batch, 0);
   }
 
-  /** The same for rows that should stay together in the batch. @param otherBytes of the batch, which do not count against its limit */
+  /** Keeps the rows of one entry together in the batch. @param otherBytes of the batch, which do not count against its limit */
   void put(byte[] key, byte[] value, EngineBatch batch, int otherBytes) {
     if (diskFull) return;
     if (batch.sizeBytes() - otherBytes + (long) value.length <= BATCH_BYTES_MAX) {
