@@ -1,10 +1,12 @@
 package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.bytes.Span;
+import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.SlicedExport;
+import io.vertikv.store.engine.SortedRun;
 import io.vertikv.store.engine.TableFolder;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -79,13 +81,23 @@ final class RocksTables implements SlicedExport.Tables {
     throw new EngineFailure(EngineFailure.Kind.CORRUPTION, table.getFileName() + " has keys outside of " + place, null);
   }
 
+  /** A buffer outside of the heap that grows, and is used again for each copy. */
+  private static final class NativeCopy {
+    private final Arena memory;
+    private ByteBuffer buffer;
+
+    NativeCopy(Arena memory) { this.memory = memory; }
+
+    ByteBuffer of(Span bytes) {
+      if (buffer == null || buffer.capacity() < bytes.length())
+        buffer = memory.allocate(2L * bytes.length() + 1).asByteBuffer();
+      return buffer.clear().put(bytes.bytes(), bytes.at(), bytes.length()).flip();
+    }
+  }
+
   static final class Table implements SlicedExport.Writer {
     private final EnvOptions files = new EnvOptions().setBytesPerSync(SYNCED_BYTES);
     private final SstFileWriter writer;
-    /** Null until a span is put. An export passes its table from thread to thread, and puts no spans. */
-    private Arena memory;
-    private ByteBuffer nativeKey = ByteBuffer.allocate(0);
-    private ByteBuffer nativeValue = ByteBuffer.allocate(0);
 
     Table(RocksOptions options, Family family) { writer = new SstFileWriter(files, options.table(family)); }
 
@@ -98,22 +110,19 @@ final class RocksTables implements SlicedExport.Tables {
       }
     }
 
-    /** Copies the row once. For arrays, RocksDB's Java API would allocate and copy twice more. */
-    void put(Span key, Span value) {
-      if (memory == null) memory = Arena.ofConfined();
-      nativeKey = filled(nativeKey, key);
-      nativeValue = filled(nativeValue, value);
-      try {
-        writer.put(nativeKey, nativeValue);
-      } catch (RocksDBException e) {
-        throw RocksFailures.of("export", e);
+    /** Copies each row once. For arrays, RocksDB's Java API would allocate and copy twice more. */
+    void putAll(EngineBatch batch, SortedRun run) {
+      try (Arena memory = Arena.ofConfined()) {
+        NativeCopy keys = new NativeCopy(memory);
+        NativeCopy values = new NativeCopy(memory);
+        batch.forEachRow(run, (key, value) -> {
+          try {
+            writer.put(keys.of(key), values.of(value));
+          } catch (RocksDBException e) {
+            throw RocksFailures.of("export", e);
+          }
+        });
       }
-    }
-
-    private ByteBuffer filled(ByteBuffer buffer, Span bytes) {
-      boolean fits = buffer.isDirect() && buffer.capacity() >= bytes.length();
-      ByteBuffer room = fits ? buffer : memory.allocate(2L * bytes.length() + 1).asByteBuffer();
-      return room.clear().put(bytes.bytes(), bytes.at(), bytes.length()).flip();
     }
 
     @Override
@@ -129,7 +138,6 @@ final class RocksTables implements SlicedExport.Tables {
     public void close() {
       writer.close();
       files.close();
-      if (memory != null) memory.close();
     }
   }
 }

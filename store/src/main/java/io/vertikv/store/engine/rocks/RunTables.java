@@ -77,7 +77,7 @@ final class RunTables {
     Path file = folder.resolve(numbers.incrementAndGet() + SUFFIX);
     try {
       try (RocksTables.Table table = RocksTables.writer(options, run.family(), file)) {
-        batch.forEachRow(run, table::put);
+        table.putAll(batch, run);
         table.finish();
       }
       if (!adding.tryLock()) return false;
