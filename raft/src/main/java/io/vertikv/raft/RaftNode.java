@@ -345,9 +345,13 @@ public final class RaftNode {
     return leader.progress().holding(index) + (replica.log.stableIndex() >= index ? 1 : 0);
   }
 
-  /** See {@link ProgressTable#leastMatched}; 0 unless this node leads. */
+  /**
+   * See {@link ProgressTable#leastMatched}; 0 unless this node leads. The leader's own disk counts too, because followers can commit an
+   * entry that the leader then loses in a crash.
+   */
   public long leastMatched(long base, boolean unknownToo) {
-    return transitions.role() instanceof Leader leader ? leader.progress().leastMatched(base, unknownToo) : 0;
+    if (!(transitions.role() instanceof Leader leader)) return 0;
+    return Math.min(replica.log.stableIndex(), leader.progress().leastMatched(base, unknownToo));
   }
 
   /** Whether this node leads, and a commit or a transfer may be waiting for a peer that is behind. The host must not pace any peer then. */

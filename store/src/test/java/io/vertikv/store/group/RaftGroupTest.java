@@ -436,6 +436,20 @@ class RaftGroupTest {
   }
 
   @Test
+  void aLeaderDoesNotAnnounceThatAllHaveAnEntryWhichItsOwnDiskLacks() {
+    open(THREE);
+    becomeLeader();
+    group.propose(bytes("x"));
+    group.pump();
+    step(12, new AppendAccepted(2, 1, 2, loop.nanoTime()));
+    step(13, new AppendAccepted(3, 1, 2, loop.nanoTime()));
+    assertEquals(2, group.status().commitIndex());
+    assertEquals(1, announcedIndex());
+    disk();
+    assertEquals(2, announcedIndex());
+  }
+
+  @Test
   void aLeaderKeepsWhatAnAbsentPeerLacksWhileThatIsSmallerThanASnapshot() {
     leadWithout3();
     group.retention().estimated(new StateSize(5_000, 1));
