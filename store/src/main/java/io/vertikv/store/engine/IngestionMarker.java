@@ -20,12 +20,20 @@ record IngestionMarker(KeyRange range, Bytes stamp) {
   private static final int VERSION = 1;
   private static final byte[] PREFIX = {'i'};
 
+  /** Refuses a run whose stamp stands for another family, because a start would then delete rows of that family. */
+  static IngestionMarker of(SortedRun run) {
+    IngestionMarker marker = new IngestionMarker(run.range(), run.stamp());
+    if (marker.family() != run.family())
+      throw new IllegalArgumentException("a run of " + run.family() + " has a stamp of " + marker.family());
+    return marker;
+  }
+
   /** The key has the stamp, because a later run may begin with the same row while a crash could still bring this marker back. */
   byte[] key() {
     return new ByteWriter().raw(PREFIX).sized(stamp.array()).raw(range.start()).toByteArray();
   }
 
-  Family family() { return SortedRun.familyOf(stamp); }
+  Family family() { return stamp.length() == 0 ? Family.HISTORY : Family.WRITE; }
 
   byte[] value() { return new ByteWriter().u8(VERSION).sized(range.end()).toByteArray(); }
 

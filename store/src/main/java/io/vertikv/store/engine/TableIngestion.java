@@ -44,7 +44,7 @@ public final class TableIngestion {
   }
 
   private static void ingest(Engine engine, EngineBatch batch, SortedRun run) {
-    IngestionMarker marker = new IngestionMarker(run.range(), run.stamp());
+    IngestionMarker marker = IngestionMarker.of(run);
     batch.delete(Family.META, marker.key());
     engine.writeDurably(new EngineBatch().put(Family.META, marker.key(), marker.value()));
     if (engine.ingestRun(batch, run)) batch.remove(run);

@@ -46,7 +46,7 @@ class TableIngestionTest {
     int from = batch.sizeBytes();
     for (int i = 0; i < keys.length(); i++) batch.put(Family.WRITE, bytes(keys.substring(i, i + 1)), bytes(stamp));
     KeyRange range = new KeyRange(bytes(keys.substring(0, 1)), bytes(keys.substring(keys.length() - 1) + "\0"));
-    batch.offerRun(new SortedRun(from, batch.sizeBytes(), keys.length(), range, Bytes.of(bytes(stamp))));
+    batch.offerRun(new SortedRun(Family.WRITE, from, batch.sizeBytes(), keys.length(), range, Bytes.of(bytes(stamp))));
     return batch.put(Family.META, APPLIED, bytes(stamp));
   }
 
@@ -92,7 +92,8 @@ class TableIngestionTest {
         EngineBatch batch = new EngineBatch();
         int from = batch.sizeBytes();
         batch.put(Family.HISTORY, bytes(key), new byte[0]).put(Family.HISTORY, bytes(key + "1"), new byte[300_000]);
-        batch.offerRun(new SortedRun(from, batch.sizeBytes(), 2, KeyRange.prefix(bytes(key)), Bytes.EMPTY));
+        batch.offerRun(
+            new SortedRun(Family.HISTORY, from, batch.sizeBytes(), 2, KeyRange.prefix(bytes(key)), Bytes.EMPTY));
         apply(engine, withRun(batch, key, "1"));
       }
       assertEquals(2, engine.tables(Family.HISTORY).size());
@@ -102,6 +103,14 @@ class TableIngestionTest {
       assertEquals(0, engine.get(Family.HISTORY, bytes("a"), ReadTier.DISK).length);
       assertEquals(300_000, engine.get(Family.HISTORY, bytes("a1"), ReadTier.DISK).length);
       assertNull(engine.get(Family.HISTORY, bytes("b"), ReadTier.DISK));
+    }
+  }
+
+  @Test
+  void aRunWhoseMarkerWouldNameAnotherFamilyIsRefused() {
+    try (RocksEngine engine = open()) {
+      assertThrows(IllegalArgumentException.class, () -> apply(engine, withRun(new EngineBatch(), "ab", "")));
+      assertEquals(List.of(), IngestionMarker.all(engine));
     }
   }
 

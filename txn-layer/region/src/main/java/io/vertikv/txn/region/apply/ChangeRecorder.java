@@ -87,7 +87,7 @@ final class ChangeRecorder {
     if (!isTable || out.count() == fromCount) return;
     // The changes of a table are as large as the table. In a memtable they would cost a flush and compactions.
     KeyRange records = ChangeLog.ofWrite(region.start(), effects.part.ts, state.index);
-    out.offerRun(new SortedRun(fromSizeBytes, out.sizeBytes(), out.count() - fromCount, records, Bytes.EMPTY));
+    out.offerRun(new SortedRun(Family.HISTORY, fromSizeBytes, out.sizeBytes(), out.count() - fromCount, records, Bytes.EMPTY));
   }
 
   private boolean giveUp(String reason, Throwable defect) {

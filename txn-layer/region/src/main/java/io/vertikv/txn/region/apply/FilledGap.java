@@ -35,5 +35,7 @@ final class FilledGap {
     toSizeBytes = out.put(Family.WRITE, key, head, value).sizeBytes();
   }
 
-  void offerAsTable(EngineBatch out) { out.offerRun(new SortedRun(fromSizeBytes, toSizeBytes, count, range, stamp)); }
+  void offerAsTable(EngineBatch out) {
+    out.offerRun(new SortedRun(Family.WRITE, fromSizeBytes, toSizeBytes, count, range, stamp));
+  }
 }
