@@ -116,7 +116,7 @@ final class RocksDatabase {
 
   /** See {@link RocksEngine#hasRoomForTable}. */
   boolean hasRoomForTable(Family family) throws RocksDBException {
-    return !reclaimer.picks() && damagedAtTop.isEmpty() && runs.hasRoom(family, catalogs.get(family).known());
+    return !reclaimer.picks() && damagedAtTop.isEmpty() && runs.hasRoom(handle(family), catalogs.get(family).known());
   }
 
   /** See {@link RocksEngine#giveBack}. */

@@ -184,7 +184,7 @@ public final class RocksEngine implements Engine {
 
   @Override
   public boolean ingestRun(EngineBatch batch, SortedRun run) {
-    return query("ingest", () -> open.runs.ingest(batch, run));
+    return query("ingest", () -> open.runs.ingest(open.handle(run.family()), batch, run));
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
-import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.SortedRun;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -62,18 +61,16 @@ final class RunTables {
     }
   }
 
-  private ColumnFamilyHandle handle(Family family) { return families.get(family.ordinal()); }
-
-  boolean hasRoom(Family family, TableList tables) throws RocksDBException {
+  boolean hasRoom(ColumnFamilyHandle family, TableList tables) throws RocksDBException {
     long usualTables = tables.sums().tableBytes() / options.config().tableFileBytes();
     // Above deleted data, a table goes to level 0.
-    int atTop = Integer.parseInt(db.getProperty(handle(family), "rocksdb.num-files-at-level0"));
+    int atTop = Integer.parseInt(db.getProperty(family, "rocksdb.num-files-at-level0"));
     return atTop < RocksIngestion.LEVEL_0_FILES_MAX
         && tables.all().size() < usualTables + EXTRA_TABLES_MAX && freeBytes.getAsLong() >= FREE_BYTES_MIN;
   }
 
   /** See {@link io.vertikv.store.engine.Engine#ingestRun}. */
-  boolean ingest(EngineBatch batch, SortedRun run) throws RocksDBException {
+  boolean ingest(ColumnFamilyHandle family, EngineBatch batch, SortedRun run) throws RocksDBException {
     Path file = folder.resolve(numbers.incrementAndGet() + SUFFIX);
     try {
       try (RocksTables.Table table = RocksTables.writer(options, run.family(), file)) {
@@ -82,7 +79,7 @@ final class RunTables {
       }
       if (!adding.tryLock()) return false;
       try {
-        return add(handle(run.family()), file);
+        return add(family, file);
       } finally {
         adding.unlock();
       }
