@@ -75,9 +75,8 @@ final class TikvTraffic implements SimTraffic {
     checkedEntries = reference.appliedEntries();
     long safePoint = port.safePoint();
     if (safePoint <= checkedSafePoint) return;
-    for (Map.Entry<byte[], byte[]> row : rows(reference.engine()).entrySet()) {
-      if (TxnRows.kindOf(row.getKey()) != TxnRows.LOCK || KeyLock.decode(row.getValue()).startTs() >= safePoint)
-        continue;
+    for (Map.Entry<byte[], byte[]> row : locks()) {
+      if (KeyLock.decode(row.getValue()).startTs() >= safePoint) continue;
       // Its removal may be committed and not yet applied; then the next entry decides.
       long region = reference.regionAt(row.getKey());
       if (!reference.hasDigestAt(region, cluster.ledger().of(region).highest())) return;
@@ -126,9 +125,11 @@ final class TikvTraffic implements SimTraffic {
     else then.run();
   }
 
-  private boolean hasLock() {
-    return rows(cluster.ledger().reference().engine()).keySet().stream()
-        .anyMatch(row -> TxnRows.kindOf(row) == TxnRows.LOCK);
+  private boolean hasLock() { return !locks().isEmpty(); }
+
+  private List<Map.Entry<byte[], byte[]>> locks() {
+    return rows(cluster.ledger().reference().engine()).entrySet().stream()
+        .filter(row -> TxnRows.kindOf(row.getKey()) == TxnRows.LOCK).toList();
   }
 
   private boolean hasWrongClocks() {
