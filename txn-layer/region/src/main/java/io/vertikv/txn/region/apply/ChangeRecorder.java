@@ -1,13 +1,11 @@
 package io.vertikv.txn.region.apply;
 
 import io.vertikv.placement.lease.LeaseNotice;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
-import io.vertikv.store.engine.SortedRun;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.change.ChangeLog;
@@ -71,23 +69,21 @@ final class ChangeRecorder {
   private void describe(EntryParts effects, KeyRange region, EngineBatch out) {
     List<KeyRange> deleted = new ArrayList<>(effects.gaps);
     boolean isTable = !effects.gaps.isEmpty() && effects.parts.size() == 1;
-    int fromSizeBytes = out.sizeBytes();
-    int fromCount = out.count();
+    // The changes of a table are as large as the table. In a memtable they would cost a flush and compactions.
+    HistoryWriter.Run run = isTable ? history.beginRun(out) : null;
     for (Part part : effects.parts.values()) {
       if (part.ts <= state.changesFloor) continue;
       deleted.addAll(part.deleted);
       CommittedWrite write = new CommittedWrite(part.ts, effects.clockMillis, region, state.settings,
           part.settings == null ? state.settings : part.settings, part.deleted, part.rows, before.without(deleted));
       format.describe(write, record -> {
-        history.put(ChangeLog.key(region.start(), part.ts, state.index, part.records++), record, out,
-            isTable ? fromSizeBytes : 0);
+        byte[] key = ChangeLog.key(region.start(), part.ts, state.index, part.records++);
+        if (isTable) run.put(key, record);
+        else history.put(key, record, out);
         state.lastChangeTs = Math.max(state.lastChangeTs, part.ts);
       });
     }
-    if (!isTable || out.count() == fromCount) return;
-    // The changes of a table are as large as the table. In a memtable they would cost a flush and compactions.
-    KeyRange records = ChangeLog.ofWrite(region.start(), effects.part.ts, state.index);
-    out.offerRun(new SortedRun(Family.HISTORY, fromSizeBytes, out.sizeBytes(), out.count() - fromCount, records, Bytes.EMPTY));
+    if (isTable) run.offerAsTable(ChangeLog.ofWrite(region.start(), effects.part.ts, state.index));
   }
 
   private boolean giveUp(String reason, Throwable defect) {

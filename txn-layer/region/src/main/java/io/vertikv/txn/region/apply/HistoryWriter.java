@@ -1,9 +1,12 @@
 package io.vertikv.txn.region.apply;
 
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.SortedRun;
 
 /**
  * Writes what an entry adds to HISTORY in bounded memory. A small entry can replace gigabytes, or have gigabytes of
@@ -29,8 +32,13 @@ final class HistoryWriter {
     put(key, value, batch, 0);
   }
 
-  /** Keeps the rows of one entry together in the batch. @param otherBytes of the batch, which do not count against its limit */
-  void put(byte[] key, byte[] value, EngineBatch batch, int otherBytes) {
+  /** Begins a run at the end of the batch. Nothing else may be added to the batch until the run is offered. */
+  Run beginRun(EngineBatch batch) {
+    return new Run(batch);
+  }
+
+  /** @param otherBytes of the batch, which do not count against its limit */
+  private void put(byte[] key, byte[] value, EngineBatch batch, int otherBytes) {
     if (diskFull) return;
     if (batch.sizeBytes() - otherBytes + (long) value.length <= BATCH_BYTES_MAX) {
       batch.put(Family.HISTORY, key, value);
@@ -56,5 +64,26 @@ final class HistoryWriter {
       diskFull = true;
     }
     direct = null;
+  }
+
+  /** Rows with ascending keys that become a {@link SortedRun}. Only the run's own bytes count against the batch's limit, so that its rows stay together. */
+  final class Run {
+    private final EngineBatch batch;
+    private final int fromSizeBytes;
+    private final int fromCount;
+
+    private Run(EngineBatch batch) {
+      this.batch = batch;
+      fromSizeBytes = batch.sizeBytes();
+      fromCount = batch.count();
+    }
+
+    void put(byte[] key, byte[] value) { HistoryWriter.this.put(key, value, batch, fromSizeBytes); }
+
+    void offerAsTable(KeyRange range) {
+      int count = batch.count() - fromCount;
+      if (count == 0) return;
+      batch.offerRun(new SortedRun(Family.HISTORY, fromSizeBytes, batch.sizeBytes(), count, range, Bytes.EMPTY));
+    }
   }
 }
