@@ -106,11 +106,16 @@ final class LoneRun {
       batch.resubmitAll();
     } else if (tx.missing() == null) {
       batch.read(tx.access().wanted(), false, batch::runOn, batch::refused);
-    } else if (batch.isLate(member, home.loop().nanoTime())) {
-      batch.fail(new RegionFailure.Unavailable("scanning all keys takes too long"));
     } else {
-      batch.scans.bring(tx.missing(), failure -> batch.unless(failure, this::runOnLoop));
+      scanMissing();
     }
+  }
+
+  private void scanMissing() {
+    member.closedRegions = Math.max(member.closedRegions, batch.closures.count());
+    if (member.isLate(home.loop().nanoTime()))
+      batch.fail(new RegionFailure.Unavailable("scanning all keys takes too long"));
+    else batch.scans.bring(tx.missing(), failure -> batch.unless(failure, this::runOnLoop));
   }
 
   // ---- on a worker

@@ -499,7 +499,7 @@ final class TransactionBatch {
     remember();
     end();
     List<MemberPipeline> left = members.fail(member -> {
-      if (isLate(member, nowNanos)) return reason;
+      if (member.isLate(nowNanos)) return reason;
       member.losses++;
       if (size > 1) member.batchMax = member.onlyReads() && member.locksAll() ? 1 : size / 2;
       return null;
@@ -509,11 +509,6 @@ final class TransactionBatch {
     if (tx.access().isBlind()) resubmit.run();
     else
       home.loop().schedule(home.random().nextInt(1 + (int) Backoff.millisAfter(losses, 1, PAUSE_MILLIS_MAX)), resubmit);
-  }
-
-  boolean isLate(Member member, long nowNanos) {
-    member.closedRegions = Math.max(member.closedRegions, closures.count());
-    return member.isLate(nowNanos);
   }
 
   /** The members begin anew at once, and hold nothing until then. */
