@@ -279,9 +279,11 @@ public final class BatchQueue {
     if (held.joint != null) group.join(atIndex, held.joint);
     held.proposedNanos = loop.nanoTime();
     pending.add(held);
-    for (Batch.Reminder reminder : held.reminders)
-      if (!State.hasDueTime(reminder.oldDueMillis()) && !State.hasDueTime(reminder.newDueMillis()))
-        lastReminding = held.sequence;
+    for (Batch.Reminder reminder : held.reminders) {
+      if (State.hasDueTime(reminder.oldDueMillis()) || State.hasDueTime(reminder.newDueMillis())) continue;
+      lastReminding = held.sequence;
+      break;
+    }
     onProposed.accept(held);
     held = null;
     return true;
