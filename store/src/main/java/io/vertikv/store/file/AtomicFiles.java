@@ -13,20 +13,23 @@ import java.nio.file.attribute.PosixFilePermissions;
 /** Files that are replaced as a whole. */
 public final class AtomicFiles {
   public static final String DRAFT = ".new";
-  /** A backup's file that reached the disk at once would delay the syncs of the Raft log. */
-  private static final int SYNCED_BYTES = 1 << 20;
 
   private AtomicFiles() {}
 
   /** Written aside, synced and renamed, so that a crash leaves the old one or the new one. Only its owner may read it. Blocks. */
   public static void replace(Path file, byte[] content) throws IOException {
+    replace(file, content, Integer.MAX_VALUE);
+  }
+
+  /** Like {@link #replace(Path, byte[])}, with a sync after each {@code bytesPerSync} of the content. */
+  public static void replace(Path file, byte[] content, int bytesPerSync) throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + DRAFT);
     try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
         StandardOpenOption.TRUNCATE_EXISTING)) {
       keepPrivate(draft);
-      for (int at = 0; at < content.length; at += Math.min(SYNCED_BYTES, content.length - at)) {
+      for (int at = 0; at < content.length; at += Math.min(bytesPerSync, content.length - at)) {
         if (at > 0) channel.force(false);
-        ByteBuffer slice = ByteBuffer.wrap(content, at, Math.min(SYNCED_BYTES, content.length - at));
+        ByteBuffer slice = ByteBuffer.wrap(content, at, Math.min(bytesPerSync, content.length - at));
         while (slice.hasRemaining()) channel.write(slice);
       }
       channel.force(true);

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** Backups in a folder, one level of folders deep. */
 public record FolderStorage(Path root) implements BackupStorage {
+  /** A backup's file that reached the disk at once would delay the syncs of the Raft log. */
+  private static final int BYTES_PER_SYNC = 1 << 20;
+
   @Override
   public void put(String name, byte[] content) throws IOException {
     Path file = root.resolve(name);
@@ -19,7 +22,7 @@ public record FolderStorage(Path root) implements BackupStorage {
       Files.createDirectories(file.getParent());
       AtomicFiles.sync(root);
     }
-    AtomicFiles.replace(file, content);
+    AtomicFiles.replace(file, content, BYTES_PER_SYNC);
   }
 
   @Override
