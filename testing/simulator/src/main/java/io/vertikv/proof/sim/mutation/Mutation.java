@@ -319,7 +319,7 @@ public enum Mutation {
   CLOSURES_IGNORED(REGIONS, PREDICATES),
   /** A read over several regions takes one round, however new its versions are. */
   READ_MARKS_IGNORED(REGIONS, OVERWRITES),
-  /** A store reports its regions as quiet, however recent their writes are. Placement spreads the leaders, so that a read asks several stores. */
+  /** A store reports its regions as quiet, however recent their writes are. Seeds with placement notice this mutation sooner; the reason is not known. */
   BUSY_REGIONS_READ_AS_QUIET(Focus.LATE_MESSAGES, REGIONS, OVERWRITES, SimFeature.AIMED_FAULTS, SimFeature.PLACEMENT),
   /** The members of a pipeline keep no order when they change their batch. */
   BATCH_ORDER_IGNORED(REGIONS, SimFeature.JOBS) {
