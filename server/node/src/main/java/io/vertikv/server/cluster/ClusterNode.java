@@ -49,9 +49,6 @@ public final class ClusterNode implements AutoCloseable {
   private static final long TICK_MILLIS = 500;
   private static final long RETRY_MILLIS_MIN = 1_000;
   private static final long RETRY_MILLIS_MAX = 30_000;
-  /** A control plane on which no other node is heard for so long is opened anew; each time after twice as long. */
-  private static final long SILENCE_MILLIS_MIN = 30_000;
-  private static final long SILENCE_MILLIS_MAX = 600_000;
   private static final int CLOSE_SECONDS = 5;
   private static final String LACKS_PASSWORD = "asks its clients for a password, and this node does not: set server.requirepass";
 
@@ -69,8 +66,7 @@ public final class ClusterNode implements AutoCloseable {
   private ClusterRecord record;
   private final Backoff retry = new Backoff(RETRY_MILLIS_MIN, RETRY_MILLIS_MAX);
   private long ticks;
-  private long silentTicks;
-  private final Backoff allowedSilence = new Backoff(SILENCE_MILLIS_MIN, SILENCE_MILLIS_MAX);
+  private final DiscoveryWatchdog watchdog;
   private String told = "";
   private final Set<BusEndpoint> doors = new LinkedHashSet<>();
   private volatile ControlPlane plane;
@@ -95,6 +91,7 @@ public final class ClusterNode implements AutoCloseable {
     RandomGenerator random = new SecureRandom();
     this.formation = new Formation(terms(config), new Founder(record.nodeId(), address), record.incarnation(),
         record.standing(), random);
+    this.watchdog = new DiscoveryWatchdog(TICK_MILLIS, random);
     this.directory = new Directory(record.addresses());
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
@@ -311,13 +308,15 @@ public final class ClusterNode implements AutoCloseable {
     perform(formation.tick());
     formation.refusal().ifPresent(why -> identity.tryFail(SingleNodeFolder.besideOtherData(why)));
     if (record.standing() instanceof Formed ours && directory.dropReplaced(ours.storeId(), ticks)) addressesChanged();
-    if (plane == null || !expectsOthers() || ++silentTicks * TICK_MILLIS < allowedSilence.millis()) return;
-    LOG.info("no contact with other nodes for {} s: restarting discovery", silentTicks * TICK_MILLIS / 1000);
-    silentTicks = 0;
-    allowedSilence.grow();
-    ControlPlane silent = plane;
+    if (open == null) return;
+    Optional<String> fault = watchdog.tick(expectsOthers(), open.subscribers());
+    if (fault.isEmpty()) {
+      open.tick();
+      return;
+    }
+    LOG.info("{}: restarting discovery", fault.get());
     plane = null;
-    silent.close().onComplete(closed -> run(this::openPlane));
+    open.close().onComplete(closed -> run(this::openPlane));
   }
 
   private boolean expectsOthers() {
@@ -330,6 +329,7 @@ public final class ClusterNode implements AutoCloseable {
     public void received(JsonObject message) {
       SignedMessage signed = SignedMessage.open(message, secret);
       run(() -> {
+        if (signed.message() instanceof Announcement said) watchdog.delivered(said.address());
         if (accepts(signed)) on(signed);
       });
     }
@@ -360,8 +360,7 @@ public final class ClusterNode implements AutoCloseable {
     ClusterMessage message = signed.message();
     perform(formation.on(message));
     if (!(message instanceof Announcement said) || said.nodeId() == record.nodeId()) return;
-    silentTicks = 0;
-    allowedSilence.reset();
+    watchdog.contact();
     if (said.standing() instanceof Formed theirs && record.standing() instanceof Formed ours
         && theirs.manifest().clusterId() == ours.manifest().clusterId()) {
       directory.spoke(theirs.storeId(), ticks);

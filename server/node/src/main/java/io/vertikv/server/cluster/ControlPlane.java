@@ -15,12 +15,12 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.json.JsonObject;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,10 +32,14 @@ import org.slf4j.LoggerFactory;
  * <p>After a split of Hazelcast has healed, registrations of the event bus may be gone (vertx-hazelcast issues 90 and 109);
  * this class registers anew whenever the members have changed. Not so what others listen to ({@link BusEndpoint}): a consumer that goes
  * drops what was on its way to it, and somebody waits for an answer. The cluster manager publishes those again by itself.
+ *
+ * <p>Hazelcast may also lose an entry or an event without a later change of members, so {@link #tick} checks the event bus periodically.
  */
 final class ControlPlane {
   private static final Logger LOG = LoggerFactory.getLogger(ControlPlane.class);
   private static final int WORKERS = 2;
+  /** The event bus is refreshed at each of so many ticks after a change of members, when losses are likely, and then once in so many. */
+  private static final int REFRESH_TICKS = 10;
 
   /** What happens here, told on threads of Vert.x and Hazelcast. */
   interface Listener {
@@ -46,14 +50,19 @@ final class ControlPlane {
   }
 
   private final Vertx vertx;
+  private final RefreshingClusterManager manager;
   private final String address;
   private final Listener listener;
-  private volatile MessageConsumer<JsonObject> consumer;
+  private MessageConsumer<JsonObject> consumer;
   private volatile Cluster members;
   private final Map<BusEndpoint, List<MessageConsumer<?>>> doors = new ConcurrentHashMap<>();
+  private final AtomicLong ticksSinceChange = new AtomicLong();
+  private Future<?> refresh = Future.succeededFuture();
+  private volatile int subscribers;
 
-  private ControlPlane(Vertx vertx, String address, Listener listener) {
+  private ControlPlane(Vertx vertx, RefreshingClusterManager manager, String address, Listener listener) {
     this.vertx = vertx;
+    this.manager = manager;
     this.address = address;
     this.listener = listener;
   }
@@ -62,9 +71,9 @@ final class ControlPlane {
   static Future<ControlPlane> open(NodeConfig config, StoreAddress self, Collection<StoreAddress> known,
       Listener listener) {
     HazelcastProtocol.choose();
-    HazelcastClusterManager hazelcast;
+    RefreshingClusterManager hazelcast;
     try {
-      hazelcast = new HazelcastClusterManager(HazelcastSettings.of(config, self, known));
+      hazelcast = new RefreshingClusterManager(HazelcastSettings.of(config, self, known));
     } catch (UnknownHostException unknown) {
       return Future.failedFuture(unknown);
     }
@@ -75,7 +84,8 @@ final class ControlPlane {
         .setBlockedThreadCheckInterval(Long.MAX_VALUE / 2) // its workers wait for Hazelcast, which is as it should be
         .setFileSystemOptions(new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
     return Vertx.builder().with(options).withClusterManager(hazelcast).buildClustered().map(vertx -> {
-      ControlPlane plane = new ControlPlane(vertx, "vertikv." + config.cluster().name() + ".nodes", listener);
+      ControlPlane plane = new ControlPlane(vertx, hazelcast, "vertikv." + config.cluster().name() + ".nodes",
+          listener);
       plane.register();
       plane.follow(hazelcast.getHazelcastInstance());
       return plane;
@@ -104,6 +114,25 @@ final class ControlPlane {
     return members.getMembers().size();
   }
 
+  /** How many members listened to {@link #publish} at the last refresh, with this node and without clients; 0 before the first. */
+  int subscribers() {
+    return subscribers;
+  }
+
+  /**
+   * Refreshes the subscribers to which this node publishes, and restores the entries by which other nodes reach it. Does not block.
+   * For one thread, which must not call it after {@link #close()}.
+   */
+  void tick() {
+    long ticks = ticksSinceChange.incrementAndGet();
+    if (ticks > REFRESH_TICKS && ticks % REFRESH_TICKS != 0 || !refresh.isComplete()) return;
+    refresh = manager.refreshSubscribers(address).compose(nodeIds -> {
+      subscribers = nodeIds.size();
+      if (!nodeIds.contains(manager.getNodeId())) register();
+      return manager.restoreNodeInfo();
+    }).onFailure(failure -> LOG.debug("refreshing the event bus failed; a later tick tries again", failure));
+  }
+
   private void follow(HazelcastInstance hazelcast) {
     members = hazelcast.getCluster();
     members.addMembershipListener(new MembershipListener() {
@@ -119,12 +148,13 @@ final class ControlPlane {
   }
 
   private void changed() {
+    ticksSinceChange.set(0);
     register();
     listener.membersChanged();
   }
 
   /** The new registration comes before the old one goes; what arrives twice does no harm. */
-  private void register() {
+  private synchronized void register() {
     MessageConsumer<JsonObject> before = consumer;
     consumer = vertx.eventBus().consumer(address, this::received);
     if (before != null) unregister(before);

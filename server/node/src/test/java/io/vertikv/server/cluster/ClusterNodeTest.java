@@ -155,7 +155,7 @@ class ClusterNodeTest {
     ClusterNode.open(config(port, join), data, fatal::complete).close();
   }
 
-  private static void until(BooleanSupplier reached, Supplier<String> otherwise) {
+  static void until(BooleanSupplier reached, Supplier<String> otherwise) {
     long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
     while (!reached.getAsBoolean()) {
       assertTrue(System.nanoTime() - untilNanos < 0, otherwise);
@@ -218,7 +218,7 @@ class ClusterNodeTest {
     return node;
   }
 
-  private static NodeConfig config(int nodePort, String join) { return config(nodePort, join, Map.of()); }
+  static NodeConfig config(int nodePort, String join) { return config(nodePort, join, Map.of()); }
 
   private static NodeConfig config(int nodePort, String join, Map<String, String> more) {
     Map<String, String> flags = new HashMap<>(
@@ -233,12 +233,12 @@ class ClusterNodeTest {
         () -> "nobody said where store " + store + " serves clients");
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
+  static <T> T await(Future<T> future) throws Exception {
     return future.toCompletionStage().toCompletableFuture().get(WAIT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Node ports, each with the two that follow from it free as well. */
-  private static List<Integer> freePorts(int count) {
+  static List<Integer> freePorts(int count) {
     List<Integer> free = new ArrayList<>();
     // Below those that the system gives to outgoing connections: the first nodes' would take a port of the fourth.
     int first = 20_000 + (int) (ProcessHandle.current().pid() % 9_000);
