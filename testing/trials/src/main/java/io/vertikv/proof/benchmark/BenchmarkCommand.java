@@ -1,7 +1,9 @@
 package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.benchmark.BenchmarkParts.Part;
+import io.vertikv.proof.benchmark.BenchmarkTable.Column;
 import io.vertikv.proof.benchmark.BenchmarkTable.Row;
+import io.vertikv.proof.benchmark.Competitor.Kind;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.TrialFailed;
@@ -18,19 +20,27 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vertikv trial compare}, and the scripts bin/compare-* that call it. */
-@Command(name = "compare", header = "Measure this build beside Valkey and Redis, or beside another build.",
+@Command(name = "compare", header = "Measure this build beside Valkey, Redis and Kvrocks, or beside another build.",
     description = "Starts all servers on temporary data, loads them in turns, and prints a table of medians. "
         + "Takes about 10 minutes. docs/reference/performance.md explains the method.",
     footer = {"", "Parts with one node: plain, latency, pipelined, sync, import, large, idle.",
         "  Only if named: pubsub, queues, scripts, lua, types, users, hotkey, observed, tests, keys,",
         "    collections, splitting, production.",
         "Parts with three nodes: set, regions.", "  Only if named: get, pubsub, queues, exec, production.", "",
+        "The pieces of production can be named alone:",
+        "  commands      one node: GET, SET and transactions, and with a backup's lease",
+        "  percentile    one node: p99 of SET at half of the peak",
+        "  recovery      one node: the time from a start to serving, after kill -9",
+        "  warming       three new nodes: the time until ready, and the rate in steps",
+        "  transactions  three nodes: beside one peer, and a peer with two replicas",
+        "  rolling       three nodes: a rolling restart under half of the peak", "",
         "Exit codes: 0 all was measured; 1 a part failed; 2 command line refused."})
 public final class BenchmarkCommand extends TrialCommand {
   private static final String WORDS = "[ ,]+";
@@ -41,8 +51,11 @@ public final class BenchmarkCommand extends TrialCommand {
   @Parameters(arity = "0..1", paramLabel = "OTHER",
       description = "The bin/vertikv of another checkout or distribution. It replaces the peers, and the default part is tests.")
   private Path other;
+  @Option(names = "--with-peers", description = "Keep the peers beside OTHER, which then gets a column of its own.")
+  private boolean withPeers;
   @Option(names = "--peer", paramLabel = "PROGRAM",
-      description = "A Redis or Valkey server; may be repeated. Default: the newest of each on the PATH.")
+      description = "A Redis, Valkey or Kvrocks server; may be repeated. Default: the newest Redis, the newest Valkey and "
+          + "the first Kvrocks on the PATH. Only the part production with one node measures Kvrocks.")
   private List<Path> peers = List.of();
   @Option(names = "--only", paramLabel = "PART", split = WORDS, splitSynopsisLabel = ",",
       description = "Only these parts.")
@@ -59,15 +72,20 @@ public final class BenchmarkCommand extends TrialCommand {
   @Option(names = "--json", paramLabel = "FILE", description = "Write every turn to this file.")
   private Path json;
   @Option(names = "--rounds", paramLabel = "N",
-      description = "Turns of each server in a case. Default: 3; with OTHER 9.")
+      description = "Turns of each server in a case. Default: 3; with OTHER 9, unless production is measured.")
   private Integer rounds;
-  @Option(names = "--seconds", paramLabel = "S", description = "Average length of a turn. Default: 1.")
+  @Option(names = "--seconds", paramLabel = "S", description = "Average length of a turn. Default: 1; 1.5 if production is measured.")
   private Double seconds;
-  @Option(names = "--warm-up", paramLabel = "S", description = "Seconds of a case's load before its turns. Default: 3.")
+  @Option(names = "--warm-up", paramLabel = "S", description = "Seconds of a case's load before its turns; in production, a peer's whole warm-up. Default: 3.")
   private Double warmUp;
   @Option(names = "--prepare", paramLabel = "S",
-      description = "Seconds of load on a new cluster; a single node gets a sixth. Default: 30.")
+      description = "Seconds of load on a new cluster; a single node gets a sixth. "
+          + "In production, a build's whole warm-up is twice as long. Default: 30.")
   private Double prepare;
+  @Option(names = "--steps", paramLabel = "N", defaultValue = "7",
+      description = "Steps of the piece warming, each a third of the warm-up. The last gives the final rate. "
+          + "Default: ${DEFAULT-VALUE}.")
+  private int steps;
   @Option(names = "--keys", paramLabel = "N", description = "Size of the key space. Default: 1000000.")
   private Integer keys;
   @Option(names = "--large-keys", paramLabel = "N", description = "Keys in the part large. Default: 2000000.")
@@ -99,13 +117,14 @@ public final class BenchmarkCommand extends TrialCommand {
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
-    BenchmarkSettings settings = settings();
     List<Part> parts = parts();
-    List<Competitor> competitors = competitors();
+    List<Part> production = parts.stream().filter(part -> part.name().equals(BenchmarkParts.PRODUCTION)).toList();
+    BenchmarkSettings settings = settings(!production.isEmpty());
+    List<Competitor> competitors = competitors(production.stream().anyMatch(part -> part.nodes() == 1));
     Optional<Path> client = redisBenchmark(competitors);
     if (docs != null) checkWriting(competitors, client);
     BenchmarkTurns turns = new BenchmarkTurns(settings, client);
-    BenchmarkTable table = new BenchmarkTable(out, preface(settings, competitors, client));
+    BenchmarkTable table = new BenchmarkTable(out, preface(settings, competitors, client), columns(competitors));
     boolean measured = ScratchFolder.use("vertikv-compare", out, folder -> {
       Contenders servers = new Contenders(folder, port, connections);
       return measure(parts, new BenchmarkParts(settings, competitors, servers, turns, table, out),
@@ -143,11 +162,12 @@ public final class BenchmarkCommand extends TrialCommand {
     return measured;
   }
 
-  private BenchmarkSettings settings() {
+  private BenchmarkSettings settings(boolean hasProduction) {
     checkAtLeast("--rounds", rounds, 1);
     check(seconds == null || seconds > 0, "--seconds = " + seconds + ": must be above 0");
     check(warmUp == null || warmUp >= 0, "--warm-up = " + warmUp + ": must be at least 0");
     check(prepare == null || prepare >= 0, "--prepare = " + prepare + ": must be at least 0");
+    checkAtLeast("--steps", steps, ProductionCluster.WARM_UP_STEPS + 1);
     checkAtLeast("--keys", keys, 1);
     checkAtLeast("--large-keys", largeKeys, 1);
     checkAtLeast("--import-keys", importKeys, 1);
@@ -156,10 +176,11 @@ public final class BenchmarkCommand extends TrialCommand {
     for (int depth : pipelines) checkAtLeast("--pipelines", depth, 1);
     checkRange("--port", port, 0, FIRST_PORT_MAX);
     checkSync(sync);
-    return new BenchmarkSettings(choose(rounds, other == null ? 3 : 9, 1), choose(seconds, 1.0, 0.1),
+    return new BenchmarkSettings(choose(rounds, other == null || hasProduction ? 3 : 9, 1),
+        choose(seconds, hasProduction ? 1.5 : 1.0, 0.1),
         choose(warmUp, 3.0, 0.1),
         choose(prepare, 30.0, 0.5), choose(keys, 1_000_000, 10_000), choose(largeKeys, 2_000_000, 50_000),
-        choose(importKeys, 10_000_000, 50_000), connections, clients, tests, pipelines, sync);
+        choose(importKeys, 10_000_000, 50_000), connections, clients, tests, pipelines, sync, steps, only);
   }
 
   private <T> T choose(T given, T usual, T small) { return Objects.requireNonNullElse(given, quick ? small : usual); }
@@ -167,26 +188,37 @@ public final class BenchmarkCommand extends TrialCommand {
   private List<Part> parts() {
     check(nodes == null || nodes == 1 || nodes == 3, "--nodes = " + nodes + ": must be 1 or 3");
     List<Part> possible = BenchmarkParts.ALL.stream().filter(part -> nodes == null || part.nodes() == nodes).toList();
-    List<String> names = possible.stream().map(Part::name).distinct().toList();
+    List<String> names = possible.stream().flatMap(Part::names).distinct().toList();
     List<String> wanted = only.isEmpty() && other != null && names.contains("tests") ? List.of("tests") : only;
     for (String name : wanted)
       check(names.contains(name), "--only = " + name + ": must be one of " + String.join(", ", names));
-    return possible.stream().filter(part -> (wanted.isEmpty() ? part.byDefault() : wanted.contains(part.name()))
+    return possible.stream().filter(part -> (wanted.isEmpty() ? part.byDefault() : part.names().anyMatch(wanted::contains))
         || large && part.name().equals("large")).toList();
   }
 
-  private List<Competitor> competitors() throws IOException, InterruptedException {
+  private List<Competitor> competitors(boolean withKvrocks) throws IOException, InterruptedException {
     check(other != null || !builds, "OTHER is missing: the bin/vertikv of the build to compare with");
-    check(other == null || peers.isEmpty(), "OTHER and --peer exclude each other");
     List<Competitor> all = new ArrayList<>(List.of(Competitor.thisBuild()));
     try {
       if (other != null) all.add(Competitor.otherBuild(other));
-      else if (peers.isEmpty()) all.addAll(Competitor.peersIn(Executables.searchPath()));
+      if (peers.isEmpty() && (other == null || withPeers)) all.addAll(Competitor.peersIn(Executables.searchPath()));
       for (Path peer : peers) all.add(Competitor.peer(peer));
     } catch (TrialFailed | IOException unusable) {
       check(false, unusable.getMessage());
     }
+    if (!withKvrocks) all.removeIf(each -> each.kind() == Kind.KVROCKS);
     return all;
+  }
+
+  private static boolean hasRedis(List<Competitor> competitors) {
+    return competitors.stream().anyMatch(each -> each.kind() == Kind.REDIS);
+  }
+
+  /** Another build is the baseline only if no Redis or Valkey runs. The manual has no figures of other builds. */
+  private static List<Column> columns(List<Competitor> competitors) {
+    return competitors.stream()
+        .filter(each -> each.kind() == Kind.KVROCKS || each.kind() == Kind.OTHER_BUILD && hasRedis(competitors))
+        .map(each -> new Column(each.name(), each.isPeer())).toList();
   }
 
   /** The one that came with a peer, or the first on the PATH. */
@@ -200,15 +232,19 @@ public final class BenchmarkCommand extends TrialCommand {
   }
 
   private void checkWriting(List<Competitor> competitors, Optional<Path> client) throws IOException {
-    check((only.isEmpty() || isOfProduction()) && nodes == null && other == null,
-        "--write needs a whole run, or all of the part production: no other --only, --nodes or OTHER");
+    check((only.isEmpty() && other == null || isOfProduction()) && nodes == null,
+        "--write needs a whole run without OTHER, or --only production or production,collections; and no --nodes");
     Path page = docs.resolve(PAGE);
     check(Files.isRegularFile(page) && place().isIn(Files.readString(page)),
         "--write = " + docs + ": " + PAGE + " must be there, with " + place().begin() + " and " + place().end());
-    check(competitors.size() > 1 && client.isPresent(), "--write needs redis-benchmark and a peer; see --peer");
+    check(hasRedis(competitors) && client.isPresent(),
+        "--write needs redis-benchmark, and Redis or Valkey; see --peer and --with-peers");
   }
 
-  private boolean isOfProduction() { return only.equals(List.of(BenchmarkParts.PRODUCTION)); }
+  private boolean isOfProduction() {
+    return only.contains(BenchmarkParts.PRODUCTION)
+        && Set.of(BenchmarkParts.PRODUCTION, BenchmarkParts.COLLECTIONS).containsAll(only);
+  }
 
   private BenchmarkTable.Place place() {
     return isOfProduction() ? BenchmarkTable.Place.PRODUCTION : BenchmarkTable.Place.WHOLE;
@@ -216,7 +252,8 @@ public final class BenchmarkCommand extends TrialCommand {
 
   private static String preface(BenchmarkSettings settings, List<Competitor> competitors, Optional<Path> client)
       throws IOException, InterruptedException {
-    String others = competitors.stream().skip(1).map(Competitor::name).collect(Collectors.joining(" and "));
+    String others = competitors.stream().skip(1).filter(each -> each.isPeer() || !hasRedis(competitors))
+        .map(Competitor::name).collect(Collectors.joining(" and "));
     return String.format(Locale.ROOT,
         "VertiKV %s beside %s, on %d processors, with %s and %,d keys. Turns: %d of about %s s.",
         ProductVersion.number(),

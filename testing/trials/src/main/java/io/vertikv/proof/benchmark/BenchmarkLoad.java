@@ -1,5 +1,6 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.bench.BenchCommand;
@@ -24,8 +25,8 @@ import java.util.stream.IntStream;
 final class BenchmarkLoad {
   record Speed(double perSecond, double p99Millis) {}
 
-  private static final int CLIENTS = 50;
-  private static final String VALUE = new Random(1).ints(BenchmarkSettings.VALUE_BYTES, 'a', 'z' + 1)
+  static final int CLIENTS = 50;
+  static final String VALUE = new Random(1).ints(BenchmarkSettings.VALUE_BYTES, 'a', 'z' + 1)
       .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
   /** Columns of redis-benchmark's CSV, counted from the end because the first one is the command. */
   private static final int RATE_FROM_END = 7;
@@ -122,11 +123,20 @@ final class BenchmarkLoad {
   private Speed redisBenchmark(Path program, Contender to, long requests) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(program.toString(), "-h", "127.0.0.1", "-p", "" + to.port(), "--csv",
         "-c", "" + clients, "-P", "" + pipeline, "-r", "" + keys, "-n", "" + requests));
+    command.addAll(loginOptions(to.login()));
     command.addAll(List.of(request.replace("{key}", "key:{n}").replace("{n}", "__rand_int__").replace("{value}", VALUE)
         .split(" ")));
     String[] columns = Executables.output(command).replace("\"inf\"", "Infinity").replace("\"", "").split(",");
     return new Speed(Double.parseDouble(columns[columns.length - RATE_FROM_END]),
         Double.parseDouble(columns[columns.length - P99_FROM_END]));
+  }
+
+  /** Both load generators take these options. */
+  private static List<String> loginOptions(Credentials login) {
+    if (!login.isNeeded()) return List.of();
+    return login.user().equals(Credentials.DEFAULT.user())
+        ? List.of("-a", login.password())
+        : List.of("--user", login.user(), "-a", login.password());
   }
 
   /** Runs {@code vertikv bench} with these options, which must say for how long. */
@@ -150,6 +160,7 @@ final class BenchmarkLoad {
   static String execute(Contender to, List<String> options) {
     List<String> all = new ArrayList<>(
         List.of("--quiet", "--port=" + to.port(), "--subscriber-port=" + to.otherPort()));
+    all.addAll(loginOptions(to.login()));
     all.addAll(options);
     StringWriter report = new StringWriter();
     PrintWriter writer = new PrintWriter(report, true);

@@ -11,14 +11,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** What {@code trial compare} measures. Parts that follow each other share their servers if they need the same kind. */
 final class BenchmarkParts {
@@ -27,18 +25,28 @@ final class BenchmarkParts {
     void measure(BenchmarkParts parts) throws IOException, InterruptedException;
   }
 
-  /** @param nodes of VertiKV in it */
-  record Part(String name, int nodes, boolean byDefault, Cases cases) {}
+  /**
+   * @param nodes of VertiKV in it
+   * @param pieces further names, each of which selects some of the part's cases
+   */
+  record Part(String name, int nodes, boolean byDefault, List<String> pieces, Cases cases) {
+    Part(String name, int nodes, boolean byDefault, Cases cases) {
+      this(name, nodes, byDefault, List.of(), cases);
+    }
+
+    Stream<String> names() { return Stream.concat(Stream.of(name), pieces.stream()); }
+  }
 
   /** The part that has a table of its own, and the chart. */
   static final String PRODUCTION = "production";
+  /** The part that may share that table. */
+  static final String COLLECTIONS = "collections";
 
   /** In the order in which they run. */
   static final List<Part> ALL = List.of(
       new Part("plain", 1, true, BenchmarkParts::plain),
       new Part("latency", 1, true, BenchmarkParts::latency),
       new Part("pipelined", 1, true, BenchmarkParts::pipelined),
-      new Part("collections", 1, false, BenchmarkParts::collections),
       new Part("pubsub", 1, false, parts -> parts.pubsub(parts.inMemory())),
       new Part("queues", 1, false, parts -> parts.queues(parts.inMemory())),
       new Part("scripts", 1, false, BenchmarkParts::scripts),
@@ -51,8 +59,10 @@ final class BenchmarkParts {
       new Part("sync", 1, true, BenchmarkParts::sync),
       new Part("keys", 1, false, BenchmarkParts::keys),
       new Part("splitting", 1, false, BenchmarkParts::splitting),
-      new Part(PRODUCTION, 1, false, BenchmarkParts::production),
-      new Part(PRODUCTION, 3, false, BenchmarkParts::productionCluster),
+      new Part(PRODUCTION, 1, false, ProductionNode.PIECES, parts -> new ProductionNode(parts.production()).measure()),
+      new Part(PRODUCTION, 3, false, ProductionCluster.PIECES,
+          parts -> new ProductionCluster(parts.production()).measure()),
+      new Part(COLLECTIONS, 1, false, BenchmarkParts::collections),
       new Part("set", 3, true, BenchmarkParts::replicatedSet),
       new Part("get", 3, false, BenchmarkParts::replicatedGet),
       new Part("pubsub", 3, false, parts -> parts.pubsub(parts.replicated())),
@@ -83,12 +93,13 @@ final class BenchmarkParts {
   private static final int ROW_CACHE_MIB = 3;
 
   private final BenchmarkSettings settings;
-  /** This build is the first. */
+  /** This build is the first. Kvrocks is only in {@link #production}. */
   private final List<Competitor> competitors;
   private final Contenders servers;
   private final BenchmarkTurns turns;
   private final BenchmarkTable table;
   private final PrintWriter out;
+  private final ProductionRun production;
   private final List<Contender> running = new ArrayList<>();
   private String runningKind = "";
   private boolean isSplit;
@@ -96,11 +107,12 @@ final class BenchmarkParts {
   BenchmarkParts(BenchmarkSettings settings, List<Competitor> competitors, Contenders servers, BenchmarkTurns turns,
       BenchmarkTable table, PrintWriter out) {
     this.settings = settings;
-    this.competitors = competitors;
+    this.competitors = competitors.stream().filter(each -> each.kind() != Competitor.Kind.KVROCKS).toList();
     this.servers = servers;
     this.turns = turns;
     this.table = table;
     this.out = out;
+    production = new ProductionRun(settings, competitors, servers, turns, table, out);
   }
 
   // ---- one node
@@ -120,7 +132,6 @@ final class BenchmarkParts {
     pipelined("GET", load(GET));
     pipelined("SET", load(SET));
     pipelined("INCR", load("INCR counter:{n}"));
-    pipelined("HSET", load(HSET));
     collections();
     pipelined("XADD", load("XADD mystream * myfield {value}").growing("mystream"));
     // The TTL is longer than a run, so that expiry does not fall into later cases.
@@ -130,6 +141,7 @@ final class BenchmarkParts {
 
   private void collections() throws IOException, InterruptedException {
     inMemory();
+    pipelined("HSET", load(HSET));
     pipelined("LPUSH", load("LPUSH mylist {value}").growing("mylist"));
     pipelined("SADD", load("SADD myset element:{n}"));
     pipelined("ZADD", load("ZADD myzset {n} element:{n}"));
@@ -274,19 +286,9 @@ final class BenchmarkParts {
 
   // ---- the production shape
 
-  private void production() throws IOException, InterruptedException {
-    startShaped(1);
-    for (Contender each : running) fill(each, settings.keys());
-    warmUpShaped(2 * settings.prepareSeconds(), UnaryOperator.identity());
-    table.section(SHAPED);
-    row("GET", running, load(GET));
-    row("SET", running, load(SET));
-    keyRows();
-    transactionRows(UnaryOperator.identity());
-    takeLease();
-    table.section("The same node with a backup's lease");
-    pipelined("SET", load(SET));
-    transactionRows(UnaryOperator.identity());
+  private ProductionRun production() throws IOException, InterruptedException {
+    stopServers();
+    return production;
   }
 
   private void keyRows() throws IOException, InterruptedException {
@@ -297,7 +299,8 @@ final class BenchmarkParts {
 
   /** What a lease and many regions cost is measured beside a node without them. */
   private void keys() throws IOException, InterruptedException {
-    startShaped(1);
+    stopServers();
+    for (Competitor each : competitors) running.add(servers.shaped(each, 1, Shape.OPEN.regions()));
     for (Contender each : running) warmUpKeys(each);
     table.section(SHAPED);
     keyRows();
@@ -340,52 +343,6 @@ final class BenchmarkParts {
     if (figures.isEmpty()) out.println("The node has not split in this time.");
     else table.add("slowest second of GET and SET, pipeline 16", Unit.PER_SECOND, figures);
     out.println(timeline.chart());
-  }
-
-  private void productionCluster() throws IOException, InterruptedException {
-    startShaped(3);
-    // Three compilers share the processors.
-    warmUpShaped(14 * settings.prepareSeconds(), BenchmarkLoad::atAllNodes);
-    table.section("Three nodes with fsync and 16 regions, clients at one; peers on one node");
-    transactionRows(UnaryOperator.identity());
-    table.section("The same cluster with clients at all nodes");
-    transactionRows(BenchmarkLoad::atAllNodes);
-    takeLease();
-    warmUpShaped(2 * settings.prepareSeconds(), BenchmarkLoad::atAllNodes);
-    table.section("The same cluster with clients at all nodes and a backup's lease");
-    transactionRows(BenchmarkLoad::atAllNodes);
-  }
-
-  private void startShaped(int nodes) throws IOException, InterruptedException {
-    stopServers();
-    for (Competitor each : competitors) running.add(servers.shaped(each, nodes, Shape.OPEN.regions()));
-  }
-
-  private void takeLease() throws InterruptedException {
-    for (Contender each : running) if (!each.isPeer()) Shape.OPEN.takeLease(each.port());
-  }
-
-  /** Commands over several regions, by their titles. */
-  private SequencedMap<String, BenchmarkLoad> transactions() throws IOException {
-    SequencedMap<String, BenchmarkLoad> loads = new LinkedHashMap<>();
-    loads.put("enqueue script", script("local n=redis.call('INCR',KEYS[1]) redis.call('HSET','q:job:'..n,'d',n) "
-        + "return redis.call('LPUSH',KEYS[2],n)", "2 q:id q:wait"));
-    loads.put("script on two keys",
-        script("redis.call('INCR',KEYS[1]) return redis.call('INCR',KEYS[2])", "2 a:{n} b:{n}"));
-    loads.put("MSET of 10", load("MSET" + " {key} {value}".repeat(10)));
-    return loads;
-  }
-
-  /** The loads alternate, since the compiler discards code when a load takes a new path through it. */
-  private void warmUpShaped(double seconds, UnaryOperator<BenchmarkLoad> spread)
-      throws IOException, InterruptedException {
-    List<BenchmarkLoad> loads = transactions().values().stream().map(spread).toList();
-    for (Contender each : running) if (!each.isPeer()) turns.warmUp(each, loads, seconds);
-  }
-
-  private void transactionRows(UnaryOperator<BenchmarkLoad> spread) throws IOException, InterruptedException {
-    for (Map.Entry<String, BenchmarkLoad> each : transactions().entrySet())
-      row(each.getKey(), running, spread.apply(each.getValue()));
   }
 
   // ---- measured once

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The results as a Markdown table. Each line is printed when it is added. */
 final class BenchmarkTable {
@@ -22,17 +23,29 @@ final class BenchmarkTable {
     boolean isIn(String page) { return page.contains(begin()) && page.indexOf(end()) > page.indexOf(begin()); }
   }
 
+  /**
+   * A competitor that has a column of its own, and so is never the baseline.
+   *
+   * @param isPublished false: the column is printed, but left out of a page
+   */
+  record Column(String name, boolean isPublished) {}
+
+  private static final String FURTHER_CELL = " %18s |";
   private static final String LINE = "| %-52s | %10s | %10s | %5s | %7s | %13s | %-14s |";
 
   enum Unit {
     PER_SECOND("%,.0f"),
     MILLIS("%.2f ms"),
     SECONDS("%.1f s"),
-    MEBIBYTES("%.0f MiB");
+    MEBIBYTES("%.0f MiB"),
+    SHARE("%.2f"),
+    COUNT("%,.0f");
 
     private final String format;
 
     Unit(String format) { this.format = format; }
+
+    private boolean isHigherBetter() { return this == PER_SECOND || this == SHARE; }
   }
 
   /** @param baseline empty if nothing ran beside this build */
@@ -41,35 +54,49 @@ final class BenchmarkTable {
   }
 
   private final PrintWriter out;
+  private final List<Column> columns;
   private final List<String> lines = new ArrayList<>();
   private final List<Row> rows = new ArrayList<>();
   private String section = "";
 
   /** @param preface says how the figures were measured */
   BenchmarkTable(PrintWriter out, String preface) {
+    this(out, preface, List.of());
+  }
+
+  BenchmarkTable(PrintWriter out, String preface, List<Column> columns) {
     this.out = out;
-    print(preface);
-    print("");
-    print(LINE.formatted("case", "VertiKV", "baseline", "ratio", "our µs", "baseline's µs", "baseline is"));
-    print(LINE.formatted("---", "--:", "--:", "--:", "--:", "--:", "---"));
+    this.columns = columns;
+    lines.addAll(List.of(preface, ""));
+    lines.forEach(out::println);
+    print(LINE.formatted("case", "VertiKV", "baseline", "ratio", "our µs", "baseline's µs", "baseline is"),
+        Column::name);
+    print(LINE.formatted("---", "--:", "--:", "--:", "--:", "--:", "---"), _ -> "--:");
   }
 
   /** The heading of the following rows. */
   void section(String title) {
-    if (!title.equals(section)) print("| **" + title + "** | | | | | | |");
+    if (!title.equals(section)) print("| **" + title + "** | | | | | | |", _ -> "");
     section = title;
   }
 
-  /** @param figures first this build's; the best of the others becomes the baseline */
+  /** @param figures first this build's; the best of those without a column becomes the baseline */
   void add(String title, Unit unit, List<Figure> figures) {
     Comparator<Figure> byValue = Comparator.comparingDouble(Figure::value);
     Row row = new Row(section, title, unit, figures.getFirst(),
-        figures.stream().skip(1).max(unit == Unit.PER_SECOND ? byValue : byValue.reversed()));
+        figures.stream().skip(1).filter(figure -> columns.stream().map(Column::name).noneMatch(figure.name()::equals))
+            .max(unit.isHigherBetter() ? byValue : byValue.reversed()));
     rows.add(row);
     Figure baseline = row.baseline().orElse(new Figure("", Double.NaN, Double.NaN));
     print(LINE.formatted(title, text(unit.format, row.ours().value()), text(unit.format, baseline.value()),
         text("%.2f", row.ratio()), text("%.1f", row.ours().cpuMicros()), text("%.1f", baseline.cpuMicros()),
-        baseline.name()));
+        baseline.name()),
+        column -> figures.stream().filter(figure -> figure.name().equals(column.name())).findFirst()
+            .map(figure -> withRatio(row, figure)).orElse(""));
+  }
+
+  private static String withRatio(Row row, Figure figure) {
+    return text(row.unit().format, figure.value()) + text(" (%.2f)", row.ours().value() / figure.value());
   }
 
   List<Row> rows() { return rows; }
@@ -82,11 +109,18 @@ final class BenchmarkTable {
   }
 
   static String text(String format, double value) {
-    return Double.isNaN(value) ? "" : String.format(Locale.ROOT, format, value);
+    return Double.isFinite(value) ? String.format(Locale.ROOT, format, value) : "";
   }
 
-  private void print(String line) {
-    lines.add(line);
-    out.println(line);
+  private void print(String start, Function<Column, String> cell) {
+    StringBuilder printed = new StringBuilder(start);
+    StringBuilder published = new StringBuilder(start);
+    for (Column column : columns) {
+      String text = FURTHER_CELL.formatted(cell.apply(column));
+      printed.append(text);
+      if (column.isPublished()) published.append(text);
+    }
+    lines.add(published.toString());
+    out.println(printed);
   }
 }

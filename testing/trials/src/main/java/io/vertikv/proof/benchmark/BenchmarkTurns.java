@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 final class BenchmarkTurns {
   record Side(Contender contender, BenchmarkLoad load) {}
 
-  private record Turn(Speed speed, double cpuMicros) {}
+  record Turn(Speed speed, double cpuMicros) {}
 
   @FunctionalInterface
   private interface Sender {
@@ -29,7 +29,7 @@ final class BenchmarkTurns {
   private static final double NANOS_PER_MICRO = 1e3;
   private static final int IDLE_SECONDS_MAX = 5;
   /** A run has at least so many requests for each that is under way. */
-  private static final int WINDOWS_MIN = 4;
+  static final int WINDOWS_MIN = 4;
 
   private final BenchmarkSettings settings;
   private final Optional<Path> redisBenchmark;
@@ -42,6 +42,17 @@ final class BenchmarkTurns {
 
   /** Every turn so far. */
   JsonArray log() { return log; }
+
+  /** @param round from 0 */
+  void log(String title, Contender contender, int round, Turn turn) {
+    log.add(new JsonObject().put("case", title).put("side", contender.name()).put("round", round + 1)
+        .put("perSecond", turn.speed().perSecond()).put("serverCpuMicros", turn.cpuMicros())
+        .put("p99Millis", turn.speed().p99Millis()).put("errors", 0));
+  }
+
+  Speed send(Side side, long requests) throws IOException, InterruptedException {
+    return side.load().send(side.contender(), requests, redisBenchmark);
+  }
 
   /** Sends the loads in turn, each for about a turn's time. */
   void warmUp(Contender contender, List<BenchmarkLoad> loads, double seconds) throws IOException, InterruptedException {
@@ -78,7 +89,7 @@ final class BenchmarkTurns {
     }
     long requests = Math.max(windows, (long) (settings.turnSeconds() * sides.size() / secondsPerRequest));
     return alternate(title, Speed::perSecond, sides.stream()
-        .map(side -> new Runner(side, requests, () -> side.load().send(side.contender(), requests, redisBenchmark)))
+        .map(side -> new Runner(side, requests, () -> send(side, requests)))
         .toList());
   }
 
@@ -102,7 +113,7 @@ final class BenchmarkTurns {
 
   private double time(Side side, long requests) throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
-    side.load().send(side.contender(), requests, redisBenchmark);
+    send(side, requests);
     return (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
   }
 
@@ -114,9 +125,7 @@ final class BenchmarkTurns {
         int next = (round + i) % runners.size(); // each round starts with another side
         Turn turn = take(runners.get(next));
         turns.get(next).add(turn);
-        log.add(new JsonObject().put("case", title).put("side", runners.get(next).side().contender().name())
-            .put("round", round + 1).put("perSecond", turn.speed().perSecond()).put("serverCpuMicros", turn.cpuMicros())
-            .put("p99Millis", turn.speed().p99Millis()).put("errors", 0));
+        log(title, runners.get(next).side().contender(), round, turn);
       }
     }
     List<Figure> figures = new ArrayList<>();

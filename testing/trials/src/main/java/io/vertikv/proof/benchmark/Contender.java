@@ -1,5 +1,6 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.IdleProcesses;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.TrialFailed;
@@ -15,25 +16,37 @@ import java.util.List;
  * @param otherPort of a follower or replica; on a single server the same as {@code port}
  * @param allPorts those over which a {@linkplain BenchmarkLoad#atAllNodes load at all nodes} is spread
  */
-record Contender(String name, boolean isPeer, int port, int otherPort, List<Long> pids, List<Integer> allPorts) {
+record Contender(String name, boolean isPeer, int port, int otherPort, List<Long> pids, List<Integer> allPorts,
+    Credentials login) {
   Contender(String name, boolean isPeer, int port, int otherPort, List<Long> pids) {
-    this(name, isPeer, port, otherPort, pids, List.of(port));
+    this(name, isPeer, port, otherPort, pids, List.of(port), Credentials.NONE);
   }
 
   /** The same servers, with the load at that port, under another name. */
   Contender as(String label, int loadPort) {
-    return new Contender(label, isPeer, loadPort, otherPort, pids);
+    return new Contender(label, isPeer, loadPort, otherPort, pids, List.of(loadPort), login);
+  }
+
+  Contender withLogin(Credentials credentials) {
+    return new Contender(name, isPeer, port, otherPort, pids, allPorts, credentials);
+  }
+
+  Contender withPids(List<Long> processIds) {
+    return new Contender(name, isPeer, port, otherPort, processIds, allPorts, login);
   }
 
   /** Fails on an error reply. */
   WireReply ask(String... command) throws IOException {
-    try (RespWire wire = RespWire.connect(port)) {
+    try (RespWire wire = login.connect(port)) {
       WireReply reply = wire.ask(command);
       if (reply instanceof WireReply.Failure(String message))
         throw new TrialFailed(name + " refuses " + command[0] + ": " + message);
       return reply;
     }
   }
+
+  /** Returns the script's digest. */
+  String loadScript(String source) throws IOException { return WireReply.text(ask("SCRIPT", "LOAD", source)); }
 
   String info(String section) throws IOException { return ((WireReply.Text) ask("INFO", section)).value(); }
 

@@ -2,6 +2,7 @@ package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.run.ChaosPorts;
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Poll;
@@ -40,7 +41,10 @@ final class Contenders {
   private final int connectionsMax;
   private final List<NodeProcess> nodes = new ArrayList<>();
   private final List<RedisProcess> peers = new ArrayList<>();
-  private final List<Process> etcdMembers = new ArrayList<>();
+  /** The command line of each node, by its process id. */
+  private final Map<Long, List<String>> commands = new HashMap<>();
+  /** Members of etcd, and Kvrocks. */
+  private final List<Process> otherServers = new ArrayList<>();
   /** The nodes of each cluster of VertiKV or etcd, by its process ids. */
   private final Map<List<Long>, List<ChaosPorts>> clusters = new HashMap<>();
   private int portsUsed;
@@ -89,9 +93,56 @@ final class Contenders {
   Contender shaped(Competitor competitor, int nodeCount, int regions, IntFunction<List<String>> further)
       throws IOException, InterruptedException {
     if (competitor.isPeer()) return single(competitor, "always");
+    Shape shape = Shape.OPEN.withoutLease().withRegions(regions);
+    Contender started = launch(competitor, nodeCount, shape, further);
+    establish(competitor, started, shape);
+    return started;
+  }
+
+  /** One server that syncs every write and asks for a password; a node has this shape. */
+  Contender withPassword(Competitor competitor, Shape shape) throws IOException, InterruptedException {
+    if (competitor.kind() == Competitor.Kind.KVROCKS) return kvrocks(competitor);
+    if (competitor.isPeer()) return requireLogin(single(competitor, "always"));
+    Contender node = launch(competitor, 1, shape, _ -> List.of());
+    establish(competitor, node, shape);
+    return node;
+  }
+
+  /** Gives Redis or Valkey the users of the production shape. Replicas stay connected. */
+  static Contender requireLogin(Contender peer) throws IOException {
+    peer.ask("ACL", "SETUSER", Credentials.APP.user(), "on", ">" + Credentials.APP.password(), "~*", "&*", "+@all");
+    peer.ask("CONFIG", "SET", "requirepass", Credentials.DEFAULT.password());
+    return peer.withLogin(Credentials.APP);
+  }
+
+  /** Kvrocks has a password, but no users. */
+  private Contender kvrocks(Competitor competitor) throws IOException, InterruptedException {
+    int port = ports(1).redis();
+    // The enqueue script writes a key that it does not declare.
+    Process process = startOther("kvrocks-",
+        competitor.command(List.of("--port", "" + port, "--bind", "127.0.0.1", "--dir", newFolder().toString(),
+            "--requirepass", Credentials.DEFAULT.password(), "--rocksdb.write_options.sync", "yes",
+            "--lua-strict-key-accessing", "no")));
+    Contender server = new Contender(competitor.name(), true, port, port, List.of(process.pid()))
+        .withLogin(Credentials.DEFAULT);
+    await(competitor.name() + " to serve", () -> {
+      try {
+        server.ask("PING");
+        return true;
+      } catch (IOException refused) {
+        if (!process.isAlive()) throw new TrialFailed(competitor.name() + " has ended at its start", refused);
+        return false;
+      }
+    });
+    return server;
+  }
+
+  /** Starts one node or three that sync every write. Clients can log in after {@link #establish}. */
+  Contender launch(Competitor competitor, int nodeCount, Shape shape, IntFunction<List<String>> further)
+      throws IOException, InterruptedException {
     List<ChaosPorts> ports = new ArrayList<>();
     while (ports.size() < nodeCount) ports.add(ports(PORTS_PER_NODE));
-    IntFunction<List<String>> flags = index -> Shape.OPEN.flags(further.apply(index));
+    IntFunction<List<String>> flags = index -> shape.flags(further.apply(index));
     ChaosPorts first = ports.getFirst();
     List<Long> pids;
     if (nodeCount == 1) {
@@ -106,8 +157,32 @@ final class Contenders {
     }
     List<Integer> redisPorts = ports.stream().map(ChaosPorts::redis).toList();
     clusters.put(pids, ports);
-    Shape.OPEN.withoutLease().withRegions(regions).establish(redisPorts, first.admin());
-    return new Contender(competitor.name(), false, first.redis(), redisPorts.getLast(), pids, redisPorts);
+    return new Contender(competitor.name(), false, first.redis(), redisPorts.getLast(), pids, redisPorts, shape.login());
+  }
+
+  void establish(Competitor competitor, Contender launched, Shape shape) throws InterruptedException {
+    shape.establish(launched.allPorts(), clusters.get(launched.pids()).getFirst().admin(), competitor.clusterVersion());
+  }
+
+  /** Waits until this node, counted from 0, passes /readyz. */
+  void awaitReady(Contender launched, int node) throws IOException, InterruptedException {
+    try (AdminPort admin = new AdminPort(clusters.get(launched.pids()).get(node).admin())) {
+      await("/readyz of node " + (node + 1) + " of " + launched.name(), admin::isReady);
+    }
+  }
+
+  synchronized NodeProcess process(Contender launched, int node) {
+    return nodes.stream().filter(each -> each.pid() == launched.pids().get(node)).toList().getLast();
+  }
+
+  /** Starts a node that has ended, on its data and ports, and waits until it listens. Returns the servers with the new process. */
+  Contender startAgain(Contender launched, int node) throws IOException, InterruptedException {
+    NodeProcess process = startNode(commands.get(launched.pids().get(node)));
+    List<Long> pids = new ArrayList<>(launched.pids());
+    pids.set(node, process.pid());
+    clusters.put(pids, clusters.remove(launched.pids()));
+    process.awaitPort();
+    return launched.withPids(pids);
   }
 
   /** Of one that is {@link #shaped}, as placement knows them. */
@@ -176,12 +251,10 @@ final class Contenders {
     for (ChaosPorts own : ports) {
       String clientUrl = "http://127.0.0.1:" + own.redis();
       String peerUrl = "http://127.0.0.1:" + own.node();
-      etcdMembers.add(new ProcessBuilder(program.toString(), "--name=" + own.node(), "--data-dir=" + newFolder(),
+      pids.add(startOther("etcd-", List.of(program.toString(), "--name=" + own.node(), "--data-dir=" + newFolder(),
           "--listen-client-urls=" + clientUrl, "--advertise-client-urls=" + clientUrl, "--listen-peer-urls=" + peerUrl,
           "--initial-advertise-peer-urls=" + peerUrl, "--initial-cluster=" + members,
-          "--quota-backend-bytes=" + ETCD_QUOTA_BYTES).redirectErrorStream(true)
-          .redirectOutput(Files.createTempFile(folder, "etcd-", ".log").toFile()).start());
-      pids.add(etcdMembers.getLast().pid());
+          "--quota-backend-bytes=" + ETCD_QUOTA_BYTES)).pid());
     }
     clusters.put(pids, ports);
     return new Contender(name, true, ports.getFirst().redis(), ports.getLast().redis(), pids);
@@ -224,14 +297,26 @@ final class Contenders {
     throw new TrialFailed("no node is store " + leader + ", which leads the first region");
   }
 
-  private synchronized NodeProcess startNode(Competitor competitor, Path data, List<String> options)
+  private NodeProcess startNode(Competitor competitor, Path data, List<String> options)
       throws IOException {
-    requireRunning();
     List<String> arguments = new ArrayList<>(List.of("start", "--bind=127.0.0.1", "--data=" + data));
     arguments.addAll(options);
     if (connectionsMax != 0) arguments.add("--limits-connections=" + connectionsMax);
-    nodes.add(NodeProcess.launch(competitor.command(arguments), Files.createTempFile(folder, "node-", ".log")));
+    return startNode(competitor.command(arguments));
+  }
+
+  private synchronized NodeProcess startNode(List<String> command) throws IOException {
+    requireRunning();
+    nodes.add(NodeProcess.launch(command, Files.createTempFile(folder, "node-", ".log")));
+    commands.put(nodes.getLast().pid(), command);
     return nodes.getLast();
+  }
+
+  private synchronized Process startOther(String logPrefix, List<String> command) throws IOException {
+    requireRunning();
+    otherServers.add(new ProcessBuilder(command).redirectErrorStream(true)
+        .redirectOutput(Files.createTempFile(folder, logPrefix, ".log").toFile()).start());
+    return otherServers.getLast();
   }
 
   /** Returns when the peer has loaded its data. */
@@ -289,8 +374,9 @@ final class Contenders {
     for (NodeProcess node : nodes) node.kill();
     // Replicas first, because a master that stops waits for them.
     for (RedisProcess peer : peers.reversed()) peer.close();
-    for (Process member : etcdMembers) member.destroyForcibly().waitFor();
-    etcdMembers.clear();
+    for (Process server : otherServers) server.destroyForcibly().waitFor();
+    otherServers.clear();
+    commands.clear();
     nodes.clear();
     peers.clear();
     clusters.clear();
