@@ -48,7 +48,9 @@ final class BalancedSets implements AutoCloseable {
   }
 
   /** The clients of this node, counted from 0, move to the other nodes once their pending SETs are answered. */
-  void avoid(int node) { avoidedNode = node; }
+  void avoid(int node) {
+    avoidedNode = node;
+  }
 
   /** All clients return to their own nodes. */
   void useAllNodes() { avoidedNode = NO_NODE; }
@@ -104,7 +106,8 @@ final class BalancedSets implements AutoCloseable {
 
     /** Waits instead if no SET is due. */
     private void sendDue(RespWire wire) throws IOException {
-      double lateSeconds = SustainedTurns.secondsSince(startNanos) - (served + (double) number / CLIENTS) * periodSeconds;
+      double lateSeconds = SustainedTurns.secondsSince(startNanos)
+          - (served + (double) number / CLIENTS) * periodSeconds;
       if (lateSeconds < 0) {
         LockSupport.parkNanos(SustainedTurns.nanos(-lateSeconds));
         return;

@@ -74,9 +74,11 @@ public final class BenchmarkCommand extends TrialCommand {
   @Option(names = "--rounds", paramLabel = "N",
       description = "Turns of each server in a case. Default: 3; with OTHER 9, unless production is measured.")
   private Integer rounds;
-  @Option(names = "--seconds", paramLabel = "S", description = "Average length of a turn. Default: 1; 1.5 if production is measured.")
+  @Option(names = "--seconds", paramLabel = "S",
+      description = "Average length of a turn. Default: 1; 1.5 if production is measured.")
   private Double seconds;
-  @Option(names = "--warm-up", paramLabel = "S", description = "Seconds of a case's load before its turns; in production, a peer's whole warm-up. Default: 3.")
+  @Option(names = "--warm-up", paramLabel = "S",
+      description = "Seconds of a case's load before its turns; in production, a peer's whole warm-up. Default: 3.")
   private Double warmUp;
   @Option(names = "--prepare", paramLabel = "S",
       description = "Seconds of load on a new cluster; a single node gets a sixth. "
@@ -192,8 +194,10 @@ public final class BenchmarkCommand extends TrialCommand {
     List<String> wanted = only.isEmpty() && other != null && names.contains("tests") ? List.of("tests") : only;
     for (String name : wanted)
       check(names.contains(name), "--only = " + name + ": must be one of " + String.join(", ", names));
-    return possible.stream().filter(part -> (wanted.isEmpty() ? part.byDefault() : part.names().anyMatch(wanted::contains))
-        || large && part.name().equals("large")).toList();
+    return possible.stream()
+        .filter(part -> (wanted.isEmpty() ? part.byDefault() : part.names().anyMatch(wanted::contains))
+            || large && part.name().equals("large"))
+        .toList();
   }
 
   private List<Competitor> competitors(boolean withKvrocks) throws IOException, InterruptedException {
@@ -253,7 +257,8 @@ public final class BenchmarkCommand extends TrialCommand {
   private static String preface(BenchmarkSettings settings, List<Competitor> competitors, Optional<Path> client)
       throws IOException, InterruptedException {
     String others = competitors.stream().skip(1).filter(each -> each.isPeer() || !hasRedis(competitors))
-        .map(Competitor::name).collect(Collectors.joining(" and "));
+        .map(Competitor::name).collect(Collectors.joining(", "))
+        .replaceFirst(", ([^,]*)$", " and $1");
     return String.format(Locale.ROOT,
         "VertiKV %s beside %s, on %d processors, with %s and %,d keys. Turns: %d of about %s s.",
         ProductVersion.number(),

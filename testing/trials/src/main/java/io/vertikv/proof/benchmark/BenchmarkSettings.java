@@ -15,8 +15,12 @@ record BenchmarkSettings(int rounds, double turnSeconds, double warmUpSeconds, d
   static final int VALUE_BYTES = 128;
 
   /** The whole warm-up of a build in the production shape. */
-  double productionWarmUpSeconds() { return 2 * prepareSeconds; }
+  double productionWarmUpSeconds() {
+    return 2 * prepareSeconds;
+  }
 
   /** Whether this piece of the part production is measured. */
-  boolean wants(String piece) { return only.contains(BenchmarkParts.PRODUCTION) || only.contains(piece); }
+  boolean wants(String piece) {
+    return only.contains(BenchmarkParts.PRODUCTION) || only.contains(piece);
+  }
 }

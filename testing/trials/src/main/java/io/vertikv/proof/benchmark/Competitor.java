@@ -69,7 +69,9 @@ record Competitor(String name, List<String> program, Kind kind) {
   boolean isPeer() { return kind == Kind.REDIS || kind == Kind.KVROCKS; }
 
   /** The cluster version that a new cluster of this program is sure to reach. Another build may be an earlier release. */
-  int clusterVersion() { return kind == Kind.THIS_BUILD ? Feature.NEWEST : Feature.FLOOR; }
+  int clusterVersion() {
+    return kind == Kind.THIS_BUILD ? Feature.NEWEST : Feature.FLOOR;
+  }
 
   private int[] version() { return Stream.of(name.split("[ .]")).skip(1).mapToInt(Integer::parseInt).toArray(); }
 

@@ -46,7 +46,9 @@ record Contender(String name, boolean isPeer, int port, int otherPort, List<Long
   }
 
   /** Returns the script's digest. */
-  String loadScript(String source) throws IOException { return WireReply.text(ask("SCRIPT", "LOAD", source)); }
+  String loadScript(String source) throws IOException {
+    return WireReply.text(ask("SCRIPT", "LOAD", source));
+  }
 
   String info(String section) throws IOException { return ((WireReply.Text) ask("INFO", section)).value(); }
 

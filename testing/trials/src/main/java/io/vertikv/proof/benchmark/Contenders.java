@@ -157,7 +157,8 @@ final class Contenders {
     }
     List<Integer> redisPorts = ports.stream().map(ChaosPorts::redis).toList();
     clusters.put(pids, ports);
-    return new Contender(competitor.name(), false, first.redis(), redisPorts.getLast(), pids, redisPorts, shape.login());
+    return new Contender(competitor.name(), false, first.redis(), redisPorts.getLast(), pids, redisPorts,
+        shape.login());
   }
 
   void establish(Competitor competitor, Contender launched, Shape shape) throws InterruptedException {

@@ -58,8 +58,10 @@ final class ProductionCluster {
   private void peers() throws IOException, InterruptedException {
     List<Competitor> peers = run.competitors(Kind.REDIS);
     run.measureEach(peers.stream().filter(each -> !run.has(besideOnePeer(Transaction.MSET.title()), each)).toList(),
-        each -> peer(run.servers().withPassword(each, ProductionRun.SHAPE), run::load, ProductionCluster::besideOnePeer));
-    run.measureEach(peers.stream().max(Comparator.comparing(each -> each.name().startsWith("Valkey"))).stream().toList(),
+        each -> peer(run.servers().withPassword(each, ProductionRun.SHAPE), run::load,
+            ProductionCluster::besideOnePeer));
+    run.measureEach(
+        peers.stream().max(Comparator.comparing(each -> each.name().startsWith("Valkey"))).stream().toList(),
         each -> peer(Contenders.requireLogin(run.servers().replicated(each)),
             request -> run.load(request + " ; WAIT 1 0").bench(), ProductionCluster::besideReplicas));
   }
@@ -111,7 +113,8 @@ final class ProductionCluster {
     if (settings.wants(WARMING)) {
       for (int step = stepsDone + 1; step < settings.steps(); step++) step(turns, enqueue, startNanos, step);
       Figure last = step(turns, enqueue, startNanos, settings.steps());
-      run.put(new Case(NEW, titleOfStep(2) + " over the final rate", Unit.SHARE), cluster, second.value() / last.value());
+      run.put(new Case(NEW, titleOfStep(2) + " over the final rate", Unit.SHARE), cluster,
+          second.value() / last.value());
     }
     if (settings.wants(ROLLING)) rollingRestart(cluster, turns);
   }

@@ -3,11 +3,13 @@ package io.vertikv.proof.benchmark;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.benchmark.BenchmarkTable.Column;
 import io.vertikv.proof.benchmark.BenchmarkTable.Unit;
 import io.vertikv.proof.run.Median;
 import io.vertikv.redis.type.KeyHash;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +51,20 @@ class BenchmarkTableTest {
         after
         """, page);
     assertEquals(page, table.into(page, PLACE));
+  }
+
+  @Test
+  void aCompetitorWithAColumnIsNoBaselineAndAnotherBuildStaysOffThePage() {
+    StringWriter printed = new StringWriter();
+    BenchmarkTable wide = new BenchmarkTable(new PrintWriter(printed), "How.",
+        List.of(new Column("other build", false), new Column("Kvrocks", true)));
+    wide.add("GET", Unit.PER_SECOND, List.of(FIGURES.get(0), new Figure("other build", 5_000, 1), FIGURES.get(1),
+        new Figure("Kvrocks", 6_000, 1)));
+    String start = "| GET | 3,000 | 2,000 | 1.50 | 2.5 | 1.0 | Redis |";
+    assertEquals(start + " 5,000 (0.60) | 6,000 (0.50) |",
+        printed.toString().lines().toList().getLast().replaceAll(" +", " "));
+    String page = wide.into(PLACE.begin() + PLACE.end(), PLACE);
+    assertTrue(page.contains("| baseline is | Kvrocks |\n") && page.contains(start + " 6,000 (0.50) |\n"), page);
   }
 
   @Test
