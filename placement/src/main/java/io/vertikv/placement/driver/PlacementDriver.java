@@ -18,6 +18,7 @@ import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.scheduler.ClusterView;
 import io.vertikv.placement.scheduler.ObstacleSurvey;
 import io.vertikv.placement.scheduler.SlowStores;
+import io.vertikv.placement.scheduler.StartedStores;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.RegionTable;
@@ -58,6 +59,7 @@ public final class PlacementDriver {
   private final long beganMillis;
   private final RollCalls rollCalls = new RollCalls();
   private final SlowStores slowStores = new SlowStores();
+  private final StartedStores startedStores;
   private final RegionCensus census;
   private final Patrol patrol;
   private final SchedulerRounds rounds;
@@ -76,6 +78,7 @@ public final class PlacementDriver {
     this.random = random;
     this.beganMillis = now;
     this.wholeMillis = now;
+    this.startedStores = new StartedStores(now);
     this.removalDelay = new RemovalDelay(record, now);
     this.survey = new ObstacleSurvey(now);
     stores.onRecord(record, now);
@@ -87,7 +90,7 @@ public final class PlacementDriver {
 
   private ClusterView viewAt(long now) {
     return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators),
-        store -> slowStores.leaderShare(store, now), random, now);
+        store -> Math.min(slowStores.leaderShare(store, now), startedStores.leaderShare(store)), random, now);
   }
 
   /** What the log holds has changed. */
@@ -103,6 +106,11 @@ public final class PlacementDriver {
   public void idsReserved(long first, int count) {
     operators.ids().offer(first, count);
     housekeeping.idsReserved();
+  }
+
+  /** A store registers, whose process has run for so long. */
+  public void registered(long store, long runningMillis, long now) {
+    startedStores.registered(store, runningMillis, now);
   }
 
   public StoreAnswer heard(StoreReport report, long now) {
@@ -144,6 +152,7 @@ public final class PlacementDriver {
     census.advance(view, patrol::suspect);
     if (regions.gaps() == 0) wholeMillis = now;
     collecting = collecting && !complete(now);
+    startedStores.advance(view);
     if (collecting) rounds.collecting();
     else rounds.turn(view);
     List<Order> orders = operators.tick(record.config(), now);

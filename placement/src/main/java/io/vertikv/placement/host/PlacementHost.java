@@ -152,6 +152,7 @@ public final class PlacementHost implements ClusterWatcher {
       case NameClaim.Denied(String why) -> done.accept(new CommandOutcome.Decided(new CommandResult.Refused(why)));
       case NameClaim.Undecided(String why) -> done.accept(new CommandOutcome.Unavailable(why));
       case NameClaim.Granted(long replaces) -> {
+        driver.registered(next.id(), request.runningMillis(), nowMillis());
         boolean same = replaces == 0 && isOnRecord(next)
             && record.stores().get(next.id()).name().equals(request.name());
         if (replaces != 0)

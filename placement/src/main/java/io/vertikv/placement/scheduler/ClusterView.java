@@ -49,7 +49,7 @@ public final class ClusterView {
   /** What is soft. */
   public record SoftTables(StoreTable stores, RegionTable regions, OperatorTable operators) {}
 
-  /** @param leaderShare by store; see {@link SlowStores#leaderShare} */
+  /** @param leaderShare by store; see {@link SlowStores#leaderShare} and {@link StartedStores#leaderShare} */
   public ClusterView(ClusterState record, SoftTables beliefs, LongToDoubleFunction leaderShare, RandomGenerator random,
       long now) {
     this.record = record;
@@ -111,7 +111,7 @@ public final class ClusterView {
 
   public boolean slow(StoreEntry store) { return leaderShare.applyAsDouble(store.id()) == 0; }
 
-  /** Whether balancing may give the store one more leader. One that was slow gets them back gradually. */
+  /** Whether balancing may give the store one more leader. One that was slow, or has just started, gets them gradually. */
   public boolean hasRoomForLeader(StoreEntry store) {
     double share = leaderShare.applyAsDouble(store.id());
     return wantsLeaders(store) && !isCatchingUp(store)
@@ -119,7 +119,7 @@ public final class ClusterView {
   }
 
   /** A good part of the store's voters is behind, as after a restart. The store is busy with them, so its clients would wait. */
-  private static boolean isCatchingUp(StoreEntry store) {
+  static boolean isCatchingUp(StoreEntry store) {
     return (long) CATCHING_UP_PART * store.laggingVoters().size() > replicas(store);
   }
 

@@ -17,7 +17,7 @@ import java.util.Set;
  * and then gradually, because its load may be what made it slow.
  */
 public final class SlowStores implements Scheduler {
-  private static final long RETURN_MILLIS = 60_000;
+  static final long RETURN_MILLIS = 60_000;
 
   private final EvictLeaders evict = EvictLeaders.ofSlow(store -> isSlow(store.id()));
   private final Set<Long> slow = new HashSet<>();

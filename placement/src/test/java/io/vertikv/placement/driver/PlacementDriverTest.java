@@ -28,6 +28,7 @@ import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.report.Traffic;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionSlots;
@@ -40,6 +41,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementDriverTest {
   private static final long GIB = 1 << 30;
@@ -92,6 +94,30 @@ class PlacementDriverTest {
 
   private SchedulerStatus scheduler(SchedulerName name) {
     return driver.overview(now).schedulers().get(name.ordinal());
+  }
+
+  /** Region {@code id} of {@code count}, with voters on three stores and a hundred reads a second. */
+  private static RegionReport loaded(int id, int count, long leaderStore, long term) {
+    RegionReport idle = region(id, id == 1 ? "" : "k" + (10_000 + id), id == count ? "" : "k" + (10_001 + id), 1,
+        voter(10L * id + 1, 1), voter(10L * id + 2, 2), voter(10L * id + 3, 3));
+    return new RegionReport(idle.region(), new Leadership(10L * id + leaderStore, term), new RegionSize(96 << 20, 100),
+        new RegionFlow(new Traffic(6_000, 0), Traffic.NONE, 60_000, List.of()), PeerHealth.GOOD);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {18, 3_000})
+  void aRestartedStoreGetsItsLeadersBackEvenlyWithinAMinute(int count) {
+    stores(3);
+    for (int id = 1; id <= count; id++) driver.heard(loaded(id, count, 1 + id % 2, 1), now);
+    driver.registered(3, 0, now);
+    for (int second = 1; second <= 60; second++) {
+      for (Order order : tick(1_000)) {
+        long to = ((Step.TransferLeader) order.step()).peer() % 10;
+        driver.heard(loaded((int) order.region(), count, to, 1 + second), now);
+      }
+      long led = driver.overview(now).store(3).orElseThrow().share().leaders();
+      assertEquals(count / 3.0 * second / 60, led, 1.01 + count / 150, "after " + second + " s");
+    }
   }
 
   @Test
