@@ -95,7 +95,9 @@ public enum Feature {
   /** A prewrite may carry commands of a REPLAY, which the region's leader runs. */
   PARALLEL_REPLAY(25),
   /** A transaction over thousands of regions may close a region for a longer silence. */
-  LASTING_CLOSURES(26);
+  LASTING_CLOSURES(26),
+  /** A leader asks the target of a planned transfer to load the region's rows first. */
+  PRELOADED_TRANSFERS(26);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -34,6 +34,8 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
 
   /** The times after a split at which its parts are reported, if they have leaders by then. */
   private static final List<Integer> EARLY_REPORT_MILLIS = List.of(10, 40, 120, 360);
+  /** How long an ordered transfer waits for its target's rows: less than placement waits before it repeats the order. */
+  private static final long PRELOAD_NANOS_MAX = 5_000_000_000L;
 
   private final NodePorts ports;
   private final StoreLoop owner;
@@ -147,9 +149,16 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
     long id = hosted.id();
     hosted.executor().runner().traffic().onLoad(() -> loop.execute(() -> reporter.changed(id)));
     return ports.probe().placedRegion(new RaftRegion(hosted::region, hosted.group(), peer.membersOf(hosted),
-        hosted.executor().reconfiguration()::transferUnlessClosed, progresses, () -> sizes.of(hosted.region()), flow,
+        target -> transfer(hosted, target), progresses, () -> sizes.of(hosted.region()), flow,
         (order, parents) -> split(hosted, order, parents),
         hosted.executor().merges()::mergeInto));
+  }
+
+  /** A store that has stalled during the preload does not get the leadership. */
+  private boolean transfer(RegionHost.Hosted hosted, long target) {
+    return owner.transfers().begin(hosted, target, loop.nanoTime() + PRELOAD_NANOS_MAX,
+        _ -> progresses.test(hosted.group().addresses().storeOf(target))
+            && hosted.executor().reconfiguration().transferUnlessClosed(target));
   }
 
   /** A client waits for a split by hand, and placement orders the next split only when it knows the parts of the last. */

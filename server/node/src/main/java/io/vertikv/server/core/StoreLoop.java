@@ -5,6 +5,7 @@ import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.GroupClock;
+import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.LogCompactor;
 import io.vertikv.store.group.LogRetention.StateSize;
@@ -29,6 +30,8 @@ import io.vertikv.txn.region.replica.EmptyReplicas;
 import io.vertikv.txn.region.replica.GarbagePasses;
 import io.vertikv.txn.region.replica.MergeQuestions;
 import io.vertikv.txn.region.replica.MergedReplicas;
+import io.vertikv.txn.region.replica.PreloadServer;
+import io.vertikv.txn.region.replica.PreloadedTransfers;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.RegionSnapshotSource;
 import io.vertikv.txn.region.replica.ReplicaAbsorber;
@@ -45,6 +48,7 @@ import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -85,6 +89,7 @@ public final class StoreLoop {
   private final NewPeers newPeers;
   private final GarbagePasses garbage;
   private final BusyTime busyTime;
+  private final PreloadedTransfers transfers;
   private final Map<Long, RegionHost.Hosted> regions = new LinkedHashMap<>();
   private final ReplicaTurns<RegionHost.Hosted> turns = new ReplicaTurns<>();
   /** The replicas that have replaced versions or request ids to drop. */
@@ -129,6 +134,8 @@ public final class StoreLoop {
     garbage = new GarbagePasses(loop, host);
     merged = new MergedReplicas(loop, host, questions, absorber, destroyer);
     busyTime = new BusyTime(loop, () -> ports.links().busyNanos(loop), ThrottleFeed.timingsOf(ports, loop));
+    transfers = new PreloadedTransfers(transport, ports.version());
+    handle(RequestKind.PRELOAD, new PreloadServer(transport, regions::get));
     handle(RequestKind.SNAPSHOT, snapshots);
     handle(RequestKind.DEPARTURE, notices);
   }
@@ -338,11 +345,23 @@ public final class StoreLoop {
     return regions.values();
   }
 
+  /** The regions that are led here, for a hand-over that cannot wait. */
   List<LeaderHandOver.Led> led() {
-    return regions.values().stream().filter(region -> region.group().leads())
-        .map(region -> new LeaderHandOver.Led(region.group(), region.executor().reconfiguration()::transferLeader))
-        .toList();
+    return led(region -> region.executor().reconfiguration()::transferLeader);
   }
+
+  /** The regions that are led here, for a hand-over whose targets may load their rows until that time. */
+  List<LeaderHandOver.Led> ledWithPreload(long deadlineNanos) {
+    return led(region -> peer -> transfers.begin(region, peer, deadlineNanos,
+        region.executor().reconfiguration()::transferLeader));
+  }
+
+  private List<LeaderHandOver.Led> led(Function<RegionHost.Hosted, GroupMembers.HandOver> handOver) {
+    return regions.values().stream().filter(region -> region.group().leads())
+        .map(region -> new LeaderHandOver.Led(region.group(), handOver.apply(region))).toList();
+  }
+
+  public PreloadedTransfers transfers() { return transfers; }
 
   /** Those of the regions that this loop has. */
   List<RegionHost.Hosted> held(Collection<Long> ids) {

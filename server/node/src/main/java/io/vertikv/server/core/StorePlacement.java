@@ -44,6 +44,8 @@ import java.util.stream.Collectors;
 public final class StorePlacement {
   private static final long ORDER_MILLIS = 3_000;
   private static final long HAND_OVER_STEP_MILLIS = 10;
+  /** For all regions of a stopping store together. It leaves a second of a {@link LeaderHandOver}'s first attempt for the transfer. */
+  private static final long PRELOAD_NANOS_MAX = 1_500_000_000L;
 
   private final NodePorts ports;
   private final RegionHost regionHost;
@@ -168,7 +170,8 @@ public final class StorePlacement {
     Loop home = loops.home().loop();
     AtomicInteger busyLoops = new AtomicInteger(loops.all().size());
     Runnable placementGroup = () -> handOver(home, peer::led, done);
-    loops.onEach(each -> handOver(each.loop(), each::led, () -> {
+    long preloadEndNanos = home.nanoTime() + PRELOAD_NANOS_MAX;
+    loops.onEach(each -> handOver(each.loop(), () -> each.ledWithPreload(preloadEndNanos), () -> {
       if (busyLoops.decrementAndGet() == 0) home.execute(placementGroup);
     }));
   }

@@ -42,6 +42,8 @@ import java.util.random.RandomGenerator;
 
 /** Brings trouble, as the fault profile allows: looks every few milliseconds and draws what happens now. */
 public final class SimNemesis {
+  /** Short, so that some transfers begin while their target still loads its rows. */
+  private static final long PRELOAD_NANOS_MAX = 50 * SimScheduler.MILLI;
   private static final int LOOK_MILLIS_MAX = 8;
   private static final long SLOW_DISK_MICROS = 40_000;
   private static final long USUAL_DISK_MICROS = 300;
@@ -179,7 +181,9 @@ public final class SimNemesis {
   private boolean transfer(SimReplica leader, long store) {
     long to = leader.group().addresses().peerOn(store, leader.group().membership());
     if (to == 0) return false;
-    return chance(0.5) ? leader.executor().reconfiguration().transferLeader(to) : leader.group().transferLeader(to);
+    return chance(0.5)
+        ? leader.store().transferWithPreload(leader, to, random.nextLong(PRELOAD_NANOS_MAX))
+        : leader.group().transferLeader(to);
   }
 
   private void split(SimReplica leader) {

@@ -321,6 +321,8 @@ public enum Mutation {
   READ_MARKS_IGNORED(REGIONS, OVERWRITES),
   /** A store reports its regions as quiet, however recent their writes are. Placement spreads the leaders, so that a read asks several stores. */
   BUSY_REGIONS_READ_AS_QUIET(Focus.LATE_MESSAGES, REGIONS, OVERWRITES, SimFeature.AIMED_FAULTS, SimFeature.PLACEMENT),
+  /** A follower that has loaded its rows for a transfer does not update them with the entries that it applies. */
+  PRELOADED_ROWS_NOT_UPDATED(SimFeature.LEADER_TRANSFERS),
   /** The members of a pipeline keep no order when they change their batch. */
   BATCH_ORDER_IGNORED(REGIONS, SimFeature.JOBS) {
     @Override

@@ -16,6 +16,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.txn.region.apply.CheckEntry;
+import io.vertikv.txn.region.apply.RegionApplier;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -156,6 +157,13 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public void applied(List<LogEntry> entries) {
     store.touch(region);
     if (!entries.isEmpty()) appliedIndex = entries.getLast().index();
-    executor.applied(entries);
+    boolean hides = store.mutation() == Mutation.PRELOADED_ROWS_NOT_UPDATED && !executor.serving();
+    executor.applied(hides ? entries.stream().map(SimReplica::withoutRows).toList() : entries);
+  }
+
+  private static LogEntry withoutRows(LogEntry entry) {
+    return RegionApplier.isWrite(entry)
+        ? new LogEntry(entry.index(), entry.term(), EntryKind.NO_OP, Payload.NONE)
+        : entry;
   }
 }

@@ -383,6 +383,12 @@ public final class SimStore {
     leader.loop().execute(() -> core.loops().move(leader.hosted(), target));
   }
 
+  /** Transfers as placement orders it: the target of a busy region loads its rows first. False: refused. */
+  public boolean transferWithPreload(SimReplica leader, long peer, long waitNanos) {
+    return core.loops().all().get(loops.indexOf(leader.loop())).transfers().begin(leader.hosted(), peer,
+        leader.loop().nanoTime() + waitNanos, leader.executor().reconfiguration()::transferLeader);
+  }
+
   /** Nothing of it runs for a while: a collector, SIGSTOP. */
   public void pause(long nanos) {
     runsSinceNanos = cluster.time().nowNanos() + nanos;

@@ -174,6 +174,23 @@ public final class KeyTable {
     if (!state.known()) fill(state, newest);
   }
 
+  /** Takes a row that the engine has just been given, in place of what is known of its key. Only while no operation uses the table. */
+  public void replace(byte[] key, Versioned newest) {
+    shared.close();
+    int hash = hash(key);
+    KeyState state = objects.find(key, hash);
+    if (state != null) {
+      objects.remove(state);
+      resized(-state.heapBytes());
+    }
+    if (cache.accepts(key, newest.value())) {
+      cache.put(key, hash, newest.value(), newest.commitTs(), 0);
+    } else {
+      cache.remove(key, hash);
+      fill(add(new KeyState(key, hash)), newest);
+    }
+  }
+
   /** Called with the change of what an object's value takes, so that the budget holds. */
   public void resized(long deltaBytes) {
     objectBytes += deltaBytes;

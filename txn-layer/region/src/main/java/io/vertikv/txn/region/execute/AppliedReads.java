@@ -41,6 +41,8 @@ public final class AppliedReads {
     suspended = replacing;
   }
 
+  boolean isSuspended() { return suspended; }
+
   /** A frozen replica may not know yet that another region has its keys, and has changed them. */
   void freeze(boolean now) {
     frozen = now;

@@ -82,6 +82,7 @@ public final class OperationRunner implements MergeIntake {
   private final UnappliedBatches unapplied = new UnappliedBatches();
   private final LookAhead lookAhead;
   private final RegionPreload preload;
+  private final FollowerCache followerCache;
   private final WorkMemory memory;
   private final RegionTx tx;
   private final DetachedRuns detached;
@@ -139,6 +140,7 @@ public final class OperationRunner implements MergeIntake {
     this.waiters = new Waiters(outcomes, loop, flush);
     this.turns = new Turns(loop, this::wake, waiters::runAgain);
     this.preload = new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows);
+    this.followerCache = new FollowerCache(loop, table, preload);
     this.tx = new RegionTx(new RegionTx.Layers(bounds, table, index, unapplied, parts.engine(), preload::missed),
         config, memory, version, parts.random(), parts.holds(), turns, this::isNew, waiters::isAwaited);
     this.detached = new DetachedRuns(parts, bounds, index);
@@ -175,6 +177,10 @@ public final class OperationRunner implements MergeIntake {
   AppliedReads appliedReads() { return appliedReads; }
 
   BatchQueue batches() { return batches; }
+
+  FollowerCache followerCache() { return followerCache; }
+
+  boolean hasManyRows() { return preload.hasManyRows(); }
 
   /** R5: batches that have no timestamp yet, and transactions that prepare from here on, get greater ones. */
   void writeAbove(long ts) {
@@ -219,6 +225,7 @@ public final class OperationRunner implements MergeIntake {
     tx.raiseUniqueId(Math.max(Math.max(batches.maxTs(), byClock), state.lastUniqueId));
     reign++;
     active = true;
+    followerCache.end();
   }
 
   /** Between {@link #begin} and the first operation: what transactions over several regions hold. */
@@ -863,6 +870,7 @@ public final class OperationRunner implements MergeIntake {
     turns.endAll();
     parking.forgetRows();
     table.clear();
+    followerCache.end();
     index.clear();
     journal.stop();
   }

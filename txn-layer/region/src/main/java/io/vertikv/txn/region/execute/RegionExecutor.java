@@ -210,6 +210,24 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     role.whenServing(task);
   }
 
+  // ---- a planned transfer
+
+  /** Whether this replica serves a region that is in use from many cached rows, which its successor should load first. On the loop. */
+  public boolean dependsOnCache() {
+    noteDirectReads();
+    return role.serving() && !group.isUnused() && runner.hasManyRows();
+  }
+
+  /**
+   * Loads the region's rows at a follower that is about to be given the leadership; see {@link FollowerCache}. On the loop.
+   *
+   * @param done runs when no further rows will be loaded
+   */
+  public void preload(Runnable done) {
+    if (role.leading() || appliedReads.isSuspended()) done.run();
+    else runner.followerCache().load(done);
+  }
+
   // ---- intake
 
   /**
@@ -307,6 +325,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       if (replica.applier().hasDueGarbage()) replica.collectGarbage();
       return;
     }
+    runner.followerCache().applied(entries);
     onChange.run();
     long appliedIndex = entries.getLast().index();
     group.applied(appliedIndex);
@@ -359,6 +378,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   /** This replica takes no part any more, and its group is retired: who waits for something here is told to look elsewhere. */
   public void end() {
     appliedReads.suspend(true);
+    runner.followerCache().discard();
     if (role.leading()) loseLeadership();
     else runner.refuseAll(new RegionFailure.NotLeader(0));
     role.become(false, 0);
@@ -372,6 +392,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
    */
   public void suspend(Runnable quiet) {
     merges.release();
+    runner.followerCache().discard();
     replica.suspend(quiet);
   }
 

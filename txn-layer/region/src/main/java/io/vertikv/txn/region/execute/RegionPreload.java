@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a whole region into its {@link KeyTable} once many rows were read from the engine one by one, as after a start or a failover. From then
+ * Reads a whole region into its {@link KeyTable} once many rows were read from the engine one by one, as after a start or a failover, or for a {@link FollowerCache}. From then
  * on an absent key costs no more than a hit. It gives up when memory gets tight or a row is evicted, and does not try again before the table is cleared.
  *
  * <p>Writes go on meanwhile. A page may be out of date when it arrives, but only in keys that have a row by then, and those are skipped.
@@ -81,24 +81,42 @@ final class RegionPreload {
     if (awaited > 0) return;
     if (clears != table.clears()) misses = 0;
     clears = table.clears();
-    if (++misses == missesMax) read(bounds.range(), table.losses());
+    if (++misses == missesMax) start(() -> {});
   }
 
-  private void read(KeyRange range, long losses) {
-    if (parts.cache().isTight()) return;
+  /** Whether a leader that had to read the table's rows one by one would preload the region. */
+  boolean hasManyRows() {
+    return table.count() >= missesMax;
+  }
+
+  /** Reads the region without waiting for misses. @param ended runs when it is read, or the preload has given up */
+  void start(Runnable ended) {
+    clears = table.clears();
+    misses = missesMax;
+    read(bounds.range(), table.losses(), ended);
+  }
+
+  private void read(KeyRange range, long losses, Runnable ended) {
+    if (parts.cache().isTight()) {
+      ended.run();
+      return;
+    }
     parts.commandWorkers().execute(() -> {
       try {
         Page page = page(range);
         parts.loop().execute(() -> {
-          install(page, losses);
+          if (install(page, losses)) read(page.rest, losses, ended);
+          else ended.run();
           installed.run();
         });
       } catch (NotInMemory _) {
         // The range holds more tombstones than a preload is worth.
+        parts.loop().execute(ended);
       } catch (EngineFailure damage) {
         parts.loop().execute(() -> {
           // After a loss the range may have been replaced or deleted under the cursor, and is of no concern.
           if (table.losses() == losses) throw damage;
+          ended.run();
         });
       }
     });
@@ -117,14 +135,15 @@ final class RegionPreload {
     return new Page(rows, null);
   }
 
-  private void install(Page page, long losses) {
+  /** Returns whether the next page is to be read. */
+  private boolean install(Page page, long losses) {
     for (Row row : page.rows) {
-      if (table.losses() != losses) return;
+      if (table.losses() != losses) return false;
       table.offer(row.key, row.newest);
     }
     table.evict();
-    if (table.losses() != losses) return;
+    if (table.losses() != losses) return false;
     if (page.rest == null) table.complete();
-    else read(page.rest, losses);
+    return page.rest != null;
   }
 }

@@ -1,0 +1,74 @@
+package io.vertikv.txn.region.apply;
+
+import io.vertikv.raft.log.EntryKind;
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
+import io.vertikv.store.group.entry.EntryBytes;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.Versioned;
+import io.vertikv.txn.region.batch.RequestGroup;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** Reads from a log entry the newest versions that {@link RegionApplier} gives its keys, for a cache that is kept without running commands. */
+public final class WrittenVersions implements RegionWrite.Visitor {
+  private final BiConsumer<byte[], Versioned> each;
+  private long entryTs;
+  private long writtenTs;
+  private boolean deletesRange;
+
+  private WrittenVersions(BiConsumer<byte[], Versioned> each) { this.each = each; }
+
+  /**
+   * Passes on each key that the entry writes or deletes.
+   *
+   * @return false: the entry may change other rows too, as a deleted range, a table, a split or a merge does
+   */
+  public static boolean read(LogEntry entry, BiConsumer<byte[], Versioned> each) {
+    if (entry.kind() != EntryKind.COMMAND || CheckEntry.isOne(entry)) return true;
+    if (!RegionApplier.isWrite(entry) || RegionWrite.isTableEntry(entry)) return false;
+    WrittenVersions versions = new WrittenVersions(each);
+    RegionWrite.decode(((EntryBytes) entry.payload()).bytes().array(), versions);
+    return !versions.deletesRange;
+  }
+
+  @Override
+  public void begin(long commitTs, long clockMillis, KeptHistory kept) {
+    entryTs = commitTs;
+    writtenTs = commitTs;
+  }
+
+  @Override
+  public void asOf(long commitTs) { writtenTs = commitTs == 0 ? entryTs : commitTs; }
+
+  @Override
+  public void put(Span key, Span value) {
+    each.accept(key.toByteArray(), new Versioned(value.toByteArray(), writtenTs));
+  }
+
+  @Override
+  public void delete(Span key) { each.accept(key.toByteArray(), Versioned.ABSENT); }
+
+  @Override
+  public void deleteRange(KeyRange range) { deletesRange = true; }
+
+  @Override
+  public void regionVersion(long version) {}
+
+  @Override
+  public void requests(List<RequestGroup> done) {}
+
+  @Override
+  public void count(int counter, long delta) {}
+
+  @Override
+  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {}
+
+  @Override
+  public void settle(SharedSettings settings) {}
+
+  @Override
+  public void retain(RetentionLeases leases) {}
+}
