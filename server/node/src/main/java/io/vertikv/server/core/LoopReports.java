@@ -89,6 +89,11 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
 
   void everySecond(long placementTerm) {
     sizes.everySecond();
+    report(placementTerm);
+  }
+
+  /** Reports the regions that have changed. */
+  void report(long placementTerm) {
     term = placementTerm;
     reporter.everySecond(term);
   }

@@ -220,6 +220,11 @@ public final class NodeCore {
     });
   }
 
+  /** For a store in a cluster, after the start; see {@link FirstReports}. @param afterStep may find that the store's standing has changed */
+  public void hurryFirstReports(Runnable afterStep) {
+    new FirstReports(loops.home().loop(), placement::reportEarly, afterStep).start();
+  }
+
   public void everySecond() {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
     health.everySecond();

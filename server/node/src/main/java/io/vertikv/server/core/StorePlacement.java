@@ -1,5 +1,8 @@
 package io.vertikv.server.core;
 
+import io.vertikv.placement.cluster.ClusterState;
+import io.vertikv.placement.cluster.StoreLife;
+import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementHandler;
@@ -28,6 +31,7 @@ import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -195,7 +199,7 @@ public final class StorePlacement {
 
   /** Returns {@link StoreReporter#heardByTerm}. */
   long everySecond() {
-    host.everySecond(orders -> client.order(orders, ORDER_MILLIS));
+    schedule();
     host.overview().ifPresent(repair::everySecond);
     if (ports.probe().performs(CoreProbe.Duty.MOVE_PLACEMENT_LEADER))
       leadership.choose(host.overview(), peer.firstRegionLeader());
@@ -204,6 +208,30 @@ public final class StorePlacement {
     reporter.everySecond();
     return reporter.heardByTerm();
   }
+
+  /** One step of {@link FirstReports}. Returns whether this store, or the new cluster whose placement it leads, is still not ready. */
+  boolean reportEarly() {
+    if (stopped) return false;
+    Optional<ClusterState> record = host.overview().map(PlacementQueries::record);
+    boolean founding = record.filter(this::awaitsFounders).isPresent();
+    // The search for an unknown leader may ask every store, so it keeps its pace.
+    if (client.presumedLeader() != 0) {
+      // The schedulers would take a founder that has not registered for lost.
+      if (founding && record.orElseThrow().stores().keySet().containsAll(placing())) schedule();
+      reporter.everySecond();
+      long term = reporter.heardByTerm();
+      loops.onEach(each -> of(each).report(term));
+    }
+    return founding || standing() instanceof StoreStanding.Waiting;
+  }
+
+  /** Whether a member of the placement group has not registered yet, or is still preparing. */
+  private boolean awaitsFounders(ClusterState record) {
+    return placing().stream().map(record.stores()::get)
+        .anyMatch(store -> store == null || store.life() == StoreLife.PREPARING);
+  }
+
+  private void schedule() { host.everySecond(orders -> client.order(orders, ORDER_MILLIS)); }
 
   /** The next step towards the newest cluster version, where placement is led. */
   void upgrade() {

@@ -24,6 +24,7 @@ final class MemberCheck implements Supplier<Readiness.Check> {
   private final NodeCore core;
   private final StoreWire wire;
   private volatile Readiness.Check check = Readiness.Check.fail("waiting for the placement leader");
+  private boolean awaitsConnection;
   private int connectSeconds;
 
   MemberCheck(NodeContext context, StoreMembership member, NodeCore core, StoreWire wire) {
@@ -38,6 +39,13 @@ final class MemberCheck implements Supplier<Readiness.Check> {
 
   /** On the home loop. */
   void everySecond() {
+    if (awaitsConnection) connectSeconds++;
+    look();
+  }
+
+  /** On the home loop. Between two seconds only for a new store: what an older one lacks is summed up once a second. */
+  void look() {
+    awaitsConnection = false;
     StoreStanding standing = core.placement().standing();
     Readiness.Check next = switch (standing) {
       case StoreStanding.Removed _ -> removed();
@@ -75,7 +83,8 @@ final class MemberCheck implements Supplier<Readiness.Check> {
   private Readiness.Check connected() {
     List<Long> missing = member.addresses().get().keySet().stream()
         .filter(store -> wire.reaches(store) && !wire.wasDialedBy(store)).toList();
-    return missing.isEmpty() || ++connectSeconds > CONNECT_SECONDS_MAX
+    awaitsConnection = !missing.isEmpty();
+    return missing.isEmpty() || connectSeconds >= CONNECT_SECONDS_MAX
         ? Readiness.Check.pass("store " + member.store() + " is registered and has caught up")
         : Readiness.Check.fail("waiting for store " + missing.getFirst() + " to connect to this node");
   }

@@ -291,6 +291,7 @@ public final class StoreService implements Service {
       else if (!isNew) running.complete();
       core.start();
       loop.schedule(SECOND_MILLIS, this::everySecond);
+      if (!member.isAlone()) core.hurryFirstReports(isNew ? memberCheck::look : () -> {});
       if (!member.startsAlone() && isNew) core.awaitFirstVersion(running::complete);
     });
     garbageTimer = vertx.setPeriodic(context.config().cleaning().gcIntervalMillis(),
