@@ -97,7 +97,7 @@ public enum Feature {
   /** A transaction over thousands of regions may close a region for a longer silence. */
   LASTING_CLOSURES(26),
   /** A leader asks the target of a planned transfer to load the region's rows first. */
-  PRELOADED_TRANSFERS(26);
+  PRELOADED_TRANSFERS(27);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
