@@ -26,8 +26,11 @@ import java.util.Map;
  */
 final class WarmUp {
   static final String NAME = "warm-up";
-  private static final Duration SINGLE_NODE_TRAFFIC = Duration.ofMillis(1_500);
-  private static final Duration CLUSTER_TRAFFIC = Duration.ofSeconds(2);
+  private static final Duration SINGLE_NODE_TRAFFIC = Duration.ofSeconds(6);
+  private static final Duration CLUSTER_TRAFFIC = Duration.ofSeconds(12);
+  private static final Duration SPLIT_PATIENCE = Duration.ofMinutes(2);
+  private static final int REGIONS = 8;
+  private static final int CONNECTIONS = 24;
 
   private WarmUp() {}
 
@@ -46,7 +49,7 @@ final class WarmUp {
   }
 
   private static void exercise(Path data, NodeServices services, PrintWriter out) throws IOException {
-    List<String> start = List.of("start", "--port=0", "--admin-port=0", "--node-port=0", "--sync=never",
+    List<String> start = List.of("start", "--port=0", "--admin-port=0", "--node-port=0", "--server-event-loops=2",
         "--data=" + data.resolve("single"));
     Map<String, String> flags = PlainStart.flags(start.toArray(String[]::new)).orElseThrow();
     EffectiveConfig config = ConfigLoader.read(flags, Map.of(), Machine.measured());
@@ -56,7 +59,8 @@ final class WarmUp {
       importKeys(data, shell, services, out);
       // A new cluster mostly waits for elections and reports, so the single node works meanwhile.
       cluster.start(data);
-      traffic.connect(shell);
+      traffic.connect(shell, CONNECTIONS);
+      traffic.split(shell, REGIONS, System.nanoTime() + SPLIT_PATIENCE.toNanos());
       traffic.run(SINGLE_NODE_TRAFFIC);
       exercise(cluster, out);
     } finally {

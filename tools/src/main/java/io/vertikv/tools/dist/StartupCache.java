@@ -19,9 +19,11 @@ final class StartupCache {
   private static final String DRAFT = NAME + ".new";
   /**
    * A later start compiles a method early only if it has qualified for C2 in the training. Java raises that bar, and stops profiling, while C2's queue is
-   * long, as it is throughout a short training. These flags turn both off.
+   * long, as it is throughout a short training. The first two flags turn both off. The others lower the bar, so that methods qualify that run once for each
+   * batch of transactions.
    */
-  private static final String TRAINING_FLAGS = "-XX:Tier4LoadFeedback=100000 -XX:Tier3DelayOn=100000";
+  private static final String TRAINING_FLAGS = "-XX:Tier4LoadFeedback=100000 -XX:Tier3DelayOn=100000 "
+      + "-XX:Tier4InvocationThreshold=1500 -XX:Tier4MinInvocationThreshold=300 -XX:Tier4CompileThreshold=5000 -XX:Tier3InvokeNotifyFreqLog=9";
 
   private StartupCache() {}
 

@@ -38,9 +38,9 @@ public final class WarmUpCluster implements AutoCloseable {
   private static final int REGIONS = 8;
   private static final String NAME = "warm-up";
   private static final int PORTS_PER_NODE = 3;
-  /** For starting and splitting. A slower machine goes without this part of the training. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final int ROUNDS_PER_SPLIT_REQUEST = 8;
+  /** For starting and splitting, and for the single node's training meanwhile. A slower machine goes without the cluster's part. */
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final int CONNECTIONS_PER_NODE = 8;
 
   private final long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
   private final List<Lifetime> lifetimes = new ArrayList<>();
@@ -60,7 +60,7 @@ public final class WarmUpCluster implements AutoCloseable {
       Map<String, String> settings = Map.of("bind", HOST, "port", "0", "admin-port", "0", "node-port",
           "" + ports.get(at),
           "discovery.port", "" + ports.get(at + 1), "discovery.bus-port", "" + ports.get(at + 2),
-          "server.cluster-client-offset", "0", "server.event-loops", "1", "cluster", NAME, "data", folder.toString());
+          "server.cluster-client-offset", "0", "server.event-loops", "2", "cluster", NAME, "data", folder.toString());
       configs.add(ConfigReader.read(new ConfigSources(settings, Map.of(), Optional.empty()), share));
     }
     FoundedCluster.write(NAME, addresses);
@@ -88,19 +88,10 @@ public final class WarmUpCluster implements AutoCloseable {
   /** Sends traffic to all nodes: until there are several regions, and then for so long. */
   public void exercise(Duration duration) throws IOException {
     try (WarmUpTraffic traffic = new WarmUpTraffic()) {
-      for (CompletableFuture<NodeShell> node : nodes) traffic.connect(await(node));
-      while (!split()) {
-        if (System.nanoTime() - deadlineNanos > 0) throw new IOException("the regions were not split in time");
-        for (int i = 0; i < ROUNDS_PER_SPLIT_REQUEST; i++) traffic.round();
-      }
+      for (CompletableFuture<NodeShell> node : nodes) traffic.connect(await(node), CONNECTIONS_PER_NODE);
+      traffic.split(await(nodes.getFirst()), REGIONS, deadlineNanos);
       traffic.run(duration);
     }
-  }
-
-  /** Asks for the split, which may be repeated. True if it is complete. */
-  private boolean split() throws IOException {
-    return WarmUpTraffic.http(await(nodes.getFirst()), "POST", "/placement/regions/split?even=" + REGIONS)
-        .matches("(?s).*\"done\"\\s*:\\s*true.*");
   }
 
   private NodeShell await(CompletableFuture<NodeShell> node) throws IOException {

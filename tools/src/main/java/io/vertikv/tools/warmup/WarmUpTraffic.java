@@ -3,6 +3,7 @@ package io.vertikv.tools.warmup;
 import io.vertikv.server.node.OpenPort;
 import io.vertikv.server.shell.NodeShell;
 import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.Closeable;
 import java.io.IOException;
@@ -10,75 +11,127 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * The traffic that nodes get first: what clients ask when they connect, and the everyday commands, alone and in pipelines. The compiler takes a branch
+ * The traffic that nodes get first: what clients ask when they connect, the everyday commands, alone and in pipelines, and transactions. The compiler takes a branch
  * that the training has never taken for dead, so the commands come in RESP's usual form, on several connections, and meet both new and existing keys.
  * Blocks; for one thread.
  */
 public final class WarmUpTraffic implements Closeable {
-  private static final int CONNECTIONS_PER_NODE = 4;
   private static final int PIPELINE = 16;
+  /** Of the most common commands in one round. */
+  private static final int REPEATS = 7;
+  /** One key in so many is hot. With more, most transactions would have conflicts. */
+  private static final int HOT_PART = 16;
   private static final int HOT_KEYS = 200;
-  private static final int KEYS = 1_000_000;
+  private static final int KEYS = 50_000;
   private static final int TIMEOUT_MILLIS = 10_000;
   private static final String VALUE = "v".repeat(128);
   private static final List<String> GREETING = List.of("CLIENT SETINFO LIB-NAME warm-up", "CLIENT SETNAME warm-up",
       "COMMAND DOCS GET", "COMMAND INFO GET", "CONFIG GET save", "INFO", "DBSIZE", "SCAN 0", "CLUSTER SLOTS",
       "SELECT 0",
       "PING", "HELLO 2");
-  /** # is a random number, and $ a value. */
-  private static final List<String> MOST_COMMON = List.of("SET key:# $", "GET key:#");
+  private static final List<String> LOGIN = List.of("ACL SETUSER warm-up on >warm-up ~* &* +@all",
+      "AUTH warm-up warm-up");
+  private static final String QUEUE_SCRIPT = "local n=redis.call('INCR',KEYS[1]) redis.call('HSET','job:'..n,'data',n) "
+      + "return redis.call('LPUSH',KEYS[2],n)";
+  private static final String TRANSFER_SCRIPT = "redis.call('DECR',KEYS[1]) return redis.call('INCR',KEYS[2])";
+  /** # is a random number, $ a value, and QUEUE and TRANSFER are the digests of those scripts. */
+  private static final List<String> MOST_COMMON = List.of("SET key:# $", "EVALSHA QUEUE 2 job:id job:waiting",
+      "GET key:#", "EVALSHA TRANSFER 2 from:# to:#", "MSET" + " key:# $".repeat(8));
   /** A semicolon separates the commands of a block. */
   private static final List<String> COMMON = List.of("SET key:# $ EX 100", "INCR counter:#", "EXPIRE key:# 100",
       "TTL key:#", "DEL key:#", "HSET hash:# name $", "HGETALL hash:#", "HSET hash field:# $", "HGET hash field:#",
       "LPUSH list $", "RPOP list", "LRANGE list 0 9", "SADD set member:#", "SISMEMBER set member:#",
-      "ZADD zset # member:#", "ZRANGE zset 0 9", "XADD stream * field $", "MSET key:# $ key:# $",
+      "ZADD zset # member:#", "ZRANGE zset 0 9", "XADD stream * field $",
       "MGET key:# key:# key:#", "MULTI;INCR counter:#;SET key:# $;EXEC", "PUBLISH channel $",
       "EVAL return(redis.call('INCR',KEYS[1])) 1 counter:#");
   private static final List<String> PAGES = List.of("/healthz", "/readyz", "/metrics", "/config", "/nothing");
 
   private final List<RespLink> links = new ArrayList<>();
+  private final Map<String, String> digests = new HashMap<>();
   private final SplittableRandom random = new SplittableRandom(1);
   private int rounds;
 
-  /** Connects to a node, and asks for the pages of its admin port. */
-  public void connect(NodeShell node) throws IOException {
+  /** Connects to a node, and asks for the pages of its admin port. Every second connection logs in as a user of its own. */
+  public void connect(NodeShell node, int connections) throws IOException {
     for (String page : PAGES) http(node, "GET", page);
-    for (int i = 0; i < CONNECTIONS_PER_NODE; i++) links.add(redis(node));
-    links.getLast().send(GREETING.stream().map(this::words).toList());
-    for (int i = 0; i < GREETING.size(); i++) links.getLast().in().reply();
+    RespLink first = redis(node);
+    links.add(first);
+    digests.put("QUEUE", ReplyParts.text(first.call("SCRIPT", "LOAD", QUEUE_SCRIPT)));
+    digests.put("TRANSFER", ReplyParts.text(first.call("SCRIPT", "LOAD", TRANSFER_SCRIPT)));
+    send(first, GREETING);
+    receive(first, GREETING.size());
+    for (int i = 1; i < connections; i++) {
+      links.add(redis(node));
+      if (i % 2 == 0) continue;
+      send(links.getLast(), LOGIN);
+      receive(links.getLast(), LOGIN.size());
+    }
   }
 
-  /** For a time and not a count, so that a slow machine does not prolong the build. */
+  /** Sends traffic until the node's cluster has so many regions, and fails at the deadline. */
+  public void split(NodeShell node, int regions, long deadlineNanos) throws IOException {
+    while (!http(node, "POST", "/placement/regions/split?even=" + regions).matches("(?s).*\"done\"\\s*:\\s*true.*")) {
+      if (System.nanoTime() - deadlineNanos > 0) throw new IOException("the regions were not split in time");
+      round();
+    }
+  }
+
+  /** For a time and not a count, so that a slow machine does not prolong the build. The last third has a backup's lease. */
   public void run(Duration duration) throws IOException {
-    for (long endNanos = System.nanoTime() + duration.toNanos(); System.nanoTime() - endNanos < 0;) round();
+    long endNanos = System.nanoTime() + duration.toNanos();
+    runUntil(endNanos - duration.toNanos() / 3);
+    send(links.getFirst(), List.of("RETENTION CREATE warm-up 3600 CHANGES"));
+    receive(links.getFirst(), 1);
+    runUntil(endNanos);
+  }
+
+  private void runUntil(long endNanos) throws IOException {
+    while (System.nanoTime() - endNanos < 0) round();
   }
 
   /**
-   * One kind of command on all connections at once; every second round is of SET or GET. Errors are ignored: they may occur while regions split.
+   * One kind of command on all connections; every second round is of the most common ones. A connection sends again while the others still wait, so
+   * batches overlap. Errors are ignored: they may occur while regions split.
    */
   void round() throws IOException {
-    List<String> kinds = rounds % 2 == 0 ? MOST_COMMON : COMMON;
+    boolean mostCommon = rounds % 2 == 0;
+    List<String> kinds = mostCommon ? MOST_COMMON : COMMON;
     List<String> commands = List.of(kinds.get(rounds++ / 2 % kinds.size()).split(";"));
-    // Commands on several keys are transactions over regions, which a connection runs one after the other.
-    boolean pipelines = commands.size() == 1 && !commands.getFirst().startsWith("M") && random.nextBoolean();
-    int repeats = pipelines ? PIPELINE : 1;
-    for (RespLink link : links) {
-      List<List<byte[]>> pipeline = new ArrayList<>();
-      for (int i = 0; i < repeats; i++) for (String command : commands) pipeline.add(words(command));
-      link.send(pipeline);
+    // Commands on several keys are transactions over regions, which few clients pipeline.
+    boolean pipelines = commands.size() == 1 && !commands.getFirst().matches("(M|EVALSHA).*") && random.nextBoolean();
+    List<String> request = pipelines ? Collections.nCopies(PIPELINE, commands.getFirst()) : commands;
+    for (RespLink link : links) send(link, request);
+    for (int repeats = mostCommon ? REPEATS : 0; repeats >= 0; repeats--) {
+      for (RespLink link : links) {
+        receive(link, request.size());
+        if (repeats > 0) send(link, request);
+      }
     }
-    for (RespLink link : links) for (int i = 0; i < repeats * commands.size(); i++) link.in().reply();
+  }
+
+  private void send(RespLink link, List<String> commands) throws IOException {
+    List<List<byte[]>> pipeline = new ArrayList<>();
+    for (String command : commands) pipeline.add(words(command));
+    link.send(pipeline);
+  }
+
+  private static void receive(RespLink link, int replies) throws IOException {
+    for (int i = 0; i < replies; i++) link.in().reply();
   }
 
   private List<byte[]> words(String command) {
     List<byte[]> words = new ArrayList<>();
     for (String word : command.split(" ")) {
-      String number = Integer.toString(random.nextInt(random.nextBoolean() ? HOT_KEYS : KEYS));
-      words.add(word.replace("#", number).replace("$", VALUE).getBytes(StandardCharsets.US_ASCII));
+      String number = Integer.toString(random.nextInt(random.nextInt(HOT_PART) == 0 ? HOT_KEYS : KEYS));
+      String text = word.equals("$") ? VALUE : digests.getOrDefault(word, word).replace("#", number);
+      words.add(text.getBytes(StandardCharsets.US_ASCII));
     }
     return words;
   }

@@ -13,6 +13,7 @@ import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +31,13 @@ class WarmUpTrafficTest {
         ConfigReader.read(new ConfigSources(settings, Map.of(), Optional.empty()), new Machine(2, 1 << 30, 256 << 20)),
         new NodeAssembly(), Optional.empty(), new Lifetime(() -> {}, Throwable::printStackTrace));
     try (WarmUpTraffic traffic = new WarmUpTraffic()) {
-      traffic.connect(node);
+      traffic.connect(node, 4);
       for (int i = 0; i < 50; i++) traffic.round();
+      traffic.run(Duration.ZERO);
       try (RespLink link = WarmUpTraffic.redis(node)) {
         assertEquals("# Errorstats", ReplyParts.text(link.call("INFO", "errorstats")).strip());
         String statistics = ReplyParts.text(link.call("INFO", "commandstats"));
-        for (String command : List.of("hello", "get", "set", "exec", "eval"))
+        for (String command : List.of("hello", "get", "set", "exec", "eval", "evalsha", "mset", "auth"))
           assertTrue(statistics.contains("cmdstat_" + command + ":"), command + " in " + statistics);
       }
     } finally {
