@@ -28,6 +28,13 @@ import java.util.function.Consumer;
  */
 public final class RegionLoops implements LoopPlacement {
 
+  /** 2^64 divided by the golden ratio. Its multiples spread ids evenly that rise in equal steps, as those of a split's children do. */
+  private static final long GOLDEN_STEP = 0x9E3779B97F4A7C15L;
+  private static final double BUSY_GAP_MAX = 0.25;
+  /** The preferred loop may have so many replicas more than the least loaded one, or one in {@link #SURPLUS_PART} more. */
+  private static final int SURPLUS_MIN = 2;
+  private static final int SURPLUS_PART = 8;
+
   private final SharedStore store;
   private final RegionHost host;
   private final List<StoreLoop> loops = new ArrayList<>();
@@ -115,7 +122,22 @@ public final class RegionLoops implements LoopPlacement {
 
   /** The first region shares the home loop with the placement group, whose leader follows it while there is no other region. */
   private synchronized StoreLoop choose(long region) {
-    return take(region == StoreGroups.FIRST_REGION ? 0 : leastLoaded(busyShares(), assigned));
+    if (region == StoreGroups.FIRST_REGION) return take(0);
+    return take(store.ports().member().isAlone()
+        ? leastLoaded(busyShares(), assigned)
+        : inCluster(region, busyShares(), assigned));
+  }
+
+  /**
+   * All stores prefer the same loop for a region, unless that loop has clearly more load than another one. The Raft messages of one frame then wake one loop
+   * at the receiver, share one sync, and are answered in one frame.
+   */
+  static int inCluster(long region, double[] busyShares, int[] replicas) {
+    int preferred = (int) Math.unsignedMultiplyHigh(region * GOLDEN_STEP, replicas.length);
+    int least = leastLoaded(busyShares, replicas);
+    boolean busier = busyShares[preferred] - busyShares[least] > BUSY_GAP_MAX;
+    boolean fuller = replicas[preferred] > replicas[least] + Math.max(SURPLUS_MIN, replicas[least] / SURPLUS_PART);
+    return busier || fuller ? least : preferred;
   }
 
   private synchronized StoreLoop take(int index) {

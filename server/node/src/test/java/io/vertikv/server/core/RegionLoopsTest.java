@@ -2,7 +2,12 @@ package io.vertikv.server.core;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RegionLoopsTest {
@@ -27,6 +32,43 @@ class RegionLoopsTest {
     assertEquals(1, LoopBalancer.bestMove(0.8, new double[]{0.15, 0.3, 0.55}));
     assertEquals(-1, LoopBalancer.bestMove(0.8, new double[]{0.85, 0.05}),
         "one would only move the load, the other too little");
+  }
+
+  @Test
+  void storesThatOpenTheirReplicasInDifferentOrdersChooseTheSameLoops() {
+    for (int step : new int[]{2, 4, 6}) {
+      List<Long> regions = LongStream.range(0, 1_000).map(i -> 101 + step * i).boxed().toList();
+      Map<Long, Integer> one = assign(regions, 8);
+      Map<Long, Integer> other = assign(regions.reversed(), 8);
+      long same = regions.stream().filter(region -> one.get(region).equals(other.get(region))).count();
+      assertTrue(same >= 950, same + " of 1,000 with ids in steps of " + step);
+    }
+  }
+
+  @Test
+  void idsThatAllPreferOneLoopAreSpread() {
+    // Multiples of a Fibonacci number lie close together on the golden ratio's circle.
+    Map<Long, Integer> loops = assign(LongStream.rangeClosed(1, 40).map(i -> 4_181 * i).boxed().toList(), 2);
+    int onSecond = loops.values().stream().mapToInt(Integer::intValue).sum();
+    assertTrue(onSecond >= 18 && onSecond <= 22, onSecond + " of 40");
+  }
+
+  @Test
+  void aBusyLoopIsNotPreferred() {
+    int preferred = RegionLoops.inCluster(101, new double[2], new int[2]);
+    double[] busyShares = new double[2];
+    busyShares[preferred] = 0.4;
+    assertEquals(1 - preferred, RegionLoops.inCluster(101, busyShares, new int[2]));
+  }
+
+  private static Map<Long, Integer> assign(List<Long> regions, int loops) {
+    int[] replicas = new int[loops];
+    Map<Long, Integer> chosen = new HashMap<>();
+    for (long region : regions) {
+      chosen.put(region, RegionLoops.inCluster(region, new double[loops], replicas));
+      replicas[chosen.get(region)]++;
+    }
+    return chosen;
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.vertikv.store.rpc.codec.FrameKind;
 import io.vertikv.store.rpc.codec.HandshakeCodec;
 import io.vertikv.store.rpc.codec.Hello;
 import io.vertikv.store.rpc.codec.WireReader;
+import java.util.OptionalInt;
 
 /**
  * Cuts a stream into frames. A frame that lies in one received buffer is read where it is; one that does not is put
@@ -97,12 +98,13 @@ public final class FrameReader {
     return sink.frame(kind, body.over(bytes, at + HEADER_BYTES, at + frameBytes));
   }
 
-  /** Whether the first bytes of a connection hold the greeting of a timestamp loop. They are not consumed, and not otherwise checked. */
-  public static boolean greetsFromTimestampLoop(ByteBuf first) {
+  /** The {@link Hello#loop} in the first bytes of a connection; empty if they hold no greeting. They are not consumed, and not otherwise checked. */
+  public static OptionalInt greetingLoop(ByteBuf first) {
     int at = first.readerIndex();
     int loopEnd = HEADER_BYTES + HandshakeCodec.HELLO_BYTES;
-    return first.readableBytes() >= loopEnd && first.getUnsignedByte(at + HEADER_BYTES - 1) == FrameKind.HELLO.number()
-        && first.getUnsignedShort(at + loopEnd - Short.BYTES) == Hello.TIMESTAMP_LOOP;
+    boolean greets = first.readableBytes() >= loopEnd
+        && first.getUnsignedByte(at + HEADER_BYTES - 1) == FrameKind.HELLO.number();
+    return greets ? OptionalInt.of(first.getUnsignedShort(at + loopEnd - Short.BYTES)) : OptionalInt.empty();
   }
 
   /** True when the stream ends here in the middle of a frame. */

@@ -14,9 +14,11 @@ import io.vertikv.store.rpc.link.FrameReader;
 import io.vertikv.store.rpc.link.LinkConnection;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,11 +28,12 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkCo
   /** Closing a socket with input unread would reset it, and the other side might never see why. */
   private static final int LINGER_MILLIS = 1000;
 
-  /** The loop to which an accepted socket moves if its greeting comes from a timestamp loop, and who owns the socket there. */
-  record TimestampLoop(EventLoop thread, Function<LinkConnection, Events> owner) {}
+  /** The loop that serves an accepted socket, and who owns the socket there. */
+  record Destination(EventLoop thread, Function<LinkConnection, Events> owner) {}
 
   private final String remote;
-  private final Optional<TimestampLoop> timestampLoop;
+  /** By the number of the loop that greets; empty for a socket that was dialed here. */
+  private final Optional<IntFunction<Destination>> destinations;
   private final Function<LinkConnection, Events> owner;
   private final Consumer<Boolean> ended;
   /** The socket is between two loops, and has no owner. */
@@ -42,8 +45,8 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkCo
   private String end = "closed by the other side";
 
   /** @param owner is told when the socket can be used, and hears from then on what happens to it */
-  SocketChannel(String remote, Function<LinkConnection, Events> owner, TimestampLoop timestampLoop) {
-    this(remote, owner, hungUp -> {}, Optional.of(timestampLoop));
+  SocketChannel(String remote, Function<LinkConnection, Events> owner, IntFunction<Destination> destinations) {
+    this(remote, owner, hungUp -> {}, Optional.of(destinations));
   }
 
   /** @param ended is told of the end, true: by the other side, without a word */
@@ -52,9 +55,9 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkCo
   }
 
   private SocketChannel(String remote, Function<LinkConnection, Events> owner, Consumer<Boolean> ended,
-      Optional<TimestampLoop> timestampLoop) {
+      Optional<IntFunction<Destination>> destinations) {
     this.remote = remote;
-    this.timestampLoop = timestampLoop;
+    this.destinations = destinations;
     this.owner = owner;
     this.ended = ended;
   }
@@ -71,20 +74,28 @@ final class SocketChannel extends ChannelInboundHandlerAdapter implements LinkCo
     boolean first = !heard;
     heard = true;
     try {
+      Destination other = first ? otherLoopFor(bytes) : null;
       // A store says nothing more before its greeting is answered.
       if (moving) close();
-      else if (first && timestampLoop.isPresent() && FrameReader.greetsFromTimestampLoop(bytes))
-        move(timestampLoop.get(), ByteBufUtil.getBytes(bytes));
+      else if (other != null) move(other, ByteBufUtil.getBytes(bytes));
       else events.received(bytes);
     } finally {
       bytes.release();
     }
   }
 
+  /** Null: the socket stays on this loop. */
+  private Destination otherLoopFor(ByteBuf firstBytes) {
+    OptionalInt greeter = FrameReader.greetingLoop(firstBytes);
+    if (destinations.isEmpty() || greeter.isEmpty()) return null;
+    Destination destination = destinations.get().apply(greeter.getAsInt());
+    return destination.thread.inEventLoop() ? null : destination;
+  }
+
   /** All loops accept on one port, so only the greeting tells where a socket belongs. The new owner reads and checks the greeting. */
-  private void move(TimestampLoop to, byte[] greeting) {
+  private void move(Destination to, byte[] greeting) {
     moving = true;
-    events.closed("moved to the timestamp loop");
+    events.closed("moved to another loop");
     // Vert.x's handler is bound to the loop that has accepted the socket.
     context.pipeline().remove(SocketDialer.VERTX_HANDLER);
     Channel channel = context.channel();

@@ -7,6 +7,7 @@ import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.codec.Hello;
 import io.vertikv.store.rpc.link.Exchange;
 import io.vertikv.store.rpc.link.LoopTransport;
 import io.vertikv.store.version.NodeVersion;
@@ -179,8 +180,17 @@ public final class StoreNetwork {
     String remote = String.valueOf(socket.remoteAddress());
     ChannelPipeline pipeline = ((NetSocketInternal) socket).channelHandlerContext().pipeline();
     if (listen.plainToo()) optional.addTo(pipeline, reason -> transport.refused(remote, reason));
-    pipeline.addBefore(SocketDialer.VERTX_HANDLER, "rpc", new SocketChannel(remote, transport::accept,
-        new SocketChannel.TimestampLoop(timestampContext.nettyEventLoop(), timestampLink.links()::accept)));
+    pipeline.addBefore(SocketDialer.VERTX_HANDLER, "rpc",
+        new SocketChannel(remote, transport::accept, this::destinationOf));
+  }
+
+  /** Stores prefer the same loop for a region. So the loop with the dialer's number has most groups of a frame, and need not wake another one. */
+  private SocketChannel.Destination destinationOf(int dialingLoop) {
+    if (dialingLoop == Hello.TIMESTAMP_LOOP)
+      return new SocketChannel.Destination(timestampContext.nettyEventLoop(), timestampLink.links()::accept);
+    int loop = dialingLoop % contexts.size();
+    return new SocketChannel.Destination(((ContextInternal) contexts.get(loop)).nettyEventLoop(),
+        transports.get(loop)::accept);
   }
 
   /** Where the other stores are, all of them. */

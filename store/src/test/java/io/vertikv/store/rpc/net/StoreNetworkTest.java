@@ -69,6 +69,30 @@ class StoreNetworkTest {
   }
 
   @Test
+  void aMessageForTheLoopWithItsSendersNumberNeedsNoOtherLoop() throws InterruptedException {
+    SocketStore one = store(1, 2);
+    SocketStore two = store(2, 2);
+    one.connectTo(two);
+    one.awaitConnected(two);
+    for (int loop = 0; loop < 2; loop++) {
+      int group = 10 + loop;
+      CompletableFuture<Void> blocked = new CompletableFuture<>();
+      CompletableFuture<Void> released = new CompletableFuture<>();
+      two.loops.get(1 - loop).execute(() -> {
+        blocked.complete(null);
+        released.join();
+      });
+      try {
+        SocketStore.await(blocked);
+        one.on(loop, transport -> transport.send(2, message(group, 0)));
+        assertEquals(loop, two.next(two.messages).loop());
+      } finally {
+        released.complete(null);
+      }
+    }
+  }
+
+  @Test
   void threeStoresAskEachOther() {
     SocketStore one = store(1, 1);
     SocketStore two = store(2, 2);
