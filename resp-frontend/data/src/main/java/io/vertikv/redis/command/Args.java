@@ -245,13 +245,14 @@ public final class Args {
   }
 
   public Key key(int i) {
-    if (keys != null) return keys[i] == null ? keys[i] = new Key(db, bytes(i)) : keys[i];
+    if (keys != null && length(i) <= KEPT_KEY_BYTES_MAX)
+      return keys[i] == null ? keys[i] = new Key(db, bytes(i)) : keys[i];
     if (i != 1 || !hasShortKey()) return new Key(db, bytes(i));
     if (firstKey == null) firstKey = new Key(db, bytes(1));
     return firstKey;
   }
 
-  /** From here on {@link #key(int)} makes each key once. For short commands whose keys are looked up before they run. */
+  /** From here on {@link #key(int)} makes each short key once. For short commands whose keys are looked up before they run. */
   public void keepKeys() {
     keys = new Key[count];
     keys[1] = firstKey;

@@ -27,8 +27,8 @@ import io.vertikv.resp.session.operation.BlockingOperation;
 import io.vertikv.resp.session.operation.DataOperation;
 import io.vertikv.resp.session.operation.DirectReads;
 import io.vertikv.resp.session.stats.LoopStatistics;
-import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.resp.table.BoundCommands;
 import io.vertikv.resp.table.MultiBlock;
 import io.vertikv.txn.fence.IncompleteCopy;
@@ -185,8 +185,8 @@ final class Dispatcher implements Dispatch {
       return;
     }
     if (route.kind == Kind.LOCKING) session.state().lockFirst();
-    session.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
-        args.totalBytes() + COMMAND_BYTES));
+    DataOperation operation = new DataOperation(session, route, session.login().sign(route, args));
+    session.submit(session.enqueue(operation, operation.commandBytes()));
   }
 
   private CommandError refusalInTransaction(Session session, BoundCommand route) {

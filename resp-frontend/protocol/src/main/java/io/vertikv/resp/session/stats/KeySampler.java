@@ -10,7 +10,7 @@ import java.util.function.IntConsumer;
 
 /**
  * Which slots and keys the commands of one loop use. A command costs one decrement; when the countdown ends, the command's keys are counted
- * for all commands since the last sample. An idle loop samples every command, and a busy one about {@value #SAMPLES_PER_SECOND} a second.
+ * for all commands since the last sample. An idle loop samples every command, and a busy one about {@value #SAMPLES_PER_SECOND} keys a second.
  * Only its loop writes. Other threads may read figures that lag.
  */
 public final class KeySampler {
@@ -37,18 +37,20 @@ public final class KeySampler {
   private int stride = 1;
   private int phase;
   private int samples;
-  private long commandsThisSecond;
+  private long keysThisSecond;
 
   public void ran(BoundCommand route, Args args) {
     if (--countdown == 0) sample(route, args);
   }
 
   private void sample(BoundCommand route, Args args) {
-    commandsThisSecond += gap;
     // Only Redis keys lie in slots.
-    if (route.handler != null && route.space == KeySpaces.REDIS) sampled.count(route, args);
+    boolean inSlots = route.handler != null && route.space == KeySpaces.REDIS;
+    int cost = inSlots ? Math.max(1, sampled.count(route, args)) : 1;
+    keysThisSecond += (long) gap * cost;
+    samples += cost;
     // A sudden load must not be sampled at the idle rate until the second ends.
-    if (++samples > 2 * SAMPLES_PER_SECOND) {
+    if (samples > 2 * SAMPLES_PER_SECOND) {
       stride = Math.min(STRIDE_MAX, stride * 8);
       samples = SAMPLES_PER_SECOND;
     }
@@ -65,8 +67,8 @@ public final class KeySampler {
   public void secondPassed() {
     hotKeys = sketch.secondPassed();
     accesses = sketch.accesses();
-    stride = Math.clamp(commandsThisSecond / SAMPLES_PER_SECOND, 1, STRIDE_MAX);
-    commandsThisSecond = 0;
+    stride = Math.clamp(keysThisSecond / SAMPLES_PER_SECOND, 1, STRIDE_MAX);
+    keysThisSecond = 0;
     samples = 0;
     if (gap >= 2 * stride) restart();
   }
@@ -93,15 +95,18 @@ public final class KeySampler {
     private int every;
     private int skipped;
 
-    void count(BoundCommand route, Args of) {
+    /** Returns about how many keys it has counted. */
+    int count(BoundCommand route, Args of) {
       keys = 0;
       route.command.keys().each(of, this);
       every = Math.max(1, Math.ceilDiv(keys, KEYS_PER_COMMAND_MAX));
+      int counted = keys / every;
       skipped = Math.floorMod(phase >>> 8, every);
       write = route.mode != Mode.READ;
       args = of;
       route.command.keys().each(of, this);
       args = null;
+      return counted;
     }
 
     @Override
