@@ -39,8 +39,8 @@ import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteLookup;
 import io.vertikv.txn.route.quiet.QuietReadSender;
 import io.vertikv.txn.route.quiet.QuietReadServer;
-import io.vertikv.txn.route.remote.OperationServer;
 import io.vertikv.txn.route.remote.OperationBatchServer;
+import io.vertikv.txn.route.remote.OperationServer;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -188,6 +188,7 @@ public final class StoreRouting {
       coordinator.readQuietRegionsThrough(
           new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at, router)),
           config.busyRegionNanos());
+    coordinator.copyRowsThrough(router.directReader());
     coordinator.handOverUnless(this::leads);
     coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 final class BatchScheduler {
   private static final int MEMBERS_MAX = 256;
   private static final int UNITS_MAX = 1024;
+  /** A joint commit costs little in each region. With more units than this, it gains less from further members than it loses by leaving other loops idle. */
+  private static final int JOINT_UNITS_ENOUGH = 128;
   /** What a batch should read at most. */
   private static final long READ_BYTES_MAX = 4 << 20;
   /**
@@ -74,11 +76,6 @@ final class BatchScheduler {
     // Readers too: among the writers they do not have to find a moment at which their units stand still.
     for (MemberPipeline follower : claim.followers.reversed()) writers.addFirst(follower);
     claim.followers.clear();
-    letOthersStart(claim);
-  }
-
-  /** The next batch may start, with the transactions that need none of this one's units. */
-  void letOthersStart(Claim claim) {
     clientsInFlight -= claim.clients;
     claim.clients = 0;
     if (!writers.isEmpty()) queueTurn();
@@ -130,13 +127,13 @@ final class BatchScheduler {
     collector.home().loop().execute(() -> leaving.forEach(collector.home().scheduler()::submit));
   }
 
-  /** A full batch gains nothing from more members, and a joint commit gains less than it loses by leaving other loops idle. */
+  /** A full batch gains nothing from more members. */
   private void offerToCollect(int clients, boolean full) {
     UnitClaims.Collector other = home.claims().collector;
     long nowNanos = home.loop().nanoTime();
     if (other != null && other.home() != home && other.untilNanos() - nowNanos > 0) return;
     long untilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(home.answers().lateMillis());
-    boolean collects = clients >= MANY_CLIENTS && !full && !home.commitsJointly();
+    boolean collects = clients >= MANY_CLIENTS && !full;
     if (collects || other != null)
       home.claims().collector = collects ? new UnitClaims.Collector(home, untilNanos) : null;
   }
@@ -156,7 +153,8 @@ final class BatchScheduler {
     if (lineup.members.isEmpty()) return;
     if (claims) {
       clientsInFlight += lineup.claim.clients;
-      offerToCollect(lineup.claim.clients, !waiting.isEmpty());
+      boolean full = !waiting.isEmpty() || home.commitsJointly() && lineup.unitCount > JOINT_UNITS_ENOUGH;
+      offerToCollect(lineup.claim.clients, full);
     }
     lineup.start();
   }
@@ -238,7 +236,8 @@ final class BatchScheduler {
     /** Not null: all members need this unit, which keeps batches waiting. Only members that need it too wait for them. */
     final Bytes lateUnit;
     private int membersMax = MEMBERS_MAX;
-    private long unitsLeft = Math.min(UNITS_MAX, READ_BYTES_MAX / bytesPerUnit);
+    private int unitCount;
+    private final long unitsMax = Math.min(UNITS_MAX, READ_BYTES_MAX / bytesPerUnit);
 
     Lineup(Claim claim, Bytes lateUnit) {
       this.claim = claim;
@@ -250,7 +249,7 @@ final class BatchScheduler {
     }
 
     boolean hasRoomFor(Member member) {
-      return members.isEmpty() || unitsLeft > 0 && members.size() < Math.min(membersMax, member.batchMax);
+      return members.isEmpty() || unitCount < unitsMax && members.size() < Math.min(membersMax, member.batchMax);
     }
 
     void add(Member member) {
@@ -258,7 +257,7 @@ final class BatchScheduler {
       member.pipeline.running++;
       membersMax = Math.min(membersMax, member.batchMax);
       List<Bytes> units = member.units();
-      unitsLeft -= units.size();
+      unitCount += units.size();
       if (lateUnit != null) claim.take(lateUnit);
       else if (claim != null) units.forEach(claim::take);
     }

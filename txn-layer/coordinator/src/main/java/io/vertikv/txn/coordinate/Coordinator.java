@@ -27,6 +27,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.direct.DirectReader;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.CrossRegionExecutor;
@@ -108,6 +109,8 @@ public final class Coordinator implements CrossRegionExecutor {
   private WorkBudget work;
   /** Null: all commits take two phases. */
   private JointCommits jointCommits;
+  /** Null: writers read all units by steps. */
+  private DirectReader localRows;
   /** Null: all reads go through the regions' queues. */
   private QuietReadSender quietReads;
   private long busyRegionNanos;
@@ -163,6 +166,11 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Before the first operation, on a single node. */
   public void commitThrough(JointCommits ofNode) {
     jointCommits = ofNode;
+  }
+
+  /** Before the first operation. @param ofLoop copies the rows of this store's leaders */
+  public void copyRowsThrough(DirectReader ofLoop) {
+    localRows = ofLoop;
   }
 
   /** Before the first operation, in a cluster. @param busyNanos for so long a region with recent writes is read by steps instead */
@@ -263,6 +271,7 @@ public final class Coordinator implements CrossRegionExecutor {
   boolean commitsJointly() { return jointCommits != null; }
 
   JointCommits jointCommits() { return jointCommits; }
+  DirectReader localRows() { return localRows; }
 
   CommittedChanges changes() { return changes; }
 

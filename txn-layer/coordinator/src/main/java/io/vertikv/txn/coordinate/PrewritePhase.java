@@ -49,6 +49,9 @@ final class PrewritePhase {
     /** Before {@link #committed}, if this coordinator commits it. The parts of both are in the same order. */
     default void committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {}
 
+    /** Before {@link #committed}, in place of {@link #committing}: all writes have this version, and no region holds a unit. */
+    default void committedJointly(long commitTs) {}
+
     /** After the outcome: the regions have released its units, or could not be reached. */
     default void released() {}
   }
@@ -145,7 +148,7 @@ final class PrewritePhase {
       home.counters().joint.increment();
       for (Prewrite part : parts) home.answers().prewritten(part.key(), true);
       afterDelivery(() -> {
-        told.committing(parts, CommitPhase.partsOfJoint(parts, commitTs));
+        told.committedJointly(commitTs);
         committedAtOnce(Verdict.PREPARED, null);
       });
     }

@@ -50,7 +50,7 @@ final class ProofPhase {
     List<GatheredUnit> units = member.footprint.touched;
     if (tx.known().areSnapshot(units)) return true;
     long reading = units.getFirst().reading;
-    return member.pipeline.running == 1 && reading != GatheredUnit.CARRIED
+    return member.pipeline.running == 1 && reading > 0
         && units.stream().allMatch(unit -> unit.reading == reading);
   }
 

@@ -14,6 +14,7 @@ import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.gather.RecentRows;
 import io.vertikv.txn.coordinate.step.CommitPhase;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.direct.DirectReader;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.Handover;
 import java.util.ArrayList;
@@ -87,10 +88,18 @@ final class TransactionBatch {
     // Staging writes rows and leaves their unit's version.
     tx.known().inherit(members.get(0).stages.isEmpty() ? home.recentRows() : new RecentRows(), home.uniqueIdsFrom());
     home.counters().batches.increment();
-    if (lone == null) tx.known().share(this::carried);
+    if (lone == null) share();
     if (members.get(0).delegation != null) tx.delegateIf(members.get(0).delegation::allows);
     if (claim != null) claim.hurryPredecessors();
     if (lone == null || !lone.start()) lockAndRead();
+  }
+
+  /** Members that only read copy nothing, because one reading often proves their moment, and a copy never does. */
+  private void share() {
+    tx.known().share(this::carried);
+    DirectReader reader = home.localRows();
+    if (reader != null && home.loop().timeTrust() != TimeTrust.UNKNOWN && members.any(member -> !member.onlyReads()))
+      tx.known().copyFrom(start -> reader.copyRow(start, tx.settingsNumber()));
   }
 
   // ---- locking and reading
@@ -320,8 +329,6 @@ final class TransactionBatch {
     rounds.begin(this::giveWay);
     closures.prewritesBegin();
     PrewritePhase.of(home, tx, plan, locked, new Outcome());
-    // Joint commits share the log's syncs by themselves, and cost little else.
-    if (claim != null && home.commitsJointly()) home.scheduler().letOthersStart(claim);
   }
 
   /** If others still write a unit between two batches, the next one would lose without its lock. */
@@ -352,6 +359,14 @@ final class TransactionBatch {
       claim = null;
       committed.commit(held);
       home.scheduler().passed(committed);
+    }
+
+    @Override
+    public void committedJointly(long commitTs) {
+      if (!tx.isSmallAndLocal()) return;
+      tx.known().applyWrites(tx, commitTs);
+      if (!home.answers().awaitsNothing())
+        home.answers().available(tx.known().touched().stream().map(unit -> Bytes.of(unit.start)).toList());
     }
 
     @Override
@@ -522,6 +537,7 @@ final class TransactionBatch {
   private void remember() {
     for (Member member : members.all()) {
       member.clockMillis = tx.nowMillis();
+      member.closedRegions = Math.max(member.closedRegions, closures.count());
       member.rememberNeeds(lone == null ? List.of() : lone.awaited(), home.units());
     }
   }

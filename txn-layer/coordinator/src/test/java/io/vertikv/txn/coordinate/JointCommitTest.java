@@ -18,11 +18,13 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.region.direct.DirectReader;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -85,10 +87,13 @@ class JointCommitTest {
   }
 
   private TestOperation start(Function<Tx, Object> body) {
-    TestOperation operation = new TestOperation(Mode.WRITE, null, body) {
+    return coordinate(new TestOperation(Mode.WRITE, null, body) {
       @Override
       public void keys(Consumer<byte[]> each) { Stream.of("a", "z").forEach(key -> each.accept(bytes(key))); }
-    };
+    });
+  }
+
+  private TestOperation coordinate(TestOperation operation) {
     regions.coordinator.run(operation, failure -> {
       if (failure == null) operation.completed();
       else operation.failed(failure);
@@ -128,6 +133,75 @@ class JointCommitTest {
     assertEquals(1, regions.counters.joint.sum());
     assertEquals("0+", result(submit("z", get("z"))));
     assertEquals(version("a"), version("z"));
+  }
+
+  /** Lets the coordinator copy rows, and brings the given keys into their leaders' memory. */
+  private void copyRows(String... keys) {
+    regions.coordinator.copyRowsThrough(new DirectReader(loop,
+        key -> (key[0] < 'm' ? regions.leader.region : regions.replicas.serving(DividedRegion.CHILD)).runner()
+            .sharedRows(),
+        new SplittableRandom(1)));
+    for (String key : keys) result(submit(key, put(key, "0")));
+  }
+
+  @Test
+  void aWriterCopiesTheKeysThatItNamesOrComputesAndSendsNoStepAtAll() {
+    copyRows("a", "y", "z");
+    assertEquals("0+/0+", result(start(tx -> append(tx, "a") + "/" + append(tx, "y"))));
+    assertEquals("0++/0+", result(appendToBoth()));
+    assertEquals(List.of(), regions.steps);
+  }
+
+  @Test
+  void aCopyThatIsOutdatedAtTheVoteMakesTheTransactionRunAgain() {
+    copyRows("a", "z");
+    second.busy = true;
+    TestOperation both = appendToBoth();
+    loop.until(() -> !second.waiting.isEmpty());
+    submit("z", put("z", "other"));
+    second.goOn();
+
+    assertEquals("0+/other+", result(both));
+    assertEquals(1, regions.counters.conflicts.sum());
+  }
+
+  @Test
+  void anUncommittedRowIsNotCopied() {
+    copyRows("a", "z");
+    regions.leader.disksPaused = true;
+    submit("z", put("z", "new"));
+    loop.elapse(1);
+    TestOperation both = appendToBoth();
+    loop.elapse(1);
+    assertEquals(List.of("ReadUnits"), regions.steps);
+
+    regions.leader.disksPaused = false;
+    assertEquals("0+/new+", result(both));
+  }
+
+  @Test
+  void copiesDoNotProveTheMomentOfATransactionThatHasWrittenNothing() {
+    copyRows("a", "z");
+    assertEquals("00", result(start(tx -> text(tx.get(bytes("a"))) + text(tx.get(bytes("z"))))));
+    assertEquals(List.of("ReadUnits", "ReadUnits"), regions.steps);
+  }
+
+  @Test
+  void idsAreAboveThoseOfARegionWhoseRowIsCopiedAfterTheFirstId() {
+    copyRows("a", "y");
+    long given = (long) result(submit("y", new TestOperation(Mode.WRITE, null, tx -> {
+      for (int i = 0; i < 1_000_000; i++) tx.uniqueId();
+      return tx.uniqueId();
+    })));
+    TestOperation onlyNamesA = new TestOperation(Mode.WRITE, null, tx -> {
+      long id = tx.uniqueId();
+      append(tx, "y");
+      return id;
+    }) {
+      @Override
+      public void keys(Consumer<byte[]> each) { each.accept(bytes("a")); }
+    };
+    assertTrue((long) result(coordinate(onlyNamesA)) > given);
   }
 
   @Test

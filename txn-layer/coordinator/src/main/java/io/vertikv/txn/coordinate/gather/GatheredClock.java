@@ -3,10 +3,14 @@ package io.vertikv.txn.coordinate.gather;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.txn.action.ReadUnits;
+import io.vertikv.txn.region.direct.CopiedRow;
 import io.vertikv.txn.split.KeyUnits;
 
 /** The time and the unique ids of a {@link GatheredTx}, which it keeps ahead of those of the regions that it has read. */
 public final class GatheredClock {
+  /** A copied row does not advance the time, which must stand still within a run. So its region's clock may be only slightly ahead. */
+  private static final long COPY_AHEAD_MILLIS_MAX = 10;
+
   private long nowMillis;
   private boolean clockMayBeWrong;
   /** The latest of the regions' clocks; {@link #nowMillis} stands still in a snapshot. */
@@ -65,6 +69,15 @@ public final class GatheredClock {
     advance(reading.clockMillis());
     uniqueIdsFrom = Math.max(uniqueIdsFrom, reading.uniqueId());
     regionsUniqueId = Math.max(regionsUniqueId, reading.uniqueId());
+  }
+
+  /** Takes up the unique ids of a row's region, also during a run. False: earlier runs may have given out the same ids, or have a much earlier time. */
+  boolean admits(CopiedRow row) {
+    if (row.clockMillis() - nowMillis > COPY_AHEAD_MILLIS_MAX || uniqueIds > 0 && row.uniqueId() > uniqueIdsFrom)
+      return false;
+    uniqueIdsFrom = Math.max(uniqueIdsFrom, row.uniqueId());
+    regionsUniqueId = Math.max(regionsUniqueId, row.uniqueId());
+    return true;
   }
 
   boolean isUnexpired(KeyUnits units, GatheredUnit unit) {

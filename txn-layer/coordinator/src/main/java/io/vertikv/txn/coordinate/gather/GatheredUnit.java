@@ -3,11 +3,14 @@ package io.vertikv.txn.coordinate.gather;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.step.CommitPhase;
+import java.util.Arrays;
 
 /** A unit as a {@link GatheredTx} knows it. */
 public final class GatheredUnit {
   /** For {@link #reading}: it was taken from the transaction that wrote or read it last, and that still holds it. */
   public static final long CARRIED = -1;
+  /** For {@link #reading}: it was copied from a leader on this store, at a moment of its own. */
+  static final long COPIED = -2;
 
   public final byte[] start;
   /** Under the first key; null: there is none, or it was evicted. */
@@ -55,6 +58,12 @@ public final class GatheredUnit {
     valueBytes = now == null ? -1 : now.length;
   }
 
+  /** Takes a committed write of one of its keys. @param now null: deleted */
+  void write(byte[] key, byte[] now) {
+    if (Arrays.equals(start, key)) setValue(now);
+    else if (rows != null) rows.write(key, now);
+  }
+
   /** {@link Version#UNDECIDED} until its {@link #writer} knows. */
   public long commitTs() {
     return writer == null ? commitTs : writer.commitTs();
@@ -68,7 +77,7 @@ public final class GatheredUnit {
     writer = null;
   }
 
-  public void writtenBy(CommitPhase.Part commit) { writer = commit; }
+  void writtenBy(CommitPhase.Part commit) { writer = commit; }
 
   /** One that was made and deleted meanwhile is not as it was, though absent both times. */
   boolean isAs(ReadUnits.Seen seen) {

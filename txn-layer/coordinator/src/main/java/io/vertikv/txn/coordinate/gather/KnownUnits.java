@@ -2,14 +2,16 @@ package io.vertikv.txn.coordinate.gather;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.step.CommitPhase;
+import io.vertikv.txn.region.direct.CopiedRow;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,8 @@ import java.util.function.Predicate;
 public final class KnownUnits {
   /** Objects of one that is known. */
   static final int UNIT_BYTES = 200;
+  /** Larger values are read by steps, which limit the bytes of a batch. */
+  private static final int COPIED_BYTES_MAX = 512;
 
   private final KeyUnits units;
   private final GatheredClock clock;
@@ -40,6 +44,8 @@ public final class KnownUnits {
   private RecentRows recentRows;
   /** Gives a unit that need not be read, or null. Null: the members do not share this transaction. */
   private Function<Bytes, GatheredUnit> carried;
+  /** Gives the first key of a unit that a leader on this store has in memory, or null. */
+  private Function<byte[], CopiedRow> copies = _ -> null;
   private final List<GatheredUnit> guessed = new ArrayList<>(0);
   private final List<GatheredUnit> outdated = new ArrayList<>(0);
 
@@ -80,6 +86,11 @@ public final class KnownUnits {
     carried = fromEarlier;
   }
 
+  /** After {@link #share}, for members that write: a unit that no earlier batch holds is copied if possible. */
+  public void copyFrom(Function<byte[], CopiedRow> localLeaders) {
+    copies = localLeaders;
+  }
+
   boolean isShared() { return carried != null; }
 
   /** Null: it is not known. */
@@ -91,9 +102,26 @@ public final class KnownUnits {
     GatheredUnit unit = known.get(start);
     if (unit != null || carried == null) return unit;
     unit = carried.apply(start);
-    if (unit == null) return null;
-    unit.rows = recentRows.take(unit);
-    known.put(start, unit);
+    if (unit != null) unit.rows = recentRows.take(unit);
+    else unit = copy(start);
+    if (unit != null) known.put(start, unit);
+    return unit;
+  }
+
+  /** Null: the unit has to be read. */
+  private GatheredUnit copy(Bytes start) {
+    CopiedRow row = copies.apply(start.array());
+    if (row == null) return null;
+    byte[] value = row.value();
+    // By the region's later time, another client may have found the unit expired.
+    boolean usable = value == null || value.length <= COPIED_BYTES_MAX
+        && (row.clockMillis() <= clock.nowMillis() || units.isUnexpired(start.array(), value, row.clockMillis()));
+    if (!usable || !clock.admits(row)) return null;
+    GatheredUnit unit = new GatheredUnit(start.array());
+    unit.setValue(value);
+    unit.setVersion(row.commitTs());
+    unit.reading = GatheredUnit.COPIED;
+    if (value != null) unit.rows = recentRows.take(start, row.commitTs());
     return unit;
   }
 
@@ -279,7 +307,9 @@ public final class KnownUnits {
   }
 
   public List<GatheredUnit> unitsOf(Prewrite part) {
-    return part.held().stream().map(held -> known.get(Bytes.of(held.key()))).toList();
+    List<GatheredUnit> ofPart = new ArrayList<>(part.held().size());
+    for (Held held : part.held()) ofPart.add(known.get(Bytes.of(held.key())));
+    return ofPart;
   }
 
   /** It is committed: its units become what it has made of them. */
@@ -288,8 +318,18 @@ public final class KnownUnits {
       Bytes start = Bytes.of(units.startOf(entry.key()));
       GatheredUnit unit = known.get(start);
       unit.writtenBy(partOf.apply(start));
-      if (Arrays.equals(unit.start, entry.key())) unit.setValue(entry.value());
-      else if (unit.rows != null) unit.rows.write(entry.key(), entry.value());
+      unit.write(entry.key(), entry.value());
+    }
+  }
+
+  /** The same after a joint commit, which leaves no unit held. So only the units matter that {@link #keepRows} may keep. */
+  public void applyWrites(BufferedTx committed, long commitTs) {
+    for (GatheredUnit unit : known.values()) {
+      if (!unit.written || unit.rows == null && !unit.computed) continue;
+      for (OverlayCursor.Entry entry : committed.writtenIn(new KeyRange(unit.start, units.endOf(unit.start)))) {
+        unit.setVersion(commitTs);
+        unit.write(entry.key(), entry.value());
+      }
     }
   }
 

@@ -43,16 +43,6 @@ public final class CommitPhase {
     records = parts.size() - 1;
   }
 
-  /** The parts of a transaction that has needed no second phase. */
-  public static List<Part> partsOfJoint(List<Prewrite> prewrites, long commitTs) {
-    List<Part> parts = new CommitPhase(null, prewrites, commitTs, () -> {}).parts;
-    for (Part part : parts) {
-      part.step = Step.ENDING;
-      part.applied(commitTs);
-    }
-    return parts;
-  }
-
   /** In the order of the prewrites. */
   public List<Part> parts() { return parts; }
 

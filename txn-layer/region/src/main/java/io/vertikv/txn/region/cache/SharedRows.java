@@ -32,6 +32,8 @@ public final class SharedRows {
     public Region region;
     /** Of the value or of its deletion; 0: none is known. */
     public long commitTs;
+    /** The greatest that the region had given out; only after {@link #readForPrewrite}. */
+    public long uniqueId;
     private int hash;
     private int address;
     private long sequence;
@@ -68,6 +70,10 @@ public final class SharedRows {
   private volatile long changedNanos;
   /** Null before the first opening. */
   private volatile Region region;
+  // As of the last opening, and guarded by the sequence.
+  private boolean hasVoted;
+  private boolean hasBlockedClients;
+  private long lastUniqueId;
 
   SharedRows(KeyTable table, RowObjects objects, RowCache cache, CacheBudget budget) {
     this.table = table;
@@ -85,16 +91,24 @@ public final class SharedRows {
     VarHandle.storeStoreFence();
   }
 
-  /** Between operations. */
-  public void open(Region now) {
+  /**
+   * Between operations.
+   *
+   * @param voted the region waits for the end of a joint commit, and allows only {@link #readForPrewrite}
+   * @param uniqueId the greatest that the region has given out
+   */
+  public void open(Region now, boolean voted, boolean blockedClients, long uniqueId) {
     if (!isOdd(sequence)) return;
     if (region != now) region = now;
+    hasVoted = voted;
+    hasBlockedClients = blockedClients;
+    lastUniqueId = uniqueId;
     sequence++;
   }
 
   /** The region has run nothing between two calls that return the same number, unless that is {@link #CLOSED}. */
   public long openSequence() {
-    return isOdd(sequence) ? CLOSED : sequence;
+    return isOdd(sequence) || hasVoted ? CLOSED : sequence;
   }
 
   /** The time comes first, so a reader that finds a row of this batch finds this time too. */
@@ -139,7 +153,18 @@ public final class SharedRows {
   /** False: the row is not in memory, not committed or about to be changed by a transaction, or the table is closed. */
   public boolean read(Row row) {
     row.sequence = sequence;
-    if (isOdd(row.sequence)) return false;
+    // A joint commit may be decided already, and a region that it has only read may have served later writes.
+    return !isOdd(row.sequence) && !hasVoted && copyUntouched(row);
+  }
+
+  /** As {@link #read}, for a reader that compares the row's version later. Also false while a client is blocked on any key of the region. */
+  public boolean readForPrewrite(Row row) {
+    row.sequence = sequence;
+    row.uniqueId = lastUniqueId;
+    return !isOdd(row.sequence) && !hasBlockedClients && copyUntouched(row);
+  }
+
+  private boolean copyUntouched(Row row) {
     row.region = region;
     row.clears = table.clears();
     boolean found;

@@ -33,6 +33,7 @@ public final class DirectReader {
   private final Function<byte[], SharedRows> tables;
   private final RandomGenerator random;
   private final DirectTx tx = new DirectTx(this);
+  private final Row single = new Row();
   /** The keys that the read names, then those that it has come upon. */
   private Row[] rows = {};
   private int count;
@@ -91,6 +92,26 @@ public final class DirectReader {
     }
   }
 
+  /**
+   * Copies a row for a transaction that writes. Null: the row has to be read through its region's queue.
+   *
+   * @param settings the number of the settings by which the key was made
+   */
+  public CopiedRow copyRow(byte[] key, long settings) {
+    SharedRows table = tables.apply(key);
+    if (table == null) return null;
+    try {
+      single.locate(table, key);
+      if (!table.readForPrewrite(single) || single.region.settings().number() != settings) return null;
+      long nowNanos = loop.nanoTime();
+      if (!single.region.lease().test(nowNanos)) return null;
+      if (single.value != null) single.region.usage().used(key);
+      return new CopiedRow(single.value, single.commitTs, table.advanceClock(timeAt(nowNanos)), single.uniqueId);
+    } finally {
+      single.forget();
+    }
+  }
+
   private boolean locate(DirectRead read) {
     for (int i = 0; i < read.keyCount(); i++) if (!add(read.key(i))) return false;
     named = count;
@@ -127,12 +148,17 @@ public final class DirectReader {
   }
 
   private void advanceClocks(long beganNanos) {
-    if (time == null || beganNanos - timeNanos >= CLOCK_AGE_NANOS_MAX) {
-      time = ExpiryTime.of(loop);
-      timeNanos = beganNanos;
-    }
+    ExpiryTime now = timeAt(beganNanos);
     nowMillis = 0;
-    for (int i = 0; i < count; i++) nowMillis = Math.max(nowMillis, rows[i].table.advanceClock(time));
+    for (int i = 0; i < count; i++) nowMillis = Math.max(nowMillis, rows[i].table.advanceClock(now));
+  }
+
+  private ExpiryTime timeAt(long nowNanos) {
+    if (time == null || nowNanos - timeNanos >= CLOCK_AGE_NANOS_MAX) {
+      time = ExpiryTime.of(loop);
+      timeNanos = nowNanos;
+    }
+    return time;
   }
 
   /** The clock comes first: a turn that changes the row after this copy then has no earlier time. */

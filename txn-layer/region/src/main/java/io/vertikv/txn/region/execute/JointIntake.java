@@ -38,12 +38,14 @@ final class JointIntake {
       check.run(tx);
     } catch (RuntimeException _) {
       // Whatever it has met, an ordinary prewrite meets too, and waits for it or reports it.
-      return null;
-    } finally {
       tx.rollbackOperation();
       runner.releaseRows();
+      return null;
     }
+    // The rows stay objects, because the writes need them next.
+    tx.rollbackOperation();
     prepared = check;
+    runner.openRows();
     return new JointRegion.Vote(Math.max(freshTs, batches.maxTs() + 1), tx.run().gate() != null, runner.afterCommit());
   }
 
@@ -64,7 +66,10 @@ final class JointIntake {
     runner.endRun();
   }
 
-  void abort() { prepared = null; }
+  void abort() {
+    prepared = null;
+    runner.releaseRows();
+  }
 
   /** Leadership is lost. */
   void drop(RegionFailure why) {

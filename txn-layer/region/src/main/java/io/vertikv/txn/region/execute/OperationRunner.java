@@ -415,22 +415,24 @@ public final class OperationRunner implements MergeIntake {
     }
   }
 
-  void abortJointly() { joint.abort(); }
+  void abortJointly() {
+    table.shared().close();
+    joint.abort();
+  }
 
   /** For direct reads. Any thread. */
   public SharedRows sharedRows() { return table.shared(); }
 
   /** At the end of a task: lets direct reads in, unless something keeps all reads waiting. */
   void openRows() {
-    // A joint commit may be decided already, and a region that it has only read may have served later writes.
-    if (!active || turning || fenced || exclusive.busy() || waiters.hasWork() || joint.isPrepared()
-        || tx.locks().isAboutToBeCleared() || tx.state().settingsAreUncommitted())
+    if (!active || turning || fenced || exclusive.busy() || waiters.hasWork() || tx.locks().isAboutToBeCleared()
+        || tx.state().settingsAreUncommitted())
       return;
     if (shown == null || shown.range() != bounds.range() || shown.settings() != tx.state().agreed()
         || shown.usage() != tx.tally().usage())
       shown = new SharedRows.Region(bounds.range(), tx.state().agreed(), tx.tally().usage(), traffic,
           group::leaseHolds);
-    table.shared().open(shown);
+    table.shared().open(shown, joint.isPrepared(), !waiters.isEmpty(), tx.lastUniqueId());
   }
 
   /** Between tasks: the counters, if all that they count is committed and no transaction is about to change them; else null. */

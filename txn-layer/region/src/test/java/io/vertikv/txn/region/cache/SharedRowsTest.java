@@ -3,6 +3,7 @@ package io.vertikv.txn.region.cache;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
@@ -14,8 +15,10 @@ import io.vertikv.txn.region.TestDirectRead;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.direct.CopiedRow;
 import io.vertikv.txn.region.direct.DirectReader;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -23,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One thread writes a table as a leader does, while another one reads it. The simulator has one thread, and cannot show this. */
@@ -63,7 +67,7 @@ class SharedRowsTest {
       batch.applied = true;
       table.endBatch();
       shared.committed(round, round);
-      shared.open(REGION);
+      shared.open(REGION, false, false, 0);
       // The next change is to meet the reader at any point of a copy.
       for (int spins = random.nextInt(1024); spins > 0; spins--) Thread.onSpinWait();
     }
@@ -99,9 +103,24 @@ class SharedRowsTest {
     shared.open(new SharedRows.Region(KeyRange.ALL, SharedSettings.NONE, KeyUsage.NONE, REGION.traffic(), _ -> {
       if (reelected) table.clear();
       return true;
-    }));
+    }), false, false, 0);
     DirectReader reader = new DirectReader(loop, _ -> shared, new SplittableRandom(1));
     assertEquals(!reelected, TestDirectRead.run(reader, loop, tx -> tx.get(bytes("a")), "a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "false, true"})
+  void aVoteStopsOnlyClientsReadsAndABlockedClientOnlyCopies(boolean voted, boolean blockedClients) {
+    VirtualRegionLoop loop = new VirtualRegionLoop();
+    table.offer(bytes("a"), new Versioned(bytes("old"), 7));
+    shared.open(REGION, voted, blockedClients, 42);
+    DirectReader reader = new DirectReader(loop, _ -> shared, new SplittableRandom(1));
+    assertEquals(!voted, TestDirectRead.run(reader, loop, tx -> tx.get(bytes("a")), "a"));
+    CopiedRow copy = reader.copyRow(bytes("a"), SharedSettings.NONE.number());
+    assertEquals(blockedClients, copy == null);
+    if (copy != null) assertEquals(List.of(7L, 42L), List.of(copy.commitTs(), copy.uniqueId()));
+    assertNull(reader.copyRow(bytes("a"), SharedSettings.NONE.number() + 1), "the key was made by other settings");
+    assertNull(reader.copyRow(bytes("b"), SharedSettings.NONE.number()), "only the engine knows the key");
   }
 
   @Test
