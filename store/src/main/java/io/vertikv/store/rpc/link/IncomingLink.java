@@ -1,11 +1,9 @@
 package io.vertikv.store.rpc.link;
 
-import java.util.List;
-import java.util.OptionalInt;
-import io.vertikv.store.rpc.ClusterSecret;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.rpc.ClusterSecret;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.RpcCounters;
@@ -18,12 +16,14 @@ import io.vertikv.store.rpc.codec.Refused;
 import io.vertikv.store.rpc.codec.Welcome;
 import io.vertikv.store.rpc.codec.WireReader;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection that another store's loop made with us. It belongs to whichever of our loops accepted it; what arrives is
+ * A connection that another store's loop made with us. It belongs to one of our loops; what arrives is
  * sorted by the loops that own it, and each of them gets all of one read in one task. So messages for one group keep their
  * order. What other loops have been handed and not taken is bounded: above the limit nothing more is read, while heartbeats
  * still go out, so that a busy store is not taken for a dead one. If a loop takes no request at all, the connection ends,

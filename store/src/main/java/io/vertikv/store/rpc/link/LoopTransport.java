@@ -11,6 +11,7 @@ import io.vertikv.store.rpc.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,7 @@ public final class LoopTransport implements Transport {
   private final RefusalLog refusals = new RefusalLog(LOG::warn);
   private final Runnable flushTask = this::flushAtEndOfTurn;
   private volatile boolean blocked;
+  private volatile long beatNanos;
   private boolean stopped;
   /** Something was queued since the flush task last ran. */
   private boolean queued;
@@ -79,6 +81,12 @@ public final class LoopTransport implements Transport {
 
   /** Any thread. */
   boolean isBlocked() { return blocked; }
+
+  /** Any thread, after the start: whether the loop has not run for half of the time after which other stores end a silent link. */
+  public boolean isStalled() {
+    return loop.nanoTime() - beatNanos > TimeUnit.MILLISECONDS.toNanos(exchange.config().intervals().silenceMillis())
+        / 2;
+  }
 
   public Loop loop() { return loop; }
 
@@ -270,7 +278,10 @@ public final class LoopTransport implements Transport {
 
   void forget(IncomingLink link) { incoming.remove(link); }
 
-  private void beatLater() { beat = loop.schedule(exchange.config().intervals().heartbeatMillis(), this::beatAll); }
+  private void beatLater() {
+    beatNanos = loop.nanoTime();
+    beat = loop.schedule(exchange.config().intervals().heartbeatMillis(), this::beatAll);
+  }
 
   private void beatAll() {
     refusals.tell(loop.nanoTime());

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGenerator.SplittableGenerator;
 import org.slf4j.Logger;
@@ -180,15 +181,19 @@ public final class StoreNetwork {
     String remote = String.valueOf(socket.remoteAddress());
     ChannelPipeline pipeline = ((NetSocketInternal) socket).channelHandlerContext().pipeline();
     if (listen.plainToo()) optional.addTo(pipeline, reason -> transport.refused(remote, reason));
-    pipeline.addBefore(SocketDialer.VERTX_HANDLER, "rpc",
-        new SocketChannel(remote, transport::accept, this::destinationOf));
+    IntFunction<SocketChannel.Destination> destinations = dialingLoop -> destinationOf(dialingLoop, transport);
+    pipeline.addBefore(SocketDialer.VERTX_HANDLER, "rpc", new SocketChannel(remote, transport::accept, destinations));
   }
 
-  /** Stores prefer the same loop for a region. So the loop with the dialer's number has most groups of a frame, and need not wake another one. */
-  private SocketChannel.Destination destinationOf(int dialingLoop) {
+  /**
+   * Stores prefer the same loop for a region. So the loop with the dialer's number has most groups of a frame, and need not wake another one.
+   * A stalled loop gets no connection, because the dialer would lose its way to the other loops too.
+   */
+  private SocketChannel.Destination destinationOf(int dialingLoop, LoopTransport accepting) {
     if (dialingLoop == Hello.TIMESTAMP_LOOP)
       return new SocketChannel.Destination(timestampContext.nettyEventLoop(), timestampLink.links()::accept);
-    int loop = dialingLoop % contexts.size();
+    int preferred = dialingLoop % contexts.size();
+    int loop = transports.get(preferred).isStalled() ? transports.indexOf(accepting) : preferred;
     return new SocketChannel.Destination(((ContextInternal) contexts.get(loop)).nettyEventLoop(),
         transports.get(loop)::accept);
   }

@@ -1,6 +1,7 @@
 package io.vertikv.store.rpc.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +91,29 @@ class StoreNetworkTest {
       } finally {
         released.complete(null);
       }
+    }
+  }
+
+  @Test
+  void aStalledLoopLeavesTheOtherLoopsReachable() throws InterruptedException {
+    for (long id = 1; id <= 2; id++)
+      stores.add(new SocketStore(vertx, new StoreIdentity(SocketStore.CLUSTER, id, 1), 2, Optional.empty(),
+          SocketStore.HASTY));
+    SocketStore one = stores.get(0);
+    SocketStore two = stores.get(1);
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    two.loops.get(1).execute(released::join);
+    try {
+      one.connectTo(two);
+      // Each dial may be accepted by the stalled loop, and is then repeated.
+      SocketStore.Got got = null;
+      for (int i = 0; got == null && i < 600; i++) {
+        one.on(1, transport -> transport.send(2, message(10, 0)));
+        got = two.messages.poll(50, TimeUnit.MILLISECONDS);
+      }
+      assertNotNull(got);
+    } finally {
+      released.complete(null);
     }
   }
 
