@@ -159,13 +159,11 @@ final class Dispatcher implements Dispatch {
     } else if (waits) {
       session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
     } else if (route.kind == Kind.AGGREGATE) {
-      frontLoop.submitWalk(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
-          args.totalBytes() + COMMAND_BYTES));
+      frontLoop.submitWalk(enqueue(session, route, args));
     } else if (route.scope == Scope.KEYSPACE
         ? !answerEmpty(session, route, args)
         : !directReads.answer(session, route, args)) {
-      frontLoop.submit(session.enqueue(new DataOperation(session, route, session.login().sign(route, args)),
-          args.totalBytes() + COMMAND_BYTES));
+      frontLoop.submit(enqueue(session, route, args));
     }
   }
 
@@ -185,8 +183,12 @@ final class Dispatcher implements Dispatch {
       return;
     }
     if (route.kind == Kind.LOCKING) session.state().lockFirst();
+    session.submit(enqueue(session, route, args));
+  }
+
+  private static DataOperation enqueue(Session session, BoundCommand route, Args args) {
     DataOperation operation = new DataOperation(session, route, session.login().sign(route, args));
-    session.submit(session.enqueue(operation, operation.commandBytes()));
+    return session.enqueue(operation, operation.commandBytes());
   }
 
   private CommandError refusalInTransaction(Session session, BoundCommand route) {

@@ -34,7 +34,7 @@ import java.util.function.UnaryOperator;
 public final class DataOperation extends DataReply implements PostponedReads.Read, WalkingOperation, ReadHints {
   /** A command of at most so many arguments keeps its short keys, which a transaction's routing and run would each encode again. */
   private static final int KEPT_KEYS_ARGUMENTS_MAX = 64;
-  /** What a kept key takes, about. */
+  /** What the objects of a kept key take. */
   private static final int KEPT_KEY_BYTES = 96;
   /** What a command under way takes beside its arguments. */
   public static final int COMMAND_BYTES = 256;
@@ -84,7 +84,9 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     Keys.Fixed fixed = route.command.keys().fixed();
     if (route.kind != Kind.SCRIPT && fixed.last() == fixed.first()) return 0;
     args.keepKeys();
-    return KEPT_KEY_BYTES * args.count();
+    // Each key is kept as its name and as its header's key.
+    return KEPT_KEY_BYTES * args.count()
+        + 2 * (int) Math.min(args.totalBytes(), Args.KEPT_KEY_BYTES_MAX * args.count());
   }
 
   @Override
