@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions over two regions of a single node. Keys from "m" on lie in the second, which has a loop of its own. */
 class JointCommitTest {
@@ -184,6 +186,25 @@ class JointCommitTest {
     copyRows("a", "z");
     assertEquals("00", result(start(tx -> text(tx.get(bytes("a"))) + text(tx.get(bytes("z"))))));
     assertEquals(List.of("ReadUnits", "ReadUnits"), regions.steps);
+  }
+
+  /** Another loop may write the key after the batch has taken its time. */
+  @ParameterizedTest
+  @ValueSource(strings = {"z", "y"})
+  void aRunIsNotEarlierThanTheRegionOfAKeyThatItNamesOrComputes(String key) {
+    copyRows("a", "y", "z");
+    long laterMillis = loop.wallMillis() + 3;
+    regions.replicas.serving(DividedRegion.CHILD).runner().sharedRows().raiseClock(laterMillis);
+    TestOperation timed = new TestOperation(Mode.WRITE, null, tx -> {
+      append(tx, key);
+      return tx.nowMillis();
+    }) {
+      @Override
+      public void keys(Consumer<byte[]> each) { each.accept(bytes(key.equals("z") ? "z" : "a")); }
+    };
+    result(coordinate(timed));
+    if (key.equals("z")) assertTrue((long) timed.result >= laterMillis);
+    assertEquals(key.equals("z") ? List.of() : List.of("ReadUnits"), regions.steps);
   }
 
   @Test

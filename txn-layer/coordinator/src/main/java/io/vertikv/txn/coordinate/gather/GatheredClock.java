@@ -8,9 +8,6 @@ import io.vertikv.txn.split.KeyUnits;
 
 /** The time and the unique ids of a {@link GatheredTx}, which it keeps ahead of those of the regions that it has read. */
 public final class GatheredClock {
-  /** A copied row does not advance the time, which must stand still within a run. So its region's clock may be only slightly ahead. */
-  private static final long COPY_AHEAD_MILLIS_MAX = 10;
-
   private long nowMillis;
   private boolean clockMayBeWrong;
   /** The latest of the regions' clocks; {@link #nowMillis} stands still in a snapshot. */
@@ -18,6 +15,7 @@ public final class GatheredClock {
   /** Of the state that is read; 0: the newest. */
   private long asOf;
   private boolean frozen;
+  private boolean followsCopies;
   /** What {@link #nowMillis} was when the run off the loop started: it must not change within a run. */
   private long frozenMillis;
   private long uniqueIdsFrom;
@@ -71,10 +69,20 @@ public final class GatheredClock {
     regionsUniqueId = Math.max(regionsUniqueId, reading.uniqueId());
   }
 
-  /** Takes up the unique ids of a row's region, also during a run. False: earlier runs may have given out the same ids, or have a much earlier time. */
+  /** Runs a task that comes before all runs, so the rows that it copies may advance the time. */
+  public void followCopiesIn(Runnable task) {
+    followsCopies = true;
+    try {
+      task.run();
+    } finally {
+      followsCopies = false;
+    }
+  }
+
+  /** Takes up the unique ids of a row's region. False: the region is at a later time than the runs so far, or may have given out the same ids. */
   boolean admits(CopiedRow row) {
-    if (row.clockMillis() - nowMillis > COPY_AHEAD_MILLIS_MAX || uniqueIds > 0 && row.uniqueId() > uniqueIdsFrom)
-      return false;
+    if (followsCopies) advance(row.clockMillis());
+    if (row.clockMillis() > nowMillis || uniqueIds > 0 && row.uniqueId() > uniqueIdsFrom) return false;
     uniqueIdsFrom = Math.max(uniqueIdsFrom, row.uniqueId());
     regionsUniqueId = Math.max(regionsUniqueId, row.uniqueId());
     return true;

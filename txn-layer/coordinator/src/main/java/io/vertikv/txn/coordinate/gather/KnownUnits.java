@@ -113,10 +113,7 @@ public final class KnownUnits {
     CopiedRow row = copies.apply(start.array());
     if (row == null) return null;
     byte[] value = row.value();
-    // By the region's later time, another client may have found the unit expired.
-    boolean usable = value == null || value.length <= COPIED_BYTES_MAX
-        && (row.clockMillis() <= clock.nowMillis() || units.isUnexpired(start.array(), value, row.clockMillis()));
-    if (!usable || !clock.admits(row)) return null;
+    if (value != null && value.length > COPIED_BYTES_MAX || !clock.admits(row)) return null;
     GatheredUnit unit = new GatheredUnit(start.array());
     unit.setValue(value);
     unit.setVersion(row.commitTs());

@@ -136,6 +136,12 @@ public final class SharedRows {
     }
   }
 
+  /** The latest time of expiry at which anything has run in the region or has read it. Does not advance that time. */
+  public long latestMillis(ExpiryTime time) {
+    long last = clockMillis.get();
+    return Math.min(last, time.after(last));
+  }
+
   public void raiseClock(long leastMillis) {
     if (clockMillis.get() < leastMillis) clockMillis.accumulateAndGet(leastMillis, Math::max);
   }

@@ -6,7 +6,7 @@ package io.vertikv.txn.region.direct;
  *
  * @param value       null: the key is absent
  * @param commitTs    of the value or of its deletion; 0: none is known
- * @param clockMillis the region's time of expiry
+ * @param clockMillis no operation has used the region at a later time of expiry
  * @param uniqueId    the greatest that the region has given out
  */
 public record CopiedRow(byte[] value, long commitTs, long clockMillis, long uniqueId) {}

@@ -106,7 +106,7 @@ public final class DirectReader {
       long nowNanos = loop.nanoTime();
       if (!single.region.lease().test(nowNanos)) return null;
       if (single.value != null) single.region.usage().used(key);
-      return new CopiedRow(single.value, single.commitTs, table.advanceClock(timeAt(nowNanos)), single.uniqueId);
+      return new CopiedRow(single.value, single.commitTs, table.latestMillis(timeAt(nowNanos)), single.uniqueId);
     } finally {
       single.forget();
     }
