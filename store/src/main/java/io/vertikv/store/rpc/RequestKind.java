@@ -63,7 +63,7 @@ public enum RequestKind {
   JOBS(61),
   /** A unit of a job's work, or how far it is. */
   JOB_WORK(62),
-  /** That a follower shall load its region's rows, because it is about to be given the leadership. */
+  /** A leader's request that a follower load its region's rows, because the follower is about to be given the leadership. */
   PRELOAD(70),
   /** A store's clocks, progress and links. */
   PROBE(27);

@@ -227,7 +227,7 @@ public final class StorePlacement {
 
   /** Whether a member of the placement group has not registered yet, or is still preparing. */
   private boolean awaitsFounders(ClusterState record) {
-    return placing().stream().map(record.stores()::get)
+    return placing().stream().map(id -> record.stores().get(id))
         .anyMatch(store -> store == null || store.life() == StoreLife.PREPARING);
   }
 

@@ -57,7 +57,8 @@ final class ProductionCluster {
 
   private void peers() throws IOException, InterruptedException {
     List<Competitor> peers = run.competitors(Kind.REDIS);
-    run.measureEach(peers.stream().filter(each -> !run.has(besideOnePeer(Transaction.MSET.title()), each)).toList(),
+    run.measureEach(
+        peers.stream().filter(each -> !run.has(besideOnePeer(MeasuredTransaction.MSET.title()), each)).toList(),
         each -> peer(run.servers().withPassword(each, ProductionRun.SHAPE), run::load,
             ProductionCluster::besideOnePeer));
     run.measureEach(
@@ -68,29 +69,30 @@ final class ProductionCluster {
 
   private void peer(Contender peer, Function<String, BenchmarkLoad> load, Function<String, Case> row)
       throws IOException, InterruptedException {
-    Map<Transaction, BenchmarkLoad> loads = loads(peer, load);
+    Map<MeasuredTransaction, BenchmarkLoad> loads = loads(peer, load);
     SustainedTurns turns = run.turnsOf(peer);
     turns.sendUntil(System.nanoTime() + SustainedTurns.nanos(settings.warmUpSeconds()), List.copyOf(loads.values()));
-    for (Transaction each : Transaction.values())
+    for (MeasuredTransaction each : MeasuredTransaction.values())
       run.put(row.apply(each.title()), throughput(turns, peer, each, loads.get(each)));
   }
 
-  private static Map<Transaction, BenchmarkLoad> loads(Contender to, Function<String, BenchmarkLoad> load)
+  private static Map<MeasuredTransaction, BenchmarkLoad> loads(Contender to, Function<String, BenchmarkLoad> load)
       throws IOException {
-    Map<Transaction, BenchmarkLoad> loads = new EnumMap<>(Transaction.class);
-    for (Transaction each : Transaction.values()) loads.put(each, load.apply(each.requestTo(to)));
+    Map<MeasuredTransaction, BenchmarkLoad> loads = new EnumMap<>(MeasuredTransaction.class);
+    for (MeasuredTransaction each : MeasuredTransaction.values()) loads.put(each, load.apply(each.requestTo(to)));
     return loads;
   }
 
-  private static Figure throughput(SustainedTurns turns, Contender of, Transaction transaction, BenchmarkLoad load)
+  private static Figure throughput(SustainedTurns turns, Contender of, MeasuredTransaction transaction,
+      BenchmarkLoad load)
       throws IOException, InterruptedException {
     return turns.throughput(transaction.title() + ", nodes: " + of.pids().size(), load);
   }
 
   private void cluster(Competitor build) throws IOException, InterruptedException {
     Contender cluster = start(build);
-    Map<Transaction, BenchmarkLoad> loads = loads(cluster, request -> run.load(request).atAllNodes());
-    List<BenchmarkLoad> enqueue = List.of(loads.get(Transaction.ENQUEUE));
+    Map<MeasuredTransaction, BenchmarkLoad> loads = loads(cluster, request -> run.load(request).atAllNodes());
+    List<BenchmarkLoad> enqueue = List.of(loads.get(MeasuredTransaction.ENQUEUE));
     SustainedTurns turns = run.turnsOf(cluster);
     long startNanos = System.nanoTime();
     step(turns, enqueue, startNanos, 1);
@@ -98,8 +100,8 @@ final class ProductionCluster {
     int stepsDone = WARM_UP_STEPS;
     if (settings.wants(TRANSACTIONS)) {
       turns.sendUntil(endOfStep(startNanos, WARM_UP_STEPS),
-          List.of(loads.get(Transaction.TWO_KEYS), loads.get(Transaction.MSET)));
-      for (Transaction each : Transaction.values()) {
+          List.of(loads.get(MeasuredTransaction.TWO_KEYS), loads.get(MeasuredTransaction.MSET)));
+      for (MeasuredTransaction each : MeasuredTransaction.values()) {
         Figure figure = throughput(turns, cluster, each, loads.get(each));
         run.put(besideOnePeer(each.title()), figure);
         if (!run.competitors(Kind.REDIS).isEmpty()) run.put(besideReplicas(each.title()), figure);

@@ -21,7 +21,7 @@ final class ProductionNode {
   private static final String LEASED = "The same node with a backup's lease";
   private static final String GET = "GET {key}";
   private static final String PIPELINED_SET = "SET, pipeline 16";
-  private static final List<String> ALSO_WITH_LEASE = List.of(PIPELINED_SET, Transaction.ENQUEUE.title());
+  private static final List<String> ALSO_WITH_LEASE = List.of(PIPELINED_SET, MeasuredTransaction.ENQUEUE.title());
   private static final int PIPELINE = 16;
   private static final int KEYS_PER_MSET = 100;
   /** The load before each kill, as a share of the warm-up. */
@@ -81,7 +81,8 @@ final class ProductionNode {
     loads.put("GET, pipeline 16", run.load(GET).pipeline(PIPELINE));
     loads.put("SET", run.load(ProductionRun.SET));
     loads.put(PIPELINED_SET, run.load(ProductionRun.SET).pipeline(PIPELINE));
-    for (Transaction each : Transaction.values()) loads.put(each.title(), run.load(each.requestTo(server)));
+    for (MeasuredTransaction each : MeasuredTransaction.values())
+      loads.put(each.title(), run.load(each.requestTo(server)));
     return loads;
   }
 

@@ -319,7 +319,7 @@ public final class KnownUnits {
     }
   }
 
-  /** The same after a joint commit, which leaves no unit held. So only the units matter that {@link #keepRows} may keep. */
+  /** Applies the writes of a joint commit to the units that {@link #keepRows} may keep. No later batch sees the others, since none stays held. */
   public void applyWrites(BufferedTx committed, long commitTs) {
     for (GatheredUnit unit : known.values()) {
       if (!unit.written || unit.rows == null && !unit.computed) continue;

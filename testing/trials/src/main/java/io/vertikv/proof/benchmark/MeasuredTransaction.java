@@ -3,12 +3,12 @@ package io.vertikv.proof.benchmark;
 import java.io.IOException;
 
 /** The commands over several regions that the part production measures. */
-enum Transaction {
+enum MeasuredTransaction {
   ENQUEUE("enqueue script"), TWO_KEYS("script on two keys"), MSET("MSET of 10");
 
   private final String title;
 
-  Transaction(String title) { this.title = title; }
+  MeasuredTransaction(String title) { this.title = title; }
 
   String title() { return title; }
 
