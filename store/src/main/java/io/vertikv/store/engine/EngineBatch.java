@@ -51,6 +51,9 @@ public final class EngineBatch {
   private static final int COUNT_AT = 8;
   private static final int INITIAL_BYTES = 1024;
   private static final int KEPT_BYTES_MAX = 12 << 20;
+  /** A larger buffer is kept while batches of many changes fill this part of it. */
+  private static final int USED_PART = 4;
+  private static final int MANY_CHANGES = 8 << 10;
   /** A larger batch holds one large entry, which is in memory twice already. */
   private static final int COPIED_BYTES_MAX = 16 << 20;
   /** A copy of a smaller batch costs little. */
@@ -79,13 +82,15 @@ public final class EngineBatch {
     records.expect(bytes);
   }
 
-  /** Takes the changes out; keeps the memory, unless it is much. */
+  /** Takes the changes out; keeps the memory, unless it is much and the next batch will hardly need it. */
   public void clear() {
     whenCleared.forEach(Runnable::run);
     whenCleared.clear();
     runs.clear();
     vacated.clear();
-    if (records.buffer().length > KEPT_BYTES_MAX) records = new ByteWriter(INITIAL_BYTES);
+    int room = records.buffer().length;
+    if (room > KEPT_BYTES_MAX && (count < MANY_CHANGES || sizeBytes() < room / USED_PART))
+      records = new ByteWriter(INITIAL_BYTES);
     records.clear();
     records.u64(0).u32(0);
     count = 0;
@@ -241,11 +246,14 @@ public final class EngineBatch {
    * A batch with the same effect that is cheaper to write: only the last put or delete of each key, and those of a family in the order
    * of their keys. A family with other kinds of changes keeps its order. This batch is not changed, and may be the result.
    */
-  public EngineBatch sorted() { return sorted(new EngineBatch()); }
+  public EngineBatch sorted() { return sorted(new EngineBatch(), 0); }
 
-  /** @param sorted is cleared, and may be the result. Its buffer is used again, since large arrays start cycles of the collector. */
-  public EngineBatch sorted(EngineBatch sorted) {
-    if (count < 2 || count > FamilyChanges.CHANGES_MAX || isHuge()) return this;
+  /**
+   * @param sorted    is cleared, and may be the result. Its buffer is used again, since large arrays start cycles of the collector.
+   * @param roomBytes the heap has room for so large a copy, even of a huge batch
+   */
+  public EngineBatch sorted(EngineBatch sorted, long roomBytes) {
+    if (count < 2 || count > FamilyChanges.CHANGES_MAX || (isHuge() && sizeBytes() > roomBytes)) return this;
     byte[] bytes = records.buffer();
     FamilyChanges[] families = new FamilyChanges[FAMILIES];
     ByteReader in = new ByteReader(bytes, HEADER_BYTES, records.length() - HEADER_BYTES);

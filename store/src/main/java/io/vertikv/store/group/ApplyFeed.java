@@ -97,6 +97,11 @@ final class ApplyFeed {
     host.apply().hurry();
   }
 
+  void urge(WriteBehind.Urgency urgency) {
+    if (urgency == WriteBehind.Urgency.NOW) hurry();
+    else if (urgency == WriteBehind.Urgency.SOON) host.apply().endSoon();
+  }
+
   /** Nothing more is handed over; what is under way ends. */
   void stop() { stopped = true; }
 

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Write-behind.</b> No reply waits for the engine, so entries gather ({@link WriteBehind}) and are written sorted, with only the
  * newest row of each key. A group that needs the engine calls {@link #hurry}. After a small batch the lane still rests for a moment:
- * waking it for the next few entries would cost more than writing them.
+ * waking it for the next few entries would cost more than writing them. The wait is extended if the last batch had small rows, the load stays
+ * heavy, and no group has called {@link #endSoon}.
  *
  * <p><b>Pacing.</b> While the engine asks for a lower rate, batches are smaller and the lane rests after each. The groups' windows then
  * fill, and clients are slowed evenly.
@@ -46,6 +47,8 @@ public final class ApplyWorker {
   private static final Logger LOG = LoggerFactory.getLogger(ApplyWorker.class);
   private static final int QUEUE_CHUNK = 1024;
   private static final int BATCH_BYTES_MAX = 6 << 20;
+  /** With larger rows on average, the engine's work for each key is small beside that for the bytes. */
+  private static final int SMALL_ROW_BYTES = 1 << 10;
   private static final int REPLAY_BYTES = 4 << 20;
   private static final int SMALL_BATCH_BYTES = 64 << 10;
   private static final int TAKEN_MAX = 1 << 15;
@@ -74,6 +77,11 @@ public final class ApplyWorker {
   private SerialWorker lane;
   private volatile Pause pause = Pause.NONE;
   private volatile boolean hurried;
+  private volatile boolean mayExtend;
+  /** That the entries in the queue have waited, or are waiting. */
+  private volatile int delays;
+  private long bytesBeforeDelay;
+  private long batchBytesMax = BATCH_BYTES_MAX;
   /** Of the entries in the queue. */
   private final AtomicLong queuedBytes = new AtomicLong();
   private volatile boolean closing;
@@ -151,7 +159,8 @@ public final class ApplyWorker {
   /** The same for a group whose entries get {@link ApplyMarks}. */
   public void submit(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) {
     queue.offer(new Applied(group, target, loop, entries));
-    if (queuedBytes.addAndGet(bytesOf(entries)) >= behind.bytesMax() || entries.isEmpty()) hurry();
+    long bytesMax = mayExtend ? behind.extendedBytesMax() : behind.bytesMax();
+    if (queuedBytes.addAndGet(bytesOf(entries)) >= bytesMax || entries.isEmpty()) hurry();
     else if (pause == Pause.NONE) lane.wake();
   }
 
@@ -161,8 +170,16 @@ public final class ApplyWorker {
     if (pause != Pause.RESTING) lane.wake();
   }
 
-  /** The entries of all groups that wait in memory. Any thread. */
-  long queuedBytes() { return queuedBytes.get(); }
+  /** What was submitted so far waits at most until the present delay ends. Any thread. */
+  void endSoon() {
+    if (mayExtend) mayExtend = false;
+  }
+
+  /** True while entries wait only because the wait was extended. Any thread. */
+  public boolean isWaitExtended() { return delays > 1; }
+
+  /** The entries of all groups that wait in memory, less what an extended wait may add. Any thread. */
+  long backlogBytes() { return queuedBytes.get() - (behind.extendedBytesMax() - behind.bytesMax()); }
 
   private static long bytesOf(List<LogEntry> entries) {
     long bytes = 0;
@@ -201,14 +218,29 @@ public final class ApplyWorker {
         return rest();
       }
       if (!hasTasks()) return NEVER;
-      if (!hurried && !gathered && behind.delayNanos() > 0) {
+      if (!hurried && behind.delayNanos() > 0 && (!gathered || extendsWait())) {
         pause = Pause.GATHERING;
+        bytesBeforeDelay = queuedBytes.get();
+        delays = gathered ? delays + 1 : 1;
         return behind.delayNanos();
       }
-      hurried = false;
+      endWait();
       Task task = replaying != null ? replaying : next();
       replaying = null;
       return gather(task) ? rest() : ENDED;
+    }
+
+    private boolean extendsWait() {
+      return mayExtend && delays < behind.delaysMax() && behind.isHeavy(queuedBytes.get() - bytesBeforeDelay);
+    }
+
+    /** Before the first entry is taken, so that a group's call for a later entry holds for the next wait. */
+    private void endWait() {
+      // Rows take more room in the batch than in their entries.
+      batchBytesMax = Math.max(BATCH_BYTES_MAX, mayExtend || delays > 1 ? 3 * behind.extendedBytesMax() / 2 : 0);
+      delays = 0;
+      hurried = false;
+      mayExtend = true;
     }
 
     private long rest() {
@@ -294,7 +326,7 @@ public final class ApplyWorker {
   }
 
   private boolean hasRoom() {
-    long bytesMax = pacedRate == 0 ? BATCH_BYTES_MAX : Math.min(BATCH_BYTES_MAX, pacedRate / PACED_BATCHES_PER_SECOND);
+    long bytesMax = pacedRate == 0 ? batchBytesMax : Math.min(BATCH_BYTES_MAX, pacedRate / PACED_BATCHES_PER_SECOND);
     return replaying == null && batch.sizeBytes() < bytesMax;
   }
 
@@ -328,10 +360,12 @@ public final class ApplyWorker {
   private void write() {
     writtenBytes = batch.sizeBytes();
     // A write may stall for long, so its last entry stays marked only if that has made the batch large.
-    if (writtenBytes < 2 * BATCH_BYTES_MAX) marks.clear();
+    if (writtenBytes < 2 * batchBytesMax) marks.clear();
+    boolean smallRows = writtenBytes < (long) SMALL_ROW_BYTES * batch.count();
     TableIngestion.ingestRuns(engine, batch);
     hold(!tookBatch());
     marks.clear();
+    if (!smallRows || pacedRate > 0) endSoon();
     if (held) return;
     batch.clear();
     sorted.clear();
@@ -344,7 +378,7 @@ public final class ApplyWorker {
   private boolean tookBatch() {
     if (batch.isEmpty()) return true;
     try {
-      engine.write(batch.sorted(sorted));
+      engine.write(batch.sorted(sorted, batchBytesMax + BATCH_BYTES_MAX));
       pacedRate = engine.writeBytesPerSecond();
       return true;
     } catch (EngineFailure failure) {

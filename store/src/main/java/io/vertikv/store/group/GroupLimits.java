@@ -23,7 +23,7 @@ public record GroupLimits(int applyTasksMax, long applyBytesMax, long heldBytesM
     require(quiesceAfterMillis >= 0, "quiesceAfterMillis must not be negative");
   }
 
-  public static GroupLimits defaults() { return new GroupLimits(1024, 64 << 20, 64 << 20, 256 << 10, 16 << 20, 3_000); }
+  public static GroupLimits defaults() { return new GroupLimits(4096, 64 << 20, 64 << 20, 256 << 10, 16 << 20, 3_000); }
 
   private static void require(boolean holds, String message) {
     if (!holds) throw new IllegalArgumentException(message);

@@ -27,6 +27,7 @@ import io.vertikv.raft.ready.ReadOutcome;
 import io.vertikv.raft.ready.Ready;
 import io.vertikv.raft.ready.SnapshotNeed;
 import io.vertikv.raft.support.StoreSupport;
+import io.vertikv.store.group.WriteBehind.Urgency;
 import io.vertikv.store.group.catchup.Backlogs;
 import io.vertikv.store.group.catchup.CatchUpLane;
 import io.vertikv.store.group.member.GroupRecord;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -133,7 +135,7 @@ public final class RaftGroup implements AckTarget {
   private long turns;
   private long loggedNanos;
   private Runnable stirred = () -> {};
-  private BooleanSupplier needsEngine = () -> true;
+  private Supplier<Urgency> urgency = () -> Urgency.NOW;
   /** Null: nobody waits for copies. */
   private Runnable copied;
   /** Null: nobody watches the turns. */
@@ -189,9 +191,9 @@ public final class RaftGroup implements AckTarget {
   /**
    * Before the start: committed commands may wait before they are applied ({@link WriteBehind}).
    *
-   * @param unless true while the state machine waits for them; asked at each {@link #pump}
+   * @param wanted by the state machine; asked at each {@link #pump}
    */
-  public void writeBehind(BooleanSupplier unless) { needsEngine = unless; }
+  public void writeBehind(Supplier<Urgency> wanted) { urgency = wanted; }
 
   /** Before the start. */
   public void gate(ApplyGate gate) { applyFeed.gate(gate); }
@@ -611,7 +613,7 @@ public final class RaftGroup implements AckTarget {
   public void pump() {
     turns++;
     for (publishLease(); !retired && node.hasReady(); publishLease()) handle(node.ready());
-    if (!applyFeed.idle() && (!reads.isEmpty() || restoring() || needsEngine.getAsBoolean())) applyFeed.hurry();
+    if (!applyFeed.idle()) applyFeed.urge(!reads.isEmpty() || restoring() ? Urgency.NOW : urgency.get());
     if (copied != null) copied.run();
     if (turned != null) turned.run();
   }
@@ -741,7 +743,7 @@ public final class RaftGroup implements AckTarget {
   private void dropDurable(LogOperation.Append append) {
     if (append.entries().isEmpty()) return;
     GroupLimits limits = host.limits();
-    boolean queueIsLong = host.apply().queuedBytes() > limits.applyBytesMax() / APPLY_QUEUE_PART;
+    boolean queueIsLong = host.apply().backlogBytes() > limits.applyBytesMax() / APPLY_QUEUE_PART;
     if (!queueIsLong && held.sizeBytes() <= limits.heldBytesMax()) return;
     long last = append.entries().getLast().index();
     long durable = Math.min(last, node.status().stableIndex());

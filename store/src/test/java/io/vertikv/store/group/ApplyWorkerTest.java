@@ -2,6 +2,7 @@ package io.vertikv.store.group;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 class ApplyWorkerTest {
   private static final long DELAY_NANOS = 7_000_000;
+  private static final int DELAYS_MAX = 4;
   private static final byte[] KEY = {1};
 
   private final HandLoop loop = new HandLoop();
@@ -44,7 +46,7 @@ class ApplyWorkerTest {
   private boolean full;
   private long bytesPerSecond;
   private int writtenBytes;
-  private final ApplyWorker worker = new ApplyWorker(lanes, engine(), new WriteBehind(1000, DELAY_NANOS),
+  private final ApplyWorker worker = new ApplyWorker(lanes, engine(), new WriteBehind(1000, DELAY_NANOS, 3000, DELAYS_MAX),
       ApplyWorkerTest::fail);
 
   private static void fail(Throwable failure) { throw new AssertionError(failure); }
@@ -226,6 +228,66 @@ class ApplyWorkerTest {
     submitEntry(4, 10);
     assertEquals(DELAY_NANOS, lanes.step("apply"));
     assertApplied(3);
+  }
+
+  /** Submits an entry of so many bytes in each delay, and returns the number of delays until the write. */
+  private int delaysUntilWritten(int bytes, Runnable inSecondDelay) {
+    loop.run();
+    applied.clear();
+    submitEntry(1, bytes);
+    int delays = 0;
+    while (lanes.step("apply") == DELAY_NANOS) {
+      assertEquals(++delays > 1, worker.isWaitExtended());
+      submitEntry(1, bytes);
+      if (delays == 2) inSecondDelay.run();
+    }
+    assertApplied(1 + delays);
+    assertFalse(worker.isWaitExtended());
+    return delays;
+  }
+
+  @Test
+  void aHeavyLoadOfSmallRowsExtendsTheWaitUpToItsTimeOrItsBytes() {
+    worker.start("apply");
+    assertEquals(1, delaysUntilWritten(100, () -> {}), "the size of the rows is not known yet");
+    assertEquals(DELAYS_MAX, delaysUntilWritten(100, () -> {}));
+    assertEquals(2, delaysUntilWritten(1000, () -> {}));
+  }
+
+  @Test
+  void aWaitIsNotExtendedAfterTheLoadHasEnded() {
+    worker.start("apply");
+    delaysUntilWritten(100, () -> {});
+    submitEntry(1, 100);
+    lanes.step("apply");
+    submitEntry(1, 100);
+    assertEquals(DELAY_NANOS, lanes.step("apply"));
+
+    lanes.step("apply");
+
+    assertApplied(4);
+  }
+
+  @Test
+  void aGroupEndsOneExtendedWait() {
+    worker.start("apply");
+    delaysUntilWritten(100, () -> {});
+
+    assertEquals(2, delaysUntilWritten(100, worker::endSoon));
+    assertEquals(2, delaysUntilWritten(100, worker::hurry));
+    assertEquals(DELAYS_MAX, delaysUntilWritten(100, () -> {}));
+  }
+
+  @Test
+  void aWaitIsNotExtendedAfterLargeRowsOrWhileTheEngineAsksForARate() {
+    worker.start("apply");
+    submitRows(1, 2_000);
+    lanes.step("apply");
+    bytesPerSecond = 1_000_000_000;
+    assertEquals(1, delaysUntilWritten(100, () -> {}));
+    bytesPerSecond = 0;
+    assertEquals(1, delaysUntilWritten(100, () -> {}));
+    assertEquals(DELAYS_MAX, delaysUntilWritten(100, () -> {}));
   }
 
   /** Each task writes a row of its own, and does not wait for others. */

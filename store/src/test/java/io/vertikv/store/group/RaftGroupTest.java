@@ -618,7 +618,7 @@ class RaftGroupTest {
       step(12, new AppendRequest(2, 1, new LogMark(index - 1, index == 1 ? 0 : 1), entries(index), 8, 5));
       disk();
     }
-    assertTrue(applyWorker.queuedBytes() < 150, "queued: " + applyWorker.queuedBytes());
+    assertTrue(applyWorker.backlogBytes() < 150, "queued: " + applyWorker.backlogBytes());
     assertEquals(8 * 18, group.unappliedBytes());
     for (int i = 0; i < 8; i++) {
       lanes.run("apply");

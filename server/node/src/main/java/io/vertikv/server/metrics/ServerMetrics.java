@@ -132,7 +132,7 @@ public final class ServerMetrics implements MultiCollector {
           now -> now.store().loop().region().inbox()),
       gauge("vertikv_region_unapplied_bytes", "Bytes of batches proposed and not yet applied.",
           now -> now.store().loop().region().unappliedBytes()),
-      gauge("vertikv_region_apply_lag_entries", "Log entries committed and not yet applied.",
+      gauge("vertikv_region_apply_lag_entries", "Log entries committed and not yet applied, without those that gather for a larger write under a heavy load.",
           now -> now.store().loop().applyLag()),
       counter("vertikv_region_stalls",
           "Times that a region paused new operations because too many writes were unapplied.",

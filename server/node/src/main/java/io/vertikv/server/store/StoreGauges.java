@@ -36,13 +36,14 @@ final class StoreGauges implements ReplicaObserver {
   /**
    * One loop's reading.
    *
-   * @param quorum of the store's first region; 0 if another loop has it
+   * @param quorum   of the store's first region; 0 if another loop has it
+   * @param applyLag committed entries that are not applied; 0 during an extended wait, which a loop that is behind never makes
    */
   private record Part(RegionStats stats, StoreReadings.OfGroup data, int snapshots, int regions, int quorum,
-      long forgottenVersions) {
+      long forgottenVersions, long applyLag) {
     Part plus(Part more) {
       return new Part(stats.plus(more.stats), data.plus(more.data), snapshots + more.snapshots, regions + more.regions,
-          Math.max(quorum, more.quorum), forgottenVersions + more.forgottenVersions);
+          Math.max(quorum, more.quorum), forgottenVersions + more.forgottenVersions, applyLag + more.applyLag);
     }
   }
 
@@ -83,7 +84,7 @@ final class StoreGauges implements ReplicaObserver {
   StoreReadings.OfLoop ofLoop() {
     Part all = sum();
     OfHome home = ofHome;
-    return new StoreReadings.OfLoop(all.stats, all.data.commitIndex() - all.data.appliedIndex(),
+    return new StoreReadings.OfLoop(all.stats, all.applyLag,
         core.placementPeer().oracle().given(), all.snapshots, all.regions, home.leaderless,
         core.store().quarantine().all().size(), List.of(home.placement, all.data),
         Arrays.stream(core.loops().busyShares()).boxed().toList());
@@ -114,8 +115,10 @@ final class StoreGauges implements ReplicaObserver {
     own.update(changed);
     RegionHost.Hosted first = firstReplica();
     int quorum = first != null && first.loop().equals(owner.loop()) ? quorum(first.group().membership()) : 0;
-    parts.put(owner.loop(), new Part(own.stats(), own.groups(), snapshotsOf.apply(owner.loop()).underWay(),
-        owner.regions().size(), quorum, own.forgottenVersions()));
+    StoreReadings.OfGroup data = own.groups();
+    boolean extended = core.store().ports().storage().apply(owner.loop()).isWaitExtended();
+    parts.put(owner.loop(), new Part(own.stats(), data, snapshotsOf.apply(owner.loop()).underWay(),
+        owner.regions().size(), quorum, own.forgottenVersions(), extended ? 0 : data.commitIndex() - data.appliedIndex()));
   }
 
   @Override

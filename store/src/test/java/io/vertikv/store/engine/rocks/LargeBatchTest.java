@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.HealthListener;
@@ -51,14 +52,29 @@ class LargeBatchTest {
     }
   }
 
+  @Test
+  void aHugeBatchIsSortedOnlyWhereTheHeapHasRoomAndKeepsItsBufferOnlyWhileItIsUsed() {
+    EngineBatch batch = new EngineBatch();
+    for (int row = 20_000; row > 0; row--) batch.put(Family.WRITE, new ByteWriter().u32(row / 2).finish(), new byte[900]);
+    assertTrue(batch.isHuge());
+    assertSame(batch, batch.sorted(new EngineBatch(), batch.sizeBytes() - 1));
+    assertEquals(10_001, batch.sorted(new EngineBatch(), batch.sizeBytes()).count());
+
+    byte[] buffer = batch.buffer();
+    batch.clear();
+    assertSame(buffer, batch.buffer());
+    batch.put(Family.WRITE, new byte[1], new byte[1]).clear();
+    assertTrue(batch.buffer().length < 1 << 20);
+  }
+
   /** What an earlier batch has left in the buffer is not written. */
   @Test
   void sortedBatchesOfSimilarSizeShareOneBuffer(@TempDir Path folder) {
     EngineBatch sorted = new EngineBatch();
     try (RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(RocksConfig.MEMORY_BYTES_MIN),
         HealthListener.DEAF)) {
-      byte[] buffer = rows(4).sorted(sorted).buffer();
-      assertSame(buffer, rows(3).sorted(sorted).buffer());
+      byte[] buffer = rows(4).sorted(sorted, 0).buffer();
+      assertSame(buffer, rows(3).sorted(sorted, 0).buffer());
       engine.write(sorted);
       assertArrayEquals(value(3), engine.get(Family.WRITE, new byte[]{3}, ReadTier.DISK));
       assertNull(engine.get(Family.WRITE, new byte[]{4}, ReadTier.DISK));

@@ -76,7 +76,7 @@ public final class TestStore implements AutoCloseable {
     log = SegmentedLog.open(FileLogDevice.open(folder, 0), new RaftLogConfig(1 << 20, 1 << 20, 4 << 20, 4, 1 << 20));
     writer = LogWriter.start(log, LogWriterConfig.defaults(SyncMode.NEVER), loop::nanoTime, nanos -> {},
         TestStore::fail);
-    apply = new ApplyWorker(ThreadWorker::start, engine, WriteBehind.within(config.unappliedBytesMax()),
+    apply = new ApplyWorker(ThreadWorker::start, engine, WriteBehind.within(config.unappliedBytesMax(), 1),
         TestStore::fail);
     apply.start("apply");
     Membership alone = Membership.of(PeerSet.of(PEER));

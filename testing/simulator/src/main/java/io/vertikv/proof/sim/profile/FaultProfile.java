@@ -472,6 +472,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
 
   public WriteBehind writeBehind() {
     RandomGenerator draw = random.of("write behind");
-    return new WriteBehind(draw.nextInt(20_000), draw.nextInt(4) * draw.nextInt(10) * SimScheduler.MILLI);
+    int bytes = draw.nextInt(20_000);
+    long delayNanos = draw.nextInt(4) * draw.nextInt(10) * SimScheduler.MILLI;
+    return new WriteBehind(bytes, delayNanos, bytes << draw.nextInt(4), 1 << draw.nextInt(5));
   }
 }

@@ -76,5 +76,5 @@ public final class SizedProfile extends FaultProfile {
   public LogWriterConfig writer() { return LogWriterConfig.defaults(SyncMode.ALWAYS); }
 
   @Override
-  public WriteBehind writeBehind() { return WriteBehind.within(region().unappliedBytesMax()); }
+  public WriteBehind writeBehind() { return WriteBehind.within(region().unappliedBytesMax(), 1); }
 }

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.apply;
 
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.group.entry.EntryBytes;
@@ -29,8 +30,13 @@ public final class WrittenVersions implements RegionWrite.Visitor {
   public static boolean read(LogEntry entry, BiConsumer<byte[], Versioned> each) {
     if (entry.kind() != EntryKind.COMMAND || CheckEntry.isOne(entry)) return true;
     if (!RegionApplier.isWrite(entry) || RegionWrite.isTableEntry(entry)) return false;
+    return read(((EntryBytes) entry.payload()).bytes(), each);
+  }
+
+  /** Reads the payload of an entry that is a {@link RegionWrite}. */
+  public static boolean read(Bytes write, BiConsumer<byte[], Versioned> each) {
     WrittenVersions versions = new WrittenVersions(each);
-    RegionWrite.decode(((EntryBytes) entry.payload()).bytes().array(), versions);
+    RegionWrite.decode(write.array(), versions);
     return !versions.deletesRange;
   }
 

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.batch;
 
 import io.vertikv.placement.lease.LeaseNotice;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.OverlayCursor;
@@ -88,6 +89,8 @@ public final class Batch implements Version, CommitTimes {
   public JointAppend joint;
   public long commitTs;
   public long index;
+  /** Of its entry, from the proposal until it is applied. */
+  public Bytes payload;
   public long payloadBytes;
   /** Of the rows that have left the table and are kept for scans. */
   public long retainedBytes;
@@ -124,6 +127,7 @@ public final class Batch implements Version, CommitTimes {
 
   /** Once it is applied. An idle leader still refers to its last batch, and a thousand of those may have megabytes each. */
   public void releaseRows() {
+    payload = null;
     bulk = Bulk.NONE;
     states.clear();
     objects.clear();

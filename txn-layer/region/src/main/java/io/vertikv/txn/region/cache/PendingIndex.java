@@ -1,7 +1,9 @@
 package io.vertikv.txn.region.cache;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import java.util.ArrayDeque;
@@ -12,12 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * The rows with unapplied writes in order, for scans. Sorting costs as much as the write itself, and few writes are scanned while they are
  * pending. So a written row is only noted with its batch, and sorted in when a scan comes. A key may have an object in several batches; the
  * later one counts. Belongs to the region's loop.
+ *
+ * <p>The objects of a committed batch can be <em>released</em>, since the garbage collector would copy them for as long as they wait for the
+ * engine. A scan then makes them again from the batch's entry.
  */
 public final class PendingIndex {
   /** So many rows are sorted in a few milliseconds. */
@@ -26,19 +32,38 @@ public final class PendingIndex {
   /** Sorted rows that have become clean are dropped when all have doubled since, from this size on. */
   private static final long CLEAN_BYTES_AT_LEAST = 1 << 20;
 
+  /** So many released rows are made again in about 15 ms. */
+  private static final int RELEASED_ENOUGH = 128 << 10;
+
+  /** Shows the rows that an entry puts or deletes. */
+  @FunctionalInterface
+  public interface EntryReader {
+    void read(Bytes payload, BiConsumer<byte[], Versioned> each);
+  }
+
   private record Unsorted(Batch batch, List<KeyState> rows) {}
+
+  private record Released(Batch batch, int rows) {}
 
   private final NavigableMap<byte[], KeyState> sorted = new TreeMap<>(Arrays::compareUnsigned);
   private final Runnable settle;
+  private final EntryReader entries;
+  /** Older than all batches that are in {@link #ended}, and younger than all rows that are sorted. */
+  private final ArrayDeque<Released> released = new ArrayDeque<>();
   private final ArrayDeque<Unsorted> ended = new ArrayDeque<>();
   private List<KeyState> open = new ArrayList<>();
+  private int releasedRows;
+  /** In {@link #ended} and {@link #open}. */
   private int unsorted;
+  /** The sequence of the youngest batch of which rows were sorted. Made again, an older batch's row could replace such a row. */
+  private long sortedUpTo;
   private long sortedBytes;
   private long cleanAtBytes = CLEAN_BYTES_AT_LEAST;
 
   /** @param settle brings the values of all pending rows up to date; it is run before any is shown */
-  public PendingIndex(Runnable settle) {
+  public PendingIndex(Runnable settle, EntryReader entries) {
     this.settle = settle;
+    this.entries = entries;
   }
 
   /** The open batch has written the row for the first time. */
@@ -60,8 +85,51 @@ public final class PendingIndex {
     open.clear();
   }
 
+  /** Releases the objects of the oldest batches, as far as those are committed and their entries have just these rows. */
+  public void releaseCommitted() {
+    for (Unsorted first = ended.peek(); first != null && isReleasable(first.batch); first = ended.peek()) {
+      ended.remove();
+      released.add(new Released(first.batch, first.rows.size()));
+      unsorted -= first.rows.size();
+      releasedRows += first.rows.size();
+      first.batch.states.clear();
+    }
+  }
+
+  private boolean isReleasable(Batch batch) {
+    return batch.committed && !batch.applied && batch.sequence > sortedUpTo && !batch.bypassesTable();
+  }
+
+  /** True if the next scan would keep the loop for long unless the engine takes the released rows. */
+  public boolean hasManyReleased() {
+    return releasedRows > RELEASED_ENOUGH;
+  }
+
+  private void restore() {
+    while (!released.isEmpty()) {
+      Released last = released.removeLast();
+      if (last.batch.applied) continue;
+      List<KeyState> rows = new ArrayList<>(last.rows);
+      entries.read(last.batch.payload, (key, newest) -> rows.add(restored(last.batch, key, newest)));
+      ended.addFirst(new Unsorted(last.batch, rows));
+      unsorted += rows.size();
+    }
+    releasedRows = 0;
+  }
+
+  /** The object is in no table, so it needs no hash. */
+  private static KeyState restored(Batch batch, byte[] key, Versioned newest) {
+    KeyState state = new KeyState(key, 0);
+    state.knowledge = KeyState.Knowledge.NEWEST;
+    state.value = newest.value();
+    state.batch = batch;
+    state.asOf = newest.commitTs();
+    return state;
+  }
+
   /** Some batches are in the engine. @param all nothing is pending */
   public void applied(boolean all) {
+    while (!released.isEmpty() && released.peek().batch.applied) releasedRows -= released.poll().rows;
     while (!ended.isEmpty() && ended.peek().batch.applied) unsorted -= ended.poll().rows.size();
     if (all) clear();
   }
@@ -100,6 +168,7 @@ public final class PendingIndex {
 
   /** True when {@link #in} would keep the loop for long. */
   public boolean hasManyUnsorted(KeyRange range) {
+    restore();
     if (unsorted <= SORTED_AT_ONCE) return false;
     int[] count = {0};
     forEachUnsorted(state -> count[0] += range.contains(state.key) ? 1 : 0);
@@ -109,6 +178,7 @@ public final class PendingIndex {
   /** All pending rows, not by key. Of those with the same key the last one counts. */
   public void forEach(Consumer<KeyState> each) {
     settle.run();
+    restore();
     sorted.values().removeIf(state -> !state.isPending());
     sorted.values().forEach(each);
     forEachUnsorted(each);
@@ -122,6 +192,7 @@ public final class PendingIndex {
   /** Sorts in the rows of the range, and the oldest of the others, so that many scans do not all go through a long list. */
   public void sort(KeyRange range) {
     settle.run();
+    restore();
     if (unsorted == 0) return;
     int others = SORTED_AT_ONCE;
     for (Unsorted batch : ended) others = sort(batch.rows, range, others);
@@ -145,6 +216,7 @@ public final class PendingIndex {
       } else {
         sorted.put(state.key, state);
         sortedBytes += state.sizeBytes();
+        sortedUpTo = Math.max(sortedUpTo, state.batch.sequence);
       }
     }
     unsorted -= rows.size() - kept;
@@ -153,6 +225,8 @@ public final class PendingIndex {
   }
 
   public void clear() {
+    released.clear();
+    releasedRows = 0;
     ended.clear();
     open = new ArrayList<>();
     sorted.clear();

@@ -35,8 +35,10 @@ public final class UnappliedBatches {
   /** The proposed batch with this sequence; null: it is applied. */
   public Batch find(long sequence) {
     if (sequence <= appliedUpTo()) return null;
-    int low = 0;
-    for (int high = batches.size() - 1; low < high;) {
+    // Few sequences are skipped, and a search would wait for memory at each of a thousand batches that it passes.
+    int high = (int) Math.min(batches.size() - 1, sequence - batches.getFirst().sequence);
+    int low = batches.get(high).sequence == sequence ? high : 0;
+    while (low < high) {
       int middle = (low + high) >>> 1;
       if (batches.get(middle).sequence < sequence) low = middle + 1;
       else high = middle;

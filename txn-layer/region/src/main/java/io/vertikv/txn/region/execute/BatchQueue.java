@@ -230,7 +230,7 @@ public final class BatchQueue {
     Bytes payload = encodeHeld(clockMillis);
     held.payloadBytes = payload.length();
     return switch (group.propose(new EntryBytes(payload))) {
-      case ProposeOutcome.Proposed proposed -> proposed(proposed.index());
+      case ProposeOutcome.Proposed proposed -> proposed(proposed.index(), payload);
       case ProposeOutcome.NotLeader elsewhere -> false;
       case ProposeOutcome.Dropped dropped -> {
         LOG.debug("a batch waits: {}", dropped.reason());
@@ -274,8 +274,9 @@ public final class BatchQueue {
     });
   }
 
-  private boolean proposed(long atIndex) {
+  private boolean proposed(long atIndex, Bytes payload) {
     held.index = atIndex;
+    held.payload = payload;
     if (held.joint != null) group.join(atIndex, held.joint);
     held.proposedNanos = loop.nanoTime();
     pending.add(held);

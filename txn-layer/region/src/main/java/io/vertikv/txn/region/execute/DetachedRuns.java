@@ -83,6 +83,7 @@ final class DetachedRuns {
 
   /** A reading operation sees what its region's loop would have shown it now. */
   void read(ParkedOperation parked, RegionTx tx, Read then) {
+    tx.run().scans();
     List<PendingRows.Row> pending = new ArrayList<>();
     index.forEach(row -> pending.add(new PendingRows.Row(row.key, row.value, row.version())));
     Batch seen = tx.run().youngest();

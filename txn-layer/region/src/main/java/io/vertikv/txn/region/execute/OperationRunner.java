@@ -26,6 +26,7 @@ import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.AppliedState;
+import io.vertikv.txn.region.apply.WrittenVersions;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.LookAhead;
@@ -78,7 +79,7 @@ public final class OperationRunner implements MergeIntake {
   private final Runnable flush;
   private final Runnable lost;
   private final KeyTable table;
-  private final PendingIndex index = new PendingIndex(this::closeDrafts);
+  private final PendingIndex index = new PendingIndex(this::closeDrafts, WrittenVersions::read);
   private final UnappliedBatches unapplied = new UnappliedBatches();
   private final LookAhead lookAhead;
   private final RegionPreload preload;
@@ -879,7 +880,10 @@ public final class OperationRunner implements MergeIntake {
 
   // ---- what the group tells
 
-  void committed(long commitIndex) { batches.committed(commitIndex, table.shared()); }
+  void committed(long commitIndex) {
+    batches.committed(commitIndex, table.shared());
+    if (!tx.run().hasScannedLately()) index.releaseCommitted();
+  }
 
   /** What these entries did of requests. */
   void requestsApplied(RequestWindow.Entry entry) {
@@ -908,6 +912,11 @@ public final class OperationRunner implements MergeIntake {
   boolean needsEngine() {
     return fenced || exclusive.busy() || tx.run().needsEngine() || batches.isAwaited()
         || batches.unappliedBytes() > config.unappliedBytesMax() / 2;
+  }
+
+  /** True while a long wait for the engine would make operations slower or less exact. */
+  boolean needsEngineSoon() {
+    return tx.run().needsEngineSoon() || index.hasManyReleased();
   }
 
   /** True when all that was run is proposed, and its announcements are delivered. */

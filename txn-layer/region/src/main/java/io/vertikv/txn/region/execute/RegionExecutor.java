@@ -11,6 +11,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.WriteBehind.Urgency;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.region.Region;
@@ -147,7 +148,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public void bind(RaftGroup raft) {
     group = raft;
     bounds.bind(raft);
-    raft.writeBehind(this::needsEngine);
+    raft.writeBehind(this::urgency);
     runner.bind(raft);
     reconfiguration.bind(raft);
   }
@@ -311,8 +312,10 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   @Override
   public void apply(List<LogEntry> entries) { replica.apply(entries); }
 
-  private boolean needsEngine() {
-    return group.appliedIndex() < replica.neededIndex() || runner.needsEngine() || reconfiguration.isSplitting();
+  private Urgency urgency() {
+    if (group.appliedIndex() < replica.neededIndex() || runner.needsEngine() || reconfiguration.isSplitting())
+      return Urgency.NOW;
+    return runner.needsEngineSoon() ? Urgency.SOON : Urgency.NONE;
   }
 
   @Override

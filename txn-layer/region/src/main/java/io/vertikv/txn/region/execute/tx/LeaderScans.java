@@ -35,6 +35,7 @@ final class LeaderScans implements ReadingCursor.Dependencies {
 
   Cursor scan(KeyRange wanted, Direction direction, boolean bounded, boolean onlyReads) {
     KeyRange range = bounds.range().intersect(wanted);
+    run.scans();
     if (onlyReads) return scanOfRead(range, direction, bounded);
     locks.pass(range);
     run.needEngine();

@@ -4,6 +4,7 @@ import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.WriteBehind;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.KnownLeases;
@@ -30,6 +31,8 @@ public final class LeaderState {
   private static final int CLEAN_AT_LEAST = 64;
   /** {@link #due} reads only the engine, so a reminder that is due so soon is not written behind. */
   private static final long SOON_MILLIS = 200;
+  /** A later reminder is in the engine in time, even after an extended wait and the write of its large batch. */
+  private static final long AFTER_ANY_WAIT_MILLIS = 2 * WriteBehind.EXTENDED_MILLIS_MAX;
 
   private final EngineReader engine;
   private final RegionBounds bounds;
@@ -112,7 +115,9 @@ public final class LeaderState {
     undo.add(UndoStack.Kind.REMINDER);
     run.batch().reminders.add(new Batch.Reminder(key, oldDueMillis, newDueMillis));
     if (EndedTransactions.isOne(newDueMillis)) ends(rows.row(key));
-    if (Math.abs(newDueMillis - run.nowMillis()) < SOON_MILLIS) run.needEngine();
+    long millisAway = Math.abs(newDueMillis - run.nowMillis());
+    if (millisAway < SOON_MILLIS) run.needEngine();
+    else if (millisAway < AFTER_ANY_WAIT_MILLIS) run.needEngineSoon();
     run.gateOnOpen();
   }
 

@@ -7,6 +7,9 @@ import io.vertikv.txn.region.cache.UnappliedBatches;
 
 /** The batch that the current run writes into, and the batch that the reply of its current operation waits for (R2). For the region's loop. */
 public final class OpenRun {
+  /** For so long after a scan, another one is expected. */
+  private static final long SCANS_EXPECTED_MILLIS = 5_000;
+
   private final UnappliedBatches unapplied;
   private Batch batch;
   private Batch youngestUncommitted;
@@ -18,6 +21,8 @@ public final class OpenRun {
   private long asOf;
   /** The engine is needed for the batches up to this sequence. */
   private long neededUpTo;
+  private long neededSoonUpTo;
+  private long scansExpectedUntilMillis;
 
   OpenRun(UnappliedBatches unapplied) { this.unapplied = unapplied; }
 
@@ -84,6 +89,23 @@ public final class OpenRun {
   public boolean needsEngine() {
     return neededUpTo > unapplied.appliedUpTo();
   }
+
+  /** True while the wait for the engine should not be extended. */
+  public boolean needsEngineSoon() {
+    return neededSoonUpTo > unapplied.appliedUpTo() || hasScannedLately();
+  }
+
+  /** For the open batch, which has a write. */
+  void needEngineSoon() {
+    neededSoonUpTo = batch.sequence;
+  }
+
+  /** Scans sort the unapplied rows, so these should be few. */
+  public void scans() {
+    scansExpectedUntilMillis = nowMillis + SCANS_EXPECTED_MILLIS;
+  }
+
+  public boolean hasScannedLately() { return nowMillis < scansExpectedUntilMillis; }
 
   /** What has been written so far, by this run too. */
   public void needEngine() {
