@@ -10,6 +10,7 @@ import io.vertikv.server.shell.StopSignal;
 import io.vertikv.tools.folder.Folders;
 import io.vertikv.tools.warmup.WarmUpCluster;
 import io.vertikv.tools.warmup.WarmUpImport;
+import io.vertikv.tools.warmup.WarmUpPart;
 import io.vertikv.tools.warmup.WarmUpTraffic;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,7 +30,6 @@ final class WarmUp {
   private static final Duration SINGLE_NODE_TRAFFIC = Duration.ofSeconds(6);
   private static final Duration CLUSTER_TRAFFIC = Duration.ofSeconds(12);
   private static final Duration SPLIT_PATIENCE = Duration.ofMinutes(2);
-  private static final int REGIONS = 8;
   private static final int CONNECTIONS = 24;
 
   private WarmUp() {}
@@ -56,13 +56,11 @@ final class WarmUp {
     StopSignal signal = StopSignal.await();
     NodeShell shell = NodeShell.start(config, services, ProductVersion.number(), out);
     try (WarmUpCluster cluster = new WarmUpCluster(); WarmUpTraffic traffic = new WarmUpTraffic()) {
-      importKeys(data, shell, services, out);
+      WarmUpPart.attempt("the import", out, () -> importKeys(data, shell, services));
       // A new cluster mostly waits for elections and reports, so the single node works meanwhile.
       cluster.start(data);
-      traffic.connect(shell, CONNECTIONS);
-      traffic.split(shell, REGIONS, System.nanoTime() + SPLIT_PATIENCE.toNanos());
-      traffic.run(SINGLE_NODE_TRAFFIC);
-      exercise(cluster, out);
+      WarmUpPart.attempt("the single node", out, () -> exercise(shell, traffic));
+      WarmUpPart.attempt("the cluster", out, () -> cluster.exercise(CLUSTER_TRAFFIC));
     } finally {
       shell.stop();
       signal.ignore();
@@ -70,20 +68,15 @@ final class WarmUp {
   }
 
   /** Before all other writes, because an import takes another path into an empty node. */
-  private static void importKeys(Path data, NodeShell node, NodeServices services, PrintWriter out) throws IOException {
+  private static void importKeys(Path data, NodeShell node, NodeServices services) throws IOException {
     String[] arguments = WarmUpImport.prepare(data, node);
     int code = Commands.toRun(arguments, services, List::of).execute(arguments);
-    // A cache without the import's part is still worth having.
-    if (code != ExitCode.OK) out.println("the training's import has ended with " + code);
+    if (code != ExitCode.OK) throw new IOException("exit code " + code);
   }
 
-  /** A cache without the cluster's part is still worth having. */
-  private static void exercise(WarmUpCluster cluster, PrintWriter out) {
-    try {
-      cluster.exercise(CLUSTER_TRAFFIC);
-    } catch (IOException failed) {
-      out.println(WarmUpCluster.FAILED + failed.getMessage());
-      out.flush();
-    }
+  private static void exercise(NodeShell node, WarmUpTraffic traffic) throws IOException {
+    traffic.connect(node, CONNECTIONS);
+    traffic.split(node, System.nanoTime() + SPLIT_PATIENCE.toNanos());
+    traffic.run(SINGLE_NODE_TRAFFIC);
   }
 }

@@ -1,6 +1,6 @@
 package io.vertikv.tools.dist;
 
-import io.vertikv.tools.warmup.WarmUpCluster;
+import io.vertikv.tools.warmup.WarmUpPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class StartupCache {
       Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-r--r--"));
       Files.move(draft, lib.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
       Distribution.say(layout.getFileName() + ": start-up cache of " + (Files.size(lib.resolve(NAME)) >> 20) + " MiB");
-      ended.output().lines().filter(line -> line.startsWith(WarmUpCluster.FAILED)).forEach(Distribution::say);
+      ended.output().lines().filter(line -> line.startsWith(WarmUpPart.FAILED)).forEach(Distribution::say);
     } else {
       Files.deleteIfExists(draft);
       Distribution.say(

@@ -30,12 +30,8 @@ import java.util.concurrent.TimeoutException;
  * discovery, whose classes would take the build longer than all the rest of this. For one thread.
  */
 public final class WarmUpCluster implements AutoCloseable {
-  /** Begins the line of output that says why the cluster was not exercised. */
-  public static final String FAILED = "NO CLUSTER in the training of the start-up cache: ";
-
   private static final String HOST = "127.0.0.1";
   private static final int NODES = 3;
-  private static final int REGIONS = 8;
   private static final String NAME = "warm-up";
   private static final int PORTS_PER_NODE = 3;
   /** For starting and splitting, and for the single node's training meanwhile. A slower machine goes without the cluster's part. */
@@ -89,7 +85,7 @@ public final class WarmUpCluster implements AutoCloseable {
   public void exercise(Duration duration) throws IOException {
     try (WarmUpTraffic traffic = new WarmUpTraffic()) {
       for (CompletableFuture<NodeShell> node : nodes) traffic.connect(await(node), CONNECTIONS_PER_NODE);
-      traffic.split(await(nodes.getFirst()), REGIONS, deadlineNanos);
+      traffic.split(await(nodes.getFirst()), deadlineNanos);
       traffic.run(duration);
     }
   }

@@ -23,6 +23,7 @@ import java.util.SplittableRandom;
  * Blocks; for one thread.
  */
 public final class WarmUpTraffic implements Closeable {
+  private static final int REGIONS = 8;
   private static final int PIPELINE = 16;
   /** Of the most common commands in one round. */
   private static final int REPEATS = 7;
@@ -58,7 +59,7 @@ public final class WarmUpTraffic implements Closeable {
   private final SplittableRandom random = new SplittableRandom(1);
   private int rounds;
 
-  /** Connects to a node, and asks for the pages of its admin port. Every second connection logs in as a user of its own. */
+  /** Connects to a node, and asks for the pages of its admin port. Every second connection logs in as the user {@code warm-up}; the others stay {@code default}. */
   public void connect(NodeShell node, int connections) throws IOException {
     for (String page : PAGES) http(node, "GET", page);
     RespLink first = redis(node);
@@ -75,9 +76,9 @@ public final class WarmUpTraffic implements Closeable {
     }
   }
 
-  /** Sends traffic until the node's cluster has so many regions, and fails at the deadline. */
-  public void split(NodeShell node, int regions, long deadlineNanos) throws IOException {
-    while (!http(node, "POST", "/placement/regions/split?even=" + regions).matches("(?s).*\"done\"\\s*:\\s*true.*")) {
+  /** Sends traffic until the node's cluster has {@link #REGIONS} regions, and fails at the deadline. */
+  public void split(NodeShell node, long deadlineNanos) throws IOException {
+    while (!http(node, "POST", "/placement/regions/split?even=" + REGIONS).matches("(?s).*\"done\"\\s*:\\s*true.*")) {
       if (System.nanoTime() - deadlineNanos > 0) throw new IOException("the regions were not split in time");
       round();
     }
