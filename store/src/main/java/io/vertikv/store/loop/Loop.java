@@ -27,6 +27,7 @@ public interface Loop {
 
   /** A timer that may still be stopped. */
   interface Cancellable {
+    /** After a call on the loop the timer's task does not start, even if the timer is already due. */
     void cancel();
   }
 

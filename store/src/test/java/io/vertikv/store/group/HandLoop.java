@@ -30,9 +30,13 @@ public final class HandLoop implements Loop {
 
   @Override
   public Cancellable schedule(long delayMillis, Runnable task) {
-    Timer timer = new Timer(nanos + delayMillis * 1_000_000, task);
+    Runnable ofThisTimer = task::run;
+    Timer timer = new Timer(nanos + delayMillis * 1_000_000, ofThisTimer);
     timers.add(timer);
-    return () -> timers.remove(timer);
+    return () -> {
+      timers.remove(timer);
+      tasks.remove(ofThisTimer);
+    };
   }
 
   @Override

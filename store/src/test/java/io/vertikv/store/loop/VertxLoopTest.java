@@ -67,6 +67,24 @@ class VertxLoopTest {
   }
 
   @Test
+  void aDueTimerDoesNotRunIfAnEarlierTaskCancelsIt() throws InterruptedException {
+    List<String> ran = new ArrayList<>();
+    CountDownLatch done = new CountDownLatch(1);
+    loop.execute(() -> {
+      Loop.Cancellable[] timeout = new Loop.Cancellable[1];
+      // Netty moves all due timers to its queue of tasks before it runs the first one.
+      loop.schedule(0, () -> {
+        ran.add("answer");
+        timeout[0].cancel();
+      });
+      timeout[0] = loop.schedule(0, () -> ran.add("timeout"));
+      loop.schedule(0, done::countDown);
+    });
+    assertTrue(done.await(10, TimeUnit.SECONDS));
+    assertEquals(List.of("answer"), ran);
+  }
+
+  @Test
   void whatATimerThrowsIsLoggedAndTheLoopGoesOn() throws InterruptedException {
     assertEquals(List.of("of a timer"), logged(then -> loop.schedule(0, () -> {
       loop.execute(then);

@@ -78,8 +78,12 @@ public final class SimLoop implements Loop {
   public Cancellable schedule(long delayMillis, Runnable task) {
     expectInLoop();
     boolean[] cancelled = new boolean[1];
+    // A due timer waits behind other tasks, and those may still cancel it.
+    Runnable unlessCancelled = () -> {
+      if (!cancelled[0]) task.run();
+    };
     time.handOverAfter(clock.trueNanos(delayMillis * SimScheduler.MILLI), () -> {
-      if (!cancelled[0]) execute(task);
+      if (!cancelled[0]) execute(unlessCancelled);
     });
     return () -> cancelled[0] = true;
   }

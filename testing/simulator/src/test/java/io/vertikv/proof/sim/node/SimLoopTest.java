@@ -9,6 +9,8 @@ import io.vertikv.store.health.LoopSampler;
 import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.health.RecentDelay;
 import io.vertikv.store.health.SlowScore;
+import io.vertikv.store.loop.Loop;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -75,6 +77,20 @@ class SimLoopTest {
     machine.runInTurns(180 * MILLI, 20 * MILLI);
     passSeconds(60);
     assertEquals(1, sampled.highestScore);
+  }
+
+  @Test
+  void aTimerThatFallsDueInAPauseDoesNotRunIfAnEarlierTaskCancelsIt() {
+    List<String> ran = new ArrayList<>();
+    loop.pause(100 * MILLI);
+    Loop.Cancellable timeout = loop.schedule(10, () -> ran.add("timeout"));
+    loop.schedule(20, () -> ran.add("other timer"));
+    loop.execute(() -> {
+      ran.add("answer");
+      timeout.cancel();
+    });
+    while (!ran.contains("other timer")) time.step();
+    assertEquals(List.of("answer", "other timer"), ran);
   }
 
   private void passSeconds(long seconds) {
