@@ -145,7 +145,8 @@ final class TransactionBatch {
     Claim.Held held = claim == null ? null : claim.predecessorOf(start);
     if (held == null) return null;
     held.holder().hurry();
-    // With a predecessor this batch would need two phases too, and so would the next one.
+    // On a single node, a unit is held only after a commit in two phases. Its region declines a joint commit until the unit is released, so this batch
+    // could need two phases too, and so could each later writer of a hot key. A read waits for the release.
     if (home.commitsJointly()) return null;
     if (locks.has(start.array())) return null;
     GatheredUnit unit = held.unit();

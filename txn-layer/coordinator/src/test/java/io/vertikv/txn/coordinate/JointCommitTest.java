@@ -308,4 +308,21 @@ class JointCommitTest {
     second.goOn();
     assertEquals("0++/0++", result(appendToBoth()));
   }
+
+  @Test
+  void theBatchThatFollowsACommitInTwoPhasesOnTheSameKeysCommitsJointly() {
+    second.busy = true;
+    TestOperation declined = appendToBoth();
+    regions.delay("Prewrite");
+    second.goOn();
+    TestOperation next = appendToBoth();
+    loop.elapse(1);
+    regions.deliverDelayed();
+    regions.delay("Decision");
+    loop.elapse(1);
+    regions.deliverDelayed();
+    assertEquals("0+/0+", result(declined));
+    assertEquals("0++/0++", result(next));
+    assertEquals(1, regions.counters.joint.sum());
+  }
 }
