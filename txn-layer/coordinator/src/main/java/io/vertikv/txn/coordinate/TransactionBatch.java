@@ -49,6 +49,8 @@ final class TransactionBatch {
   private static final int SUSPECTS_MAX = 2;
   /** After a larger reading the loop serves its sockets before the run. */
   private static final int QUICK_UNITS_MAX = 100;
+  /** Larger values are read by steps, which limit the bytes of a batch. */
+  private static final int COPIED_BYTES_MAX = 512;
 
   final Coordinator home;
   final BatchMembers members;
@@ -99,7 +101,7 @@ final class TransactionBatch {
     tx.known().share(this::carried);
     DirectReader reader = home.localRows();
     if (reader != null && home.loop().timeTrust() != TimeTrust.UNKNOWN && members.any(member -> !member.onlyReads()))
-      tx.known().copyFrom(start -> reader.copyRow(start, tx.settingsNumber()));
+      tx.known().copyFrom(start -> reader.copyRow(start, tx.settingsNumber(), COPIED_BYTES_MAX));
   }
 
   // ---- locking and reading

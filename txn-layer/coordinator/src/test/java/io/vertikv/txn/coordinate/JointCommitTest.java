@@ -181,6 +181,16 @@ class JointCommitTest {
     assertEquals("0+/new+", result(both));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {512, 513})
+  void aValueOfOver512BytesIsReadByAStep(int length) {
+    copyRows("a");
+    String value = "v".repeat(length);
+    result(submit("z", put("z", value)));
+    assertEquals("0+/" + value + "+", result(appendToBoth()));
+    assertEquals(length > 512 ? List.of("ReadUnits") : List.of(), regions.steps);
+  }
+
   @Test
   void copiesDoNotProveTheMomentOfATransactionThatHasWrittenNothing() {
     copyRows("a", "z");

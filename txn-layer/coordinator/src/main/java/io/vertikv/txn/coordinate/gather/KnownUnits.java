@@ -24,8 +24,6 @@ import java.util.function.Predicate;
 public final class KnownUnits {
   /** Objects of one that is known. */
   static final int UNIT_BYTES = 200;
-  /** Larger values are read by steps, which limit the bytes of a batch. */
-  private static final int COPIED_BYTES_MAX = 512;
 
   private final KeyUnits units;
   private final GatheredClock clock;
@@ -111,14 +109,12 @@ public final class KnownUnits {
   /** Null: the unit has to be read. */
   private GatheredUnit copy(Bytes start) {
     CopiedRow row = copies.apply(start.array());
-    if (row == null) return null;
-    byte[] value = row.value();
-    if (value != null && value.length > COPIED_BYTES_MAX || !clock.admits(row)) return null;
+    if (row == null || !clock.admits(row)) return null;
     GatheredUnit unit = new GatheredUnit(start.array());
-    unit.setValue(value);
+    unit.setValue(row.value());
     unit.setVersion(row.commitTs());
     unit.reading = GatheredUnit.COPIED;
-    if (value != null) unit.rows = recentRows.take(start, row.commitTs());
+    if (row.value() != null) unit.rows = recentRows.take(start, row.commitTs());
     return unit;
   }
 

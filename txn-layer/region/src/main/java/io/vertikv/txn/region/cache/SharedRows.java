@@ -160,22 +160,22 @@ public final class SharedRows {
   public boolean read(Row row) {
     row.sequence = sequence;
     // A joint commit may be decided already, and a region that it has only read may have served later writes.
-    return !isOdd(row.sequence) && !hasVoted && copyUntouched(row);
+    return !isOdd(row.sequence) && !hasVoted && copyUntouched(row, Integer.MAX_VALUE);
   }
 
-  /** As {@link #read}, for a reader that compares the row's version later. Also false while a client is blocked on any key of the region. */
-  public boolean readForPrewrite(Row row) {
+  /** As {@link #read}, for a reader that compares the row's version later. Also false for a longer value, and while a client is blocked on any key of the region. */
+  public boolean readForPrewrite(Row row, int valueBytesMax) {
     row.sequence = sequence;
     row.uniqueId = lastUniqueId;
-    return !isOdd(row.sequence) && !hasBlockedClients && copyUntouched(row);
+    return !isOdd(row.sequence) && !hasBlockedClients && copyUntouched(row, valueBytesMax);
   }
 
-  private boolean copyUntouched(Row row) {
+  private boolean copyUntouched(Row row, int valueBytesMax) {
     row.region = region;
     row.clears = table.clears();
     boolean found;
     try {
-      found = copy(row);
+      found = copy(row, valueBytesMax);
     } catch (IndexOutOfBoundsException | IllegalArgumentException | NullPointerException failure) {
       // A table that is being changed may show addresses and lengths that do not fit together.
       if (isUntouchedSince(row)) throw failure;
@@ -189,18 +189,21 @@ public final class SharedRows {
     return sequence == row.sequence;
   }
 
-  private boolean copy(Row row) {
+  private boolean copy(Row row, int valueBytesMax) {
     KeyState state = objects.find(row.key, row.hash);
     if (state != null) {
       if (!state.known() || state.isAboutToChange() || state.batch != null && state.batch.sequence > committed)
         return false;
+      byte[] value = state.value;
+      if (value != null && value.length > valueBytesMax) return false;
       if (!state.referenced) state.referenced = true;
-      return found(row, state.value, state.valueTs());
+      return found(row, value, state.valueTs());
     }
     int address = cache.find(row.key, row.hash);
     if (address == RowCache.NONE)
       return table.isAbsent(row.hash) && row.region.range.contains(row.key) && found(row, null, 0);
-    return cache.batch(address) <= committed && found(row, cache.value(address), cache.commitTs(address));
+    return cache.batch(address) <= committed && cache.valueBytes(address) <= valueBytesMax
+        && found(row, cache.value(address), cache.commitTs(address));
   }
 
   /** A key without a version can be written, deleted and look the same again, but only after an eviction. */

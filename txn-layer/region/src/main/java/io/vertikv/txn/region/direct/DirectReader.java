@@ -96,13 +96,14 @@ public final class DirectReader {
    * Copies a row for a transaction that writes. Null: the row has to be read through its region's queue.
    *
    * @param settings the number of the settings by which the key was made
+   * @param valueBytesMax a longer value is not copied
    */
-  public CopiedRow copyRow(byte[] key, long settings) {
+  public CopiedRow copyRow(byte[] key, long settings, int valueBytesMax) {
     SharedRows table = tables.apply(key);
     if (table == null) return null;
     try {
       single.locate(table, key);
-      if (!table.readForPrewrite(single) || single.region.settings().number() != settings) return null;
+      if (!table.readForPrewrite(single, valueBytesMax) || single.region.settings().number() != settings) return null;
       long nowNanos = loop.nanoTime();
       if (!single.region.lease().test(nowNanos)) return null;
       if (single.value != null) single.region.usage().used(key);

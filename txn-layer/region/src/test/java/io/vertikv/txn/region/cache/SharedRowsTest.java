@@ -2,6 +2,7 @@ package io.vertikv.txn.region.cache;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -116,11 +117,25 @@ class SharedRowsTest {
     shared.open(REGION, voted, blockedClients, 42);
     DirectReader reader = new DirectReader(loop, _ -> shared, new SplittableRandom(1));
     assertEquals(!voted, TestDirectRead.run(reader, loop, tx -> tx.get(bytes("a")), "a"));
-    CopiedRow copy = reader.copyRow(bytes("a"), SharedSettings.NONE.number());
+    CopiedRow copy = reader.copyRow(bytes("a"), SharedSettings.NONE.number(), 3);
     assertEquals(blockedClients, copy == null);
     if (copy != null) assertEquals(List.of(7L, 42L), List.of(copy.commitTs(), copy.uniqueId()));
-    assertNull(reader.copyRow(bytes("a"), SharedSettings.NONE.number() + 1), "the key was made by other settings");
-    assertNull(reader.copyRow(bytes("b"), SharedSettings.NONE.number()), "only the engine knows the key");
+    assertNull(reader.copyRow(bytes("a"), SharedSettings.NONE.number() + 1, 3), "the key was made by other settings");
+    assertNull(reader.copyRow(bytes("b"), SharedSettings.NONE.number(), 3), "only the engine knows the key");
+  }
+
+  /** A short row lies in the cache's pages, and a long one in an object. */
+  @ParameterizedTest
+  @ValueSource(ints = {600, 100_000})
+  void aValueOverTheBoundIsNotCopiedForAPrewrite(int length) {
+    table.offer(bytes("a"), new Versioned(new byte[length], 7));
+    shared.open(REGION, false, false, 0);
+    SharedRows.Row row = new SharedRows.Row();
+    row.locate(shared, bytes("a"));
+    assertFalse(shared.readForPrewrite(row, length - 1));
+    assertNull(row.value);
+    assertTrue(shared.readForPrewrite(row, length));
+    assertEquals(length, row.value.length);
   }
 
   @Test
