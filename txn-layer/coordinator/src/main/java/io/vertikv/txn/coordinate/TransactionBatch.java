@@ -164,7 +164,7 @@ final class TransactionBatch {
   void readFirst() {
     tx.access().forgetAssumptions();
     runs = null;
-    tx.clock().followCopiesIn(() -> members.all().forEach(member -> member.units().forEach(tx.access()::want)));
+    for (Member member : members.all()) member.units().forEach(tx.access()::wantBeforeRuns);
     List<ReadUnits.Wanted> wanted = tx.access().wanted();
     boolean marked = !members.any(member -> !member.onlyReads());
     read(wanted, marked, _ -> {

@@ -15,7 +15,6 @@ public final class GatheredClock {
   /** Of the state that is read; 0: the newest. */
   private long asOf;
   private boolean frozen;
-  private boolean followsCopies;
   /** What {@link #nowMillis} was when the run off the loop started: it must not change within a run. */
   private long frozenMillis;
   private long uniqueIdsFrom;
@@ -65,27 +64,18 @@ public final class GatheredClock {
   /** Takes up only the region's clock and unique ids. */
   public void learn(ReadUnits reading) {
     advance(reading.clockMillis());
-    uniqueIdsFrom = Math.max(uniqueIdsFrom, reading.uniqueId());
-    regionsUniqueId = Math.max(regionsUniqueId, reading.uniqueId());
+    learnUniqueId(reading.uniqueId());
   }
 
-  /** Runs a task that comes before all runs, so the rows that it copies may advance the time. */
-  public void followCopiesIn(Runnable task) {
-    followsCopies = true;
-    try {
-      task.run();
-    } finally {
-      followsCopies = false;
-    }
+  /** @param id the greatest that a region has given out */
+  void learnUniqueId(long id) {
+    uniqueIdsFrom = Math.max(uniqueIdsFrom, id);
+    regionsUniqueId = Math.max(regionsUniqueId, id);
   }
 
-  /** Takes up the unique ids of a row's region. False: the region is at a later time than the runs so far, or may have given out the same ids. */
+  /** False: the row's region is at a later time than the runs so far, or may have given out the same ids. */
   boolean admits(CopiedRow row) {
-    if (followsCopies) advance(row.clockMillis());
-    if (row.clockMillis() > nowMillis || uniqueIds > 0 && row.uniqueId() > uniqueIdsFrom) return false;
-    uniqueIdsFrom = Math.max(uniqueIdsFrom, row.uniqueId());
-    regionsUniqueId = Math.max(regionsUniqueId, row.uniqueId());
-    return true;
+    return row.clockMillis() <= nowMillis && (uniqueIds == 0 || row.uniqueId() <= uniqueIdsFrom);
   }
 
   boolean isUnexpired(KeyUnits units, GatheredUnit unit) {

@@ -96,20 +96,26 @@ public final class KnownUnits {
 
   Collection<GatheredUnit> all() { return known.values(); }
 
-  GatheredUnit getOrCarry(Bytes start) {
+  GatheredUnit getOrCarry(Bytes start) { return getOrCarry(start, false); }
+
+  /** @param beforeRuns no run has used the time yet, so a copied row may advance it */
+  GatheredUnit getOrCarry(Bytes start, boolean beforeRuns) {
     GatheredUnit unit = known.get(start);
     if (unit != null || carried == null) return unit;
     unit = carried.apply(start);
     if (unit != null) unit.rows = recentRows.take(unit);
-    else unit = copy(start);
+    else unit = copy(start, beforeRuns);
     if (unit != null) known.put(start, unit);
     return unit;
   }
 
   /** Null: the unit has to be read. */
-  private GatheredUnit copy(Bytes start) {
+  private GatheredUnit copy(Bytes start, boolean beforeRuns) {
     CopiedRow row = copies.apply(start.array());
-    if (row == null || !clock.admits(row)) return null;
+    if (row == null) return null;
+    if (beforeRuns) clock.advance(row.clockMillis());
+    if (!clock.admits(row)) return null;
+    clock.learnUniqueId(row.uniqueId());
     GatheredUnit unit = new GatheredUnit(start.array());
     unit.setValue(row.value());
     unit.setVersion(row.commitTs());

@@ -51,8 +51,15 @@ public final class UnitAccess {
     want(Bytes.of(units.startOf(key)));
   }
 
-  public void want(Bytes start) {
-    GatheredUnit its = known.getOrCarry(start);
+  public void want(Bytes start) { want(start, false); }
+
+  /** As {@link #want(Bytes)}, before all runs, so a row that is copied may advance the transaction's time. */
+  public void wantBeforeRuns(Bytes start) {
+    want(start, true);
+  }
+
+  private void want(Bytes start, boolean beforeRuns) {
+    GatheredUnit its = known.getOrCarry(start, beforeRuns);
     if (its == null || its.isEvicted()) wanted.putIfAbsent(start, ReadUnits.Wanted.first(start.array()));
   }
 
