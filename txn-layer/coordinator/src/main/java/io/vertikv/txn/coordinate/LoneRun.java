@@ -112,7 +112,6 @@ final class LoneRun {
   }
 
   private void scanMissing() {
-    member.closedRegions = Math.max(member.closedRegions, batch.closures.count());
     if (member.isLate(home.loop().nanoTime()))
       batch.fail(new RegionFailure.Unavailable("scanning all keys takes too long"));
     else batch.scans.bring(tx.missing(), failure -> batch.unless(failure, this::runOnLoop));

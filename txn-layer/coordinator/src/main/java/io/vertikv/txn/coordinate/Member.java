@@ -79,7 +79,7 @@ final class Member {
   /** 0: it has not been in a batch. */
   long deadlineNanos;
   /** The most regions that one of its attempts has closed. */
-  int closedRegions;
+  private int closedRegions;
 
   Member(RegionOperation operation, Consumer<RegionFailure> end, MemberPipeline pipeline, long seed, Coordinator home) {
     this.operation = operation;
@@ -120,6 +120,11 @@ final class Member {
     List<Bytes> all = new ArrayList<>(awaited);
     if (footprint != null) for (GatheredUnit unit : footprint.touched) all.add(Bytes.of(units.startOf(unit.start)));
     if (!all.isEmpty()) needed = all;
+  }
+
+  /** @param count of the regions that the present attempt has closed so far */
+  void noteClosedRegions(int count) {
+    closedRegions = Math.max(closedRegions, count);
   }
 
   boolean isLate(long nowNanos) {

@@ -13,6 +13,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +30,7 @@ final class RegionLocks {
   private final Coordinator home;
   private final TransactionId owner;
   private final Supplier<String> busy;
+  private final IntConsumer counted;
   /** A key of each. */
   private final NavigableSet<byte[]> places = new TreeSet<>(Arrays::compareUnsigned);
   /** The places whose closure is not lasting. */
@@ -42,9 +44,13 @@ final class RegionLocks {
   private int beats;
   private Loop.Cancellable timer;
 
-  /** @param busy see {@link RunPlace#busy} */
-  RegionLocks(Coordinator home, TransactionId owner, Supplier<String> busy) {
+  /**
+   * @param busy    see {@link RunPlace#busy}
+   * @param counted gets the {@link #count} whenever a place is added
+   */
+  RegionLocks(Coordinator home, TransactionId owner, Supplier<String> busy, IntConsumer counted) {
     this.busy = busy;
+    this.counted = counted;
     this.home = home;
     this.owner = owner;
   }
@@ -61,6 +67,7 @@ final class RegionLocks {
   /** Returns true if the scan at this place must ask for a lasting closure. */
   boolean add(byte[] place, boolean mayLast) {
     if (places.add(place) && !(mayLast && areMany())) brief.add(place);
+    counted.accept(count());
     if (timer == null) timer = home.loop().schedule(BEAT_MILLIS, this::beat);
     return !brief.contains(place);
   }

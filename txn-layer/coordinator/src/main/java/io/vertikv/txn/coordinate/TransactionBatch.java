@@ -75,7 +75,8 @@ final class TransactionBatch {
     tx = home.gather(lineup.stream().mapToLong(member -> member.clockMillis).reduce(home.lastMillis(), Math::max));
     id = new TransactionId(tx.nowMillis(), home.random().nextLong());
     locks = new AcquiredLocks(home, id, tx.place()::busy, members.lockIntent());
-    closures = new RegionLocks(home, id, tx.place()::busy);
+    // Only a member that runs alone closes regions.
+    closures = new RegionLocks(home, id, tx.place()::busy, lineup.getFirst()::noteClosedRegions);
     scans = new ScanPhase(home, tx, id, closures);
     rounds = new RoundTimer(home);
     lone = lineup.getFirst().place == Member.Place.SHARED ? null : new LoneRun(this, lineup.getFirst());
@@ -540,7 +541,6 @@ final class TransactionBatch {
   private void remember() {
     for (Member member : members.all()) {
       member.clockMillis = tx.nowMillis();
-      member.closedRegions = Math.max(member.closedRegions, closures.count());
       member.rememberNeeds(lone == null ? List.of() : lone.awaited(), home.units());
     }
   }

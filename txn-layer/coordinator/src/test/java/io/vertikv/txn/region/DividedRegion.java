@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 
 /** A region with three replicas that can be split in two, and a coordinator whose operations find both. A unit is a single key here. */
 public final class DividedRegion {
-  private static final long PATIENCE_NANOS = 5_000_000_000L;
+  public static final long PATIENCE_NANOS = 5_000_000_000L;
   /** What splits off. */
   public static final long CHILD = 10;
 

@@ -3,6 +3,8 @@ package io.vertikv.txn.region.lock;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.text;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -33,6 +35,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Operations that go through all keys of two regions, with three replicas each, while others write. A unit is a single key here. */
 class WholeKeySpaceTest {
@@ -218,6 +222,31 @@ class WholeKeySpaceTest {
     });
     replicas.loop.until(() -> left.isDone() && right.isDone());
     assertEquals(1L, (Long) left.result + (Long) right.result);
+  }
+
+  /** Two regions add 6 ms. The second region is closed by the attempt's last scan. */
+  @ParameterizedTest
+  @CsvSource({"5, 1", "6, 0"})
+  void eachRegionThatALostAttemptHasClosedExtendsTheDeadline(long lateMillis, long furtherAttempts) {
+    regions.splitKnown("b");
+    long lostAtNanos = replicas.loop.nanoTime() + DividedRegion.PATIENCE_NANOS + MILLISECONDS.toNanos(lateMillis);
+    TestOperation copiesC = begin(new Whole(Mode.WRITE, tx -> {
+      tx.put(bytes("d"), tx.get(bytes("c")));
+      return keys(tx);
+    }));
+    regions.delay("RegionScan");
+    TestOperation change = put("c", "1");
+    regions.submitTo(bytes("c"), change);
+    replicas.loop.until(change::isDone);
+    regions.deliverDelayed();
+    regions.delay("Prewrite");
+    long batches = regions.counters.batches.sum();
+    long prewriteAndRollbackMillis = 4;
+    replicas.loop.elapse(NANOSECONDS.toMillis(lostAtNanos - replicas.loop.nanoTime()) - prewriteAndRollbackMillis);
+    regions.deliverDelayed();
+    replicas.loop.until(copiesC::isDone);
+    assertEquals(1, regions.counters.rolledBack.sum());
+    assertEquals(furtherAttempts, regions.counters.batches.sum() - batches);
   }
 
   private RegionFailure refusal(TestOperation operation) {
