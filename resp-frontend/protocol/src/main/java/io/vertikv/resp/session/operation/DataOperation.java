@@ -3,7 +3,6 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Errors;
-import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.acl.CommandAudit;
@@ -32,10 +31,6 @@ import java.util.function.UnaryOperator;
 
 /** One data command on its way to the region and back; at the same time its place in the line of replies. */
 public final class DataOperation extends DataReply implements PostponedReads.Read, WalkingOperation, ReadHints {
-  /** A command of at most so many arguments keeps its short keys, which a transaction's routing and run would each encode again. */
-  private static final int KEPT_KEYS_ARGUMENTS_MAX = 64;
-  /** What the objects of a kept key take. */
-  private static final int KEPT_KEY_BYTES = 96;
   /** What a command under way takes beside its arguments. */
   public static final int COMMAND_BYTES = 256;
 
@@ -60,7 +55,9 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public DataOperation(Session session, BoundCommand route, Args args) {
     super(session, route, route.mode == Mode.READ && session.state().mayReadAnyReplica());
     run = new CommandRun(route, args, session.frontEnd().replyMemory());
-    keptKeysBytes = keepKeys(route, args);
+    boolean keepsKeys = KeptKeys.areWanted(route, args);
+    if (keepsKeys) args.keepKeys();
+    keptKeysBytes = keepsKeys ? KeptKeys.bytes(route, args) : 0;
     if (route.kind == Kind.SCRIPT && session.frontEnd().monitorsScripts()) run.monitor(ScriptTrail.CALLS_BYTES_MAX);
     if (route.kind == Kind.SCRIPT) {
       countCalls(run);
@@ -76,17 +73,6 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
         && isRepeatable();
     // As in Redis, a subscriber gets the reply to a write before the messages that the write causes.
     if (route.mode != Mode.READ && session.state().subscriptions() != null) session.delivery().keepMessagesBehind(this);
-  }
-
-  /** Returns about what the kept keys will take. */
-  private static int keepKeys(BoundCommand route, Args args) {
-    if (args.count() < 4 || args.count() > KEPT_KEYS_ARGUMENTS_MAX || route.mode != Mode.WRITE) return 0;
-    Keys.Fixed fixed = route.command.keys().fixed();
-    if (route.kind != Kind.SCRIPT && fixed.last() == fixed.first()) return 0;
-    args.keepKeys();
-    // Each key is kept as its name and as its header's key.
-    return KEPT_KEY_BYTES * args.count()
-        + 2 * (int) Math.min(args.totalBytes(), Args.KEPT_KEY_BYTES_MAX * args.count());
   }
 
   @Override
