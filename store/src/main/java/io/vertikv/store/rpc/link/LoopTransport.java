@@ -79,13 +79,19 @@ public final class LoopTransport implements Transport {
     loop.execute(() -> blocked = false);
   }
 
-  /** Any thread. */
+  /**
+   * Whether a link has found that this loop takes none of its requests. Links drop the messages for a blocked loop, so that finding takes longer than a
+   * link's whole silence. Any thread.
+   */
   boolean isBlocked() { return blocked; }
 
-  /** Any thread, after the start: whether the loop has not run for half of the time after which other stores end a silent link. */
-  public boolean isStalled() {
-    return loop.nanoTime() - beatNanos > TimeUnit.MILLISECONDS.toNanos(exchange.config().intervals().silenceMillis())
-        / 2;
+  /**
+   * Whether this loop has sent no heartbeats for half of the silence after which other stores end a link. Unlike {@link #isBlocked}, this needs no request and
+   * is also true after a short pause, so it only decides which loop gets a new connection. Any thread, after the start.
+   */
+  public boolean isLateWithHeartbeats() {
+    long silenceNanos = TimeUnit.MILLISECONDS.toNanos(exchange.config().intervals().silenceMillis());
+    return loop.nanoTime() - beatNanos > silenceNanos / 2;
   }
 
   public Loop loop() { return loop; }

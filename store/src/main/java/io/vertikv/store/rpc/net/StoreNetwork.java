@@ -187,13 +187,13 @@ public final class StoreNetwork {
 
   /**
    * Stores prefer the same loop for a region. So the loop with the dialer's number has most groups of a frame, and need not wake another one.
-   * A stalled loop gets no connection, because the dialer would lose its way to the other loops too.
+   * A loop that is late with its heartbeats gets no connection, because the dialer would end that connection and lose its way to the other loops too.
    */
   private SocketChannel.Destination destinationOf(int dialingLoop, LoopTransport accepting) {
     if (dialingLoop == Hello.TIMESTAMP_LOOP)
       return new SocketChannel.Destination(timestampContext.nettyEventLoop(), timestampLink.links()::accept);
     int preferred = dialingLoop % contexts.size();
-    int loop = transports.get(preferred).isStalled() ? transports.indexOf(accepting) : preferred;
+    int loop = transports.get(preferred).isLateWithHeartbeats() ? transports.indexOf(accepting) : preferred;
     return new SocketChannel.Destination(((ContextInternal) contexts.get(loop)).nettyEventLoop(),
         transports.get(loop)::accept);
   }
