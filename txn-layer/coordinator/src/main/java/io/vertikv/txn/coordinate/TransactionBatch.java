@@ -49,6 +49,8 @@ final class TransactionBatch {
   private static final int SUSPECTS_MAX = 2;
   /** After a larger reading the loop serves its sockets before the run. */
   private static final int QUICK_UNITS_MAX = 100;
+  /** Larger values are read by steps, which limit the bytes of a batch. */
+  private static final int COPIED_BYTES_MAX = 512;
 
   final Coordinator home;
   final BatchMembers members;
@@ -73,7 +75,8 @@ final class TransactionBatch {
     tx = home.gather(lineup.stream().mapToLong(member -> member.clockMillis).reduce(home.lastMillis(), Math::max));
     id = new TransactionId(tx.nowMillis(), home.random().nextLong());
     locks = new AcquiredLocks(home, id, tx.place()::busy, members.lockIntent());
-    closures = new RegionLocks(home, id, tx.place()::busy);
+    // Only a member that runs alone closes regions.
+    closures = new RegionLocks(home, id, tx.place()::busy, lineup.getFirst()::noteClosedRegions);
     scans = new ScanPhase(home, tx, id, closures);
     rounds = new RoundTimer(home);
     lone = lineup.getFirst().place == Member.Place.SHARED ? null : new LoneRun(this, lineup.getFirst());
@@ -99,7 +102,7 @@ final class TransactionBatch {
     tx.known().share(this::carried);
     DirectReader reader = home.localRows();
     if (reader != null && home.loop().timeTrust() != TimeTrust.UNKNOWN && members.any(member -> !member.onlyReads()))
-      tx.known().copyFrom(start -> reader.copyRow(start, tx.settingsNumber()));
+      tx.known().copyFrom(start -> reader.copyRow(start, tx.settingsNumber(), COPIED_BYTES_MAX));
   }
 
   // ---- locking and reading
@@ -145,7 +148,8 @@ final class TransactionBatch {
     Claim.Held held = claim == null ? null : claim.predecessorOf(start);
     if (held == null) return null;
     held.holder().hurry();
-    // With a predecessor this batch would need two phases too, and so would the next one.
+    // On a single node, a unit is held only after a commit in two phases. Its region declines a joint commit until the unit is released, so this batch
+    // could need two phases too, and so could each later writer of a hot key. A read waits for the release.
     if (home.commitsJointly()) return null;
     if (locks.has(start.array())) return null;
     GatheredUnit unit = held.unit();
@@ -161,7 +165,7 @@ final class TransactionBatch {
   void readFirst() {
     tx.access().forgetAssumptions();
     runs = null;
-    tx.clock().followCopiesIn(() -> members.all().forEach(member -> member.units().forEach(tx.access()::want)));
+    for (Member member : members.all()) member.units().forEach(tx.access()::wantBeforeRuns);
     List<ReadUnits.Wanted> wanted = tx.access().wanted();
     boolean marked = !members.any(member -> !member.onlyReads());
     read(wanted, marked, _ -> {
@@ -537,7 +541,6 @@ final class TransactionBatch {
   private void remember() {
     for (Member member : members.all()) {
       member.clockMillis = tx.nowMillis();
-      member.closedRegions = Math.max(member.closedRegions, closures.count());
       member.rememberNeeds(lone == null ? List.of() : lone.awaited(), home.units());
     }
   }

@@ -181,6 +181,16 @@ class JointCommitTest {
     assertEquals("0+/new+", result(both));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {512, 513})
+  void aValueOfOver512BytesIsReadByAStep(int length) {
+    copyRows("a");
+    String value = "v".repeat(length);
+    result(submit("z", put("z", value)));
+    assertEquals("0+/" + value + "+", result(appendToBoth()));
+    assertEquals(length > 512 ? List.of("ReadUnits") : List.of(), regions.steps);
+  }
+
   @Test
   void copiesDoNotProveTheMomentOfATransactionThatHasWrittenNothing() {
     copyRows("a", "z");
@@ -307,5 +317,22 @@ class JointCommitTest {
 
     second.goOn();
     assertEquals("0++/0++", result(appendToBoth()));
+  }
+
+  @Test
+  void theBatchThatFollowsACommitInTwoPhasesOnTheSameKeysCommitsJointly() {
+    second.busy = true;
+    TestOperation declined = appendToBoth();
+    regions.delay("Prewrite");
+    second.goOn();
+    TestOperation next = appendToBoth();
+    loop.elapse(1);
+    regions.deliverDelayed();
+    regions.delay("Decision");
+    loop.elapse(1);
+    regions.deliverDelayed();
+    assertEquals("0+/0+", result(declined));
+    assertEquals("0++/0++", result(next));
+    assertEquals(1, regions.counters.joint.sum());
   }
 }

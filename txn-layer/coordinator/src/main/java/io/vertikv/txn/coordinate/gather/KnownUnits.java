@@ -24,8 +24,6 @@ import java.util.function.Predicate;
 public final class KnownUnits {
   /** Objects of one that is known. */
   static final int UNIT_BYTES = 200;
-  /** Larger values are read by steps, which limit the bytes of a batch. */
-  private static final int COPIED_BYTES_MAX = 512;
 
   private final KeyUnits units;
   private final GatheredClock clock;
@@ -98,27 +96,31 @@ public final class KnownUnits {
 
   Collection<GatheredUnit> all() { return known.values(); }
 
-  GatheredUnit getOrCarry(Bytes start) {
+  GatheredUnit getOrCarry(Bytes start) { return getOrCarry(start, false); }
+
+  /** @param beforeRuns no run has used the time yet, so a copied row may advance it */
+  GatheredUnit getOrCarry(Bytes start, boolean beforeRuns) {
     GatheredUnit unit = known.get(start);
     if (unit != null || carried == null) return unit;
     unit = carried.apply(start);
     if (unit != null) unit.rows = recentRows.take(unit);
-    else unit = copy(start);
+    else unit = copy(start, beforeRuns);
     if (unit != null) known.put(start, unit);
     return unit;
   }
 
   /** Null: the unit has to be read. */
-  private GatheredUnit copy(Bytes start) {
+  private GatheredUnit copy(Bytes start, boolean beforeRuns) {
     CopiedRow row = copies.apply(start.array());
     if (row == null) return null;
-    byte[] value = row.value();
-    if (value != null && value.length > COPIED_BYTES_MAX || !clock.admits(row)) return null;
+    if (beforeRuns) clock.advance(row.clockMillis());
+    if (!clock.admits(row)) return null;
+    clock.learnUniqueId(row.uniqueId());
     GatheredUnit unit = new GatheredUnit(start.array());
-    unit.setValue(value);
+    unit.setValue(row.value());
     unit.setVersion(row.commitTs());
     unit.reading = GatheredUnit.COPIED;
-    if (value != null) unit.rows = recentRows.take(start, row.commitTs());
+    if (row.value() != null) unit.rows = recentRows.take(start, row.commitTs());
     return unit;
   }
 
