@@ -63,7 +63,7 @@ public final class LeaderEvacuation {
     }
     if (handOver == null) {
       LOG.warn("this store is sick, and gives up the leadership of {} groups", leaving.size());
-      handOver = new LeaderHandOver(store -> healthy.contains(store));
+      handOver = new LeaderHandOver(store -> healthy.contains(store), List.of(), new HandOverPace(loop.nanoTime()));
     }
     handOver.advance(leaving, loop.nanoTime());
   }

@@ -32,6 +32,8 @@ public final class LeaderHandOver {
   private record Tried(long group, long peer) {}
 
   private final LongPredicate reaches;
+  private final List<Long> seniority;
+  private final HandOverPace pace;
   private final Set<Tried> tried = new HashSet<>();
   /** By store. */
   private final Map<Long, Integer> given = new HashMap<>();
@@ -39,9 +41,14 @@ public final class LeaderHandOver {
   private Map<Long, Attempt> underWay = Map.of();
   private OptionalLong beganNanos = OptionalLong.empty();
 
-  /** @param reaches whether a store may take leaders; the loop must have a connection to it */
-  public LeaderHandOver(LongPredicate reaches) {
+  /**
+   * @param reaches whether a store may take leaders; the loop must have a connection to it
+   * @param seniority stores, beginning with the one that has probably run longest, and whose code Java has therefore compiled
+   */
+  public LeaderHandOver(LongPredicate reaches, List<Long> seniority, HandOverPace pace) {
     this.reaches = reaches;
+    this.seniority = seniority;
+    this.pace = pace;
   }
 
   /** Call it every few milliseconds. False: no group is left that another store could take. */
@@ -52,8 +59,14 @@ public final class LeaderHandOver {
       if (attempt != null && mayStillSucceed(each.group, attempt, nowNanos))
         next.put(each.group.id(), begin(each, attempt));
     }
+    boolean waitsForTurn = false;
     for (Led each : led) {
-      long peer = next.size() >= UNDER_WAY_MAX || next.containsKey(each.group.id()) ? 0 : successor(each.group);
+      if (next.size() >= UNDER_WAY_MAX || next.containsKey(each.group.id())) continue;
+      if (nowNanos - pace.dueNanos(each.group.id()) < 0) {
+        waitsForTurn = waitsForTurn || successor(each.group) != 0;
+        continue;
+      }
+      long peer = successor(each.group);
       if (peer == 0) continue;
       tried.add(new Tried(each.group.id(), peer));
       given.merge(each.group.addresses().storeOf(peer), 1, Integer::sum);
@@ -61,7 +74,7 @@ public final class LeaderHandOver {
     }
     underWay = next;
     if (beganNanos.isEmpty()) beganNanos = OptionalLong.of(nowNanos);
-    return !next.isEmpty()
+    return !next.isEmpty() || waitsForTurn
         || nowNanos - beganNanos.getAsLong() < ATTEMPT_NANOS
             && led.stream().anyMatch(each -> awaitsFirstAnswer(each.group));
   }
@@ -86,7 +99,7 @@ public final class LeaderHandOver {
         : new Attempt(attempt.term, attempt.peer, attempt.sinceNanos, led.handOver.to(attempt.peer));
   }
 
-  /** A voter that keeps up, on the store that was given the fewest groups; 0: there is none. */
+  /** A voter that keeps up, on the most senior of the stores that were given the fewest groups; 0: there is none. */
   private long successor(RaftGroup group) {
     RaftStatus status = group.status();
     return status.peers().stream()
@@ -95,6 +108,13 @@ public final class LeaderHandOver {
         .map(RaftStatus.PeerStatus::peer)
         .filter(peer -> peer != group.peer() && status.membership().voters().contains(peer)
             && !tried.contains(new Tried(group.id(), peer)) && reaches.test(group.addresses().storeOf(peer)))
-        .min(Comparator.comparing(peer -> given.getOrDefault(group.addresses().storeOf(peer), 0))).orElse(0L);
+        .min(Comparator.comparing(group.addresses()::storeOf,
+            Comparator.<Long>comparingInt(store -> given.getOrDefault(store, 0)).thenComparingInt(this::rank)))
+        .orElse(0L);
+  }
+
+  private int rank(long store) {
+    int index = seniority.indexOf(store);
+    return index < 0 ? seniority.size() : index;
   }
 }

@@ -50,6 +50,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -350,9 +351,9 @@ public final class StoreLoop {
     return led(region -> region.executor().reconfiguration()::transferLeader);
   }
 
-  /** The regions that are led here, for a hand-over whose targets may load their rows until that time. */
-  List<LeaderHandOver.Led> ledWithPreload(long deadlineNanos) {
-    return led(region -> peer -> transfers.begin(region, peer, deadlineNanos,
+  /** The regions that are led here, for a hand-over whose targets may load their rows until a deadline for each region. */
+  List<LeaderHandOver.Led> ledWithPreload(LongUnaryOperator deadlineNanos) {
+    return led(region -> peer -> transfers.begin(region, peer, deadlineNanos.applyAsLong(region.id()),
         region.executor().reconfiguration()::transferLeader));
   }
 

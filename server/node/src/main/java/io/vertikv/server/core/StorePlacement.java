@@ -3,6 +3,7 @@ package io.vertikv.server.core;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.driver.PlacementQueries;
+import io.vertikv.placement.host.HandOverPace;
 import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.host.PlacementHandler;
@@ -30,8 +31,10 @@ import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,7 +51,7 @@ import java.util.stream.Collectors;
 public final class StorePlacement {
   private static final long ORDER_MILLIS = 3_000;
   private static final long HAND_OVER_STEP_MILLIS = 10;
-  /** For all regions of a stopping store together. It leaves a second of a {@link LeaderHandOver}'s first attempt for the transfer. */
+  /** From the time at which a region of a stopping store is due. It leaves a second of a {@link LeaderHandOver}'s first attempt for the transfer. */
   private static final long PRELOAD_NANOS_MAX = 1_500_000_000L;
 
   private final NodePorts ports;
@@ -67,6 +70,8 @@ public final class StorePlacement {
   private final RegionLoops loops;
   /** By loop. */
   private final List<LoopReports> reports = new ArrayList<>();
+  /** The other stores, in the order of their last connection. A store that has just restarted is the last. */
+  private final SequencedSet<Long> seniority = new LinkedHashSet<>();
   private PlacementHandler.Questions questions;
   private volatile boolean stopped;
 
@@ -167,21 +172,29 @@ public final class StorePlacement {
    * Before a stop: hands over the regions that are led here, and then the placement group, which would otherwise follow a region back.
    * Groups that this store comes to lead later are handed over too, until it has stopped.
    *
+   * @param spreadNanos the busy regions begin one after the other, within this time
    * @param done runs once, when no group is left that another store could take
    */
-  public void handOverLeaders(Runnable done) {
+  public void handOverLeaders(long spreadNanos, Runnable done) {
     reporter.stopping();
     Loop home = loops.home().loop();
     AtomicInteger busyLoops = new AtomicInteger(loops.all().size());
-    Runnable placementGroup = () -> handOver(home, peer::led, done);
-    long preloadEndNanos = home.nanoTime() + PRELOAD_NANOS_MAX;
-    loops.onEach(each -> handOver(each.loop(), () -> each.ledWithPreload(preloadEndNanos), () -> {
-      if (busyLoops.decrementAndGet() == 0) home.execute(placementGroup);
-    }));
+    List<Long> stores = List.copyOf(seniority);
+    Runnable placementGroup = () -> handOver(home, peer::led, stores, new HandOverPace(home.nanoTime()), done);
+    loops.onEach(each -> {
+      List<Long> busy = each.regions().stream().filter(region -> region.executor().dependsOnCache())
+          .map(RegionHost.Hosted::id).toList();
+      HandOverPace pace = new HandOverPace(each.loop().nanoTime(), spreadNanos, busy, each.index(), loops.all().size());
+      handOver(each.loop(), () -> each.ledWithPreload(region -> pace.dueNanos(region) + PRELOAD_NANOS_MAX), stores,
+          pace, () -> {
+            if (busyLoops.decrementAndGet() == 0) home.execute(placementGroup);
+          });
+    });
   }
 
-  private void handOver(Loop at, Supplier<List<LeaderHandOver.Led>> led, Runnable done) {
-    LeaderHandOver handOver = new LeaderHandOver(store -> ports.links().reaches(at, store));
+  private void handOver(Loop at, Supplier<List<LeaderHandOver.Led>> led, List<Long> stores, HandOverPace pace,
+      Runnable done) {
+    LeaderHandOver handOver = new LeaderHandOver(store -> ports.links().reaches(at, store), stores, pace);
     advance(at, () -> handOver.advance(led.get(), at.nanoTime()), done);
   }
 
@@ -195,7 +208,10 @@ public final class StorePlacement {
   void stop() { stopped = true; }
 
   /** There is a new connection with the store. */
-  void connected(long store) { version.connected(store); }
+  void connected(long store) {
+    seniority.addLast(store);
+    version.connected(store);
+  }
 
   /** Returns {@link StoreReporter#heardByTerm}. */
   long everySecond() {

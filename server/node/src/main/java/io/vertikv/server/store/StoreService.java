@@ -82,6 +82,7 @@ public final class StoreService implements Service {
   private static final int TICK_MILLIS = 20;
   private static final long SECOND_MILLIS = 1000;
   private static final long SLOTS_PAUSE_MILLIS = 100;
+  private static final long HAND_OVER_SPREAD_MILLIS_MAX = 5_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
   /** Flushing memtables to a slow disk. */
   private static final Duration CLOSING_TIME = Duration.ofSeconds(60);
@@ -369,7 +370,10 @@ public final class StoreService implements Service {
   public Future<?> handOver() {
     if (member.isAlone()) return Future.succeededFuture();
     Promise<Void> done = Promise.promise();
-    loop.execute(() -> core.placement().handOverLeaders(() -> {
+    // The other half of the time is for the last transfer and the placement group.
+    long spreadNanos = Math.min(HAND_OVER_SPREAD_MILLIS_MAX, context.config().server().drainMillis() / 2)
+        * NANOS_PER_MILLI;
+    loop.execute(() -> core.placement().handOverLeaders(spreadNanos, () -> {
       int regions = core.routing().replicas().led();
       boolean placement = core.placementPeer().group().leads();
       if (regions == 0 && !placement) LOG.info("no leader is left on this store");

@@ -1,13 +1,17 @@
 package io.vertikv.txn.region.replica;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.host.HandOverPace;
 import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +29,7 @@ class LeaderHandOverTest {
     TestReplica stopping = replicas.all().stream().filter(each -> each.group.leads()).findFirst().orElseThrow();
     List<LeaderHandOver.Led> led = List
         .of(new LeaderHandOver.Led(stopping.group, stopping.region.reconfiguration()::transferLeader));
-    LeaderHandOver handOver = new LeaderHandOver(_ -> true);
+    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), new HandOverPace(replicas.loop.nanoTime()));
     assertTrue(handOver.advance(led, replicas.loop.nanoTime()), "no peer has answered yet");
 
     replicas.release();
@@ -34,5 +38,50 @@ class LeaderHandOverTest {
       replicas.loop.elapse(10);
     }
     assertTrue(replicas.leader(replicas.others(stopping)).serves());
+  }
+
+  private static List<LeaderHandOver.Led> recording(TestReplica leader, List<Long> targets) {
+    return List.of(new LeaderHandOver.Led(leader.group, targets::add));
+  }
+
+  private static TestReplica settledLeader(TestReplicas replicas) {
+    TestReplica leader = replicas.leader(replicas.all());
+    replicas.loop.elapse(100);
+    return leader;
+  }
+
+  /** The region is on the second of two loops, so it is not due at the beginning. */
+  private static HandOverPace secondTurn() {
+    return new HandOverPace(0, 1_000, List.of(TestReplicas.REGION), 1, 2);
+  }
+
+  @Test
+  void aBusyRegionWaitsForItsTurn() throws IOException {
+    List<Long> targets = new ArrayList<>();
+    List<LeaderHandOver.Led> led = recording(settledLeader(new TestReplicas(folder)), targets);
+    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), secondTurn());
+    long dueNanos = secondTurn().dueNanos(TestReplicas.REGION);
+    assertTrue(handOver.advance(led, dueNanos - 1));
+    assertEquals(List.of(), targets);
+    assertTrue(handOver.advance(led, dueNanos));
+    assertEquals(1, targets.size());
+  }
+
+  @Test
+  void aRegionThatNoStoreCanTakeDoesNotDelayTheStop() throws IOException {
+    List<LeaderHandOver.Led> led = recording(settledLeader(new TestReplicas(folder)), new ArrayList<>());
+    assertFalse(new LeaderHandOver(_ -> false, List.of(), secondTurn()).advance(led, 0));
+  }
+
+  @Test
+  void theMostSeniorStoreIsTriedFirst() throws IOException {
+    TestReplicas replicas = new TestReplicas(folder);
+    TestReplica leader = settledLeader(replicas);
+    List<Long> others = replicas.others(leader).stream().map(each -> each.group.peer()).toList();
+    for (List<Long> seniority : List.of(others, others.reversed(), others.subList(1, 2))) {
+      List<Long> targets = new ArrayList<>();
+      new LeaderHandOver(_ -> true, seniority, new HandOverPace(0)).advance(recording(leader, targets), 0);
+      assertEquals(List.of(seniority.getFirst()), targets);
+    }
   }
 }
