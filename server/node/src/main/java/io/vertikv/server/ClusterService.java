@@ -31,10 +31,12 @@ final class ClusterService implements Service {
 
   private final NodeContext context;
   private final ClusterNode node;
+  private final BackgroundThreads background;
 
   private ClusterService(NodeContext context, ClusterNode node) {
     this.context = context;
     this.node = node;
+    background = new BackgroundThreads(context.vertx());
   }
 
   static boolean wanted(NodeContext context) {
@@ -44,9 +46,11 @@ final class ClusterService implements Service {
   /** Reads who this node is and, if it discovers, goes to find the others. Blocks for the disk. */
   static ClusterService open(NodeContext context, boolean discovers) {
     ClusterNode node = ClusterNode.open(context.config(), context.data(), context.fatal());
+    ClusterService service = new ClusterService(context, node);
+    service.background.start(context, node.identity().isComplete());
     if (discovers) node.start();
     context.readiness().check(CHECK, () -> membership(node));
-    return context.lifetime().opened(new ClusterService(context, node));
+    return context.lifetime().opened(service);
   }
 
   /** What is odd around a node that belongs to its cluster is told, and keeps no client away. */
@@ -114,6 +118,7 @@ final class ClusterService implements Service {
 
   @Override
   public Future<?> stop() {
+    background.stop();
     return context.vertx().executeBlocking(Executors.callable(() -> node.close()));
   }
 }

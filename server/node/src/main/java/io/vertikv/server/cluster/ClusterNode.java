@@ -45,6 +45,9 @@ import org.slf4j.LoggerFactory;
  * without a cluster has to wait for it; {@link #hindrance} says what for.
  */
 public final class ClusterNode implements AutoCloseable {
+  /** How the names of the control plane's threads begin: Hazelcast's, and those of its Vert.x. */
+  public static final List<String> DISCOVERY_THREADS = List.of("hz.", ControlPlane.THREAD_PREFIX);
+
   private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
   private static final long TICK_MILLIS = 500;
   private static final long RETRY_MILLIS_MIN = 1_000;

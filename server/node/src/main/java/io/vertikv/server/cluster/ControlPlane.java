@@ -14,12 +14,16 @@ import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.impl.VertxThread;
+import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.spi.VertxThreadFactory;
 import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +40,8 @@ import org.slf4j.LoggerFactory;
  * <p>Hazelcast may also lose an entry or an event without a later change of members, so {@link #tick} checks the event bus periodically.
  */
 final class ControlPlane {
+  /** Tells the threads of this Vert.x from those of the one that serves. */
+  static final String THREAD_PREFIX = "discovery-";
   private static final Logger LOG = LoggerFactory.getLogger(ControlPlane.class);
   private static final int WORKERS = 2;
   /** The event bus is refreshed at each of so many ticks after a change of members, when losses are likely, and then once in so many. */
@@ -47,6 +53,13 @@ final class ControlPlane {
     void received(JsonObject message);
 
     void membersChanged();
+  }
+
+  private static final class NamedThreads implements VertxThreadFactory {
+    @Override
+    public VertxThread newVertxThread(Runnable task, String name, boolean worker, long timeMax, TimeUnit unit) {
+      return new VertxThread(task, THREAD_PREFIX + name, worker, timeMax, unit);
+    }
   }
 
   private final Vertx vertx;
@@ -83,13 +96,14 @@ final class ControlPlane {
         .setWorkerPoolSize(WORKERS).setInternalBlockingPoolSize(WORKERS).setDisableTCCL(true)
         .setBlockedThreadCheckInterval(Long.MAX_VALUE / 2) // its workers wait for Hazelcast, which is as it should be
         .setFileSystemOptions(new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
-    return Vertx.builder().with(options).withClusterManager(hazelcast).buildClustered().map(vertx -> {
-      ControlPlane plane = new ControlPlane(vertx, hazelcast, "vertikv." + config.cluster().name() + ".nodes",
-          listener);
-      plane.register();
-      plane.follow(hazelcast.getHazelcastInstance());
-      return plane;
-    });
+    return VertxBootstrap.create().options(options).clusterManager(hazelcast).threadFactory(new NamedThreads()).init()
+        .clusteredVertx().map(vertx -> {
+          ControlPlane plane = new ControlPlane(vertx, hazelcast, "vertikv." + config.cluster().name() + ".nodes",
+              listener);
+          plane.register();
+          plane.follow(hazelcast.getHazelcastInstance());
+          return plane;
+        });
   }
 
   /** Tells everybody; may be lost. */

@@ -97,6 +97,16 @@ class ClusterNodeTest {
     assertEquals(address, identity.addresses().get(44L));
   }
 
+  /** The node finds these threads by their names, to lower their priority. */
+  @Test
+  void discoveryHasThreadsOfEachAnnouncedName() throws Exception {
+    int port = freePorts(1).getFirst();
+    await(start(0, port, "127.0.0.1:" + port).identity());
+    for (String prefix : ClusterNode.DISCOVERY_THREADS)
+      until(() -> Thread.getAllStackTraces().keySet().stream().anyMatch(thread -> thread.getName().startsWith(prefix)),
+          () -> "no thread's name begins with " + prefix);
+  }
+
   /** Hazelcast waits five minutes for the vote of a listed port that is open and silent, and the other founders wait with it. */
   @Test
   void aFounderDoesNotSeekItselfBesideItsAdvertisedPort() throws Exception {
