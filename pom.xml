@@ -55,6 +55,7 @@
     <!-- A module's tests end before an optimizing compiler pays. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Less inlining than by default, for tests and the linter. One flag to a property, because a forked javac takes them one by one. -->
+    <!-- Lower than the launcher's limits, since a test's process ends before deeper inlining pays. -->
     <jit.inline.hot>-XX:FreqInlineSize=75</jit.inline.hot>
     <jit.inline.depth>-XX:MaxInlineLevel=6</jit.inline.depth>
     <jit.inline.compiled>-XX:InlineSmallCode=800</jit.inline.compiled>
