@@ -54,8 +54,7 @@
     <test.tags>!slow</test.tags>
     <!-- A module's tests end before an optimizing compiler pays. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <!-- Less inlining than by default, for tests and the linter. One flag to a property, because a forked javac takes them one by one. -->
-    <!-- Lower than the launcher's limits, since a test's process ends before deeper inlining pays. -->
+    <!-- Less inlining than the launcher allows, because tests and the linter end before more would pay. One flag to a property, because a forked javac takes them one by one. -->
     <jit.inline.hot>-XX:FreqInlineSize=75</jit.inline.hot>
     <jit.inline.depth>-XX:MaxInlineLevel=6</jit.inline.depth>
     <jit.inline.compiled>-XX:InlineSmallCode=800</jit.inline.compiled>
