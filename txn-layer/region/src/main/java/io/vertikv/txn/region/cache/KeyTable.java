@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 
 /**
  * The leader's memory of keys: rows that are written and not yet in the engine, and a cache of the newest versions of others.
@@ -47,6 +48,8 @@ public final class KeyTable {
   private int held;
   /** A command reads and then writes with the same array. Null: none. */
   private KeyState last;
+  /** The object that was last found after an earlier use in its batch, such as the header of a collection. Null: none. */
+  private KeyState hot;
   /** Of the objects in the table; of the cache; of objects that only an unapplied batch holds. */
   private long objectBytes;
   private long cacheBytes;
@@ -73,9 +76,10 @@ public final class KeyTable {
   public int hash(byte[] key) {
     long hash = seed ^ key.length;
     int at = 0;
-    for (; at + 8 <= key.length; at += 8) hash = fold(hash ^ (long) LONG.get(key, at), FOLD ^ seed);
+    for (; at + 8 < key.length; at += 8) hash = fold(hash ^ (long) LONG.get(key, at), FOLD ^ seed);
     long tail = 0;
-    for (; at < key.length; at++) tail = tail << 8 | key[at] & 0xFF;
+    if (key.length >= 8) tail = (long) LONG.get(key, key.length - 8);
+    else for (byte each : key) tail = tail << 8 | each & 0xFF;
     hash = fold(hash ^ tail, FOLD_LAST ^ seed);
     return (int) (hash ^ hash >>> 32);
   }
@@ -96,25 +100,46 @@ public final class KeyTable {
     return objects.find(key, hash) != null ? OBJECT : cache.find(key, hash);
   }
 
-  /** The object that was found or made last, if this very array is its key; else null. */
+  /** The key's object, if that is known without hashing the key; else null. */
   public KeyState recent(byte[] key) {
-    return last != null && last.key == key ? last : null;
+    if (last != null && last.key == key) return last;
+    if (!isHot(key)) return null;
+    hot.referenced = true;
+    return hot;
+  }
+
+  /** An object that is evicted does not count as used any more. */
+  private boolean isHot(byte[] key) {
+    return hot != null && hot.used && Arrays.equals(hot.key, key);
+  }
+
+  private void forgetRecent() {
+    last = null;
+    hot = null;
   }
 
   /** Null: the key has no object. */
   public KeyState find(byte[] key, int hash) {
     KeyState state = objects.find(key, hash);
-    if (state != null) use(state);
+    if (state == null) return null;
+    if (state.used) hot = state;
+    use(state);
     return state;
   }
 
   /** For hints only, since it passes locks and gates. Null: the value is absent, unknown or too long to copy. */
   byte[] shortValue(byte[] key) {
+    if (isHot(key)) return hot.value;
     int hash = hash(key);
     KeyState state = objects.find(key, hash);
     if (state != null) return state.value;
     int address = cache.find(key, hash);
     return address == RowCache.NONE || cache.valueBytes(address) > SHORT_VALUE_BYTES_MAX ? null : cache.value(address);
+  }
+
+  /** Loads the objects and the cached rows with these hashes; see {@link RowCache#prefetch}. */
+  long prefetch(int[] hashes, int length) {
+    return length == 0 ? 0 : objects.prefetch(hashes, length) + cache.prefetch(hashes, length);
   }
 
   private void use(KeyState state) {
@@ -180,6 +205,7 @@ public final class KeyTable {
     int hash = hash(key);
     KeyState state = objects.find(key, hash);
     if (state != null) {
+      forgetRecent();
       objects.remove(state);
       resized(-state.heapBytes());
     }
@@ -212,7 +238,7 @@ public final class KeyTable {
   }
 
   public Object attached(byte[] key) {
-    KeyState state = objects.find(key, hash(key));
+    KeyState state = isHot(key) ? hot : objects.find(key, hash(key));
     return state == null || state.attachment == null ? null : state.attachment.derived();
   }
 
@@ -295,7 +321,7 @@ public final class KeyTable {
   /** Only between operations. Objects and pages are passed at about the same pace, so neither pushes the other out. */
   public void evict() {
     shared.close();
-    last = null;
+    forgetRecent();
     countCache();
     if (objectBytes >= cacheBytes) evictObjects();
     objectBytesSeen = objectBytes;
@@ -338,7 +364,7 @@ public final class KeyTable {
   /** The region is idle: it gives back some of what it holds, so that others get it. */
   public void trim() {
     shared.close();
-    last = null;
+    forgetRecent();
     resized(-objects.evict(TRIM_STEPS, Long.MAX_VALUE));
     long bytes = 0;
     for (int pages = cache.pageCount(); pages > 0 && bytes < TRIM_BYTES; pages--)
@@ -361,7 +387,7 @@ public final class KeyTable {
     cache.clear();
     used.clear();
     held = 0;
-    last = null;
+    forgetRecent();
     objectBytes = 0;
     cacheBytes = 0;
     retainedBytes = 0;

@@ -31,18 +31,20 @@ public final class LookAhead {
     if (hashes == null) hashes = new int[OPERATIONS];
     int count = 0;
     ahead = 0;
+    byte[] previous = null;
     for (RegionOperation operation : inbox) {
       byte[] key = operation.hints().firstKey();
-      if (key != null) hashes[count++] = table.hash(key);
+      if (key != null && key != previous) hashes[count++] = table.hash(key);
+      previous = key;
       if (++ahead == OPERATIONS) break;
     }
-    loaded += table.cache().prefetch(hashes, count);
+    loaded += table.prefetch(hashes, count);
     count = 0;
     Iterator<RegionOperation> again = inbox.iterator();
     for (int i = 0; i < ahead; i++) {
       byte[] key = again.next().hints().secondKey(values);
       if (key != null) hashes[count++] = table.hash(key);
     }
-    loaded += table.cache().prefetch(hashes, count);
+    loaded += table.prefetch(hashes, count);
   }
 }

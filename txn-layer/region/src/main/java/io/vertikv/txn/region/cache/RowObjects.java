@@ -31,11 +31,23 @@ final class RowObjects {
 
   KeyState find(byte[] key, int hash) {
     if (count == 0) return null;
-    KeyState[] table = tableOf(hash);
-    for (KeyState state = table[hash & table.length - 1]; state != null; state = state.next) {
+    for (KeyState state = firstOf(hash); state != null; state = state.next) {
       if (state.hash == hash && Arrays.equals(state.key, key)) return state;
     }
     return null;
+  }
+
+  /** Loads the buckets of these hashes, and then the first row of each; see {@link RowCache#prefetch}. */
+  long prefetch(int[] hashes, int length) {
+    long sum = 0;
+    for (int i = 0; i < length; i++) sum += firstOf(hashes[i]) == null ? 0 : 1;
+    for (int i = 0; i < length; i++) if (firstOf(hashes[i]) instanceof KeyState state) sum += state.hash;
+    return sum;
+  }
+
+  private KeyState firstOf(int hash) {
+    KeyState[] table = tableOf(hash);
+    return table[hash & table.length - 1];
   }
 
   private KeyState[] tableOf(int hash) {
