@@ -252,6 +252,22 @@ public final class Args {
     return firstKey;
   }
 
+  /**
+   * Makes the first key with its header's key, unless an earlier command's is the same and can be taken over. Only if it {@link #hasShortKey}, and
+   * before another thread gets these arguments.
+   *
+   * @param earlier an earlier result, or null
+   */
+  public Key shareKey(Key earlier) {
+    if (earlier != null && earlier.db() == db
+        && Arrays.equals(earlier.name(), 0, earlier.name().length, buffer, offset(1), offset(1) + length(1)))
+      firstKey = earlier;
+    Key key = key(1);
+    // Commands on several threads may share the key, so none of them may write its fields.
+    key.header();
+    return key;
+  }
+
   /** From here on {@link #key(int)} makes each short key once. For short commands whose keys are looked up before they run. */
   public void keepKeys() {
     keys = new Key[count];

@@ -69,6 +69,8 @@ public final class BoundCommand {
   public final boolean mayPublish;
   /** Its reply may be as long as data are. */
   public final boolean repliesWithData;
+  /** Argument 1 is a Redis key. */
+  public final boolean beginsWithKey;
   /** Probably reads one element of a hash, set or sorted set. */
   public final boolean onElement;
   /** The audit log records it. */
@@ -94,6 +96,7 @@ public final class BoundCommand {
     publishes = command.is(Flag.PUBSUB) && command.is(Flag.MAY_REPLICATE);
     mayPublish = kind == Kind.EXEC || kind == Kind.SCRIPT || publishes;
     repliesWithData = kind == Kind.EXEC || kind == Kind.SCRIPT || handler != null && mode == Mode.READ;
+    beginsWithKey = space == KeySpaces.REDIS && command.keys().fixed().first() == 1;
     onElement = command.is(Flag.FAST)
         && EnumSet.of(CommandSpec.Group.HASH, CommandSpec.Group.SET, CommandSpec.Group.SORTED_SET)
             .contains(command.doc().group());

@@ -11,6 +11,7 @@ import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
 import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.cluster.ClusterClients;
 import io.vertikv.resp.evict.WriteCredit;
@@ -48,6 +49,8 @@ final class Dispatcher implements Dispatch {
   private final LoopStatistics statistics;
   private final DirectReads directReads;
   private final WriteCredit credit;
+  /** The first key of the last command that had one: the commands of a pipeline often name the same collection. */
+  private Key lastKey;
 
   Dispatcher(FrontLoop frontLoop) {
     this.frontLoop = frontLoop;
@@ -186,7 +189,8 @@ final class Dispatcher implements Dispatch {
     session.submit(enqueue(session, route, args));
   }
 
-  private static DataOperation enqueue(Session session, BoundCommand route, Args args) {
+  private DataOperation enqueue(Session session, BoundCommand route, Args args) {
+    if (route.beginsWithKey && args.hasShortKey()) lastKey = args.shareKey(lastKey);
     DataOperation operation = new DataOperation(session, route, session.login().sign(route, args));
     return session.enqueue(operation, operation.commandBytes());
   }
