@@ -514,6 +514,7 @@ public final class RegionRouter implements RegionGateway {
 
   private void leave(LeaderChannel channel) {
     leaving.add(channel);
+    directReader.forgetUpcoming();
     channel.leave();
   }
 

@@ -22,10 +22,10 @@ public final class SharedRows {
   public record Region(KeyRange range, SharedSettings settings, KeyUsage usage, RegionTraffic traffic,
       LongPredicate lease) {}
 
-  /** One key of a reader, and what it has found. Belongs to the reader's thread. */
+  /** One key of a read, and what was found. Not reused: stores into an old object are work for the garbage collector. Belongs to the reader's thread. */
   public static final class Row {
-    public SharedRows table;
-    public byte[] key;
+    public final SharedRows table;
+    public final byte[] key;
     /** Null: the key is absent. */
     public byte[] value;
     /** As it was when the row was read. */
@@ -34,23 +34,16 @@ public final class SharedRows {
     public long commitTs;
     /** The greatest that the region had given out; only after {@link #readForPrewrite}. */
     public long uniqueId;
-    private int hash;
+    private final int hash;
     private int address;
     private long sequence;
     private long version;
     private long clears;
 
-    public void locate(SharedRows in, byte[] of) {
-      table = in;
-      key = of;
-      hash = in.table.hash(of);
-    }
-
-    public void forget() {
-      table = null;
-      key = null;
-      value = null;
-      region = null;
+    public Row(SharedRows table, byte[] key) {
+      this.table = table;
+      this.key = key;
+      hash = table.table.hash(key);
     }
   }
 
@@ -220,7 +213,7 @@ public final class SharedRows {
     return read(row) && row.version == version && row.clears == clears && row.region == before;
   }
 
-  /** See {@link RowCache#prefetch}; for rows that were located, in any tables. */
+  /** See {@link RowCache#prefetch}; for rows of any tables. */
   public static long prefetch(Row[] rows, int count) {
     long sum = 0;
     for (int i = 0; i < count; i++) sum += rows[i].table.cache.touchSlot(rows[i].hash);

@@ -25,6 +25,7 @@ public final class DirectReader {
   /** Beyond the keys that it names. A direct read has no limit on its memory and keeps its socket's pipeline on the loop. */
   private static final int FURTHER_ROWS_MAX = 32;
   private static final int BYTES_PER_ROW = 1024;
+  private static final Row[] NO_ROWS = {};
 
   /** The result of {@link #readRows}. */
   public record Copy(QuietRows rows, long valueBytes) {}
@@ -33,11 +34,13 @@ public final class DirectReader {
   private final Function<byte[], SharedRows> tables;
   private final RandomGenerator random;
   private final DirectTx tx = new DirectTx(this);
-  private final Row single = new Row();
   /** The keys that the read names, then those that it has come upon. */
-  private Row[] rows = {};
+  private Row[] rows = NO_ROWS;
   private int count;
   private int named;
+  /** Rows that were loaded ahead: from {@link #upcomingAt} on, those of the pipeline's next reads. */
+  private Row[] upcoming = NO_ROWS;
+  private int upcomingAt;
   /** The named key that the command will probably ask for next. */
   private int expected;
   private long rowsLeft;
@@ -60,7 +63,7 @@ public final class DirectReader {
     try {
       return locate(read) && copyRows(read.beganNanos()) && run(read);
     } finally {
-      forgetFrom(0);
+      forgetRows();
     }
   }
 
@@ -73,7 +76,7 @@ public final class DirectReader {
    */
   public Copy readRows(SharedRows table, List<byte[]> keys, long settings, long beganNanos, long bytesMax) {
     try {
-      for (byte[] key : keys) add(table, key);
+      for (byte[] key : keys) add(new Row(table, key));
       named = count;
       advanceClocks(beganNanos);
       List<QuietRows.Row> found = new ArrayList<>(count);
@@ -88,7 +91,7 @@ public final class DirectReader {
       for (int i = 0; i < count; i++) if (rows[i].value != null) rows[i].region.usage().used(rows[i].key);
       return new Copy(new QuietRows(nowMillis, Math.max(0, beganNanos - table.changedNanos()), found), bytes);
     } finally {
-      forgetFrom(0);
+      forgetRows();
     }
   }
 
@@ -100,45 +103,63 @@ public final class DirectReader {
   public CopiedRow copyRow(byte[] key, long settings) {
     SharedRows table = tables.apply(key);
     if (table == null) return null;
-    try {
-      single.locate(table, key);
-      if (!table.readForPrewrite(single) || single.region.settings().number() != settings) return null;
-      long nowNanos = loop.nanoTime();
-      if (!single.region.lease().test(nowNanos)) return null;
-      if (single.value != null) single.region.usage().used(key);
-      return new CopiedRow(single.value, single.commitTs, table.latestMillis(timeAt(nowNanos)), single.uniqueId);
-    } finally {
-      single.forget();
-    }
+    Row row = new Row(table, key);
+    if (!table.readForPrewrite(row) || row.region.settings().number() != settings) return null;
+    long nowNanos = loop.nanoTime();
+    if (!row.region.lease().test(nowNanos)) return null;
+    if (row.value != null) row.region.usage().used(key);
+    return new CopiedRow(row.value, row.commitTs, table.latestMillis(timeAt(nowNanos)), row.uniqueId);
+  }
+
+  /** Makes the next reads look up their regions again. */
+  public void forgetUpcoming() {
+    upcoming = NO_ROWS;
+    upcomingAt = 0;
   }
 
   private boolean locate(DirectRead read) {
+    if (upcomingAt < upcoming.length && read.keyCount() == 1 && upcoming[upcomingAt].key == read.key(0)) {
+      add(upcoming[upcomingAt]);
+      upcoming[upcomingAt++] = null;
+      named = 1;
+      return true;
+    }
     for (int i = 0; i < read.keyCount(); i++) if (!add(read.key(i))) return false;
     named = count;
-    if (!rows[0].table.gainsByPrefetch()) return true;
-    List<byte[]> upcoming = read.upcomingKeys();
-    for (int i = 0; i < upcoming.size(); i++) add(upcoming.get(i));
-    if (count > 1) loaded += SharedRows.prefetch(rows, count);
-    forgetFrom(named);
+    if (rows[0].table.gainsByPrefetch()) prefetch(read.upcomingKeys());
     return true;
+  }
+
+  /** Loads the named rows together with those of the next reads, and keeps the latter, so that each read's region is looked up once. */
+  private void prefetch(List<byte[]> keys) {
+    if (keys.isEmpty()) {
+      if (count > 1) loaded += SharedRows.prefetch(rows, count);
+      return;
+    }
+    Row[] all = Arrays.copyOf(rows, count + keys.size());
+    int located = count;
+    for (int i = 0; i < keys.size(); i++) {
+      SharedRows table = tables.apply(keys.get(i));
+      if (table != null) all[located++] = new Row(table, keys.get(i));
+    }
+    loaded += SharedRows.prefetch(all, located);
+    upcoming = Arrays.copyOfRange(all, count, located);
+    upcomingAt = 0;
   }
 
   private boolean add(byte[] key) {
     SharedRows table = tables.apply(key);
-    if (table != null) add(table, key);
+    if (table != null) add(new Row(table, key));
     return table != null;
   }
 
-  private void add(SharedRows table, byte[] key) {
-    if (count == rows.length) {
-      rows = Arrays.copyOf(rows, 2 * count + 1);
-      for (int i = count; i < rows.length; i++) rows[i] = new Row();
-    }
-    rows[count++].locate(table, key);
+  private void add(Row row) {
+    if (count == rows.length) rows = Arrays.copyOf(rows, 2 * count + 1);
+    rows[count++] = row;
   }
 
-  private void forgetFrom(int first) {
-    while (count > first) rows[--count].forget();
+  private void forgetRows() {
+    while (count > 0) rows[--count] = null;
   }
 
   private boolean copyRows(long beganNanos) {

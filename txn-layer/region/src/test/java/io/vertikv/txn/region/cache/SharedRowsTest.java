@@ -86,8 +86,7 @@ class SharedRowsTest {
     state.written = true;
   }
 
-  private boolean read(SharedRows.Row row, int number) {
-    row.locate(shared, key(number));
+  private boolean read(SharedRows.Row row) {
     if (!shared.read(row)) return false;
     assertNotNull(row.value);
     assertTrue(Arrays.equals(VALUES[row.value[0] & 0xFF], row.value), "a row was copied while it changed");
@@ -127,14 +126,12 @@ class SharedRowsTest {
   void aReaderSeesWholeRowsOfOneBatchWhileTheyChange() throws InterruptedException, ExecutionException {
     FutureTask<Void> writer = new FutureTask<>(this::writeRounds, null);
     Thread.ofPlatform().start(writer);
-    SharedRows.Row first = new SharedRows.Row();
-    SharedRows.Row second = new SharedRows.Row();
     try {
       byte last = 0;
       for (int answers = 0, changes = 0; (answers < ANSWERS || changes < CHANGES) && !writer.isDone();) {
-        if (!read(first, answers % KEYS) || !read(second, (answers + 1) % KEYS) || !shared.isUnchanged(first)
-            || !shared.isUnchanged(second))
-          continue;
+        SharedRows.Row first = new SharedRows.Row(shared, key(answers % KEYS));
+        SharedRows.Row second = new SharedRows.Row(shared, key((answers + 1) % KEYS));
+        if (!read(first) || !read(second) || !shared.isUnchanged(first) || !shared.isUnchanged(second)) continue;
         assertEquals(first.value[0], second.value[0], "the rows are of different batches");
         answers++;
         if (first.value[0] != last) changes++;
