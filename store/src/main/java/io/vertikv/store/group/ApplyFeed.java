@@ -74,6 +74,11 @@ final class ApplyFeed {
     return handed < committed;
   }
 
+  /** The committed entries that are not handed over yet. */
+  long heldBack() {
+    return committed - handed;
+  }
+
   /** Whether committed entries wait for more than the usual delay, in memory or in the log. */
   boolean isBehind() {
     return full() || applied < aloneUntil;

@@ -176,10 +176,14 @@ public final class ApplyWorker {
   }
 
   /** True while entries wait only because the wait was extended. Any thread. */
-  public boolean isWaitExtended() { return delays > 1; }
+  public boolean isWaitExtended() {
+    return delays > 1;
+  }
 
   /** The entries of all groups that wait in memory, less what an extended wait may add. Any thread. */
-  long backlogBytes() { return queuedBytes.get() - (behind.extendedBytesMax() - behind.bytesMax()); }
+  long backlogBytes() {
+    return queuedBytes.get() - (behind.extendedBytesMax() - behind.bytesMax());
+  }
 
   private static long bytesOf(List<LogEntry> entries) {
     long bytes = 0;

@@ -578,6 +578,11 @@ public final class RaftGroup implements AckTarget {
     return backlogs.has(peer.peer()) ? log.bytes(peer.matched() + 1, node.commitIndex() + 1) : 0;
   }
 
+  /** The number of committed entries that wait at a gate, or for room in the state machine's window. */
+  public long heldBackEntries() {
+    return applyFeed.heldBack();
+  }
+
   /** The committed entries that this replica has yet to apply; 0 while the state machine keeps up. */
   public long unappliedBytes() {
     return retired || !applyFeed.isBehind() ? 0 : log.bytes(applyFeed.applied() + 1, node.commitIndex() + 1);

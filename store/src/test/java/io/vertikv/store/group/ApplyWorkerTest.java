@@ -46,7 +46,8 @@ class ApplyWorkerTest {
   private boolean full;
   private long bytesPerSecond;
   private int writtenBytes;
-  private final ApplyWorker worker = new ApplyWorker(lanes, engine(), new WriteBehind(1000, DELAY_NANOS, 3000, DELAYS_MAX),
+  private final ApplyWorker worker = new ApplyWorker(lanes, engine(),
+      new WriteBehind(1000, DELAY_NANOS, 3000, DELAYS_MAX),
       ApplyWorkerTest::fail);
 
   private static void fail(Throwable failure) { throw new AssertionError(failure); }

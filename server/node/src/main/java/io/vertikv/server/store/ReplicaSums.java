@@ -13,7 +13,7 @@ import java.util.Map;
 /** The figures of all replicas of one loop, which are kept up to date from the replicas that change. Used only on that loop. */
 final class ReplicaSums {
   private enum Figure {
-    ROWS, ROW_BYTES, EVICTIONS, UNAPPLIED_BYTES, INBOX, STALLS, LEADS, COMMITTED, APPLIED, SNAPSHOTS_SENT,
+    ROWS, ROW_BYTES, EVICTIONS, UNAPPLIED_BYTES, INBOX, STALLS, LEADS, COMMITTED, APPLIED, HELD_BACK, SNAPSHOTS_SENT,
     SNAPSHOTS_FAILED,
     SNAPSHOTS_INSTALLED, FORGOTTEN
   }
@@ -56,6 +56,7 @@ final class ReplicaSums {
     set(own, Figure.LEADS, replica.group().leads() ? 1 : 0);
     set(own, Figure.COMMITTED, replica.group().commitIndex());
     set(own, Figure.APPLIED, replica.group().appliedIndex());
+    set(own, Figure.HELD_BACK, replica.group().heldBackEntries());
     GroupSnapshots.Tally tally = snapshots.tally(replica.id());
     set(own, Figure.SNAPSHOTS_SENT, tally.sent());
     set(own, Figure.SNAPSHOTS_FAILED, tally.failed());
@@ -89,6 +90,11 @@ final class ReplicaSums {
     return new StoreReadings.OfGroup("data", leads, term, sum(Figure.COMMITTED), sum(Figure.APPLIED),
         leads == 0 ? 0 : answering, lags.worst(), new GroupSnapshots.Tally(sum(Figure.SNAPSHOTS_SENT),
             sum(Figure.SNAPSHOTS_FAILED), sum(Figure.SNAPSHOTS_INSTALLED)));
+  }
+
+  /** @param waitIsExtended the entries that the apply thread has are gathering on purpose, and are no lag */
+  long applyLag(boolean waitIsExtended) {
+    return waitIsExtended ? sum(Figure.HELD_BACK) : sum(Figure.COMMITTED) - sum(Figure.APPLIED);
   }
 
   /** The replaced versions that are left to a scan. */

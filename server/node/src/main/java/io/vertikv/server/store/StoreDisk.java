@@ -337,7 +337,8 @@ public final class StoreDisk implements StoreStorage {
   public synchronized ApplyWorker apply(Loop loop) {
     return applies.computeIfAbsent(loop, absent -> {
       ApplyWorker apply = new ApplyWorker(ThreadWorker::start, engine,
-          WriteBehind.within(context.config().region().pendingBytes(), context.config().server().eventLoops()), marksFile.marks(), context.fatal()::accept);
+          WriteBehind.within(context.config().region().pendingBytes(), context.config().server().eventLoops()),
+          marksFile.marks(), context.fatal()::accept);
       apply.start("apply-" + applies.size());
       return apply;
     });

@@ -36,8 +36,7 @@ final class StoreGauges implements ReplicaObserver {
   /**
    * One loop's reading.
    *
-   * @param quorum   of the store's first region; 0 if another loop has it
-   * @param applyLag committed entries that are not applied; 0 during an extended wait, which a loop that is behind never makes
+   * @param quorum of the store's first region; 0 if another loop has it
    */
   private record Part(RegionStats stats, StoreReadings.OfGroup data, int snapshots, int regions, int quorum,
       long forgottenVersions, long applyLag) {
@@ -115,10 +114,9 @@ final class StoreGauges implements ReplicaObserver {
     own.update(changed);
     RegionHost.Hosted first = firstReplica();
     int quorum = first != null && first.loop().equals(owner.loop()) ? quorum(first.group().membership()) : 0;
-    StoreReadings.OfGroup data = own.groups();
     boolean extended = core.store().ports().storage().apply(owner.loop()).isWaitExtended();
-    parts.put(owner.loop(), new Part(own.stats(), data, snapshotsOf.apply(owner.loop()).underWay(),
-        owner.regions().size(), quorum, own.forgottenVersions(), extended ? 0 : data.commitIndex() - data.appliedIndex()));
+    parts.put(owner.loop(), new Part(own.stats(), own.groups(), snapshotsOf.apply(owner.loop()).underWay(),
+        owner.regions().size(), quorum, own.forgottenVersions(), own.applyLag(extended)));
   }
 
   @Override

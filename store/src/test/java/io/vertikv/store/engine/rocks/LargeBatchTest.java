@@ -55,7 +55,8 @@ class LargeBatchTest {
   @Test
   void aHugeBatchIsSortedOnlyWhereTheHeapHasRoomAndKeepsItsBufferOnlyWhileItIsUsed() {
     EngineBatch batch = new EngineBatch();
-    for (int row = 20_000; row > 0; row--) batch.put(Family.WRITE, new ByteWriter().u32(row / 2).finish(), new byte[900]);
+    for (int row = 20_000; row > 0; row--)
+      batch.put(Family.WRITE, new ByteWriter().u32(row / 2).finish(), new byte[900]);
     assertTrue(batch.isHuge());
     assertSame(batch, batch.sorted(new EngineBatch(), batch.sizeBytes() - 1));
     assertEquals(10_001, batch.sorted(new EngineBatch(), batch.sizeBytes()).count());

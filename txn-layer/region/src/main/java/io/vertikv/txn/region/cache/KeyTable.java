@@ -307,8 +307,14 @@ public final class KeyTable {
   public void applied(Batch batch) {
     shared.close();
     for (KeyState state : batch.objects) if (state.batch == batch) state.settle();
+    released(batch);
+  }
+
+  /** The batch does not hold the objects that have left the table any more. */
+  public void released(Batch batch) {
     retainedBytes -= batch.retainedBytes;
     budget.use(-batch.retainedBytes);
+    batch.retainedBytes = 0;
   }
 
   // ---- eviction

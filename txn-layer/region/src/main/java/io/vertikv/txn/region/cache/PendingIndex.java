@@ -85,14 +85,19 @@ public final class PendingIndex {
     open.clear();
   }
 
-  /** Releases the objects of the oldest batches, as far as those are committed and their entries have just these rows. */
-  public void releaseCommitted() {
+  /**
+   * Releases the objects of the oldest batches, as far as those are committed and their entries have just these rows.
+   *
+   * @param each gets the batches that were released
+   */
+  public void releaseCommitted(Consumer<Batch> each) {
     for (Unsorted first = ended.peek(); first != null && isReleasable(first.batch); first = ended.peek()) {
       ended.remove();
       released.add(new Released(first.batch, first.rows.size()));
       unsorted -= first.rows.size();
       releasedRows += first.rows.size();
       first.batch.states.clear();
+      each.accept(first.batch);
     }
   }
 
@@ -117,7 +122,7 @@ public final class PendingIndex {
     releasedRows = 0;
   }
 
-  /** The object is in no table, so it needs no hash. */
+  /** The object is in no table, so it needs no hash. A deleted row gets its batch's version, since the engine will keep none for it either. */
   private static KeyState restored(Batch batch, byte[] key, Versioned newest) {
     KeyState state = new KeyState(key, 0);
     state.knowledge = KeyState.Knowledge.NEWEST;

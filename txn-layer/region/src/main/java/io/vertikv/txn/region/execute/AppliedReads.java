@@ -16,6 +16,8 @@ import java.util.List;
 public final class AppliedReads {
   /** Operations that one worker runs over one snapshot. */
   private static final int CHUNK = 32;
+  /** For so long after a read, another one is expected. */
+  private static final long READS_EXPECTED_NANOS = 5_000_000_000L;
 
   private final Loop loop;
   private final DetachedRuns detached;
@@ -28,6 +30,9 @@ public final class AppliedReads {
   /** What this replica has is no older than this; of use once {@link #proven}. */
   private long provenNanos;
   private boolean proven;
+  /** When reads last ran; of use while {@link #ranLately}. */
+  private long ranNanos;
+  private boolean ranLately;
 
   AppliedReads(Loop loop, DetachedRuns detached) {
     this.loop = loop;
@@ -74,6 +79,12 @@ public final class AppliedReads {
     }
   }
 
+  /** True while the engine should stay close to the log, because a stale read sees only the engine. */
+  boolean hasRunLately() {
+    if (ranLately) ranLately = loop.nanoTime() - ranNanos < READS_EXPECTED_NANOS;
+    return ranLately;
+  }
+
   /** Once for all that ask in this turn. */
   private void pump() {
     if (pumping) return;
@@ -93,6 +104,8 @@ public final class AppliedReads {
 
   private void run() {
     running = false;
+    ranLately = true;
+    ranNanos = loop.nanoTime();
     List<RegionOperation> all = readable;
     readable = new ArrayList<>();
     if (suspended || frozen) {

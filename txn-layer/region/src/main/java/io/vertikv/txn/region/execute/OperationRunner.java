@@ -882,7 +882,7 @@ public final class OperationRunner implements MergeIntake {
 
   void committed(long commitIndex) {
     batches.committed(commitIndex, table.shared());
-    if (!tx.run().hasScannedLately()) index.releaseCommitted();
+    if (!tx.run().hasScannedLately()) index.releaseCommitted(table::released);
   }
 
   /** What these entries did of requests. */

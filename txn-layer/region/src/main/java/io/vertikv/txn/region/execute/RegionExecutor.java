@@ -315,7 +315,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private Urgency urgency() {
     if (group.appliedIndex() < replica.neededIndex() || runner.needsEngine() || reconfiguration.isSplitting())
       return Urgency.NOW;
-    return runner.needsEngineSoon() ? Urgency.SOON : Urgency.NONE;
+    return appliedReads.hasRunLately() || (role.serving() && runner.needsEngineSoon()) ? Urgency.SOON : Urgency.NONE;
   }
 
   @Override

@@ -56,6 +56,7 @@ public final class RegionJournal {
   /** Within an operation, which completes when the view's state is committed. Later writes are noted in {@code next}. */
   public RegionView view(WrittenRows next) {
     tx.run().gateOnEverything();
+    tx.run().scans();
     List<OverlayCursor.Entry> rows = pendingRows();
     List<Batch.Reminder> tasks = Stream.concat(unapplied.stream(), Stream.of(batches.open()))
         .flatMap(batch -> batch.reminders.stream())

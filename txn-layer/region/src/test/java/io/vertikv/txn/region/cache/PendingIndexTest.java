@@ -28,7 +28,8 @@ class PendingIndexTest {
   private final PendingIndex index = new PendingIndex(() -> {}, (payload, each) -> {
     byte[] rows = payload.array();
     for (int at = 0; at < rows.length; at += 2)
-      each.accept(new byte[]{rows[at]}, rows[at + 1] == 0 ? Versioned.ABSENT : new Versioned(new byte[]{rows[at + 1]}, 7));
+      each.accept(new byte[]{rows[at]},
+          rows[at + 1] == 0 ? Versioned.ABSENT : new Versioned(new byte[]{rows[at + 1]}, 7));
   });
 
   private KeyState written(int first, int length) {
@@ -102,11 +103,11 @@ class PendingIndexTest {
   void theObjectsOfACommittedBatchAreReleasedAndMadeAgainForAScan() {
     Batch batch = proposed(1, (byte) 1, (byte) 2);
     WeakReference<KeyState> original = new WeakReference<>(batch.states.getFirst());
-    index.releaseCommitted();
+    index.releaseCommitted(_ -> {});
     assertEquals(1, batch.states.size(), "the batch is not committed");
 
     batch.committed = true;
-    index.releaseCommitted();
+    index.releaseCommitted(_ -> {});
     while (original.get() != null) System.gc();
 
     KeyState again = index.in(KeyRange.ALL).getFirst();
@@ -126,7 +127,7 @@ class PendingIndexTest {
     assertArrayEquals(new byte[]{2}, index.in(one).getFirst().value);
 
     earlier.committed = true;
-    index.releaseCommitted();
+    index.releaseCommitted(_ -> {});
 
     assertArrayEquals(new byte[]{2}, index.in(one).getFirst().value);
   }
@@ -139,7 +140,7 @@ class PendingIndexTest {
       byte key = (byte) random.nextInt(8);
       pending.add(proposed(sequence, key, (byte) random.nextInt(50), (byte) (key + 1), (byte) random.nextInt(50)));
       pending.subList(0, random.nextInt(pending.size() + 1)).forEach(batch -> batch.committed = true);
-      index.releaseCommitted();
+      index.releaseCommitted(_ -> {});
       while (!pending.isEmpty() && pending.getFirst().committed && random.nextInt(20) < pending.size())
         pending.removeFirst().applied = true;
       index.applied(false);
@@ -163,7 +164,7 @@ class PendingIndexTest {
     Batch batch = proposed(1, new byte[2 * 140_000]);
     batch.committed = true;
     assertFalse(index.hasManyReleased());
-    index.releaseCommitted();
+    index.releaseCommitted(_ -> {});
     assertTrue(index.hasManyReleased());
 
     batch.applied = true;

@@ -1,10 +1,13 @@
 package io.vertikv.txn.region.execute;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
@@ -13,6 +16,8 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.WriteBehind;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
@@ -82,8 +87,54 @@ class ExtendedWaitTest {
   }
 
   @Test
-  void aScanSeesReleasedRowsAndKeepsTheNextWaitsShort() {
-    TestOperation scan = new TestOperation(Mode.READ, null, tx -> {
+  void theRemovalOfAReminderThatIsDueEndsTheWait() {
+    leader.run(new TestOperation(Mode.WRITE, null, tx -> {
+      tx.remind(bytes("b"), Tx.DUE_MILLIS_MIN - 1, 0);
+      return null;
+    }));
+    load(SOON_MILLIS);
+
+    assertTrue(isStored("a"));
+  }
+
+  @Test
+  void aStaleReadEndsTheWait() {
+    leader.region.reads().read(get("a"), Freshness.STALE);
+    load(SOON_MILLIS);
+
+    assertTrue(isStored("a"));
+  }
+
+  @Test
+  void releasedRowsAreNotChargedToTheCache() {
+    long bytes = leader.region.runner().stats().rowBytes();
+    load(500);
+
+    assertFalse(isStored("a"));
+    assertEquals(bytes, leader.region.runner().stats().rowBytes());
+  }
+
+  @Test
+  void aLeaderThatHasScannedExtendsItsWaitsAgainAsAFollower() {
+    leader.run(scanOfClient());
+    TestReplica former = leader;
+    replicas.cutOff(former);
+    leader = replicas.leader(replicas.others(former));
+    replicas.heal();
+    replicas.loop.elapse(3_000);
+    load(10);
+    replicas.loop.elapse(SOON_MILLIS);
+
+    leader.run(put("b", "second"));
+    load(1_000);
+
+    assertNull(former.engine.get(Family.WRITE, bytes("b"), ReadTier.DISK));
+    replicas.loop.elapse(SOON_MILLIS);
+    assertNotNull(former.engine.get(Family.WRITE, bytes("b"), ReadTier.DISK));
+  }
+
+  private static TestOperation scanOfClient() {
+    return new TestOperation(Mode.READ, null, tx -> {
       try (Cursor cursor = tx.scan(KeyRange.ALL, Direction.FORWARD)) {
         return cursor.next() ? text(cursor.value()) : null;
       }
@@ -91,6 +142,11 @@ class ExtendedWaitTest {
       @Override
       public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
     };
+  }
+
+  @Test
+  void aScanSeesReleasedRowsAndKeepsTheNextWaitsShort() {
+    TestOperation scan = scanOfClient();
     leader.run(scan);
     assertEquals("first", scan.result);
 

@@ -7,6 +7,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.WriteBehind;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.lease.KnownLeases;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -117,8 +118,13 @@ public final class LeaderState {
     if (EndedTransactions.isOne(newDueMillis)) ends(rows.row(key));
     long millisAway = Math.abs(newDueMillis - run.nowMillis());
     if (millisAway < SOON_MILLIS) run.needEngine();
-    else if (millisAway < AFTER_ANY_WAIT_MILLIS) run.needEngineSoon();
+    else if (millisAway < AFTER_ANY_WAIT_MILLIS || isSwept(oldDueMillis)) run.needEngineSoon();
     run.gateOnOpen();
+  }
+
+  /** A sweep finds such a reminder, and repeats its work, until the engine has the reminder's removal. */
+  private boolean isSwept(long dueMillis) {
+    return dueMillis != 0 && dueMillis <= run.nowMillis() && !State.hasDueTime(dueMillis);
   }
 
   private void ends(KeyState record) {
