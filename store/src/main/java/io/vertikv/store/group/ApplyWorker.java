@@ -78,7 +78,7 @@ public final class ApplyWorker {
   private volatile Pause pause = Pause.NONE;
   private volatile boolean hurried;
   private volatile boolean mayExtend;
-  /** That the entries in the queue have waited, or are waiting. */
+  /** The number of delays that the entries in the queue have waited, with the present one. */
   private volatile int delays;
   private long bytesBeforeDelay;
   private long batchBytesMax = BATCH_BYTES_MAX;
