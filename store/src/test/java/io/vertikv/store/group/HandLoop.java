@@ -30,12 +30,14 @@ public final class HandLoop implements Loop {
 
   @Override
   public Cancellable schedule(long delayMillis, Runnable task) {
-    Runnable ofThisTimer = task::run;
-    Timer timer = new Timer(nanos + delayMillis * 1_000_000, ofThisTimer);
+    boolean[] cancelled = new boolean[1];
+    Timer timer = new Timer(nanos + delayMillis * 1_000_000, () -> {
+      if (!cancelled[0]) task.run();
+    });
     timers.add(timer);
     return () -> {
       timers.remove(timer);
-      tasks.remove(ofThisTimer);
+      cancelled[0] = true;
     };
   }
 
