@@ -14,6 +14,8 @@ import java.util.function.LongSupplier;
 public final class ProcessTransactions {
   /** The cluster version that has named locks. */
   static final int LOCKS_VERSION = 20;
+  /** The newest cluster version on which anything in SQL depends. */
+  private static final int NEWEST_VERSION = 28;
   private static final long VERSION_AGE_NANOS_MAX = 1_000_000_000;
 
   private final boolean readCommitted;
@@ -33,10 +35,10 @@ public final class ProcessTransactions {
 
   LongSupplier nanos() { return nanos; }
 
-  /** All versions before {@link #LOCKS_VERSION} may be given as the last of them, and all later ones as that. */
+  /** A version before {@link #LOCKS_VERSION} may be given as 19, and one after {@link #NEWEST_VERSION} as that version. */
   int clusterVersion(RawClient raw, Waits waits) {
     int known = version.get();
-    if (known >= LOCKS_VERSION || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX)) return known;
+    if (known >= NEWEST_VERSION || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX)) return known;
     // An older node answers with a syntax error.
     long told = waits.await(raw.sqlLogin(List.of("VERSION")).map(Reply::integer)
         .recover(failure -> failure instanceof VertikvException refusal && refusal.code() == FailureCode.ERROR

@@ -97,7 +97,9 @@ public enum Feature {
   /** A transaction over thousands of regions may close a region for a longer silence. */
   LASTING_CLOSURES(26),
   /** A leader asks the target of a planned transfer to load the region's rows first. */
-  PRELOADED_TRANSFERS(27);
+  PRELOADED_TRANSFERS(27),
+  /** SQL servers hold leases on the schema, and lock rows in the rows' regions. */
+  SQL_LEASES(28);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;
