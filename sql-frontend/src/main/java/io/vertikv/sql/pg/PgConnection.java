@@ -1,6 +1,5 @@
 package io.vertikv.sql.pg;
 
-import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.login.ClusterLogin;
@@ -11,6 +10,8 @@ import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.SqlNotices;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.storage.ClientStorage;
+import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.Waits;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -162,7 +163,7 @@ final class PgConnection {
     long listing = loop.owner().setPeriodic(LISTING_MILLIS, _ -> loop.runOnContext(_ -> listed.tick()));
     SqlSession session = null;
     try {
-      VertikvClient client = login.authenticate(in, out, user, shared.random());
+      Storage storage = new ClientStorage(login.authenticate(in, out, user, shared.random()).raw());
       SessionSettings settings = new SessionSettings(login.settings(), Map.of("session_authorization", login.user(),
           "default_transaction_isolation", shared.options().readCommitted() ? "read committed" : "serializable",
           "is_superuser", user.current().isAdministrator() ? "on" : "off", "max_connections",
@@ -171,10 +172,10 @@ final class PgConnection {
       user.name(settings.get("application_name"));
       loop.owner().cancelTimer(loginTimer);
       out.send('K', body -> body.appendInt(id).appendInt(secret));
-      SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(client.raw(), waits),
+      SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(storage, waits),
           waits, memory, new LinkedHashMap<>(), InstantSource.system(), shared.random(), user,
           new SqlNotices(settings, out::notice));
-      session = new SqlSession(context, client.raw(), shared.catalogs(), shared.transactions(),
+      session = new SqlSession(context, storage, shared.catalogs(), shared.transactions(),
           context.notices()::warning);
       serve(session, new StatementMeter(shared.monitor(), context, user, peer));
     } catch (ConnectionEnded end) {

@@ -1,6 +1,5 @@
 package io.vertikv.sql.session;
 
-import io.vertikv.client.RawClient;
 import io.vertikv.sql.ddl.IndexNeeded;
 import io.vertikv.sql.ddl.SchemaStatements;
 import io.vertikv.sql.error.SqlError;
@@ -9,6 +8,7 @@ import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.CatalogUpkeep;
 import io.vertikv.sql.store.IndexBuild;
 import io.vertikv.sql.store.ProcessTransactions;
@@ -55,7 +55,7 @@ public final class SqlSession {
   }
 
   private final SqlContext context;
-  private final RawClient raw;
+  private final Storage raw;
   private final CatalogCache catalogs;
   private final SessionLocks locks;
   private final ConnectionEngine engine = new ConnectionEngine();
@@ -64,7 +64,7 @@ public final class SqlSession {
   /** Null until a statement needs it. */
   private volatile SqlTransaction current;
 
-  public SqlSession(SqlContext context, RawClient raw, CatalogCache catalogs, ProcessTransactions store,
+  public SqlSession(SqlContext context, Storage raw, CatalogCache catalogs, ProcessTransactions store,
       Consumer<SqlError> warnings) {
     this.context = context;
     this.raw = raw;

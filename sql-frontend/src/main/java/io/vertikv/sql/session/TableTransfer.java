@@ -14,6 +14,8 @@ import io.vertikv.sql.runtime.SqlRoles;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.storage.ClientStorage;
+import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.ProcessTransactions;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.StoredCounters;
@@ -58,7 +60,7 @@ public final class TableTransfer implements AutoCloseable {
     this.vertx = vertx;
     SqlMemory shared = new SqlMemory(Runtime.getRuntime().maxMemory() / HEAP_PARTS);
     memory = new ConnectionMemory(shared, shared.limit());
-    Function<RawClient, SqlSession> open = raw -> {
+    Function<Storage, SqlSession> open = raw -> {
       Waits waits = new Waits(vertx);
       SessionSettings settings = new SessionSettings(Map.of(), Map.of("session_authorization", ROLE.name()));
       SqlNotices notices = new SqlNotices(settings, (_, notice) -> warnings.accept(notice.getMessage()));
@@ -68,8 +70,8 @@ public final class TableTransfer implements AutoCloseable {
       return new SqlSession(context, raw, new CatalogCache(), new ProcessTransactions(true, shared, nanos),
           notices::warning);
     };
-    source = open.apply(from);
-    target = open.apply(to);
+    source = open.apply(new ClientStorage(from));
+    target = open.apply(new ClientStorage(to));
     timer = vertx.setPeriodic(KEEP_ALIVE_MILLIS, _ -> target.keepAlive());
   }
 

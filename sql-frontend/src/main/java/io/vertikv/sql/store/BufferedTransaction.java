@@ -3,10 +3,10 @@ package io.vertikv.sql.store;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
-import io.vertikv.client.RawTransaction;
 import io.vertikv.client.Scan;
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.storage.StorageTransaction;
 import io.vertikv.sql.type.RowLock;
 import io.vertikv.sql.type.RowLock.Strength;
 import io.vertx.core.Future;
@@ -33,7 +33,7 @@ final class BufferedTransaction extends StoreTransaction {
   /** The stored data at one moment. A first read of keys is atomic, so only a second read needs a snapshot. */
   private static final class View {
     final ReadCache cache = new ReadCache();
-    RawTransaction snapshot;
+    StorageTransaction snapshot;
     List<Buffer> firstKeys = List.of();
     List<Buffer> firstValues = List.of();
     /** {@link SessionLocks#grants} before that moment; -1: nothing has been read. */
@@ -45,7 +45,7 @@ final class BufferedTransaction extends StoreTransaction {
 
   private final boolean repeatable;
   private final PendingCommit pending;
-  private final Set<RawTransaction> snapshots = ConcurrentHashMap.newKeySet();
+  private final Set<StorageTransaction> snapshots = ConcurrentHashMap.newKeySet();
   /** The ids of indexes that another session is filling. */
   private final Set<Long> unfinished = new HashSet<>();
   /** The ids in the stored catalog; null until the transaction changes the schema, and so has others too. */
@@ -168,7 +168,7 @@ final class BufferedTransaction extends StoreTransaction {
     }
   }
 
-  private RawTransaction snapshot() {
+  private StorageTransaction snapshot() {
     if (view.snapshot != null) return view.snapshot;
     view.snapshot = raw.begin(RawMode.READ_ONLY);
     snapshots.add(view.snapshot);
@@ -373,7 +373,7 @@ final class BufferedTransaction extends StoreTransaction {
 
   @Override
   public void rollBack() {
-    snapshots.forEach(RawTransaction::rollback);
+    snapshots.forEach(StorageTransaction::rollback);
     snapshots.clear();
     pending.close();
   }

@@ -1,9 +1,9 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
-import io.vertikv.client.RawClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.storage.Storage;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ public final class BulkLoad implements AutoCloseable {
   private static final int LOAD_BYTES_MIN = 16 << 10;
 
   private final StoreTransaction owner;
-  private final RawClient raw;
+  private final Storage raw;
   private final Waits waits;
   private final TableWriter writer;
   private final List<IndexLayout> indexes;

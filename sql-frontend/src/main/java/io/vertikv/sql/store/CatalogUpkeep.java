@@ -1,13 +1,13 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
-import io.vertikv.client.RawClient;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.storage.Storage;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 
 /** Work on the catalog that takes transactions of its own: it removes unfinished indexes and the keys of dropped objects. */
 public final class CatalogUpkeep {
-  private final RawClient raw;
+  private final Storage raw;
   private final Waits waits;
   private final RandomGenerator random;
   private final SessionLocks locks;

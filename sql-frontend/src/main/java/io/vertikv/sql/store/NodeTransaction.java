@@ -2,9 +2,9 @@ package io.vertikv.sql.store;
 
 import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
-import io.vertikv.client.RawTransaction;
 import io.vertikv.client.Scan;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.storage.StorageTransaction;
 import io.vertikv.sql.type.RowLock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -21,7 +21,7 @@ final class NodeTransaction extends StoreTransaction {
   private final List<Buffer> unlocked = new ArrayList<>();
 
   private Isolation isolation;
-  private volatile RawTransaction open;
+  private volatile StorageTransaction open;
   private Future<Buffer> storedVersion;
   private boolean confirmed;
   private boolean wrote;
@@ -71,7 +71,7 @@ final class NodeTransaction extends StoreTransaction {
     if (!confirmed) storedVersion = (bound ? open : raw).get(SqlKeys.VERSION);
   }
 
-  private RawTransaction opened() {
+  private StorageTransaction opened() {
     open();
     return open;
   }
@@ -175,7 +175,7 @@ final class NodeTransaction extends StoreTransaction {
     return locks.levelsCount() ? lockAbsent(keys, this::getAll) : getAll(keys);
   }
 
-  private RawTransaction writable() {
+  private StorageTransaction writable() {
     if (readsSnapshot()) throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot write in a read-only transaction");
     return opened();
   }

@@ -1,11 +1,12 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
+import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
-import io.vertikv.client.RawTransaction;
 import io.vertikv.client.Scan;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.storage.StorageTransaction;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ final class PendingCommit {
     RetryPauses pauses = new RetryPauses(waits, locks.random());
     for (boolean contended = false;; contended = true) {
       locks.confirm();
-      RawTransaction transaction = locks.raw().begin();
+      StorageTransaction transaction = locks.raw().begin(RawMode.SERIALIZABLE);
       try {
         Future<Buffer> storedVersion = transaction.get(SqlKeys.VERSION);
         boolean holds = keysHold(transaction, contended) && ranges.stream().allMatch(read -> holds(transaction, read));
@@ -152,7 +153,7 @@ final class PendingCommit {
   }
 
   /** @param locking at the regions, in the order of the keys. A parent that is often updated would fail every try otherwise */
-  private boolean keysHold(RawTransaction transaction, boolean locking) {
+  private boolean keysHold(StorageTransaction transaction, boolean locking) {
     NavigableMap<Buffer, KeyValue> rest = new TreeMap<>(writes);
     rest.putAll(present);
     rest.putAll(values);
@@ -173,7 +174,7 @@ final class PendingCommit {
         && (expected == null || Objects.equals(expected.value(), stored));
   }
 
-  private boolean holds(RawTransaction transaction, ReadRange read) {
+  private boolean holds(StorageTransaction transaction, ReadRange read) {
     long digest = 0;
     for (Scan rest = Scan.of(read.range); rest != null;) {
       Scan.Page page = waits.await(transaction.page(rest));

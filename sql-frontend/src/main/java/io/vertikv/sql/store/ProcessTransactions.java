@@ -1,12 +1,10 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.FailureCode;
-import io.vertikv.client.RawClient;
-import io.vertikv.client.Reply;
 import io.vertikv.client.VertikvException;
 import io.vertikv.sql.memory.SqlMemory;
+import io.vertikv.sql.storage.Storage;
 import io.vertx.core.Future;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
@@ -36,16 +34,16 @@ public final class ProcessTransactions {
   LongSupplier nanos() { return nanos; }
 
   /** A version before {@link #LOCKS_VERSION} may be given as 19, and one after {@link #NEWEST_VERSION} as that version. */
-  int clusterVersion(RawClient raw, Waits waits) {
+  int clusterVersion(Storage raw, Waits waits) {
     int known = version.get();
     if (known >= NEWEST_VERSION || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX)) return known;
     // An older node answers with a syntax error.
-    long told = waits.await(raw.sqlLogin(List.of("VERSION")).map(Reply::integer)
+    int told = waits.await(raw.clusterVersion()
         .recover(failure -> failure instanceof VertikvException refusal && refusal.code() == FailureCode.ERROR
-            ? Future.succeededFuture(LOCKS_VERSION - 1L)
+            ? Future.succeededFuture(LOCKS_VERSION - 1)
             : Future.failedFuture(failure)));
     askedNanos = nanos.getAsLong();
-    return version.accumulateAndGet((int) told, Math::max);
+    return version.accumulateAndGet(told, Math::max);
   }
 
   SqlMemory memory() { return memory; }

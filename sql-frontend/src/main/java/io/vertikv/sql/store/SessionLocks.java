@@ -1,12 +1,12 @@
 package io.vertikv.sql.store;
 
-import io.vertikv.client.RawClient;
 import io.vertikv.client.lock.LockChannel;
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.client.lock.LockOwner;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.storage.Storage;
 import io.vertx.core.Future;
 import io.vertx.core.Timer;
 import io.vertx.core.buffer.Buffer;
@@ -32,7 +32,7 @@ public final class SessionLocks {
   private static final long IDLE_MILLIS_MAX = 30_000;
 
   private final ProcessTransactions shared;
-  private final RawClient raw;
+  private final Storage raw;
   private final Waits waits;
   private final RandomGenerator random;
   private final LongSupplier timeoutMillis;
@@ -49,21 +49,21 @@ public final class SessionLocks {
   private boolean tookKeys;
 
   /** @param timeoutMillis of a wait; 0: none */
-  public SessionLocks(ProcessTransactions shared, RawClient raw, Waits waits, RandomGenerator random,
+  public SessionLocks(ProcessTransactions shared, Storage raw, Waits waits, RandomGenerator random,
       LongSupplier timeoutMillis) {
     this.shared = shared;
     this.raw = raw;
     this.random = random;
     this.waits = waits;
     this.timeoutMillis = timeoutMillis;
-    channel = new LockChannel(waits.vertx(), raw, random.nextLong(), shared.nanos());
+    channel = new LockChannel(waits.vertx(), raw::lockRequest, random.nextLong(), shared.nanos());
   }
 
   ProcessTransactions shared() { return shared; }
 
   RandomGenerator random() { return random; }
 
-  public RawClient raw() { return raw; }
+  public Storage raw() { return raw; }
 
   Waits waits() { return waits; }
 

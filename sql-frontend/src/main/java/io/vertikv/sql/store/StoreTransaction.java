@@ -1,7 +1,6 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
-import io.vertikv.client.RawClient;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
 import io.vertikv.client.lock.LockClaim;
@@ -9,6 +8,7 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.ReadGate;
 import io.vertikv.sql.memory.RunningWork;
+import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.type.RowLock;
 import io.vertikv.sql.type.SqlValues;
 import io.vertx.core.buffer.Buffer;
@@ -50,7 +50,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** A state to return to. */
   public record Point(int writes, int locks, DeferredChecks deferred) {}
 
-  final RawClient raw;
+  final Storage raw;
   final Waits waits;
   final SessionLocks locks;
   final TableLocks tables;
@@ -79,7 +79,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
         : new NodeTransaction(locks, catalog, isolation);
   }
 
-  RawClient raw() { return raw; }
+  Storage raw() { return raw; }
 
   Waits waits() { return waits; }
 

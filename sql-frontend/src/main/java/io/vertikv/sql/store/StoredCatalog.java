@@ -1,12 +1,12 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
-import io.vertikv.client.RawClient;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
-import io.vertikv.client.RawTransaction;
 import io.vertikv.client.Scan;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.storage.Storage;
+import io.vertikv.sql.storage.StorageTransaction;
 import io.vertx.core.buffer.Buffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -61,8 +61,8 @@ public final class StoredCatalog {
     return new StoredCatalog(changed);
   }
 
-  public static StoredCatalog load(RawClient raw, Waits waits) {
-    RawTransaction snapshot = raw.begin(RawMode.READ_ONLY);
+  public static StoredCatalog load(Storage raw, Waits waits) {
+    StorageTransaction snapshot = raw.begin(RawMode.READ_ONLY);
     try {
       Buffer version = waits.await(snapshot.get(SqlKeys.VERSION));
       List<KeyValue> found = waits.await(snapshot.scan(Scan.of(RawRange.prefix(SqlKeys.CATALOG))));

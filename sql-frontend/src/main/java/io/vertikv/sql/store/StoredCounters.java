@@ -1,9 +1,9 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
-import io.vertikv.client.RawClient;
 import io.vertikv.client.Scan;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.storage.Storage;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.math.BigInteger;
@@ -54,10 +54,10 @@ public final class StoredCounters {
 
   /** The counters as one connection reaches them. */
   public final class Access {
-    private final RawClient raw;
+    private final Storage raw;
     private final Waits waits;
 
-    private Access(RawClient raw, Waits waits) {
+    private Access(Storage raw, Waits waits) {
       this.raw = raw;
       this.waits = waits;
     }
@@ -201,10 +201,10 @@ public final class StoredCounters {
   }
 
   /** Makes all processes give up their blocks of a counter. */
-  static void revokeBlocks(RawClient raw, Waits waits, long counterId) {
+  static void revokeBlocks(Storage raw, Waits waits, long counterId) {
     List<KeyValue> marks = waits.await(raw.scan(Scan.of(SqlKeys.blocks(counterId)).keysOnly()));
     if (!marks.isEmpty()) waits.await(raw.deleteAll(marks.stream().map(KeyValue::key).toList()));
   }
 
-  public Access through(RawClient raw, Waits waits) { return new Access(raw, waits); }
+  public Access through(Storage raw, Waits waits) { return new Access(raw, waits); }
 }

@@ -1,7 +1,6 @@
 package io.vertikv.client.lock;
 
 import io.vertikv.client.FailureCode;
-import io.vertikv.client.RawClient;
 import io.vertikv.client.Reply;
 import io.vertikv.client.VertikvException;
 import io.vertx.core.Future;
@@ -9,6 +8,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Sends the requests of a {@link LockOwner}, and renews its lease. One request of the caller at a time, from any thread. */
@@ -19,7 +19,7 @@ public final class LockChannel {
   private static final long SILENCE_NANOS_MAX = 15_000_000_000L;
 
   private final Vertx vertx;
-  private final RawClient raw;
+  private final Function<List<String>, Future<Reply>> requests;
   private final LongSupplier nanos;
   private final LockOwner owner;
   private LockOwner.Call call;
@@ -32,10 +32,10 @@ public final class LockChannel {
   private boolean lost;
   private boolean closed;
 
-  /** @param id random @param nanos a monotonic clock */
-  public LockChannel(Vertx vertx, RawClient raw, long id, LongSupplier nanos) {
+  /** @param requests sends the arguments of SQL.LOGIN @param id random @param nanos a monotonic clock */
+  public LockChannel(Vertx vertx, Function<List<String>, Future<Reply>> requests, long id, LongSupplier nanos) {
     this.vertx = vertx;
-    this.raw = raw;
+    this.requests = requests;
     this.nanos = nanos;
     owner = new LockOwner(id);
   }
@@ -93,7 +93,7 @@ public final class LockChannel {
   private void send(LockOwner.Call sent) {
     if (closed || inFlight == IN_FLIGHT_MAX) return;
     inFlight++;
-    raw.sqlLogin(sent.arguments()).onComplete(reply -> answered(sent, reply.items()), failure -> failed(sent, failure));
+    requests.apply(sent.arguments()).onComplete(reply -> answered(sent, reply.items()), failure -> failed(sent, failure));
   }
 
   private synchronized void tick() {
