@@ -6,6 +6,7 @@ import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.IndexDefinition;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import java.util.List;
 import java.util.Map;
@@ -79,10 +80,14 @@ final class ConstraintRows {
     return switch (constraint) {
       case TableConstraint.Key key -> table.index(key.index()).columns();
       case TableConstraint.ForeignKey key -> key.columns();
-      case TableConstraint.Check check ->
-        ObjectTexts.analyzed(() -> RowExpression.of(scope, table, check.expression(), PgType.BOOL.single()).columns(),
-            Set.<Integer>of()).stream().map(position -> table.columns().get(position).number()).toList();
+      case TableConstraint.Check check -> usedColumns(scope, table, check.expression(), PgType.BOOL.single());
     };
+  }
+
+  /** The numbers of the table's columns that a stored expression reads. */
+  static List<Integer> usedColumns(StatementScope scope, TableDefinition table, String expression, ColumnType type) {
+    return ObjectTexts.analyzed(() -> RowExpression.of(scope, table, expression, type).columns(), Set.<Integer>of())
+        .stream().map(position -> table.columns().get(position).number()).toList();
   }
 
   private static String code(TableConstraint.Action action) {

@@ -12,6 +12,7 @@ import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.PgType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,10 @@ final class DependencyRows {
           TableShapes.named(otherTable).oid(), other, type);
     }
 
-    /** The relations that an expression names, such as the sequence of a default. */
+    /** The columns that an expression reads, and the relations that it names, such as the sequence of a default. */
     void needsNamed(TableDefinition owner, String expression, ColumnType type) {
+      List<Integer> columns = ConstraintRows.usedColumns(rows.scope(), owner, expression, type);
+      if (!columns.isEmpty()) needsColumns(owner.oid(), columns, NORMAL);
       for (long named : ObjectTexts.analyzed(() -> RowExpression.of(rows.scope(), owner, expression, type).relations(),
           Set.<Long>of()))
         needs(CLASS, named, NORMAL);
@@ -98,6 +101,8 @@ final class DependencyRows {
     for (TableConstraint constraint : table.constraints()) {
       Dependent self = new Dependent(rows, CONSTRAINT, constraint.oid());
       self.needsColumns(table.oid(), ConstraintRows.columns(rows.scope(), table, constraint), AUTOMATIC);
+      if (constraint instanceof TableConstraint.Check check)
+        self.needsNamed(table, check.expression(), PgType.BOOL.single());
       if (constraint instanceof TableConstraint.ForeignKey key) {
         self.needsColumns(key.parent(), key.parentColumns(), NORMAL);
         self.needs(CLASS, key.parentIndex(), NORMAL);
@@ -107,7 +112,7 @@ final class DependencyRows {
 
   private static void ofView(SystemRows rows, ViewDefinition view) {
     Dependent rule = new Dependent(rows, "pg_rewrite", DerivedOid.RULE.of(view.oid()));
-    rule.needs(CLASS, view.oid(), INTERNAL);
+    for (String type : List.of(INTERNAL, NORMAL)) rule.needs(CLASS, view.oid(), type);
     usedColumns(view).forEach((relation, columns) -> rule.needsColumns(relation, columns, NORMAL));
     for (TableDefinition table : ObjectTexts.analyzed(() -> ViewText.groupedByKey(rows.scope(), view),
         List.<TableDefinition>of()))

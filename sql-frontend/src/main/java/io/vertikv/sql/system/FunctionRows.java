@@ -7,6 +7,7 @@ import io.vertikv.sql.runtime.FunctionTable;
 import io.vertikv.sql.runtime.MissingFunctions;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.type.ByteText;
 import io.vertikv.sql.type.NamedOid;
 import io.vertikv.sql.type.PgType;
 import java.util.List;
@@ -33,6 +34,7 @@ final class FunctionRows {
   static void register(FunctionTable table) {
     table.add("pg_function_is_visible(oid) bool stable",
         call -> all(call.scope()).containsKey(call.integer(0)) ? true : null);
+    table.add("nameconcatoid(name, oid) name", call -> specificName(call.text(0), call.integer(1)));
     table.add("oidvectortypes(oidvector) text stable", call -> {
       StringJoiner names = new StringJoiner(", ");
       for (Object type : call.list(0))
@@ -47,6 +49,13 @@ final class FunctionRows {
           throw SqlError.unsupported("the declaration of a built-in function");
         return null;
       });
+  }
+
+  /** The name by which information_schema tells overloads apart. A long name is cut so that the OID fits. */
+  private static String specificName(String name, long oid) {
+    String suffix = "_" + oid;
+    // The cut of a name counts from its start, so the suffix goes first.
+    return ByteText.name(suffix + name).substring(suffix.length()) + suffix;
   }
 
   private static Map<Long, Listed> all(StatementScope scope) {

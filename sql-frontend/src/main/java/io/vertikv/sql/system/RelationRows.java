@@ -11,7 +11,7 @@ import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.store.StoredCounters;
-import io.vertikv.sql.table.TableRows;
+import io.vertikv.sql.table.Sequences;
 import io.vertikv.sql.type.NamedOid;
 import io.vertikv.sql.type.PgType;
 import java.util.ArrayList;
@@ -101,14 +101,17 @@ final class RelationRows {
           ColumnDefinition column = isHash ? byNumber[number].withType(PgType.INT4.single()) : byNumber[number];
           attribute(rows, column);
           setType.accept(column.type().oid());
+          if (isHash) rows.set("attcollation", TypeRows.storage(byNumber[number].type().oid()).collation());
+          // Only a declaration gives dimensions, and a view's columns have none.
+          if (column.type().array() && !(relation instanceof ViewDefinition)) rows.set("attndims", 1);
         }
       }
     }
   }
 
   private static void attribute(SystemRows rows, ColumnDefinition column) {
-    rows.set("attname atttypmod attndims attnotnull atthasdef", column.name(), Math.max(-1, column.type().modifier()),
-        column.type().array() ? 1 : 0, column.notNull(), column.expression() != null);
+    rows.set("attname atttypmod attnotnull atthasdef", column.name(), Math.max(-1, column.type().modifier()),
+        column.notNull(), column.expression() != null);
     if (column.isGenerated()) rows.set("attgenerated", "s");
     if (column.isIdentity())
       rows.set("attidentity", column.generation() == ColumnDefinition.Generation.IDENTITY_ALWAYS ? "a" : "d");
@@ -147,10 +150,8 @@ final class RelationRows {
           RoleRows.owner(rows.catalog(), sequence.oid()));
       rows.set("data_type cache_size", OidNames.TYPE.value(rows.scope(), sequence.type().oid()), sequence.cache());
       rows.set("start_value increment_by min_value max_value cycle", options(sequence));
-      if (!rights.has(Privilege.SELECT, sequence.oid()) && !rights.has(Privilege.USAGE, sequence.oid())) continue;
-      Object[] state = TableRows.ofSequence(rows.scope(), sequence);
-      if ((Boolean) state[sequence.positionOf("is_called")])
-        rows.set("last_value", state[sequence.positionOf("last_value")]);
+      if (rights.has(Privilege.SELECT, sequence.oid()) || rights.has(Privilege.USAGE, sequence.oid()))
+        rows.set("last_value", Sequences.lastValue(rows.scope(), sequence));
     }
   }
 

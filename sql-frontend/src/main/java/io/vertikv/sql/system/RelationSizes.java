@@ -31,11 +31,15 @@ final class RelationSizes {
 
   private RelationSizes() {}
 
-  /** There are no statistics, but programs use these as lists of tables. */
+  /** There are no statistics, but programs use these as lists of tables and indexes. */
   static Map<String, Consumer<SystemRows>> sources() {
     Consumer<SystemRows> names = rows -> rows.catalog().all(TableDefinition.class)
         .forEach(table -> rows.add("relid schemaname relname", table.oid(), table.schema(), table.name()));
-    return Map.of("pg_statio_all_tables", names, "pg_statio_user_tables", names, "pg_stat_user_tables", names);
+    Consumer<SystemRows> indexes = rows -> ListedIndex.all(rows.catalog())
+        .forEach(index -> rows.add("relid indexrelid schemaname relname indexrelname", index.table().oid(), index.oid(),
+            index.schema(), index.table().name(), index.name()));
+    return Map.of("pg_statio_all_tables", names, "pg_statio_user_tables", names, "pg_stat_user_tables", names,
+        "pg_stat_user_indexes", indexes);
   }
 
   static void register(FunctionTable table) {

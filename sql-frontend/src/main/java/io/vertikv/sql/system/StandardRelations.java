@@ -14,12 +14,6 @@ import java.util.function.Consumer;
 
 /** The tables of information_schema on schemas, relations and columns. */
 final class StandardRelations {
-  private static final int CHARACTER_BYTES_MAX = 4;
-  /** What PostgreSQL reports for a text without a length. */
-  private static final int TEXT_BYTES = 1 << 30;
-  private static final int SECOND_DIGITS = 6;
-  private static final String NUMBER_SIZE = "numeric_precision numeric_precision_radix numeric_scale";
-
   private StandardRelations() {}
 
   static Map<String, Consumer<SystemRows>> sources() {
@@ -27,7 +21,8 @@ final class StandardRelations {
         "schemata", StandardRelations::schemas,
         "tables", StandardRelations::tables, "columns", StandardRelations::columns, "views", StandardRelations::views,
         "sequences", StandardRelations::sequences,
-        "view_table_usage", rows -> viewUsage(rows, false), "view_column_usage", rows -> viewUsage(rows, true));
+        "view_table_usage", rows -> viewUsage(rows, false), "view_column_usage", rows -> viewUsage(rows, true),
+        "column_column_usage", StandardRelations::generatedColumns);
   }
 
   /** The tables and views that the user has a privilege on. */
@@ -72,6 +67,17 @@ final class StandardRelations {
     }
   }
 
+  /** The columns from which each generated column is computed. jOOQ reads generated columns only if this view exists. */
+  private static void generatedColumns(SystemRows rows) {
+    for (TableDefinition table : shown(rows, TableDefinition.class))
+      for (ColumnDefinition column : table.columns())
+        if (column.isGenerated())
+          for (String used : table
+              .namesOf(ConstraintRows.usedColumns(rows.scope(), table, column.expression(), column.type())))
+            rows.add("table_schema table_name column_name dependent_column", table.schema(), table.name(), used,
+                column.name());
+  }
+
   private static void sequences(SystemRows rows) {
     for (SequenceDefinition sequence : shown(rows, SequenceDefinition.class)) {
       if (DependencyRows.isOfIdentity(rows.catalog(), sequence)) continue;
@@ -105,20 +111,6 @@ final class StandardRelations {
 
   private static void type(SystemRows rows, ColumnType type) {
     rows.set("data_type", type.item() != null ? "ARRAY" : type.sqlName());
-    if (type.array()) return;
-    boolean plain = type.modifier() < 0;
-    int size = type.modifier() - ColumnType.MODIFIER_OFFSET;
-    switch (type.element()) {
-      case TEXT, VARCHAR, BPCHAR -> rows.set("character_maximum_length character_octet_length", plain ? null : size,
-          plain ? TEXT_BYTES : size * CHARACTER_BYTES_MAX);
-      case INT2, INT4, INT8 -> rows.set(NUMBER_SIZE, type.length() * Byte.SIZE, 2, 0);
-      case FLOAT4 -> rows.set(NUMBER_SIZE, Float.PRECISION, 2, null);
-      case FLOAT8 -> rows.set(NUMBER_SIZE, Double.PRECISION, 2, null);
-      case NUMERIC -> rows.set(NUMBER_SIZE, plain ? null : size >> Short.SIZE, 10, plain ? null : size & 0xFFFF);
-      case DATE -> rows.set("datetime_precision", 0);
-      case TIME, TIMESTAMP, TIMESTAMPTZ, INTERVAL ->
-        rows.set("datetime_precision", (short) type.modifier() < 0 ? SECOND_DIGITS : type.modifier() & 0xFFFF);
-      default -> {}
-    }
+    TypeSize.set(rows, type);
   }
 }

@@ -26,6 +26,8 @@ public final class SystemTables {
   public static void register(FunctionTable table) {
     OidNames.register(table);
     ObjectTexts.register(table);
+    ObjectIdentities.register(table);
+    TypeSize.register(table);
     ObjectComments.register(table);
     AccessLists.register(table);
     FunctionRows.register(table);

@@ -26,6 +26,14 @@ public final class Sequences {
     table.add("lastval() int8 volatile", call -> last(call.scope()));
     table.add("setval(regclass, int8) int8 volatile", call -> set(call, true));
     table.add("setval(regclass, int8, bool) int8 volatile", call -> set(call, call.truth(2)));
+    table.add("pg_sequence_last_value(regclass) int8 volatile",
+        call -> lastValue(call.scope(), sequence(call, Privilege.USAGE, Privilege.SELECT)));
+  }
+
+  /** The last number that any session has drawn or reserved; null before the first. */
+  public static Long lastValue(StatementScope scope, SequenceDefinition sequence) {
+    StoredCounters.CounterState state = scope.context().counters().state(sequence.counter());
+    return state.called() ? state.lastValue() : null;
   }
 
   private static SequenceDefinition sequence(CallArguments call, Privilege either, Privilege or) {

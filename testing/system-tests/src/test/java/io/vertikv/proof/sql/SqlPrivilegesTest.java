@@ -86,13 +86,13 @@ class SqlPrivilegesTest {
     String[] statements = {"drop table if exists absent", "select pg_get_viewdef('v')", "select pg_table_size('pay')",
         "select pg_database_size('vertikv')",
         "select obj_description('pay'::regclass)", "select col_description('pay'::regclass, 1)",
-        "select pg_get_constraintdef(1)", "create schema own"};
+        "select pg_get_constraintdef(1)", "select pg_identify_object(1259, 1259, 0)", "create schema own"};
     assertRefused(clerk, statements);
 
     run(admin, "grant create on database vertikv to clerk");
     run(clerk, statements);
     assertRefused(clerk, "copy pay to stdout", "explain table pay", "declare c cursor with hold for table pay",
-        "table pay_id_seq", "prepare p as table pay; execute p",
+        "table pay_id_seq", "select pg_sequence_last_value('pay_id_seq')", "prepare p as table pay; execute p",
         "select n from pay where id = 1", "merge into pay using (select 1) s on n = 7 when matched then do nothing",
         "begin; lock pay in access share mode");
   }

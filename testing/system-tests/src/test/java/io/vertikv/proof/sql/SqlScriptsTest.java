@@ -35,7 +35,7 @@ class SqlScriptsTest {
   private static final Path FOLDER_WITHOUT_TABLES = Path.of("../../sql-frontend/src/test/resources/scripts");
 
   static List<Path> scripts() {
-    return Stream.of("catalog", "rows", "json", "session", "types", "schema", "create", "alter", "transactions",
+    return Stream.of("catalog", "schema-tools", "rows", "json", "session", "types", "schema", "create", "alter", "transactions",
         "changes", "constraints", "functions").map(name -> FOLDER.resolve(name + ".txt")).toList();
   }
 

@@ -30,7 +30,10 @@ class SystemTablesTest {
     assertTrue(queries.size() > 80, queries::toString);
     for (String query : queries) assertTrue(ask(sql, query).matches("\\d+"), query);
     for (String query : List.of("select pid from pg_stat_activity", "select n_live_tup from pg_stat_user_tables",
-        "select * from pg_settings", "select pg_get_viewdef('pg_tables')", "delete from pg_class"))
+        "select * from pg_settings", "select pg_get_viewdef('pg_tables')", "delete from pg_class",
+        "select idx_scan from pg_stat_user_indexes", "select pg_identify_object('pg_proc'::regclass, 750, 0)",
+        "select pg_identify_object('pg_class'::regclass, 'users'::regclass, 2)",
+        "select information_schema._pg_char_max_length(1560, 8)"))
       assertEquals("ERROR 0A000", ask(sql, query), query);
     assertEquals("age|DESC\nname|ASC", ask(sql,
         """
