@@ -34,7 +34,9 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
       node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"), framework("django", PIP_MANIFESTS, PIP),
       framework("rails", List.of(), List.of()), framework("sqlalchemy", PIP_MANIFESTS, PIP),
       framework("flyway", MAVEN_MANIFESTS, MAVEN), framework("sequelize", NPM_MANIFESTS, NPM),
-      framework("typeorm", NPM_MANIFESTS, NPM), framework("knex", NPM_MANIFESTS, NPM));
+      framework("typeorm", NPM_MANIFESTS, NPM), framework("knex", NPM_MANIFESTS, NPM),
+      framework("jooq", MAVEN_MANIFESTS, MAVEN), framework("liquibase", MAVEN_MANIFESTS, MAVEN),
+      framework("drizzle", NPM_MANIFESTS, NPM));
   /** Each adds to the list {@code sentinel:NAME} until the key {@code sentinel:stop} exists. */
   static final List<LibraryProgram> OF_SENTINEL = List.of(node("ioredis", "sentinel.mjs"),
       new LibraryProgram("redis-py", "sentinel.py", List.of("python3"), List.of(), List.of()),

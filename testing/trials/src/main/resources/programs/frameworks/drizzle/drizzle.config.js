@@ -1,0 +1,3 @@
+export default {
+  dialect: 'postgresql', dbCredentials: { url: process.env.URL }, schema: 'schema.js', out: 'pulled', schemaFilter: ['public', 'stock'], verbose: true,
+};

@@ -1,0 +1,1 @@
+"${JAVA:-java}" -XX:TieredStopAtLevel=1 -cp '../lib/*' Changes.java
