@@ -12,14 +12,15 @@ import io.vertikv.sql.plan.JoinedRows;
 import io.vertikv.sql.plan.Predicates;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QueryParser;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
@@ -129,6 +130,9 @@ final class FromAnalyzer {
     if (common != null) return range(common, name.getLast(), table.alias(), NameScope.labelled(common.columns()), null);
     ViewDefinition.Use use = outer.view == null ? null : outer.view.use(name);
     Relation relation = use == null ? null : analyzer.scope.catalog().relation(use.oid());
+    // A temporary table must not hide the system table that a view reads.
+    if (relation == null && use != null && name.size() == 1)
+      relation = analyzer.scope.engine().systemTable(StatementScope.PG_CATALOG, name.getFirst());
     if (relation == null && name.equals(List.of("dual"))
         && (outer.view != null || analyzer.scope.relation(name) == null))
       return range(RowSource.Values.ONE_ROW, "dual", table.alias(), List.of(), null);

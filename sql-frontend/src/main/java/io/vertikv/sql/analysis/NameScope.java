@@ -115,7 +115,8 @@ final class NameScope {
     List<Range> found = ranges.stream().filter(range -> range.name.equals(name.getLast())).toList();
     if (name.size() > 1 && (view == null || found.size() > 1))
       found = found.stream()
-          .filter(range -> range.relation != null && range.relation.schema().equals(name.get(name.size() - 2)))
+          .filter(range -> range.relation != null
+              && range.relation.schema().equals(analyzer.scope.catalog().resolveSchema(name.get(name.size() - 2))))
           .toList();
     if (found.size() > 1)
       throw SqlState.DUPLICATE_ALIAS.error("table name \"" + name.getLast() + "\" specified more than once");

@@ -50,13 +50,54 @@ final class CatalogChange {
   /** As the statement has found it. */
   SqlCatalog old() { return old; }
 
-  long newOid() { return ++lastOid; }
+  /** For a permanent object. */
+  long newOid() {
+    requireSharedCatalog();
+    if (SqlCatalog.isTemporary(++lastOid)) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("the catalog has no OID left");
+    return lastOid;
+  }
 
-  long newId() { return scope.context().counters().newId(); }
+  /** For a relation in this schema, or a part of one. A temporary OID is not used again soon, because drivers cache what it means. */
+  long newOid(String schema) {
+    if (!isTemporary(schema)) return newOid();
+    while (true) {
+      long oid = SqlCatalog.FIRST_TEMPORARY_OID + Math.floorMod(-newId(schema), SqlCatalog.FIRST_TEMPORARY_OID);
+      if (catalog().holder(oid) == null) return oid;
+    }
+  }
+
+  /** For the keys or the counter of a relation in this schema. */
+  long newId(String schema) {
+    if (isTemporary(schema)) return scope.context().counters().temporary().newId();
+    requireSharedCatalog();
+    return scope.context().counters().newId();
+  }
+
+  static boolean isTemporary(String schema) { return schema.equals(SchemaDefinition.TEMPORARY.name()); }
+
+  /** Only a statement that has begun as a change of the schema has the locks for a change of a permanent object. */
+  private void requireSharedCatalog() {
+    if (!scope.transaction().defines()) throw new TemporaryStatements.SharedCatalogNeeded();
+  }
+
+  private void beforeChange(long oid) {
+    if (oid == SchemaDefinition.TEMPORARY.oid()) throw SqlError.unsupported("a change of the temporary schema");
+    if (!SqlCatalog.isTemporary(oid)) requireSharedCatalog();
+  }
+
+  /** Makes the session's temporary schema if there is none, and returns its name. */
+  String temporarySchema() {
+    if (!catalog().hasTemporarySchema())
+      scope.use(catalog().with(SchemaDefinition.TEMPORARY, ObjectTraits.NONE.withOwner(scope.context().user())));
+    return SchemaDefinition.TEMPORARY.name();
+  }
 
   TableDefinition table(long oid) { return catalog().table(oid); }
 
-  RowWork work(long table) { return work.computeIfAbsent(table, _ -> new RowWork(this, table, built)); }
+  RowWork work(long table) {
+    beforeChange(table);
+    return work.computeIfAbsent(table, _ -> new RowWork(this, table, SqlCatalog.isTemporary(table) ? null : built));
+  }
 
   void create(CatalogObject object) {
     ObjectTraits traits = ObjectTraits.NONE.withOwner(scope.context().user());
@@ -79,6 +120,7 @@ final class CatalogChange {
 
   private void put(CatalogObject object, ObjectTraits traits) {
     scope.check();
+    beforeChange(object.oid());
     if (object.equals(catalog().object(object.oid())) && traits.equals(catalog().traits(object.oid()))) return;
     changed.add(object.oid());
     if (object instanceof TableDefinition) work(object.oid());
@@ -87,6 +129,7 @@ final class CatalogChange {
 
   void remove(long oid) {
     scope.check();
+    beforeChange(oid);
     changed.add(oid);
     work.remove(oid);
     scope.use(catalog().without(oid));
@@ -101,6 +144,7 @@ final class CatalogChange {
   }
 
   void requireOwner(long oid) {
+    beforeChange(oid);
     if (!scope.rights().mayChange(catalog().holder(oid).oid())) throw notOwner(catalog().holder(oid));
   }
 
@@ -145,6 +189,9 @@ final class CatalogChange {
   /** Leaves the catalog to be stored in the scope. */
   void finish() {
     settle();
+    changed.removeIf(SqlCatalog::isTemporary);
+    if (catalog().hasTemporarySchema())
+      for (long oid : changed) TemporaryStatements.requireIndependent(scope, catalog().object(oid));
     if (!changed.isEmpty()) scope.use(CatalogCodec.write(old, catalog(), changed));
     for (SqlError notice : notices) {
       if (notice.state() == SqlState.WARNING) scope.context().notices().warning(notice);

@@ -51,7 +51,8 @@ final class CatalogCodec {
   static SqlCatalog write(SqlCatalog old, SqlCatalog catalog, Set<Long> changed) {
     if (old.stored().isReleasedFormat())
       return catalog.storedAs(
-          StoredCatalog.of(catalog.all(CatalogObject.class).stream().map(object -> entry(catalog, object)).toList()));
+          StoredCatalog.of(catalog.withoutTemporary().all(CatalogObject.class).stream()
+              .map(object -> entry(catalog, object)).toList()));
     return catalog.storedAs(old.stored().with(
         changed.stream().map(old::object).filter(Objects::nonNull).map(CatalogCodec::place).toList(),
         changed.stream().map(catalog::object).filter(Objects::nonNull).map(object -> entry(catalog, object)).toList()));

@@ -157,7 +157,7 @@ final class ColumnClause {
         work.compute(column.number(), _ -> value.apply(anyRow));
       else {
         List<Object> missing = new ArrayList<>(table.layout().missing());
-        missing.set(column.number(), StoredFields.field(scope, column.type(), value.apply(anyRow)));
+        missing.set(column.number(), StoredFields.field(scope, table, column.type(), value.apply(anyRow)));
         change.put(table.withColumns(table.columns(), missing));
       }
     }

@@ -24,13 +24,25 @@ import java.util.function.Predicate;
 final class Drops {
   private final CatalogChange change;
   private final boolean cascades;
+  /** The server drops on its own, so it checks no owner and sends no notice. */
+  private final boolean silent;
   /** OIDs of what the statement drops in any case. */
   private final Set<Long> named = new HashSet<>();
 
   /** Reads CASCADE or RESTRICT. */
-  Drops(CatalogChange change, TokenReader in) {
+  Drops(CatalogChange change, TokenReader in) { this(change, cascades(in), false); }
+
+  private Drops(CatalogChange change, boolean cascades, boolean silent) {
     this.change = change;
-    cascades = cascades(in);
+    this.cascades = cascades;
+    this.silent = silent;
+  }
+
+  /** Drops temporary objects whose time has ended, and all that depends on them. */
+  static void silently(CatalogChange change, List<Long> oids) {
+    Drops drops = new Drops(change, true, true);
+    drops.named.addAll(oids);
+    oids.forEach(drops::object);
   }
 
   static boolean cascades(TokenReader in) {
@@ -65,7 +77,7 @@ final class Drops {
 
   /** Before a dependent object is dropped. @param holder the object that is or has it */
   private void allow(CatalogObject holder, String part, String dropped) {
-    if (named.contains(holder.oid())) return;
+    if (silent || named.contains(holder.oid())) return;
     String dependent = part + holder.kind() + " " + holder.name();
     if (!cascades) {
       throw SqlState.DEPENDENT_OBJECTS_STILL_EXIST
@@ -80,7 +92,7 @@ final class Drops {
   /** Does nothing if it has gone already. */
   void object(long oid) {
     if (catalog().holder(oid) == null) return;
-    change.requireOwner(oid);
+    if (!silent) change.requireOwner(oid);
     CatalogObject object = catalog().object(oid);
     if (object == null) {
       index(catalog().index(oid).table(), catalog().index(oid).index());

@@ -68,6 +68,11 @@ record ForeignKeyClause(List<String> columns, List<String> parent, List<String> 
     boolean isBeside = parent.size() == 1 && change.scope().relation(parent) == null
         && change.catalog().oidOf(table.schema(), parent.getFirst()) != 0;
     TableDefinition target = ObjectNames.table(change, isBeside ? List.of(table.schema(), parent.getFirst()) : parent);
+    if (table.isTemporary() != target.isTemporary()) {
+      String kind = table.isTemporary() ? "temporary" : "permanent";
+      throw SqlState.INVALID_TABLE_DEFINITION
+          .error("constraints on " + kind + " tables may reference only " + kind + " tables");
+    }
     change.scope().require(Privilege.REFERENCES, target, null);
     List<Integer> own = numbers(table, columns);
     if (Set.copyOf(own).size() < own.size()) throw SqlError.unsupported("a foreign key that has a column twice");
@@ -80,7 +85,7 @@ record ForeignKeyClause(List<String> columns, List<String> parent, List<String> 
     if (own.stream().anyMatch(number -> table.column(number).isGenerated())
         && (sets(actions.onDelete) || sets(actions.onUpdate) || actions.onUpdate == TableConstraint.Action.CASCADE))
       throw SqlState.SYNTAX_ERROR.error("invalid action for foreign key constraint containing generated column");
-    TableConstraint.ForeignKey key = new TableConstraint.ForeignKey(change.newOid(), name, own, target.oid(), theirs,
+    TableConstraint.ForeignKey key = new TableConstraint.ForeignKey(change.newOid(table.schema()), name, own, target.oid(), theirs,
         index.oid(), actions.onDelete, actions.onUpdate, timing, validated);
     requireComparable(change.scope(), table, key);
     return key;

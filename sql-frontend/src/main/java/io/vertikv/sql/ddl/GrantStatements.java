@@ -88,7 +88,7 @@ final class GrantStatements {
       boolean sequences = in.skip("sequences");
       if (!sequences) in.expect("tables");
       in.expect("in", "schema");
-      List<String> schemas = in.list(_ -> change.schema(in.name()).name());
+      List<String> schemas = in.list(_ -> change.schema(change.catalog().resolveSchema(in.name())).name());
       return change.catalog().all(CatalogObject.class).stream()
           .filter(each -> each instanceof Relation && schemas.contains(each.schema())
               && sequences == (each instanceof SequenceDefinition))

@@ -51,7 +51,7 @@ final class IndexStatements {
     if (name == null)
       name = ObjectNames.forRelation(change.catalog(), table, parts.stream().map(Part::column).toList(), "idx");
     if (ObjectNames.claim(change, table.schema(), name, ifNotExists))
-      change.put(table.with(new IndexDefinition(change.newOid(), name, layout, false, method,
+      change.put(table.with(new IndexDefinition(change.newOid(table.schema()), name, layout, false, method,
           parts.stream().map(Part::operatorClass).toList())));
   }
 

@@ -5,6 +5,7 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.runtime.SystemTable;
 import io.vertikv.sql.schema.Privilege;
+import io.vertikv.sql.schema.SchemaDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.setting.SessionSettings;
@@ -33,15 +34,31 @@ final class ObjectNames {
     return name.size() > 1 ? name.get(name.size() - 2) : null;
   }
 
-  /** Where a new object of this name goes. */
-  static String schemaFor(CatalogChange change, List<String> name) {
-    String schema = schemaOf(name);
-    if (schema == null) {
-      schema = change.scope().context().settings().searchPath().stream()
-          .filter(each -> isSystemSchema(each) || change.catalog().hasSchema(each)).findFirst()
+  /** The schema that the name has, or else the first of the search path. */
+  private static String intendedSchema(CatalogChange change, List<String> name) {
+    String written = schemaOf(name);
+    if (written == null)
+      return change.scope().searchPath(false).stream().findFirst()
           .orElseThrow(() -> SqlState.INVALID_SCHEMA_NAME.error("no schema has been selected to create in"));
+    return written.equals(SchemaDefinition.TEMPORARY_ALIAS) ? SchemaDefinition.TEMPORARY.name() : written;
+  }
+
+  /** Where a new table, view or sequence of this name goes. */
+  static String schemaFor(CatalogChange change, List<String> name, Persistence persistence) {
+    if (persistence == Persistence.TEMPORARY && schemaOf(name) == null) return change.temporarySchema();
+    if (CatalogChange.isTemporary(intendedSchema(change, name))) {
+      if (persistence != Persistence.UNLOGGED) return change.temporarySchema();
+      throw SqlState.INVALID_TABLE_DEFINITION.error("only temporary relations may be created in temporary schemas");
     }
-    if (schema.equals("pg_temp")) throw SqlError.unsupported("a temporary table");
+    String schema = schemaFor(change, name);
+    if (persistence != Persistence.TEMPORARY) return schema;
+    throw SqlState.INVALID_TABLE_DEFINITION.error("cannot create temporary relation in non-temporary schema");
+  }
+
+  /** Where a new permanent object of this name goes. */
+  static String schemaFor(CatalogChange change, List<String> name) {
+    String schema = intendedSchema(change, name);
+    if (CatalogChange.isTemporary(schema)) throw SqlError.unsupported("putting this object into the temporary schema");
     if (change.scope().rights().has(Privilege.CREATE, change.schema(schema).oid())) return schema;
     throw SqlState.INSUFFICIENT_PRIVILEGE.error("permission denied for schema " + schema);
   }
@@ -57,8 +74,8 @@ final class ObjectNames {
   static long lookUp(CatalogChange change, List<String> name, boolean ifExists) {
     if (change.scope().relation(name) instanceof SystemTable) throw ofTheSystem();
     String written = schemaOf(name);
-    if (written != null && !ifExists) change.schema(written);
-    for (String schema : written == null ? change.scope().context().settings().searchPath() : List.of(written)) {
+    if (written != null && !ifExists) change.schema(change.catalog().resolveSchema(written));
+    for (String schema : written == null ? change.scope().searchPath(true) : List.of(written)) {
       long oid = change.catalog().oidOf(schema, name.getLast());
       if (oid != 0) return oid;
     }

@@ -68,6 +68,8 @@ final class Renames {
   static void setSchema(CatalogChange change, Relation relation, String schema) {
     if (relation instanceof SequenceDefinition sequence && sequence.table() != 0)
       throw SqlState.FEATURE_NOT_SUPPORTED.error("cannot move an owned sequence into another schema");
+    if (relation.isTemporary() || schema.equals(SchemaDefinition.TEMPORARY_ALIAS) || CatalogChange.isTemporary(schema))
+      throw SqlState.FEATURE_NOT_SUPPORTED.error("cannot move objects into or out of temporary schemas");
     if (!ObjectNames.schemaFor(change, List.of(schema, relation.name())).equals(relation.schema()))
       move(change, Stream.concat(Stream.of(relation), change.catalog().sequencesOf(relation.oid()).stream()).toList(),
           schema, null);

@@ -86,7 +86,8 @@ final class RowWork {
     for (TableConstraint.ForeignKey key : table.foreignKeys()) {
       Predicate<IndexDefinition> serves = index -> index.beginsWith(key.columns());
       if (kept.stream().anyMatch(serves)) continue;
-      kept.add(table.indexes().stream().filter(serves).findFirst().orElseGet(() -> new IndexDefinition(change.newOid(),
+      kept.add(table.indexes().stream().filter(serves).findFirst().orElseGet(() -> new IndexDefinition(
+          change.newOid(table.schema()),
           ObjectNames.choose(key.name(), List.of(), "idx", name -> change.catalog().oidOf(table.schema(), name) != 0),
           hiddenLayout(key, serves), true)));
     }
@@ -106,12 +107,12 @@ final class RowWork {
 
   private void moveToNewIds() {
     TableDefinition table = table();
-    long rowsId = change.newId();
+    long rowsId = change.newId(table.schema());
     TableDefinition moved = table.withLayout(TableLayout.empty(rowsId))
         .withColumns(table.columns(), Collections.nCopies(table.layout().missing().size(), null))
         .withIndexes(table.indexes().stream()
-            .map(index -> index
-                .withLayout(index.isPrimary() ? asRows(index).withId(rowsId) : index.layout().withId(change.newId())))
+            .map(index -> index.withLayout(
+                index.isPrimary() ? asRows(index).withId(rowsId) : index.layout().withId(change.newId(table.schema()))))
             .toList());
     change.put(moved);
     if (isEmpty()) return;
@@ -164,7 +165,7 @@ final class RowWork {
     // Other writers cannot keep up an index on a column that this statement adds.
     if (built != null && old.layout().fields().containsAll(index.columns()) && !isEmpty())
       throw new IndexNeeded(rowsId, index.layout(), ExistingRows.duplicate(scope, old, index.name()));
-    IndexDefinition stored = index.withLayout(index.layout().withId(change.newId()));
+    IndexDefinition stored = index.withLayout(index.layout().withId(change.newId(table.schema())));
     if (!isEmpty()) ExistingRows.fill(scope, table, stored);
     return stored;
   }

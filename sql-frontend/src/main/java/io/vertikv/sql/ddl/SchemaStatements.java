@@ -25,16 +25,15 @@ public final class SchemaStatements {
   private static final int CATALOG_PART = 16;
   private static final long CATALOG_BYTES_MIN = 4 << 20;
   private static final Set<String> KINDS = Set.of("table", "index", "view", "sequence", "schema", "extension");
-  private static final Set<String> WITHOUT_EFFECT = Set.of("unlogged", "force");
   private static final Set<String> OF_CODE_OR_FILES = Set.of("alias", "linked");
   /** Scripts drop these before they know whether there are any. */
   private static final List<String> NEVER_THERE = List.of("type", "domain", "function", "procedure", "trigger",
       "materialized view");
   private static final Set<String> MISSING_KINDS = Set.of("access", "aggregate", "all", "cast", "collation", "constant",
       "constraint", "conversion", "database", "default", "domain", "event", "foreign",
-      "function", "global", "group", "language", "large", "local", "materialized", "operator", "owned", "policy",
+      "function", "group", "language", "large", "materialized", "operator", "owned", "policy",
       "procedural", "procedure", "publication", "recursive", "role",
-      "routine", "rule", "server", "statistics", "subscription", "synonym", "system", "tablespace", "temp", "temporary",
+      "routine", "rule", "server", "statistics", "subscription", "synonym", "system", "tablespace",
       "text", "transform", "trigger", "trusted", "type", "user");
 
   private SchemaStatements() {}
@@ -55,8 +54,7 @@ public final class SchemaStatements {
       Set<Long> built) {
     // Even a statement that changes nothing keeps the lock of the catalog.
     scope.rights().requireAny();
-    long bytesMax = Math.max(Math.max(CATALOG_BYTES_MIN, scope.context().memoryBytes() / CATALOG_PART),
-        scope.catalog().stored().bytes());
+    long bytesMax = Math.max(catalogBytesMax(scope.context()), scope.catalog().stored().bytes());
     CatalogChange change = new CatalogChange(scope, built);
     String tag = new TokenReader(statement.tokens()).whole(in -> run(change, statements, in));
     change.finish();
@@ -64,6 +62,11 @@ public final class SchemaStatements {
       throw SqlState.PROGRAM_LIMIT_EXCEEDED
           .error("the catalog would be larger than " + bytesMax + " bytes: see sql.memory");
     return tag.toUpperCase(Locale.ROOT);
+  }
+
+  /** The limit of the shared catalog, and also of the definitions of one session's temporary objects. */
+  public static long catalogBytesMax(SqlContext context) {
+    return Math.max(CATALOG_BYTES_MIN, context.memoryBytes() / CATALOG_PART);
   }
 
   private static String run(CatalogChange change, Statements statements, TokenReader in) {
@@ -115,16 +118,17 @@ public final class SchemaStatements {
 
   private static String create(CatalogChange change, Statements statements, TokenReader in) {
     boolean replaces = in.skip("or", "replace");
-    if (in.peek().isOneOf(WITHOUT_EFFECT)) in.next();
+    in.skip("force");
+    Persistence persistence = Persistence.read(change, in);
     String kind = in.has("unique") || in.has("index") ? "index" : kind("create", in);
     switch (kind) {
       case "index" -> IndexStatements.create(change, in);
-      case "view" -> ViewStatements.create(change, in, replaces);
-      case "sequence" -> SequenceStatements.create(change, in);
+      case "view" -> ViewStatements.create(change, in, persistence, replaces);
+      case "sequence" -> SequenceStatements.create(change, in, persistence);
       case "schema" -> createSchema(change, in);
       case "extension" -> Extensions.create(change, in);
       default -> {
-        return TableStatements.create(change, statements, in);
+        return TableStatements.create(change, statements, in, persistence);
       }
     }
     return "create " + kind;

@@ -14,13 +14,13 @@ import java.util.List;
 final class SequenceStatements {
   private SequenceStatements() {}
 
-  static void create(CatalogChange change, TokenReader in) {
+  static void create(CatalogChange change, TokenReader in, Persistence persistence) {
     boolean ifNotExists = in.skip("if", "not", "exists");
     List<String> name = in.nameParts();
     SequenceOptions options = new SequenceOptions(in);
-    String schema = ObjectNames.schemaFor(change, name);
+    String schema = ObjectNames.schemaFor(change, name, persistence);
     if (!ObjectNames.claim(change, schema, name.getLast(), ifNotExists)) return;
-    SequenceDefinition sequence = options.define(change.newOid(), schema, name.getLast(), change.newId());
+    SequenceDefinition sequence = options.define(change.newOid(schema), schema, name.getLast(), change.newId(schema));
     change.create(sequence);
     alter(change, sequence, options);
   }
@@ -33,7 +33,8 @@ final class SequenceStatements {
         : options.name().getLast();
     ObjectNames.claim(change, table.schema(), name, false);
     SequenceDefinition sequence = options.forColumn(column.type())
-        .define(change.newOid(), table.schema(), name, change.newId()).ownedBy(table.oid(), column.number());
+        .define(change.newOid(table.schema()), table.schema(), name, change.newId(table.schema()))
+        .ownedBy(table.oid(), column.number());
     change.create(sequence);
     change.alterTraits(sequence.oid(), traits -> traits.withOwner(change.catalog().traits(table.oid()).owner()));
     if (options.restarts()) alter(change, sequence, options);
@@ -64,7 +65,7 @@ final class SequenceStatements {
 
   /** It is at its start, and currval stays. */
   static SequenceDefinition withNewCounter(CatalogChange change, SequenceDefinition sequence) {
-    long id = change.newId();
+    long id = change.newId(sequence.schema());
     LinkedHashMap<Long, Long> current = change.scope().context().currentValues();
     if (current.containsKey(sequence.counter().id())) current.putFirst(id, current.get(sequence.counter().id()));
     return sequence.withCounter(id);

@@ -50,6 +50,9 @@ final class TableActions {
   private TableDefinition table() { return elements.table(); }
 
   private void run(TokenReader in) {
+    if (table().isTemporary() && (in.has("set", "logged") || in.has("set", "unlogged")))
+      throw SqlState.INVALID_TABLE_DEFINITION
+          .error("cannot change logged status of table \"" + table().name() + "\" because it is temporary");
     if (in.skip("add")) add(in);
     else if (in.skip("drop")) drop(in);
     else if (in.skip("alter", "constraint")) retime(in);

@@ -153,7 +153,7 @@ final class TableElements {
 
   void addCheck(String name, RowExpression condition, boolean validated) {
     List<String> used = condition.columns().stream().map(position -> table().columns().get(position).name()).toList();
-    add(new TableConstraint.Check(change.newOid(), nameOf(name, used.size() == 1 ? used : List.of(), "check"),
+    add(new TableConstraint.Check(change.newOid(table().schema()), nameOf(name, used.size() == 1 ? used : List.of(), "check"),
         StoredExpressions.text(change.catalog(), table(), condition), validated));
   }
 
@@ -189,7 +189,7 @@ final class TableElements {
         Renames.index(change, same.oid(), name);
       return;
     }
-    IndexDefinition index = new IndexDefinition(change.newOid(),
+    IndexDefinition index = new IndexDefinition(change.newOid(table.schema()),
         name != null
             ? name
             : ObjectNames.forRelation(change.catalog(), table(), primary ? List.of() : columns,
@@ -210,7 +210,7 @@ final class TableElements {
     if (change.catalog().oidOf(table.schema(), index.name()) != index.oid())
       ObjectNames.claim(change, table.schema(), index.name(), false);
     change.put(table.with(index)
-        .with(new TableConstraint.Key(change.newOid(), freeConstraint(table, index.name()), index.oid())));
+        .with(new TableConstraint.Key(change.newOid(table.schema()), freeConstraint(table, index.name()), index.oid())));
   }
 
   private void adopt(String name, long indexOid, IndexLayout.Kind kind) {

@@ -142,7 +142,7 @@ public final class TableImport {
 
   private SequenceDefinition copy(SequenceDefinition old, long newOid, QualifiedName as) {
     SequenceDefinition copy = new SequenceDefinition(newOid, as.schema(), old.type(), old.counter(), 0, 0)
-        .named(as.schema(), as.name()).withCounter(change.newId());
+        .named(as.schema(), as.name()).withCounter(change.newId(as.schema()));
     StoredCounters.CounterState state = source.context().counters().state(old.counter());
     change.scope().context().counters().set(copy.counter(), state.lastValue(), state.called());
     return copy;

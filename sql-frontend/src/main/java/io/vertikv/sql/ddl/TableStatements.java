@@ -7,6 +7,7 @@ import io.vertikv.sql.execution.Statements;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.IndexDefinition;
+import io.vertikv.sql.schema.OnCommit;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SequenceDefinition;
@@ -40,31 +41,46 @@ final class TableStatements {
   private TableStatements() {}
 
   /** Returns the tag. */
-  static String create(CatalogChange change, Statements statements, TokenReader outer) {
+  static String create(CatalogChange change, Statements statements, TokenReader outer, Persistence persistence) {
     boolean ifNotExists = outer.skip("if", "not", "exists");
     List<String> name = outer.nameParts();
     TokenReader in = new TokenReader(outer.until("as"));
     List<SqlToken> query = outer.skip("as") ? outer.rest() : null;
     SchemaStatements.refuse(in, "of", "partition of");
     List<SqlToken> group = query == null || in.peek().isGroup() ? List.of(in.next(SqlToken::isGroup)) : List.of();
-    skipOptions(in);
-    String schema = ObjectNames.schemaFor(change, name);
+    OnCommit onCommit = options(in);
+    String schema = ObjectNames.schemaFor(change, name, persistence);
+    if (onCommit != null && !CatalogChange.isTemporary(schema))
+      throw SqlState.INVALID_TABLE_DEFINITION.error("ON COMMIT can only be used on temporary tables");
     if (!ObjectNames.claim(change, schema, name.getLast(), ifNotExists))
       return query == null ? "CREATE TABLE" : "CREATE TABLE AS";
-    TableDefinition table = new TableDefinition(change.newOid(), schema, name.getLast(), List.of(), List.of(),
+    TableDefinition table = new TableDefinition(change.newOid(schema), schema, name.getLast(), List.of(), List.of(),
         List.of(), TableLayout.empty(0));
-    if (query != null) return createAs(change, statements, table, group, query);
-    define(change, table, group);
-    return "CREATE TABLE";
+    String tag = "CREATE TABLE";
+    if (query == null) define(change, table, group);
+    else tag = createAs(change, statements, table, group, query);
+    if (onCommit != null) change.alterTraits(table.oid(), traits -> traits.withOnCommit(onCommit));
+    return tag;
   }
 
-  private static void skipOptions(TokenReader in) {
+  /** Returns what ON COMMIT says, or null. The other options have no effect. */
+  private static OnCommit options(TokenReader in) {
     in.skip("using", "heap");
     in.skip("without", "oids");
     IndexStatements.skipStorage(in);
+    OnCommit onCommit = in.skip("on", "commit") ? onCommit(in) : null;
+    if (onCommit != null) IndexStatements.skipStorage(in);
     if (in.has("engine")) throw SqlError.forbidden("ENGINE");
-    SchemaStatements.refuse(in, "inherits", "partition by", "on commit", "using");
+    SchemaStatements.refuse(in, "inherits", "partition by", "using");
     in.expectEnd();
+    return onCommit;
+  }
+
+  private static OnCommit onCommit(TokenReader in) {
+    if (in.skip("drop")) return OnCommit.DROP;
+    if (in.skip("delete", "rows")) return OnCommit.DELETE_ROWS;
+    in.expect("preserve", "rows");
+    return OnCommit.PRESERVE_ROWS;
   }
 
   private static void define(CatalogChange change, TableDefinition table, List<SqlToken> group) {
@@ -104,7 +120,11 @@ final class TableStatements {
   /** Reads what follows LIKE. */
   static void like(TableElements elements, TokenReader in) {
     CatalogChange change = elements.change();
+    // The new table must not hide its source, as in CREATE TEMP TABLE t (LIKE t).
+    SqlCatalog withNewTable = change.catalog();
+    change.scope().use(change.old());
     Relation source = change.scope().existingRelation(in.nameParts());
+    change.scope().use(withNewTable);
     change.scope().require(Privilege.SELECT, source, null);
     Set<String> included = new HashSet<>();
     while (in.has("including") || in.has("excluding")) {
@@ -154,7 +174,7 @@ final class TableStatements {
               .toList());
       if (source.keyOf(index) != null) elements.addKey(null, layout);
       else {
-        change.put(table.with(new IndexDefinition(change.newOid(),
+        change.put(table.with(new IndexDefinition(change.newOid(table.schema()),
             ObjectNames.forRelation(change.catalog(), table, source.namesOf(index.columns()), "idx"), layout, false,
             index.method(), index.operatorClasses())));
       }

@@ -26,7 +26,7 @@ final class ViewStatements {
 
   private ViewStatements() {}
 
-  static void create(CatalogChange change, TokenReader in, boolean replaces) {
+  static void create(CatalogChange change, TokenReader in, Persistence persistence, boolean replaces) {
     boolean ifNotExists = in.skip("if", "not", "exists");
     List<String> name = in.nameParts();
     List<String> columns = in.peek().isGroup() ? in.names() : List.of();
@@ -35,13 +35,24 @@ final class ViewStatements {
     List<SqlToken> query = in.rest();
     if (Tokens.has(query, query.size() - 2, "check", "option")) throw SqlError.unsupported("WITH CHECK OPTION");
     if (query(query).changes()) throw SqlError.unsupported("a view that changes rows");
-    String schema = ObjectNames.schemaFor(change, name);
+    boolean readsTemporary = persistence == Persistence.DEFAULT && readsTemporary(change.scope(), query);
+    if (readsTemporary)
+      change.notice(SqlState.SUCCESSFUL_COMPLETION, "view \"" + name.getLast() + "\" will be a temporary view");
+    String schema = ObjectNames.schemaFor(change, name, readsTemporary ? Persistence.TEMPORARY : persistence);
     boolean isNew = !replaces || change.catalog().oidOf(schema, name.getLast()) == 0;
     if (isNew && !ObjectNames.claim(change, schema, name.getLast(), ifNotExists)) return;
-    long oid = isNew ? change.newOid() : ObjectNames.find(change, "view", List.of(schema, name.getLast()), false);
+    long oid = isNew
+        ? change.newOid(schema)
+        : ObjectNames.find(change, "view", List.of(schema, name.getLast()), false);
     ViewDefinition view = define(change.scope(), oid, schema, name.getLast(), columns, query, false);
     if (isNew) change.create(view);
     else replace(change, view);
+  }
+
+  /** A relation that only a literal names does not count. */
+  private static boolean readsTemporary(StatementScope scope, List<SqlToken> query) {
+    return scope.catalog().hasTemporarySchema() && StatementAnalyzer.view(scope, query, false).uses().stream()
+        .anyMatch(use -> SqlCatalog.isTemporary(use.oid()) && !use.written().getFirst().isEmpty());
   }
 
   static SqlStatement.Data query(List<SqlToken> tokens) {

@@ -9,6 +9,7 @@ import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.runtime.SqlEngine;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.ColumnDefinition;
+import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
@@ -97,6 +98,10 @@ public final class Statements {
     List<ResultColumn> columns = plan.description.columns();
     if (parameters.expectedColumns() != null && !parameters.expectedColumns().equals(columns))
       throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
+    if (statement.changes() || statement.locks())
+      for (StatementAnalyzer.Right right : plan.analyzed.rights())
+        if (right.privilege() != Privilege.SELECT)
+          scope.requireWritable(right.relation(), statement.verb().replace(" 0", ""));
     for (StatementAnalyzer.Right right : plan.analyzed.rights())
       scope.require(right.privilege(), right.relation(), right.through());
     Object[] values = new Object[statement.parameters()];

@@ -15,6 +15,7 @@ public final class ConnectionMemory {
   private final MemoryLease scratch = newLease();
   private final MemoryLease reads = newLease();
   private final long limit;
+  private final TemporaryMemory temporary;
   private long held;
   private long taken;
   private MemoryLease current = newLease();
@@ -22,9 +23,12 @@ public final class ConnectionMemory {
   public ConnectionMemory(SqlMemory shared, long limit) {
     this.shared = shared;
     this.limit = limit;
+    temporary = new TemporaryMemory(shared, this);
   }
 
   public long limit() { return limit; }
+
+  public TemporaryMemory temporary() { return temporary; }
 
   public MemoryLease newLease() { return new MemoryLease(this); }
 
@@ -88,5 +92,8 @@ public final class ConnectionMemory {
   }
 
   /** No lease is used afterwards. */
-  public void close() { change(-held); }
+  public void close() {
+    temporary.close();
+    change(-held);
+  }
 }

@@ -9,10 +9,13 @@ public final class SqlMemory {
   private static final int RESERVED_PART = 16;
   /** For replies that are under way, on top of the limit. */
   private static final int READS_PART = 6;
+  /** The temporary tables of all sessions may take this part of the limit. */
+  private static final int TEMPORARY_PART = 2;
 
   private final long limit;
   private final ReadGate reads;
   private final AtomicLong used = new AtomicLong();
+  private final AtomicLong temporary = new AtomicLong();
 
   public SqlMemory(long limit) {
     this.limit = limit;
@@ -35,4 +38,14 @@ public final class SqlMemory {
   }
 
   public void give(long bytes) { used.addAndGet(-bytes); }
+
+  /** Counts rows of temporary tables towards their own limit; {@link #take} counts them too. */
+  void takeTemporary(long bytes) {
+    long room = limit / TEMPORARY_PART - bytes;
+    if (temporary.getAndUpdate(before -> before > room ? before : before + bytes) > room)
+      throw SqlState.OUT_OF_MEMORY.error("out of memory: the temporary tables of all sessions may hold "
+          + limit / TEMPORARY_PART + " bytes (sql.memory)");
+  }
+
+  void giveTemporary(long bytes) { temporary.addAndGet(-bytes); }
 }

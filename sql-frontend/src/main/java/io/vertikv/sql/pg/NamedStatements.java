@@ -121,6 +121,8 @@ final class NamedStatements {
     if (session.status() != SqlSession.Status.IDLE)
       throw SqlState.ACTIVE_SQL_TRANSACTION.error("DISCARD ALL cannot run inside a transaction block");
     portals.removeIf(portal -> portal.serial > 0);
+    session.run(new SqlStatement.DiscardTemporary(), BoundParameters.NONE, true);
+    session.run(new SqlStatement.DiscardSequences(), BoundParameters.NONE, true);
     session.settings().reset();
     session.unlockAll();
   }

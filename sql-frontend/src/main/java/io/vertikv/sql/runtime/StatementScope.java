@@ -6,7 +6,9 @@ import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.schema.CatalogObject;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
+import io.vertikv.sql.schema.SchemaDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
+import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoreTransaction;
@@ -16,6 +18,7 @@ import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextStyle;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +61,8 @@ public final class StatementScope {
   public StoreTransaction transaction() { return transaction; }
 
   /** An older sql-server works on for as long as it can read the catalog, so rows get no new forms before the catalog does. */
-  public boolean writesFirstRows() {
-    return !transaction.defines() && catalog.stored().isReleasedFormat();
+  public boolean writesFirstRows(TableDefinition table) {
+    return !table.isTemporary() && !transaction.defines() && catalog.stored().isReleasedFormat();
   }
 
   /** A sql-server may be connected to a cluster of an earlier release, whose nodes could not read a changed catalog. */
@@ -80,10 +83,33 @@ public final class StatementScope {
   public Relation relation(List<String> name) {
     if (name.size() > 2 && !name.getFirst().equals(SessionSettings.DATABASE))
       throw SqlError.unsupported("a reference to another database");
-    Relation found = relation(name.size() > 1 ? name.get(name.size() - 2) : PG_CATALOG, name.getLast());
-    if (name.size() == 1)
-      for (String schema : context.settings().searchPath()) if (found == null) found = relation(schema, name.getLast());
-    return found;
+    for (String schema : name.size() > 1 ? List.of(name.get(name.size() - 2)) : searchPath(true))
+      if (relation(schema, name.getLast()) instanceof Relation found) return found;
+    return null;
+  }
+
+  /**
+   * The schemas of the search path that exist. The temporary schema also counts if it would be the first, because CREATE then makes it.
+   *
+   * @param withImplicit the temporary schema and pg_catalog come first, unless the setting names them
+   */
+  public List<String> searchPath(boolean withImplicit) {
+    String temporary = SchemaDefinition.TEMPORARY.name();
+    List<String> path = new ArrayList<>();
+    for (String written : context.settings().searchPath()) {
+      boolean isAlias = written.equals(SchemaDefinition.TEMPORARY_ALIAS);
+      String schema = isAlias ? temporary : written;
+      boolean exists = catalog.hasSchema(schema) || schema.equals(PG_CATALOG) || schema.equals("information_schema");
+      if ((exists || (isAlias && path.isEmpty())) && !path.contains(schema)) path.add(schema);
+    }
+    if (withImplicit && !path.contains(PG_CATALOG)) path.addFirst(PG_CATALOG);
+    if (withImplicit && catalog.hasTemporarySchema() && !path.contains(temporary)) path.addFirst(temporary);
+    return path;
+  }
+
+  /** Before the relation's rows are changed or locked. @param verb names the statement or function */
+  public void requireWritable(Relation relation, String verb) {
+    if (!relation.isTemporary()) context.settings().requireWritable(verb);
   }
 
   private Relation relation(String schema, String name) {

@@ -67,7 +67,7 @@ public record UserRights(SqlCatalog catalog, String user, boolean isAdministrato
   /** For advisory locks and any use of the catalog, which a confined user gets with its first privilege. */
   public void requireAny() {
     if (!isConfined) return;
-    for (CatalogObject object : catalog.all(CatalogObject.class)) {
+    for (CatalogObject object : catalog.all(CatalogObject.class, each -> !SqlCatalog.isTemporary(each.oid()))) {
       ObjectGrants grants = catalog.traits(object.oid()).grants();
       if (owns(object.oid()) || !grants.grantedTo(user).isEmpty() || !grants.grantedTo(ObjectGrants.PUBLIC).isEmpty())
         return;

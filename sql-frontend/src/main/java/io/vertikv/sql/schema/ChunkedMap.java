@@ -37,7 +37,12 @@ final class ChunkedMap<K, V> {
     });
   }
 
-  Set<K> keysOfLastChunk() { return chunks.lastEntry().getValue().keySet(); }
+  Set<K> keysOfLastChunkBefore(K key) { return chunks.lowerEntry(chunkOf.applyAsInt(key)).getValue().keySet(); }
+
+  /** The values in the chunk of the key and in all later chunks. */
+  Stream<V> valuesFrom(K key) {
+    return chunks.tailMap(chunkOf.applyAsInt(key)).values().stream().flatMap(chunk -> chunk.values().stream());
+  }
 
   Stream<V> values() { return chunks.values().stream().flatMap(chunk -> chunk.values().stream()); }
 }

@@ -11,6 +11,8 @@ public interface Relation {
 
   String name();
 
+  default boolean isTemporary() { return SqlCatalog.isTemporary(oid()); }
+
   /** A column's position in this list is its position in a row. */
   List<ColumnDefinition> columns();
 

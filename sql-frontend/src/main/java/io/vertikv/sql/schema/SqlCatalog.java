@@ -15,6 +15,8 @@ import java.util.function.Predicate;
 public final class SqlCatalog {
   /** The lower ones are the system's. */
   public static final long FIRST_OID = 16_384;
+  /** Temporary objects have the OIDs from this one up to twice as much, and permanent objects have lower ones. */
+  public static final long FIRST_TEMPORARY_OID = 1 << 27;
   private static final int CHUNKS_OF_NAMES = 64;
   private static final int OIDS_PER_CHUNK = 256;
   public static final SqlCatalog EMPTY = of(
@@ -68,6 +70,24 @@ public final class SqlCatalog {
 
   public SqlCatalog storedAs(StoredCatalog other) { return new SqlCatalog(kinds, objects, oids, references, other); }
 
+  public static boolean isTemporary(long oid) { return oid >= FIRST_TEMPORARY_OID && oid < 2 * FIRST_TEMPORARY_OID; }
+
+  /** Only the catalog that one session sees has it, from that session's first temporary object on. */
+  public boolean hasTemporarySchema() { return holder(SchemaDefinition.TEMPORARY.oid()) != null; }
+
+  /** The temporary schema and all objects in it. */
+  public List<CatalogObject> temporaryObjects() {
+    return kinds.values().stream().flatMap(kind -> kind.valuesFrom(FIRST_TEMPORARY_OID))
+        .sorted(Comparator.comparingLong(CatalogObject::oid)).toList();
+  }
+
+  /** The name of the schema that a qualified name means. */
+  public String resolveSchema(String written) {
+    return written.equals(SchemaDefinition.TEMPORARY_ALIAS) && hasTemporarySchema()
+        ? SchemaDefinition.TEMPORARY.name()
+        : written;
+  }
+
   public boolean hasSchema(String name) { return schema(name) != null; }
 
   public SchemaDefinition schema(String name) { return (SchemaDefinition) object(oidOf(name, null)); }
@@ -106,10 +126,11 @@ public final class SqlCatalog {
 
   /** Of a relation or an index; 0 if the name is free. */
   public long oidOf(String schema, String name) {
-    return oids.getOrDefault(new Name(schema, name), 0L);
+    return oids.getOrDefault(new Name(name == null ? schema : resolveSchema(schema), name), 0L);
   }
 
-  public long lastOid() { return Collections.max(objects.keysOfLastChunk()); }
+  /** Of the permanent objects. */
+  public long lastOid() { return Collections.max(objects.keysOfLastChunkBefore(FIRST_TEMPORARY_OID)); }
 
   /** @param kind such as {@link Relation} or {@link SchemaDefinition} */
   public <T> List<T> all(Class<T> kind) {
@@ -157,10 +178,30 @@ public final class SqlCatalog {
   }
 
   public SqlCatalog without(long oid) {
-    SqlCatalog changed = new SqlCatalog(new HashMap<>(kinds), objects.copy(), oids.copy(), references.copy(), stored);
-    changed.kinds.replaceAll((_, each) -> each.copy());
+    SqlCatalog changed = copy();
     if (object(oid) != null) changed.enter(object(oid), null);
     return changed;
+  }
+
+  /** @param added objects with new OIDs @param traits by those OIDs */
+  SqlCatalog withAll(List<CatalogObject> added, Map<Long, ObjectTraits> traits) {
+    SqlCatalog changed = copy();
+    for (CatalogObject object : added) changed.enter(object, new Held(object, traits.get(object.oid())));
+    return changed;
+  }
+
+  /** The catalog that other sessions may see. */
+  public SqlCatalog withoutTemporary() {
+    if (!hasTemporarySchema()) return this;
+    SqlCatalog changed = copy();
+    for (CatalogObject object : temporaryObjects()) changed.enter(object, null);
+    return changed;
+  }
+
+  private SqlCatalog copy() {
+    SqlCatalog copy = new SqlCatalog(new HashMap<>(kinds), objects.copy(), oids.copy(), references.copy(), stored);
+    copy.kinds.replaceAll((_, each) -> each.copy());
+    return copy;
   }
 
   /** @param held null removes the object */

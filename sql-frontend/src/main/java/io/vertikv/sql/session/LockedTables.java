@@ -35,6 +35,7 @@ final class LockedTables {
       scope.require(
           enough.stream().filter(each -> scope.rights().has(each, table.oid())).findFirst().orElse(enough.getFirst()),
           table, null);
+      if (table.isTemporary()) continue;
       if (!scope.transaction().tables().lockExplicitly(table.layout(), statement.mode(), statement.mayWait()))
         throw SqlState.LOCK_NOT_AVAILABLE.error("could not obtain lock on relation \"" + table.name() + "\"");
     }

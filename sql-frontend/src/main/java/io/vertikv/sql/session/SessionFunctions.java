@@ -3,12 +3,10 @@ package io.vertikv.sql.session;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.CallArguments;
 import io.vertikv.sql.runtime.FunctionTable;
-import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.type.Times;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The functions on a connection and its settings. */
@@ -22,8 +20,8 @@ final class SessionFunctions {
     for (String name : List.of("current_user", "session_user", "getpgusername"))
       table.add(name + "() name stable", call -> call.scope().context().user());
     table.add("current_database() name stable", _ -> SessionSettings.DATABASE);
-    table.add("current_schema() name stable", call -> schemas(call, false).stream().findFirst().orElse(null));
-    table.add("current_schemas(bool) name[] stable", call -> schemas(call, call.truth(0)));
+    table.add("current_schema() name stable", call -> call.scope().searchPath(false).stream().findFirst().orElse(null));
+    table.add("current_schemas(bool) name[] stable", call -> call.scope().searchPath(call.truth(0)));
     table.add("current_setting(text, missing_ok bool = false) text stable",
         call -> call.truth(1) ? settings(call).find(call.text(0)) : settings(call).get(call.text(0)));
     table.add("set_config(text, text, bool) text nullable volatile", SessionFunctions::set);
@@ -37,14 +35,6 @@ final class SessionFunctions {
   }
 
   private static SessionSettings settings(CallArguments call) { return call.scope().context().settings(); }
-
-  private static List<String> schemas(CallArguments call, boolean withImplicit) {
-    List<String> schemas = new ArrayList<>(settings(call).searchPath());
-    schemas.removeIf(name -> !call.scope().catalog().hasSchema(name) && !name.equals(StatementScope.PG_CATALOG)
-        && !name.equals("information_schema"));
-    if (withImplicit && !schemas.contains(StatementScope.PG_CATALOG)) schemas.addFirst(StatementScope.PG_CATALOG);
-    return schemas;
-  }
 
   private static String set(CallArguments call) {
     if (call.get(0) == null) throw SqlState.NULL_VALUE_NOT_ALLOWED.error("SET requires parameter name");

@@ -2,6 +2,7 @@ package io.vertikv.sql.session;
 
 import io.vertikv.sql.ddl.IndexNeeded;
 import io.vertikv.sql.ddl.SchemaStatements;
+import io.vertikv.sql.ddl.TemporaryStatements;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.SqlContext;
@@ -58,6 +59,7 @@ public final class SqlSession {
   private final Storage raw;
   private final CatalogCache catalogs;
   private final SessionLocks locks;
+  private final TemporarySchema temporary;
   private final ConnectionEngine engine = new ConnectionEngine();
   private final Consumer<SqlError> warnings;
   private Status status = Status.IDLE;
@@ -72,6 +74,7 @@ public final class SqlSession {
     locks = new SessionLocks(store, raw, context.waits(), context.random(),
         () -> context.settings().millis("lock_timeout"));
     this.warnings = warnings;
+    temporary = new TemporarySchema(context);
   }
 
   public Status status() { return status; }
@@ -107,6 +110,8 @@ public final class SqlSession {
       case SqlStatement.Definition definition -> define(definition, alone);
       case SqlStatement.CaughtInsert caught -> CaughtInserts.run(this, caught.insert());
       case SqlStatement.Show show -> show(show);
+      case SqlStatement.DiscardTemporary _ -> new StatementResult(
+          temporary.isUsed() ? changeTemporary(alone, SqlTransaction::discardTemporary) : SqlTransaction.DISCARD_TAG);
       case SqlStatement.LockTables _ when alone ->
         throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("LOCK TABLE can only be used in transaction blocks");
       default -> new StatementResult(control(statement));
@@ -119,15 +124,8 @@ public final class SqlSession {
           .error("current transaction is aborted, commands ignored until end of transaction block");
   }
 
-  private void requireWritable(String verb) {
-    if (settings().isReadOnly())
-      throw SqlState.READ_ONLY_SQL_TRANSACTION
-          .error("cannot execute " + verb.replace(" 0", "") + " in a read-only transaction");
-  }
-
   private StatementResult data(SqlStatement.Data statement, BoundParameters parameters, boolean alone) {
     boolean writes = statement.changes() || statement.locks();
-    if (writes) requireWritable(statement.verb());
     return attempt(alone, alone && !writes ? StoreTransaction.Isolation.ONE_READ : isolation(alone), transaction -> {
       StatementResult result = transaction.run(statement, parameters);
       if (!result.isComplete() && transaction.store().isolation() == StoreTransaction.Isolation.ONE_READ)
@@ -166,7 +164,7 @@ public final class SqlSession {
       try {
         SqlCatalog catalog = outdated == null ? catalogs.newest(this::load) : catalogs.reload(outdated, this::load);
         outdated = null;
-        current = new SqlTransaction(context, engine, catalog,
+        current = new SqlTransaction(context, engine, catalog, temporary,
             StoreTransaction.begin(locks, catalog.stored(), isolation), old -> catalogs.reload(old, this::load));
         settings().fixModes(true);
         return work.apply(current);
@@ -187,8 +185,10 @@ public final class SqlSession {
   private SqlCatalog load() { return SchemaStatements.load(StoredCatalog.load(raw, context.waits()), context, engine); }
 
   private StatementResult define(SqlStatement.Definition statement, boolean alone) {
-    requireWritable(statement.tokens().getFirst().text().toUpperCase(Locale.ROOT));
-    String tag = null;
+    settings().requireWritable(statement.tokens().getFirst().text().toUpperCase(Locale.ROOT));
+    String tag = temporary.isUsed() || TemporaryStatements.mayCreate(statement, settings().searchPath())
+        ? changeTemporary(alone, transaction -> transaction.defineTemporary(statement))
+        : null;
     Set<Long> built = new HashSet<>();
     try {
       while (tag == null) tag = tryToDefine(statement, alone, built);
@@ -199,6 +199,16 @@ public final class SqlSession {
       }
     }
     return new StatementResult(tag);
+  }
+
+  /** A change of temporary objects is isolated like a change of rows. @param change returns the tag, or null if it has done nothing */
+  private String changeTemporary(boolean alone, Function<SqlTransaction, String> change) {
+    return attempt(alone, isolation(alone), transaction -> {
+      String tag = change.apply(transaction);
+      if (alone && tag == null) closeTransaction();
+      else if (alone) commit();
+      return tag;
+    });
   }
 
   /** Returns the tag, or null if it had to build an index first. */
@@ -277,6 +287,10 @@ public final class SqlSession {
         else settings().set(name, null, false);
         yield "RESET";
       }
+      case SqlStatement.DiscardSequences _ -> {
+        context.currentValues().clear();
+        yield "DISCARD SEQUENCES";
+      }
       case SqlStatement.Maintenance(String tag) -> {
         if (tag.equals("VACUUM")) vacuum();
         yield tag;
@@ -293,7 +307,7 @@ public final class SqlSession {
   }
 
   private void vacuum() {
-    requireWritable("VACUUM");
+    settings().requireWritable("VACUUM");
     if (status != Status.IDLE || current != null)
       throw SqlState.ACTIVE_SQL_TRANSACTION.error("VACUUM cannot run inside a transaction block");
     upkeep().clean(Set.of());
@@ -357,7 +371,6 @@ public final class SqlSession {
    */
   public long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     requireNotFailed();
-    requireWritable("COPY FROM");
     return attempt(false, isolation(false), transaction -> transaction.copyIn(copy, begin));
   }
 

@@ -1,11 +1,13 @@
 package io.vertikv.sql.session;
 
 import io.vertikv.sql.ddl.SchemaStatements;
+import io.vertikv.sql.ddl.TemporaryStatements;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.SqlCatalog;
+import io.vertikv.sql.schema.TemporaryObjects;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.Restart;
 import io.vertikv.sql.store.StoreTransaction;
@@ -18,7 +20,10 @@ import io.vertikv.sql.type.Description;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -29,29 +34,32 @@ import java.util.stream.Stream;
 
 /** One transaction: its part in the store, the catalog that it sees, and its savepoints. */
 final class SqlTransaction {
+  static final String DISCARD_TAG = "DISCARD TEMP";
+
   private static final int SAVEPOINTS_MAX = 10_000;
   /** How often a commit follows a newer catalog. */
   private static final int FOLLOWS_MAX = 10;
 
   private record Savepoint(String name, SqlCatalog catalog, SessionSettings.Saved settings,
-      StoreTransaction.Point point) {}
+      StoreTransaction.Point point, int temporaryMark) {}
 
   private final SqlContext context;
   private final UnaryOperator<SqlCatalog> reload;
   private final StoreTransaction store;
+  private final TemporarySchema temporary;
   private final List<Savepoint> savepoints = new ArrayList<>();
   private final List<StatementResult> unread = new ArrayList<>();
   private final ConnectionEngine engine;
   private final Instant start;
-  /** The committed catalog, and that with the changes of this transaction. */
+  /** The committed catalog, and that with the session's temporary objects and the changes of this transaction. */
   private SqlCatalog shared;
   private SqlCatalog catalog;
   /** Before, a {@link Restart} is for the whole transaction. */
   private boolean restartsStatements;
 
   /** @param reload gives a catalog in the place of an outdated one */
-  SqlTransaction(SqlContext context, ConnectionEngine engine, SqlCatalog shared, StoreTransaction store,
-      UnaryOperator<SqlCatalog> reload) {
+  SqlTransaction(SqlContext context, ConnectionEngine engine, SqlCatalog shared, TemporarySchema temporary,
+      StoreTransaction store, UnaryOperator<SqlCatalog> reload) {
     this.reload = reload;
     restartsStatements = store.isolation() == StoreTransaction.Isolation.READ_COMMITTED
         || store.isolation() == StoreTransaction.Isolation.REPEATABLE_READ;
@@ -59,13 +67,16 @@ final class SqlTransaction {
     this.shared = shared;
     this.store = store;
     this.engine = engine;
-    catalog = shared;
+    this.temporary = temporary;
+    store.serveTemporary(temporary.rows());
+    catalog = temporary.over(shared);
     start = context.clock().instant().truncatedTo(ChronoUnit.MICROS);
   }
 
   /** Runs the work, and again while it asks for that. It keeps its locks meanwhile. */
   <T> T statement(boolean changesSchema, Function<StatementScope, T> work) {
     long heldBytes = context.memory().current().held();
+    int temporaryMark = temporary.rows().mark();
     for (StoreTransaction.Point before = store.point();; context.waits().check()) {
       try {
         store.beginStatement(changesSchema);
@@ -77,6 +88,7 @@ final class SqlTransaction {
         context.memory().current().resize(heldBytes);
         if (restart.why() != Restart.Cause.CATALOG_CHANGED) context.waits().retried();
         store.undo(before);
+        temporary.rows().returnTo(temporaryMark);
         store.locks().retry();
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) followCatalog();
       } finally {
@@ -106,9 +118,13 @@ final class SqlTransaction {
         .anyMatch(each -> !each.stored().isSameAs(shared.stored()));
     if (hasOwn || LockedTables.changed(shared, newer).stream().anyMatch(store::restsOn))
       throw StoreTransaction.schemaChanged();
-    savepoints.replaceAll(each -> new Savepoint(each.name, newer, each.settings, each.point));
+    // Savepoints that have shared a catalog go on sharing one.
+    Map<SqlCatalog, SqlCatalog> followed = new IdentityHashMap<>();
+    UnaryOperator<SqlCatalog> follow = old -> followed.computeIfAbsent(old, _ -> TemporaryObjects.of(old).over(newer));
+    savepoints.replaceAll(
+        each -> new Savepoint(each.name, follow.apply(each.catalog), each.settings, each.point, each.temporaryMark));
     shared = newer;
-    catalog = newer;
+    catalog = follow.apply(catalog);
     store.follow(newer.stored());
   }
 
@@ -163,8 +179,10 @@ final class SqlTransaction {
   /** @param change leaves the catalog to be stored in the scope */
   <T> T define(Function<StatementScope, T> change) {
     finishResults();
+    temporary.beginDefinition();
     return statement(true, scope -> {
       T result = change.apply(scope);
+      temporary.count(catalog, scope.catalog());
       LockedTables.changed(catalog, scope.catalog()).stream().filter(shared.stored()::has)
           .forEach(store.tables()::lockDefinition);
       scope.catalog().stored().replace(catalog.stored(), store);
@@ -173,10 +191,37 @@ final class SqlTransaction {
     });
   }
 
+  /** See {@link TemporaryStatements#run}. */
+  String defineTemporary(SqlStatement.Definition statement) {
+    finishResults();
+    temporary.beginDefinition();
+    Map.Entry<Optional<String>, SqlCatalog> done = statement(false, scope -> Map
+        .entry(Optional.ofNullable(TemporaryStatements.run(scope, engine.statements(), statement)), scope.catalog()));
+    temporary.count(catalog, done.getValue());
+    catalog = done.getValue();
+    return done.getKey().orElse(null);
+  }
+
+  /** Returns the tag. */
+  String discardTemporary() {
+    finishResults();
+    temporary.beginDefinition();
+    dropTemporary(TemporaryStatements::discard);
+    return DISCARD_TAG;
+  }
+
+  private void dropTemporary(Consumer<StatementScope> drop) {
+    catalog = statement(false, scope -> {
+      drop.accept(scope);
+      return scope.catalog();
+    });
+  }
+
   void savepoint(String name) {
     if (savepoints.size() == SAVEPOINTS_MAX)
       throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a transaction may have " + SAVEPOINTS_MAX + " savepoints");
-    savepoints.add(new Savepoint(name, catalog, context.settings().save(), store.savepoint(savepoints.size())));
+    savepoints.add(new Savepoint(name, catalog, context.settings().save(), store.savepoint(savepoints.size()),
+        temporary.rows().mark()));
     restartsStatements = true;
   }
 
@@ -197,6 +242,7 @@ final class SqlTransaction {
   void rollBackTo(String name) {
     int number = find(name);
     store.rollBackTo(number, savepoints.get(number).point);
+    temporary.rows().returnTo(savepoints.get(number).temporaryMark);
     savepoints.subList(number + 1, savepoints.size()).clear();
     if (catalog != savepoints.get(number).catalog) unread.forEach(StatementResult::close);
     catalog = savepoints.get(number).catalog;
@@ -211,10 +257,12 @@ final class SqlTransaction {
   /** Returns the new catalog, or null if that has not changed. */
   SqlCatalog commit() {
     if (!store.deferred().isEmpty()) perform(ForeignKeys::checkDeferred);
-    SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : catalog;
+    if (temporary.hasDefined() && catalog.hasTemporarySchema()) dropTemporary(TemporaryStatements::beforeCommit);
+    SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : catalog.withoutTemporary();
     for (int follows = 0; follows < FOLLOWS_MAX; follows++) {
       try {
         store.commit();
+        temporary.commit(catalog);
         return changed;
       } catch (Restart outdated) {
         followCatalog();
@@ -227,6 +275,7 @@ final class SqlTransaction {
   void close() {
     unread.forEach(StatementResult::close);
     context.memory().endTransaction();
+    temporary.rollBack();
     store.rollBack();
     store.locks().endTransaction();
   }

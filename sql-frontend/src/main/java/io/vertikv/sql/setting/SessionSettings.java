@@ -206,6 +206,12 @@ public final class SessionSettings {
     return chosen(READ_ONLY).equals("on");
   }
 
+  /** @param verb names the statement or function that would write */
+  public void requireWritable(String verb) {
+    if (isReadOnly())
+      throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot execute " + verb + " in a read-only transaction");
+  }
+
   public ZoneId zone() { return style.zone(); }
 
   public TextStyle style() { return style; }

@@ -45,18 +45,33 @@ public final class BulkLoad implements AutoCloseable {
   /** @param owner has not read or written the indexes, and forgets them if it returns to a savepoint before this */
   public BulkLoad(StoreTransaction owner, TableLayout table, List<IndexLayout> indexes,
       BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
-    this.owner = owner;
+    this.owner = owner.serving(table);
     this.indexes = indexes;
     this.duplicate = duplicate;
     raw = owner.raw();
     waits = owner.waits();
     writer = new TableWriter(owner, table, duplicate);
-    if (indexes.getFirst().kind() == IndexLayout.Kind.ROWS) owner.use(table.withIndexes(indexes.getFirst(), List.of()));
+    if (indexes.getFirst().kind() == IndexLayout.Kind.ROWS)
+      this.owner.use(table.withIndexes(indexes.getFirst(), List.of()));
     marks = indexes.stream().map(index -> SqlKeys.garbage(index.id())).toList();
     greatest = new byte[indexes.size()][0];
   }
 
   public void add(Object[] row) {
+    if (owner instanceof TemporaryTransaction) addToMemory(row);
+    else addToPart(row);
+  }
+
+  /** The keys of a temporary table have an undo log, so they need no marks. */
+  private void addToMemory(Object[] row) {
+    for (IndexLayout index : indexes) {
+      KeyValue entry = writer.entry(index, row);
+      if (index.kind() != IndexLayout.Kind.PLAIN && owner.get(entry.key()) != null) throw duplicate.apply(index, row);
+      owner.put(entry.key(), entry.value());
+    }
+  }
+
+  private void addToPart(Object[] row) {
     for (int i = 0; i < indexes.size(); i++) {
       IndexLayout index = indexes.get(i);
       KeyValue entry = writer.entry(index, row);

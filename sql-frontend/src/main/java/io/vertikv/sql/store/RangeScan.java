@@ -45,6 +45,7 @@ final class RangeScan {
   /** May be empty; null after the last. */
   List<KeyValue> nextPage() {
     if (rest == null) return null;
+    if (transaction instanceof TemporaryTransaction) return nextPageFromMemory();
     List<KeyValue> cached = pages++ == 0 ? transaction.cache().get(range) : null;
     if (cached != null) {
       rest = null;
@@ -64,6 +65,13 @@ final class RangeScan {
     if (all != null && all.size() + page.entries().size() > CACHED_MAX) all = null;
     if (all != null) all.addAll(page.entries());
     if (all != null && rest == null) transaction.cache().put(range, all, epoch);
+    return page.entries();
+  }
+
+  /** A temporary table needs neither the cache nor the gate. */
+  private List<KeyValue> nextPageFromMemory() {
+    Scan.Page page = transaction.page(rest).get();
+    rest = page.rest();
     return page.entries();
   }
 

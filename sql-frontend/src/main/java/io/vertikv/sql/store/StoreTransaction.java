@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  *
  * <p>The calls that lock return the newest values, with the transaction's own writes, and null where a key is absent.
  */
-public abstract sealed class StoreTransaction permits NodeTransaction, BufferedTransaction {
+public abstract sealed class StoreTransaction permits NodeTransaction, BufferedTransaction, TemporaryTransaction {
   /** What a session has been building without progress for so long may be removed. */
   static final long LEASE_MILLIS = 60_000;
   private static final int FIRST_BATCH_KEYS = 3;
@@ -60,6 +60,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   private final Set<Long> usedCounters = new HashSet<>();
   private DeferredChecks deferred = DeferredChecks.NONE;
   private Buffer seenVersion;
+  private TemporaryRows temporaryRows;
   private long keysRead;
   private long bytesRead;
   private int longestValue = 1;
@@ -92,6 +93,14 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   public SessionLocks locks() { return locks; }
 
   public TableLocks tables() { return tables; }
+
+  /** Before a temporary table is used. The caller commits or undoes the changes of these rows. */
+  public void serveTemporary(TemporaryRows rows) { temporaryRows = rows; }
+
+  /** The transaction that has the table's keys: this one, unless the table is temporary. */
+  public StoreTransaction serving(TableLayout table) {
+    return table.isTemporary() ? new TemporaryTransaction(this, temporaryRows) : this;
+  }
 
   /** Before any of its keys is used. */
   public void use(TableLayout table) {

@@ -31,7 +31,18 @@ public final class StoredCounters {
   private static final long MARK_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   /** @param block how many numbers are reserved at once */
-  public record Counter(long id, String name, long start, long step, long min, long max, boolean cycles, long block) {}
+  public record Counter(long id, String name, long start, long step, long min, long max, boolean cycles, long block) {
+    boolean isTemporary() { return TemporaryCounters.isTemporary(id); }
+
+    /** The number itself; beyond the counter's end, the first one of the next cycle. */
+    BigInteger withinRange(BigInteger number) {
+      if (step > 0 ? number.compareTo(BigInteger.valueOf(max)) <= 0 : number.compareTo(BigInteger.valueOf(min)) >= 0)
+        return number;
+      if (cycles) return BigInteger.valueOf(step > 0 ? min : max);
+      throw SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED
+          .error("nextval: reached the last value of sequence \"" + name + "\"");
+    }
+  }
 
   /** @param called false: the next number is {@code lastValue} itself */
   public record CounterState(long lastValue, boolean called) {}
@@ -56,11 +67,14 @@ public final class StoredCounters {
   public final class Access {
     private final Storage raw;
     private final Waits waits;
+    private final TemporaryCounters temporary = new TemporaryCounters();
 
     private Access(Storage raw, Waits waits) {
       this.raw = raw;
       this.waits = waits;
     }
+
+    public TemporaryCounters temporary() { return temporary; }
 
     /** For the keys of a table or an index, or for a counter. It is read anew each time, because a restore sets the counter back. */
     public long newId() {
@@ -74,6 +88,7 @@ public final class StoredCounters {
 
     /** @param wanted the size of a new block @param transaction that takes the number; a later restore makes it fail */
     public long next(Counter counter, long wanted, StoreTransaction transaction) {
+      if (counter.isTemporary()) return temporary.next(counter);
       if (blocks.size() > BLOCKS_MAX) blocks.clear();
       Block block = blocks.computeIfAbsent(counter.id, _ -> new Block());
       if (transaction.beginsToUse(counter)) giveUpIfRevoked(counter, block);
@@ -110,13 +125,8 @@ public final class StoredCounters {
       BigInteger end = BigInteger.valueOf(counter.step > 0 ? counter.max : counter.min);
       while (true) {
         Buffer stored = waits.await(raw.get(key));
-        BigInteger first = stored == null ? BigInteger.valueOf(counter.start) : new BigInteger(stored.toString());
-        if (counter.step > 0 ? first.compareTo(end) > 0 : first.compareTo(end) < 0) {
-          if (!counter.cycles)
-            throw SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED
-                .error("nextval: reached the last value of sequence \"" + counter.name + "\"");
-          first = BigInteger.valueOf(counter.step > 0 ? counter.min : counter.max);
-        }
+        BigInteger first = counter
+            .withinRange(stored == null ? BigInteger.valueOf(counter.start) : new BigInteger(stored.toString()));
         BigInteger count = end.subtract(first).divide(step).add(BigInteger.ONE).min(BigInteger.valueOf(wanted));
         Buffer mark = count.longValueExact() == 1 ? null : Buffer.buffer(Long.toString(reservations.incrementAndGet()));
         if (advance(counter, stored, Buffer.buffer(first.add(count.multiply(step)).toString()), mark)) {
@@ -143,6 +153,10 @@ public final class StoredCounters {
       if (value < counter.min || value > counter.max)
         throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE
             .error("setval: value " + value + " is out of bounds for sequence \"" + counter.name + "\"");
+      if (counter.isTemporary()) {
+        temporary.set(counter, new CounterState(value, used));
+        return;
+      }
       BigInteger next = BigInteger.valueOf(value).add(BigInteger.valueOf(used ? counter.step : 0));
       // A leading zero says that the number before it was not given.
       String text = used ? next.toString() : (value < 0 ? "-0" : "0") + next.abs();
@@ -158,11 +172,12 @@ public final class StoredCounters {
 
     /** No number that was given is beyond the last value. It is exact if this process has the newest block, and else the end of that. */
     public CounterState state(Counter counter) {
-      return state(counter, false);
+      return counter.isTemporary() ? temporary.state(counter) : state(counter, false);
     }
 
     /** For a transaction that replaces the counter. It does not commit if a later number is given meanwhile. */
     public CounterState finalState(Counter counter, StoreTransaction transaction) {
+      if (counter.isTemporary()) return temporary.state(counter);
       giveBack(counter);
       transaction.get(SqlKeys.counter(counter.id));
       return state(counter, true);

@@ -37,6 +37,8 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
     return new TableLayout(rows, indexes, List.of(), List.copyOf(newFields), newMissing);
   }
 
+  public boolean isTemporary() { return TemporaryCounters.isTemporary(rows.id()); }
+
   /** The rows first. */
   public List<IndexLayout> all() {
     List<IndexLayout> all = new ArrayList<>(List.of(rows));

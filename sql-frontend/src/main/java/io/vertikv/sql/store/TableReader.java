@@ -40,9 +40,9 @@ public final class TableReader {
 
   public TableReader(StoreTransaction transaction, TableLayout layout, UpcomingRows upcoming) {
     this.upcoming = upcoming;
-    this.transaction = transaction;
+    this.transaction = transaction.serving(layout);
     this.layout = layout;
-    transaction.use(layout);
+    this.transaction.use(layout);
   }
 
   /**

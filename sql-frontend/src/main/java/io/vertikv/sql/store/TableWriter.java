@@ -30,9 +30,9 @@ public final class TableWriter {
   /** @param duplicate makes the error for a row that a unique index refuses */
   public TableWriter(StoreTransaction transaction, TableLayout layout,
       BiFunction<IndexLayout, Object[], RuntimeException> duplicate) {
-    this.transaction = transaction;
+    this.transaction = transaction.serving(layout);
     this.layout = layout;
-    transaction.use(layout);
+    this.transaction.use(layout);
     this.indexes = layout.all();
     this.duplicate = duplicate;
   }

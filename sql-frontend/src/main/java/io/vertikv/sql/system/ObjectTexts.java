@@ -53,7 +53,9 @@ final class ObjectTexts {
     table.add("pg_get_ruledef(oid, pretty bool = false) text stable",
         _ -> { throw SqlError.unsupported("pg_get_ruledef"); });
     table.add("pg_relation_is_publishable(regclass) bool stable",
-        call -> relation(call, 0) == null ? null : relation(call, 0) instanceof TableDefinition);
+        call -> relation(call, 0) == null
+            ? null
+            : relation(call, 0) instanceof TableDefinition stored && !stored.isTemporary());
     table.addSet("pg_options_to_table(text[]) (option_name text, option_value text) stable",
         call -> call.list(0).stream()
             .map(option -> Arrays.copyOf(String.valueOf(option).split("=", 2), 2, Object[].class)).iterator());

@@ -96,7 +96,8 @@ enum OidNames {
     long oid = find(scope, text);
     if (oid != 0) return oid;
     List<String> parts = this == TYPE ? List.of(text) : parts(text);
-    if (parts.size() == 2 && RelationNames.schemaOid(scope.catalog(), parts.getFirst()) == 0)
+    if (parts.size() == 2
+        && RelationNames.schemaOid(scope.catalog(), scope.catalog().resolveSchema(parts.getFirst())) == 0)
       throw NAMESPACE.absent(parts.getFirst());
     throw absent(String.join(".", parts));
   }

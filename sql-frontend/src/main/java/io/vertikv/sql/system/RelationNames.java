@@ -40,15 +40,6 @@ final class RelationNames {
     return catalog.object(oid) instanceof SchemaDefinition schema ? schema.name() : null;
   }
 
-  /** The schemas of the search path that exist. */
-  static List<String> path(StatementScope scope, boolean withImplicit) {
-    List<String> path = new ArrayList<>();
-    for (String schema : scope.context().settings().searchPath())
-      if (schemaOid(scope.catalog(), schema) != 0 && !path.contains(schema)) path.add(schema);
-    if (withImplicit && !path.contains(PG_CATALOG.name())) path.addFirst(PG_CATALOG.name());
-    return path;
-  }
-
   static List<Relation> all(SqlCatalog catalog) {
     List<Relation> all = new ArrayList<>(catalog.all(Relation.class));
     all.addAll(ListedIndex.all(catalog));
@@ -86,7 +77,7 @@ final class RelationNames {
       throw SqlState.SYNTAX_ERROR.error("improper relation name (too many dotted names): " + String.join(".", name));
     if (name.size() == 3 && !name.getFirst().equals(SessionSettings.DATABASE))
       throw SqlError.unsupported("a reference to another database");
-    for (String schema : name.size() > 1 ? List.of(name.get(name.size() - 2)) : path(scope, true)) {
+    for (String schema : name.size() > 1 ? List.of(name.get(name.size() - 2)) : scope.searchPath(true)) {
       SystemTable system = SystemTables.named(schema, name.getLast());
       long oid = system != null ? system.oid() : scope.catalog().oidOf(schema, name.getLast());
       if (oid != 0) return oid;
@@ -95,7 +86,7 @@ final class RelationNames {
   }
 
   static boolean isVisible(StatementScope scope, Relation relation) {
-    for (String schema : path(scope, true)) {
+    for (String schema : scope.searchPath(true)) {
       if (schema.equals(relation.schema())) return true;
       if (scope.catalog().oidOf(schema, relation.name()) != 0) return false;
       if (schema.equals(TableShape.schemaOf(relation.name()))
@@ -106,7 +97,8 @@ final class RelationNames {
   }
 
   static String qualified(Relation relation) {
-    return quotedIfNeeded(relation.schema()) + "." + quotedIfNeeded(relation.name());
+    return (relation.isTemporary() ? SchemaDefinition.TEMPORARY_ALIAS : quotedIfNeeded(relation.schema())) + "."
+        + quotedIfNeeded(relation.name());
   }
 
   /** With its schema only if that is needed; null if there is no such relation. */

@@ -56,6 +56,7 @@ final class RelationRows {
       String kind = RelationNames.kind(relation);
       rows.add("oid relname relnamespace relkind", oid, relation.name(),
           RelationNames.schemaOid(catalog, relation.schema()), kind);
+      if (relation.isTemporary()) rows.set("relpersistence", "t");
       rows.set("reltype relowner relacl relnatts", TypeRows.rowType(relation), RoleRows.ownerOid(catalog, oid),
           AccessLists.of(catalog, oid), width(relation));
       rows.set("relhasrules relfilenode relam", kind.equals("v"), kind.equals("v") ? 0 : oid,

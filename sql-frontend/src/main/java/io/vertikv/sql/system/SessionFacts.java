@@ -3,6 +3,7 @@ package io.vertikv.sql.system;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.FunctionTable;
+import io.vertikv.sql.schema.SchemaDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.type.PgInterval;
 import java.time.Instant;
@@ -38,7 +39,8 @@ final class SessionFacts {
     table.addSet("pg_get_keywords() (word text, catcode char, barelabel bool, catdesc text, baredesc text) stable",
         _ -> keywords());
     table.add("pg_is_in_recovery() bool volatile", call -> call.scope().context().settings().isAtStandby());
-    table.add("pg_my_temp_schema() oid stable", _ -> 0L);
+    table.add("pg_my_temp_schema() oid stable",
+        call -> call.scope().catalog().hasTemporarySchema() ? SchemaDefinition.TEMPORARY.oid() : 0L);
     table.add("pg_is_other_temp_schema(oid) bool stable", _ -> false);
     table.add("pg_tablespace_location(oid) text stable", _ -> "");
     for (String name : List.of("getdatabaseencoding", "pg_client_encoding"))

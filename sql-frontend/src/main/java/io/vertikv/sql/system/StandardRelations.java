@@ -44,7 +44,8 @@ final class StandardRelations {
   private static void tables(SystemRows rows) {
     for (Relation each : shown(rows))
       rows.add("table_schema table_name table_type is_insertable_into", each.schema(), each.name(),
-          RelationNames.kind(each).equals("v") ? "VIEW" : "BASE TABLE", each instanceof TableDefinition);
+          each.isTemporary() ? "LOCAL TEMPORARY" : RelationNames.kind(each).equals("v") ? "VIEW" : "BASE TABLE",
+          each instanceof TableDefinition);
   }
 
   private static void views(SystemRows rows) {

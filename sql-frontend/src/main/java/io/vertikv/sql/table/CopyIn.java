@@ -53,9 +53,10 @@ public final class CopyIn {
           + (relation instanceof ViewDefinition ? "view" : "sequence") + " \"" + relation.name() + "\"");
     CopyIn copy = new CopyIn(scope, table, columns);
     scope.require(Privilege.INSERT, table, null);
+    scope.requireWritable(table, "COPY FROM");
     boolean inBulk = isNew.test(table.layout()) && !scope.transaction().hasUsed(table.layout())
         && table.foreignKeys().isEmpty();
-    scope.transaction().forbidRestart(table.layout());
+    scope.transaction().serving(table.layout()).forbidRestart(table.layout());
     CopyReader lines = new CopyReader(format, begin.apply(copy.positions.size()));
     try {
       Supplier<Object[]> rows = () -> copy.row(lines.next());

@@ -178,8 +178,8 @@ public final class ForeignKeys {
 
   private static List<Long> named(StatementScope scope, List<String> name, boolean deferred) {
     for (String schema : name.size() > 1
-        ? List.of(name.get(name.size() - 2))
-        : scope.context().settings().searchPath()) {
+        ? List.of(scope.catalog().resolveSchema(name.get(name.size() - 2)))
+        : scope.searchPath(true)) {
       List<TableConstraint> found = scope.catalog().all(TableDefinition.class).stream()
           .filter(table -> table.schema().equals(schema))
           .map(table -> table.constraint(name.getLast())).filter(Objects::nonNull).toList();

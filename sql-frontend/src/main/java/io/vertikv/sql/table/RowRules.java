@@ -93,7 +93,7 @@ final class RowRules {
     Object[] fields = new Object[layout.missing().size()];
     for (int i = 0; i < values.length; i++) {
       if (values[i] == null && columns.get(i).notNull()) throw violations.notNull(i, rewrites ? null : values);
-      fields[layout.fields().get(i)] = StoredFields.field(scope, columns.get(i).type(), values[i]);
+      fields[layout.fields().get(i)] = StoredFields.field(scope, table, columns.get(i).type(), values[i]);
     }
     checks.forEach((name, check) -> {
       if (Boolean.FALSE.equals(check.apply(values))) throw violations.check(name, rewrites ? null : values);

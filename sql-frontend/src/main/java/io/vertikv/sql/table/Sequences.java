@@ -49,14 +49,13 @@ public final class Sequences {
     // A statement that has taken many numbers will probably take as many again.
     long taken = scope.shared(counter, AtomicLong::new).getAndIncrement();
     long block = counter.block() == 1 ? 1 : Math.max(counter.block(), Math.min(taken, BLOCK_MAX));
-    long value = writable(scope, "nextval").next(counter, block, scope.transaction());
+    long value = writable(scope, sequence, "nextval()").next(counter, block, scope.transaction());
     scope.context().currentValues().putLast(counter.id(), value);
     return value;
   }
 
-  private static StoredCounters.Access writable(StatementScope scope, String function) {
-    if (scope.context().settings().isReadOnly())
-      throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot execute " + function + "() in a read-only transaction");
+  private static StoredCounters.Access writable(StatementScope scope, SequenceDefinition sequence, String function) {
+    scope.requireWritable(sequence, function);
     // A number that is taken cannot be given back, so whatever makes the statement begin again must show first.
     scope.transaction().open();
     scope.transaction().confirm();
@@ -78,9 +77,10 @@ public final class Sequences {
   }
 
   private static long set(CallArguments call, boolean used) {
-    StoredCounters.Counter counter = sequence(call, Privilege.UPDATE, Privilege.UPDATE).counter();
+    SequenceDefinition sequence = sequence(call, Privilege.UPDATE, Privilege.UPDATE);
+    StoredCounters.Counter counter = sequence.counter();
     long value = call.integer(1);
-    writable(call.scope(), "setval").set(counter, value, used);
+    writable(call.scope(), sequence, "setval()").set(counter, value, used);
     LinkedHashMap<Long, Long> current = call.scope().context().currentValues();
     // lastval stays with the sequence of the last nextval.
     if (used && current.replace(counter.id(), value) == null) current.putFirst(counter.id(), value);

@@ -6,6 +6,7 @@ import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.store.DetailedField;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PaddedText;
@@ -51,8 +52,8 @@ public final class StoredFields {
       throw SqlError.unsupported("an index on a column of type " + type.sqlName());
   }
 
-  public static Object field(StatementScope scope, ColumnType type, Object value) {
-    return field(type, value, scope.writesFirstRows());
+  public static Object field(StatementScope scope, TableDefinition table, ColumnType type, Object value) {
+    return field(type, value, scope.writesFirstRows(table));
   }
 
   /** @param firstFormat programs that know only the first format of the catalog must be able to read it */

@@ -3,12 +3,16 @@ package io.vertikv.sql.text;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TextForm;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** Parses a statement that reads or changes rows. */
 public final class DataStatements {
   private static final Set<String> LOCK_WORDS = Set.of("update", "share", "no", "key");
+  private static final Set<String> PERSISTENCE_WORDS = Set.of("global", "local", "temp", "temporary", "unlogged");
+  private static final Set<String> AFTER_INTO = Set.of("from", "where", "group", "having", "window", "union",
+      "intersect", "except", "order", "limit", "offset", "fetch", "for");
 
   private DataStatements() {}
 
@@ -17,11 +21,14 @@ public final class DataStatements {
     int into = Tokens.find(tokens, Tokens.find(tokens, 0, "select"), "into");
     if (into == tokens.size() || tokens.get(into - 1).is("as")) return parse(tokens);
     TokenReader in = new TokenReader(tokens.subList(into + 1, tokens.size()));
-    if (in.has("temp") || in.has("temporary")) throw SqlError.unsupported("a temporary table");
-    in.skip("unlogged");
+    List<SqlToken> persistence = new ArrayList<>();
+    // Each of these words is also the name of a table.
+    while (in.peek().isOneOf(PERSISTENCE_WORDS) && in.peek(1).isName() && !in.peek(1).isOneOf(AFTER_INTO))
+      persistence.add(in.next());
     in.skip("table");
     return new SqlStatement.Definition(
-        Tokens.template("create table $1 as $2 $3", in.qualifiedName(), tokens.subList(0, into), in.rest()));
+        Tokens.template("create $1 table $2 as $3 $4", persistence, in.qualifiedName(), tokens.subList(0, into),
+            in.rest()));
   }
 
   public static SqlStatement.Data parse(List<SqlToken> tokens) {

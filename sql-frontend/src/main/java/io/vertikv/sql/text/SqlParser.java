@@ -63,10 +63,7 @@ public final class SqlParser {
         in.skip("prepare");
         yield new SqlStatement.Deallocate(in.skip("all") ? null : in.name(), false);
       }
-      case "discard" -> {
-        if (!in.skip("all")) throw SqlError.unsupported("DISCARD " + in.name());
-        yield new SqlStatement.Deallocate(null, true);
-      }
+      case "discard" -> discard(in);
       case "prepare" -> CursorStatements.prepare(in);
       case "execute" -> CursorStatements.execute(in);
       case "declare" -> CursorStatements.declare(in);
@@ -75,6 +72,14 @@ public final class SqlParser {
       case "copy" -> copy(in);
       default -> throw refusal(verb);
     };
+  }
+
+  private static SqlStatement discard(TokenReader in) {
+    if (in.skip("temp") || in.skip("temporary")) return new SqlStatement.DiscardTemporary();
+    if (in.skip("sequences")) return new SqlStatement.DiscardSequences();
+    if (in.skip("plans")) return new SqlStatement.Maintenance("DISCARD PLANS");
+    in.expect("all");
+    return new SqlStatement.Deallocate(null, true);
   }
 
   private static SqlError refusal(String verb) {

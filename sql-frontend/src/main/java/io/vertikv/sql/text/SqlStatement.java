@@ -54,6 +54,10 @@ public sealed interface SqlStatement {
   /** @param name null: all */
   record CloseCursor(String name) implements OfName {}
 
+  record DiscardTemporary() implements SqlStatement {}
+
+  record DiscardSequences() implements SqlStatement {}
+
   /** VACUUM, or a statement that has nothing to do, such as ANALYZE. */
   record Maintenance(String tag) implements SqlStatement {}
 

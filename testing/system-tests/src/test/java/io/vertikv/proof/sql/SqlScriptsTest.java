@@ -36,7 +36,7 @@ class SqlScriptsTest {
 
   static List<Path> scripts() {
     return Stream.of("catalog", "schema-tools", "rows", "json", "session", "types", "schema", "create", "alter", "transactions",
-        "changes", "constraints", "functions").map(name -> FOLDER.resolve(name + ".txt")).toList();
+        "changes", "constraints", "functions", "temporary").map(name -> FOLDER.resolve(name + ".txt")).toList();
   }
 
   @BeforeAll
@@ -68,7 +68,7 @@ class SqlScriptsTest {
   void whatIsMissingSaysSo(SqlNode node) throws SQLException {
     Connection sql = node.connect();
     SqlNode.run(sql, "create table t (a int primary key, b text)", "insert into t (a) values (1)");
-    for (String missing : List.of("create temporary table u (a int)", "create index on t (a) where a > 0",
+    for (String missing : List.of("create temp sequence s; create table u (a int default nextval('s'))", "create index on t (a) where a > 0",
         "listen news", "select json_populate_record(null::t, '{}')",
         "set datestyle = 'ISO, DMY'; select '1/2/2003'::date", "create index on t (lower(b))",
         "create index on t using gin (b)", "create index on t (a) include (b)",
