@@ -65,10 +65,16 @@ class SqlScriptsTest {
   }
 
   @Test
+  void temporaryTablesAnswerAlikeAtReadCommitted(@SqlNodeExtension.Settings({"sql-read-committed", "true"}) SqlNode node)
+      throws IOException, SQLException {
+    answersAreThoseOfPostgresql(FOLDER.resolve("temporary.txt"), node);
+  }
+
+  @Test
   void whatIsMissingSaysSo(SqlNode node) throws SQLException {
     Connection sql = node.connect();
     SqlNode.run(sql, "create table t (a int primary key, b text)", "insert into t (a) values (1)");
-    for (String missing : List.of("create temp sequence s; create table u (a int default nextval('s'))", "create index on t (a) where a > 0",
+    for (String missing : List.of("create index on t (a) where a > 0",
         "listen news", "select json_populate_record(null::t, '{}')",
         "set datestyle = 'ISO, DMY'; select '1/2/2003'::date", "create index on t (lower(b))",
         "create index on t using gin (b)", "create index on t (a) include (b)",
