@@ -189,7 +189,7 @@ final class TableElements {
         Renames.index(change, same.oid(), name);
       return;
     }
-    IndexDefinition index = new IndexDefinition(change.newOid(table.schema()),
+    IndexDefinition index = new IndexDefinition(change.newOid(table().schema()),
         name != null
             ? name
             : ObjectNames.forRelation(change.catalog(), table(), primary ? List.of() : columns,
