@@ -38,6 +38,16 @@ final class TableStatements {
       "generated", "identity", "indexes", "statistics", "storage");
   private static final BoundParameters NO_PARAMETERS = BoundParameters.of(List.of(), List.of());
 
+  /** @param table has no columns yet @param onCommit null if the statement has no ON COMMIT */
+  private record NewTable(TableDefinition table, OnCommit onCommit) {
+    /** Adds the table to the catalog. */
+    TableElements create(CatalogChange change) {
+      change.create(table);
+      if (onCommit != null) change.alterTraits(table.oid(), traits -> traits.withOnCommit(onCommit));
+      return new TableElements(change, table.oid());
+    }
+  }
+
   private TableStatements() {}
 
   /** Returns the tag. */
@@ -56,11 +66,9 @@ final class TableStatements {
       return query == null ? "CREATE TABLE" : "CREATE TABLE AS";
     TableDefinition table = new TableDefinition(change.newOid(schema), schema, name.getLast(), List.of(), List.of(),
         List.of(), TableLayout.empty(0));
-    String tag = "CREATE TABLE";
-    if (query == null) define(change, table, group);
-    else tag = createAs(change, statements, table, group, query);
-    if (onCommit != null) change.alterTraits(table.oid(), traits -> traits.withOnCommit(onCommit));
-    return tag;
+    if (query != null) return createAs(change, statements, new NewTable(table, onCommit), group, query);
+    define(change, new NewTable(table, onCommit), group);
+    return "CREATE TABLE";
   }
 
   /** Returns what ON COMMIT says, or null. The other options have no effect. */
@@ -83,14 +91,13 @@ final class TableStatements {
     return OnCommit.PRESERVE_ROWS;
   }
 
-  private static void define(CatalogChange change, TableDefinition table, List<SqlToken> group) {
-    change.create(table);
-    TableElements elements = new TableElements(change, table.oid());
+  private static void define(CatalogChange change, NewTable created, List<SqlToken> group) {
+    TableElements elements = created.create(change);
     elements.readAll(new TokenReader(group));
     elements.finish(TableElements.Phase.FOREIGN_KEYS);
   }
 
-  private static String createAs(CatalogChange change, Statements statements, TableDefinition table,
+  private static String createAs(CatalogChange change, Statements statements, NewTable created,
       List<SqlToken> group, List<SqlToken> rest) {
     StatementScope scope = change.scope();
     boolean empty = Tokens.has(rest, rest.size() - 3, "with", "no", "data");
@@ -99,8 +106,9 @@ final class TableStatements {
     SqlStatement.Data query = ViewStatements.query(tokens);
     // H2 allows whole definitions of columns here.
     if (!group.isEmpty() && Tokens.at(group.getFirst().inner(), 1).isName()) {
-      define(change, table, group);
+      define(change, created, group);
       change.settle();
+      TableDefinition table = created.table;
       List<SqlToken> name = SqlLexer.tokens(Tokens.quoted(table.schema()) + "." + Tokens.quoted(table.name()));
       if (!empty)
         statements.run(scope, DataStatements.parse(Tokens.template("insert into $1 $2", name, tokens)), NO_PARAMETERS);
@@ -108,8 +116,7 @@ final class TableStatements {
     }
     Statements.Outcome outcome = empty ? null : statements.run(scope, query, NO_PARAMETERS);
     List<ResultColumn> columns = empty ? statements.describe(scope, query, List.of()).columns() : outcome.columns();
-    change.create(table);
-    TableElements elements = new TableElements(change, table.oid());
+    TableElements elements = created.create(change);
     for (ColumnDefinition column : ViewStatements.columns(columns,
         group.isEmpty() ? List.of() : new TokenReader(group).names()))
       elements.addColumn(column.name(), column.type());

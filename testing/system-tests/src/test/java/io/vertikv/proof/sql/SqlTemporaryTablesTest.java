@@ -103,7 +103,9 @@ class SqlTemporaryTablesTest {
   void aViewGoesWhenAnotherSessionBreaksIt() throws SQLException {
     run(own, "create temp view ids as select id from p", "create temp view ns as select n from p",
         "create view above as select * from ns");
-    run(other, "alter table p rename to q", "alter table q alter n type text");
+    run(other, "alter table p rename to q");
+    assertEquals("2", ask(own, "select count(*) from above"));
+    run(other, "alter table q alter n type text");
     assertEquals("2|null|null", ask(own, "select count(*), to_regclass('ns'), to_regclass('above') from ids"));
     run(other, "drop table q", "create table r (id int primary key)");
     assertEquals("ERROR 42P01", ask(own, "select * from ids"));
