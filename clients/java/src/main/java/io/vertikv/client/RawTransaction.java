@@ -123,6 +123,11 @@ public final class RawTransaction extends RawReader {
    */
   public Future<Void> commit() { return conversation.commit(readsSnapshot); }
 
+  /** Internal: a form of SQL.LOGIN, after which the commit fails with a conflict from this time of the cluster on. */
+  public Future<Void> commitBefore(long millis) {
+    return write(Command.words("SQL.LOGIN", "DEADLINE", Long.toString(millis)));
+  }
+
   /** Discards the transaction, and releases its locks. It never fails, and does nothing once the transaction has ended. */
   public Future<Void> rollback() {
     return conversation.rollBack();

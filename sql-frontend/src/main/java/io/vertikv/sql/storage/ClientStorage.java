@@ -86,6 +86,12 @@ public final class ClientStorage extends ClientReader implements Storage {
     public Future<Void> release(String name) { return open.release(name); }
 
     @Override
+    public Future<Void> start() { return open.timestamp().mapEmpty(); }
+
+    @Override
+    public Future<Void> commitBefore(long millis) { return open.commitBefore(millis); }
+
+    @Override
     public Future<Void> commit() { return open.commit(); }
 
     @Override

@@ -29,6 +29,12 @@ public interface StorageTransaction extends StorageReader {
   /** Forgets the savepoint and all later ones, and keeps the writes. */
   Future<Void> release(String name);
 
+  /** Takes the snapshot of a read-only transaction, unless a read has done that. */
+  Future<Void> start();
+
+  /** Before the commit of writes, which then fails with a conflict from this time of the cluster on. Needs cluster version 28. */
+  Future<Void> commitBefore(long millis);
+
   /** After a failure with any code but UNKNOWN, nothing was written. */
   Future<Void> commit();
 

@@ -56,7 +56,7 @@ public final class SessionLocks {
     this.random = random;
     this.waits = waits;
     this.timeoutMillis = timeoutMillis;
-    channel = new LockChannel(waits.vertx(), raw::lockRequest, random.nextLong(), shared.nanos());
+    channel = new LockChannel(new SessionLink(raw, waits.vertx(), shared.nanos()), LockOwner.id(random.nextLong(), 0));
   }
 
   ProcessTransactions shared() { return shared; }
@@ -135,7 +135,7 @@ public final class SessionLocks {
       if (timer != null && !result.isComplete())
         throw SqlState.LOCK_NOT_AVAILABLE.error("canceling statement due to lock timeout");
       return switch (waits.await(result)) {
-        case GRANTED -> true;
+        case GRANTED, WANTED -> true;
         case TAKEN -> false;
         case DEADLOCK -> throw SqlState.DEADLOCK_DETECTED.error("deadlock detected");
         case FULL -> throw SqlState.OUT_OF_MEMORY.error("the cluster has no room for more locks");

@@ -138,8 +138,11 @@ public interface Participant {
   /** Nothing is locked any more; what is held stays so. */
   void unlock();
 
-  /** Takes effect at once. The operation may have to wait, and then runs again. */
-  NamedLockRequest.Response lockNames(NamedLockRequest request, LongSupplier random);
+  /** Takes effect at once. The operation may have to wait, and then runs again. @param ofRows the names stand for keys of this region */
+  NamedLockRequest.Response lockNames(NamedLockRequest request, boolean ofRows, LongSupplier random);
+
+  /** Rises with each split and merge. */
+  long rangeVersion();
 
   /**
    * The transaction is still there. False: it has locked nothing here.

@@ -159,9 +159,12 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public Participant participant() {
     return new Participant() {
       @Override
-      public NamedLockRequest.Response lockNames(NamedLockRequest request, LongSupplier random) {
+      public NamedLockRequest.Response lockNames(NamedLockRequest request, boolean ofRows, LongSupplier random) {
         throw new UnsupportedOperationException("only a region has named locks");
       }
+
+      @Override
+      public long rangeVersion() { return 1; }
 
       @Override
       public long era(LongSupplier random) { return 1; }

@@ -21,13 +21,18 @@ public final class LockOwner {
   /** These two are a tenth below the leader's, whose clock may run faster. */
   private static final long LEASE_NANOS = 4_500_000_000L;
   private static final long GRACE_NANOS = 1_350_000_000L;
+  /** No leader's term follows this one. */
+  private static final long UNKNOWN_TERM = -2;
+  private static final int SESSION_BITS = 48;
 
   /** How a call of {@link #want} ends. LOST may come at any time: the owner then holds nothing. */
   public enum Result {
-    GRANTED, TAKEN, DEADLOCK, FULL, LOST
+    GRANTED, TAKEN, DEADLOCK, FULL, LOST,
+    /** Of {@link #lease}: the lock is held, and another owner waits for it. */
+    WANTED
   }
 
-  private enum Verb { TRY, WAIT, KEEP, RECLAIM }
+  private enum Verb { TRY, WAIT, KEEP, RECLAIM, LEASE }
 
   /** @param arguments of SQL.LOGIN */
   public record Call(long sequence, long sentNanos, List<String> arguments) {}
@@ -35,7 +40,7 @@ public final class LockOwner {
   private final long id;
   private final Set<LockClaim> held = new LinkedHashSet<>();
   private List<LockClaim> wanted;
-  private boolean waits;
+  private Verb wish = Verb.TRY;
   /** The leader may have locks of this owner that are not in {@link #held}. */
   private boolean hasSurplus;
   private Verb asked;
@@ -45,8 +50,13 @@ public final class LockOwner {
   private long term;
   private long confirmedNanos;
 
-  /** @param id random */
+  /** @param id see {@link #id} */
   public LockOwner(long id) { this.id = id; }
+
+  /** Names one of a session's owners, which never wait for each other. @param session random @param number below 65,536 */
+  public static long id(long session, int number) {
+    return ((long) number << SESSION_BITS) | (session & ((1L << SESSION_BITS) - 1));
+  }
 
   public Set<LockClaim> held() { return Collections.unmodifiableSet(held); }
 
@@ -66,7 +76,32 @@ public final class LockOwner {
   public void want(List<LockClaim> claims, boolean waiting) {
     withdraw();
     wanted = claims;
-    waits = waiting;
+    wish = waiting ? Verb.WAIT : Verb.TRY;
+  }
+
+  /** Takes the lock without waiting. If it is held already, the result comes after a while, or as soon as it is WANTED. */
+  public void lease(LockClaim claim) {
+    want(List.of(claim), false);
+    wish = Verb.LEASE;
+  }
+
+  /**
+   * The region has another range, and may be another region, whose terms say nothing about those of the last one.
+   *
+   * @param beyond the held locks that lie outside of the new range
+   * @param withdraws what is wanted may lie outside too
+   */
+  void moved(Collection<LockClaim> beyond, boolean withdraws) {
+    if (withdraws) withdraw();
+    for (LockClaim claim : beyond) hasSurplus |= held.remove(claim);
+    term = UNKNOWN_TERM;
+  }
+
+  /** A new owner takes over locks that a split has moved. It reclaims them. */
+  void inherit(Collection<LockClaim> claims, LockOwner from) {
+    held.addAll(claims);
+    confirmedNanos = from.confirmedNanos;
+    term = UNKNOWN_TERM;
   }
 
   /** Gives up what is wanted. */
@@ -85,7 +120,7 @@ public final class LockOwner {
   public Call next(long nowNanos) {
     if (mustReclaim()) asked = Verb.RECLAIM;
     else if (hasSurplus) asked = Verb.KEEP;
-    else asked = waits ? Verb.WAIT : Verb.TRY;
+    else asked = wanted == null ? Verb.TRY : wish;
     Collection<LockClaim> claims = asked == Verb.RECLAIM || asked == Verb.KEEP
         ? held
         : Objects.requireNonNullElse(wanted, List.of());
@@ -113,7 +148,7 @@ public final class LockOwner {
     hasSurplus = false;
     if (asked == Verb.RECLAIM || asked == Verb.KEEP || wanted == null || status.equals("AGAIN")) return null;
     Result result = Result.valueOf(status);
-    if (result == Result.GRANTED) held.addAll(wanted);
+    if (result == Result.GRANTED || result == Result.WANTED) held.addAll(wanted);
     // A copy of the request may still be granted, and a wait may have got a part.
     else
       hasSurplus = true;

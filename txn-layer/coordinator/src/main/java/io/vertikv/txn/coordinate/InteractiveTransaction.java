@@ -287,6 +287,9 @@ final class InteractiveTransaction implements OpenTransaction {
   }
 
   @Override
+  public void commitBefore(long millis) { tx.clock().commitBefore(millis); }
+
+  @Override
   public void attributeTo(Origin client) { tx.attributeTo(client); }
 
   @Override

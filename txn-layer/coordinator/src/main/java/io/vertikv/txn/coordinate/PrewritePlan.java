@@ -203,7 +203,7 @@ final class PrewritePlan {
       if (tx.ranges() != null) {
         // A commit at once would free the units before the announcements are delivered, and its region does not know the client.
         boolean atOnce = parts.size() == 1 && Announcement.lastOf(tx.following()) == null && tx.origin() == null;
-        Prewrite.Open open = new Prewrite.Open(atOnce, tx.clock().asOf(), part.ranges);
+        Prewrite.Open open = new Prewrite.Open(atOnce, tx.clock().asOf(), part.ranges, tx.clock().deadlineMillis());
         prewrites.add(Prewrite.of(open, locker, part.key, record, expected));
         continue;
       }

@@ -10,6 +10,7 @@ public final class SqlRange {
   /** Where they are stored. */
   public static final KeyRange STORED = OrderedKeys.RAW.range(KEYS.start(), KEYS.end());
   private static final byte[] VERSION = Tuple.of("sql", "version").toByteArray();
+  private static final byte[] CHANGING = Tuple.of("sql", "changing").toByteArray();
   private static final byte[] ID_COUNTER = Tuple.of("sql", "counter", 0L).toByteArray();
   private static final KeyRange CATALOG = KeyRange.prefix(Tuple.of("sql", "catalog").toByteArray());
   private static final KeyRange GARBAGE = KeyRange.prefix(Tuple.of("sql", "garbage").toByteArray());
@@ -24,13 +25,19 @@ public final class SqlRange {
     return new KeyRange(start, end);
   }
 
-  /** The key that every transaction of SQL reads. */
+  /** The key with the catalog's version, which every user of SQL must be able to read. */
   public static byte[] versionKey() { return VERSION.clone(); }
 
   /** True for the keys that DROP and TRUNCATE must set before they can delete rows. */
   public static boolean isOfSchema(byte[] key) {
-    return Arrays.equals(key, VERSION) || Arrays.equals(key, ID_COUNTER) || CATALOG.contains(key)
+    return Arrays.equals(key, VERSION) || Arrays.equals(key, CHANGING) || Arrays.equals(key, ID_COUNTER) || CATALOG.contains(key)
         || GARBAGE.contains(key);
+  }
+
+  /** The part of these keys that lies in a range of stored keys. The range has at least one of them. */
+  public static KeyRange keysOf(KeyRange stored) {
+    return new KeyRange(STORED.contains(stored.start()) ? OrderedKeys.RAW.keyAt(stored.start()) : KEYS.start(),
+        STORED.contains(stored.end()) ? OrderedKeys.RAW.keyAt(stored.end()) : KEYS.end());
   }
 
   public static boolean contains(byte[] key) { return KEYS.contains(key); }

@@ -45,6 +45,10 @@ public abstract sealed class Action
   static final int READ_TIMED = 18;
   /** A prewrite with a {@link CommandShare}. */
   static final int PREWRITE_SHARE = 19;
+  /** A request for the locks of rows, for a lease on the schema, or about a wait for rows. */
+  static final int NAMED_LOCKS_AT = 20;
+  /** A prewrite of an open transaction that has a deadline. */
+  static final int PREWRITE_BEFORE = 21;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -84,7 +88,8 @@ public abstract sealed class Action
       case PREWRITE_BLIND -> Prewrite.readBlindFrom(in, units);
       case PREWRITE_AFTER -> Prewrite.readAfterFrom(in, units);
       case PREWRITE_SHARE -> Prewrite.readWithShareFrom(in, units);
-      case PREWRITE_OPEN -> Prewrite.readOpenFrom(in);
+      case PREWRITE_OPEN -> Prewrite.readOpenFrom(in, 0);
+      case PREWRITE_BEFORE -> Prewrite.readOpenFrom(in, in.u64());
       case READ_RANGE -> ReadRange.readFrom(in, units);
       case CHECK_RANGES -> CheckRanges.readFrom(in);
       case DECISION -> Decision.readFrom(in);
@@ -94,7 +99,8 @@ public abstract sealed class Action
       case REGION_SCAN -> RegionScan.readFrom(in, units);
       case PREWRITE_CLEARING -> Prewrite.readFrom(in, true);
       case STAGE_STEP -> StageStep.readFrom(in);
-      case NAMED_LOCKS -> NamedLockStep.readFrom(in);
+      case NAMED_LOCKS -> NamedLockStep.readFrom(in, false);
+      case NAMED_LOCKS_AT -> NamedLockStep.readFrom(in, true);
       default -> throw new MalformedBytes("a step of unknown kind " + kind);
     };
   }

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
  *
  * <pre>
  * body:    locker, 16 bytes | closed since u64, 0: it was not | record key sized | record ({@link TransactionRecord}) | (per held unit: there u8 | commit_ts u64)*
- * of an open transaction, before the body: at once u8 | snapshot u64 | count varint | watched range*
+ * of an open transaction, before the body: [deadline u64] | at once u8 | snapshot u64 | count varint | watched range*
  * with a share, before the body: the share
  * with predecessors or requests, before the kind: kind u8 | count varint | record key sized* | requests, as in the record
  * there:   0 absent, 1 present; only in a blind prewrite: 2 not read; 3 as written by the predecessor whose index stands for commit_ts
@@ -58,7 +58,7 @@ public final class Prewrite extends Action {
      * A blind prewrite has found a unit that is not plain, the region cannot run a share, or its clock is far ahead; the transaction is rolled back here.
      */
     MUST_READ,
-    /** A unit of an open transaction has changed, so another attempt is of no use; the transaction is rolled back here. */
+    /** A unit of an open transaction has changed, or its deadline has passed, so another attempt is of no use; it is rolled back here. */
     CHANGED
   }
 
@@ -68,8 +68,9 @@ public final class Prewrite extends Action {
    * @param atOnce     this is its only region: it commits here, and leaves no record
    * @param snapshotTs at which its units were read; 0: they were read as of now
    * @param ranges     that it has read here
+   * @param deadlineMillis the region refuses the prewrite from this time on; 0: never
    */
-  public record Open(boolean atOnce, long snapshotTs, List<WatchedRange> ranges) {}
+  public record Open(boolean atOnce, long snapshotTs, List<WatchedRange> ranges, long deadlineMillis) {}
 
   /** How a held unit was when the transaction read it. @param commitTs 0: it was never there, as far as is known */
   public record Expected(Kind kind, long commitTs) {
@@ -301,6 +302,7 @@ public final class Prewrite extends Action {
   }
 
   private Verdict check(Tx tx, Participant region) {
+    if (open != null && open.deadlineMillis() != 0 && tx.nowMillis() >= open.deadlineMillis()) return Verdict.CHANGED;
     if (!isClosed(region) || !region.isFree(record.held()) || !region.isFree(delegated())) return Verdict.CONFLICT;
     if (!areNew(tx, record.effects().requests())) return Verdict.CONFLICT;
     if (!isAsExpected(tx)) return open == null ? Verdict.CONFLICT : Verdict.CHANGED;
@@ -383,10 +385,16 @@ public final class Prewrite extends Action {
     }
     if (share != null) share.writeTo(out.u8(PREWRITE_SHARE));
     else if (open == null) out.u8(blind != null ? PREWRITE_BLIND : record.clears() ? PREWRITE_CLEARING : PREWRITE);
-    else ActionCodec.watched(open.ranges(), out.u8(PREWRITE_OPEN).u8(open.atOnce() ? 1 : 0).u64(open.snapshotTs()));
+    else writeOpen(out);
     out.raw(locker.toByteArray()).u64(closedSince).sized(key);
     record.writeTo(out);
     for (Expected unit : expected) out.u8(unit.kind().ordinal()).u64(unit.commitTs());
+  }
+
+  private void writeOpen(ByteWriter out) {
+    if (open.deadlineMillis() == 0) out.u8(PREWRITE_OPEN);
+    else out.u8(PREWRITE_BEFORE).u64(open.deadlineMillis());
+    ActionCodec.watched(open.ranges(), out.u8(open.atOnce() ? 1 : 0).u64(open.snapshotTs()));
   }
 
   static Prewrite readFrom(ByteReader in, boolean clears) { return readFrom(in, clears, null, 0); }
@@ -409,8 +417,8 @@ public final class Prewrite extends Action {
     return prewrite;
   }
 
-  static Prewrite readOpenFrom(ByteReader in) {
-    Open open = new Open(in.u8() != 0, in.u64(), ActionCodec.watched(in));
+  static Prewrite readOpenFrom(ByteReader in, long deadlineMillis) {
+    Open open = new Open(in.u8() != 0, in.u64(), ActionCodec.watched(in), deadlineMillis);
     Prewrite prewrite = readFrom(in, false);
     prewrite.open = open;
     return prewrite;

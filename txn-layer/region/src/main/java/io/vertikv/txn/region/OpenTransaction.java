@@ -73,6 +73,12 @@ public interface OpenTransaction extends RegionGateway {
    */
   void commit(Consumer<RegionFailure> end);
 
+  /**
+   * Before {@link #commit}: a region whose time has reached this one refuses the writes, as after a conflict. So a lease can end although a
+   * commit of its holder is still on its way. Needs {@link io.vertikv.store.version.Feature#SQL_LEASES}.
+   */
+  void commitBefore(long millis);
+
   /** Before {@link #commit}, if the client tracks keys: the transaction's changes are reported as that client's. */
   void attributeTo(Origin client);
 

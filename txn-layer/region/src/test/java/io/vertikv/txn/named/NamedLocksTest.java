@@ -18,11 +18,17 @@ class NamedLocksTest {
   private static final NamedLock SHARED = new NamedLock(1, 4);
   private static final NamedLock ALONE = new NamedLock(1, 6);
   private static final NamedLock OTHER = new NamedLock(2, 6);
+  private static final NamedLock ENDS_LEASES = new NamedLock(0, 2);
 
   private final Set<Long> known = new HashSet<>();
-  private NamedLocks<Long> locks = new NamedLocks<>(1, 0);
+  private NamedLocks<Long> locks = begun(NamedLocks.ofCluster(), 1);
   private long sequence;
   private long nanos;
+
+  private static NamedLocks<Long> begun(NamedLocks<Long> table, long term) {
+    table.begin(term, 0);
+    return table;
+  }
 
   private Status ask(long owner, Verb verb, NamedLock... wanted) {
     NamedLockRequest.Response response = locks
@@ -83,7 +89,7 @@ class NamedLocksTest {
 
   @Test
   void aNewLeaderGivesLocksBackUntilItsFirstGrant() {
-    locks = new NamedLocks<>(2, 0);
+    locks.begin(2, 0);
     assertEquals(Status.AGAIN, ask(1, Verb.TRY, ALONE));
     assertEquals(Status.GRANTED, ask(2, Verb.RECLAIM, SHARED));
     nanos = NamedLocks.GRACE_NANOS;
@@ -93,9 +99,80 @@ class NamedLocksTest {
   }
 
   @Test
+  void theOwnersOfOneSessionDoNotWaitForEachOther() {
+    ask(1, Verb.TRY, SHARED);
+    assertEquals(Status.GRANTED, ask(1 | (5L << 48), Verb.TRY, ALONE));
+    assertEquals(Status.TAKEN, ask(2, Verb.TRY, SHARED));
+  }
+
+  @Test
+  void theHolderOfALeaseLearnsAtOnceThatItIsWanted() {
+    assertEquals(Status.GRANTED, ask(1, Verb.LEASE, NamedLock.SCHEMA_LEASE));
+    assertEquals(Status.AGAIN, ask(1, Verb.LEASE, NamedLock.SCHEMA_LEASE), "a renewal is parked");
+    assertEquals(Status.AGAIN, ask(2, Verb.WAIT, ENDS_LEASES));
+    assertEquals(List.of(1L), woken());
+    assertEquals(Status.WANTED, ask(1, Verb.LEASE, NamedLock.SCHEMA_LEASE));
+    assertEquals(Status.TAKEN, ask(3, Verb.LEASE, NamedLock.SCHEMA_LEASE));
+    ask(1, Verb.KEEP);
+    assertEquals(Status.GRANTED, ask(2, Verb.WAIT, ENDS_LEASES));
+    assertEquals(Status.GRANTED, ask(4, Verb.WAIT, ENDS_LEASES));
+  }
+
+  @Test
+  void aNewLeaderWaitsForTheLeasesOfTheOneBefore() {
+    locks.begin(2, 0);
+    nanos = NamedLocks.LEASE_NANOS - 1;
+    assertEquals(Status.AGAIN, ask(1, Verb.WAIT, ENDS_LEASES));
+    nanos++;
+    assertEquals(Status.GRANTED, ask(1, Verb.WAIT, ENDS_LEASES));
+  }
+
+  @Test
+  void ofACycleOverRegionsOnlyTheYoungestWaitFails() {
+    assertEquals(Status.AGAIN, ask(1, Verb.BLOCKED, new NamedLock(2, 0)));
+    nanos++;
+    assertEquals(Status.AGAIN, ask(2, Verb.BLOCKED, new NamedLock(3, 0)));
+    ask(1, Verb.TRY, ALONE);
+    assertEquals(Status.AGAIN, ask(3, Verb.WAIT, ALONE), "a report may be outdated");
+    assertEquals(Status.AGAIN, ask(1, Verb.BLOCKED, new NamedLock(2, 0)));
+    nanos += NamedLocks.PARKED_NANOS;
+    assertEquals(Status.DEADLOCK, ask(3, Verb.WAIT, ALONE));
+    assertEquals(Status.DEADLOCK, ask(3, Verb.BLOCKED, new NamedLock(1, 0)));
+    ask(2, Verb.BLOCKED);
+    assertEquals(Status.AGAIN, ask(3, Verb.BLOCKED, new NamedLock(1, 0)));
+  }
+
+  @Test
+  void aRowIsSharedWithItsHoldersButNotTakenFromTheFirstWaiter() {
+    locks = begun(NamedLocks.ofRows(new LockQuota()), 1);
+    assertEquals(Status.AGAIN, ask(1, Verb.WAIT, SHARED), "the row may have been locked in the region's parent");
+    nanos = NamedLocks.GRACE_NANOS;
+    ask(1, Verb.WAIT, SHARED);
+    ask(2, Verb.WAIT, ALONE);
+    assertEquals(Status.GRANTED, ask(3, Verb.WAIT, SHARED));
+    ask(1, Verb.KEEP);
+    ask(3, Verb.KEEP);
+    assertEquals(Status.TAKEN, ask(3, Verb.TRY, SHARED));
+  }
+
+  @Test
+  void theRegionsOfAStoreShareOneLimit() {
+    LockQuota quota = new LockQuota();
+    NamedLocks<Long> other = begun(NamedLocks.ofRows(quota), 1);
+    nanos = NamedLocks.GRACE_NANOS;
+    locks = other;
+    ask(1, Verb.WAIT,
+        IntStream.range(0, LockQuota.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new));
+    locks = begun(NamedLocks.ofRows(quota), 1);
+    assertEquals(Status.FULL, ask(2, Verb.TRY, ALONE));
+    other.clear();
+    assertEquals(Status.GRANTED, ask(3, Verb.TRY, ALONE));
+  }
+
+  @Test
   void theTableIsLimited() {
     assertEquals(Status.FULL, ask(1, Verb.WAIT,
-        IntStream.range(0, NamedLocks.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new)));
+        IntStream.range(0, LockQuota.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new)));
     ask(1, Verb.KEEP);
     assertEquals(Status.GRANTED, ask(2, Verb.TRY, ALONE));
   }
@@ -105,5 +182,8 @@ class NamedLocksTest {
     ByteWriter out = new ByteWriter();
     new NamedLockStep(new NamedLockRequest(1, 2, 3, Verb.KEEP, List.of(OTHER))).writeTo(out);
     assertEquals("11%016x%016x%016x0201%016x06".formatted(1, 2, 3, 2), HexFormat.of().formatHex(out.toByteArray()));
+    out = new ByteWriter();
+    new NamedLockStep(new NamedLockRequest(1, 2, 3, Verb.KEEP, List.of()), new byte[]{7}, 9).writeTo(out);
+    assertEquals("140107%016x%016x%016x%016x0200".formatted(9, 1, 2, 3), HexFormat.of().formatHex(out.toByteArray()));
   }
 }

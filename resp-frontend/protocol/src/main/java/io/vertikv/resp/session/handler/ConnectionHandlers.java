@@ -64,7 +64,8 @@ public final class ConnectionHandlers {
 
   /** The user's rules have allowed the command by now, which is all that a SQL server asks. */
   private static RespReply sqlLogin(Session session, Args args) {
-    if (args.count() == SqlLockRequests.WORDS && args.is(1, "LOCKS")) return SqlLockRequests.ask(session, args);
+    if (args.count() > 2 && args.is(1, "LOCKS")) return SqlLockRequests.ask(session, args);
+    if (args.count() == 3 && args.is(1, "DEADLINE")) return SqlLockRequests.setDeadline(session, args);
     if (args.count() == 2 && args.is(1, "VERSION")) {
       return RespReply.integer(Arrays.stream(Feature.values()).filter(session.frontEnd()::supports)
           .mapToInt(Feature::since).max().orElse(Feature.FLOOR));

@@ -14,6 +14,7 @@ import io.vertikv.txn.named.NamedLockRequest;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.Arrays;
+import java.util.List;
 
 /** A step of a transaction that does not do what it should at its region; see {@link Mutation}. */
 final class StepSabotage extends ForwardingOperation {
@@ -26,7 +27,7 @@ final class StepSabotage extends ForwardingOperation {
     NOT_AWAITED(Lock.class, "awaitUnlocked", null),
     /** Every request for named locks is granted. */
     NAMES_GRANTED(NamedLockStep.class, "lockNames",
-        new NamedLockRequest.Response(NamedLockRequest.Status.GRANTED, 1, 1)),
+        new NamedLockRequest.Response(NamedLockRequest.Status.GRANTED, 1, 1, List.of())),
     /** Every version counts as committed before the read was sent, so no unit is read a second time. */
     ALWAYS_STABLE(ReadUnits.class, "isCommittedBefore", true),
     /** A commit takes the timestamp of its batch, and does not say so. */

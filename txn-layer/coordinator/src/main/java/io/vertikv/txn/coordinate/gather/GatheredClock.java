@@ -14,6 +14,8 @@ public final class GatheredClock {
   private long clockMillis;
   /** Of the state that is read; 0: the newest. */
   private long asOf;
+  /** 0: the transaction may commit at any time. */
+  private long deadlineMillis;
   private boolean frozen;
   /** What {@link #nowMillis} was when the run off the loop started: it must not change within a run. */
   private long frozenMillis;
@@ -34,6 +36,11 @@ public final class GatheredClock {
   }
 
   public long asOf() { return asOf; }
+
+  public long deadlineMillis() { return deadlineMillis; }
+
+  /** See {@link io.vertikv.txn.region.OpenTransaction#commitBefore}. */
+  public void commitBefore(long millis) { deadlineMillis = millis; }
 
   void readAsOf(long ts, long millis) {
     asOf = ts;

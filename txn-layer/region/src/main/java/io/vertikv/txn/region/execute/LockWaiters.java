@@ -31,7 +31,7 @@ final class LockWaiters {
    * @param leaderWaitNanos so long a leader is waited for
    */
   void refuse(long leaderWaitNanos) {
-    if (tx.locks().isIdle()) return;
+    if (tx.locks().isIdle() && !tx.locks().hasSqlRows()) return;
     long nowNanos = loop.nanoTime();
     long lateSinceNanos = nowNanos - PATIENCE * leaderWaitNanos;
     tx.locks().endIdleWatch(nowNanos);

@@ -311,7 +311,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** A transaction has locked something here, or prepared it: should nothing more be heard of it, time must pass here. */
   boolean isHeld() {
-    return !tx.locks().isIdle();
+    return !tx.locks().isIdle() || tx.locks().hasSqlRows();
   }
 
   boolean remembersManyRequests() { return once.hasMany(); }

@@ -7,6 +7,7 @@ import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.named.LockQuota;
 import io.vertikv.txn.named.NamedLockRequest;
 import io.vertikv.txn.named.NamedLocks;
 import io.vertikv.txn.region.lock.UnitLock.Mode;
@@ -66,8 +67,11 @@ public final class LockTable implements Participant {
   private final TurnAccess turnAccess;
   private LockRank rank;
   private boolean coordinatorReports;
-  private NamedLocks<ParkedOperation> named = new NamedLocks<>(0, 0);
-  private boolean awaitsName;
+  private final NamedLocks<ParkedOperation> named = NamedLocks.ofCluster();
+  private final NamedLocks<ParkedOperation> sqlRows;
+  private final LongSupplier version;
+  /** The table in which the running operation must wait; null: in neither. */
+  private NamedLocks<ParkedOperation> awaitedNames;
   private boolean closed;
   /** The greatest at which all of the region was read. */
   private long readTs;
@@ -95,7 +99,10 @@ public final class LockTable implements Participant {
    * @param uniqueIds raises what the region gives out next
    * @param version   of the region's range
    */
-  public LockTable(Function<byte[], LockableKey> rows, LongConsumer uniqueIds, LongSupplier version, Turns turns) {
+  public LockTable(Function<byte[], LockableKey> rows, LongConsumer uniqueIds, LongSupplier version, Turns turns,
+      LockQuota rowLocks) {
+    this.sqlRows = NamedLocks.ofRows(rowLocks);
+    this.version = version;
     this.turns = turns;
     this.turnAccess = new TurnAccess(turns, rows, this);
     this.watch = new RangeWatch(version);
@@ -119,7 +126,7 @@ public final class LockTable implements Participant {
     inTheWay = null;
     stoppedAt = null;
     unstoppable = false;
-    awaitsName = false;
+    awaitedNames = null;
     participates = false;
     noted.clear();
     taken.clear();
@@ -277,6 +284,9 @@ public final class LockTable implements Participant {
   public boolean isIdle() {
     return all.isEmpty() && wantEmpty.isEmpty() && !watch.isActive() && named.isEmpty() && turns.isEmpty();
   }
+
+  /** SQL's locks on rows stop no operation, so they do not count for {@link #isIdle}. They only need time to pass. */
+  public boolean hasSqlRows() { return !sqlRows.isEmpty(); }
 
   // ---- as a participant
 
@@ -460,18 +470,24 @@ public final class LockTable implements Participant {
   }
 
   @Override
-  public NamedLockRequest.Response lockNames(NamedLockRequest request, LongSupplier random) {
-    NamedLockRequest.Response response = named.ask(request, nowNanos, random);
-    awaitsName = response == null;
-    if (awaitsName) throw UnitLocked.INSTANCE;
-    return response;
+  public NamedLockRequest.Response lockNames(NamedLockRequest request, boolean ofRows, LongSupplier random) {
+    NamedLocks<ParkedOperation> table = ofRows ? sqlRows : named;
+    NamedLockRequest.Response response = table.ask(request, nowNanos, random);
+    if (response != null) return response;
+    awaitedNames = table;
+    throw UnitLocked.INSTANCE;
   }
+
+  @Override
+  public long rangeVersion() { return version.getAsLong(); }
 
   /** Returns the requests for named locks that may run now. */
   public List<ParkedOperation> tickNames(long nanos) {
     awake.clear();
     named.tick(nanos);
+    sqlRows.tick(nanos);
     named.drainTo(awake);
+    sqlRows.drainTo(awake);
     return awake;
   }
 
@@ -562,6 +578,7 @@ public final class LockTable implements Participant {
     for (Runnable change : noted) change.run();
     noted.clear();
     named.drainTo(awake);
+    sqlRows.drainTo(awake);
     return awake;
   }
 
@@ -574,7 +591,7 @@ public final class LockTable implements Participant {
 
   /** The operation that has just thrown {@link UnitLocked}. */
   public void await(ParkedOperation parked, long nowNanos) {
-    if (awaitsName) named.park(parked);
+    if (awaitedNames != null) awaitedNames.park(parked);
     else if (inTheWay == null) awaitEmpty(parked, nowNanos);
     else await(parked, inTheWay, stoppedAt, nowNanos);
   }
@@ -674,6 +691,7 @@ public final class LockTable implements Participant {
 
   /** Takes over what was {@link #locked} in a merged region, before any operation has run on its units. */
   public void adopt(SortedMap<Bytes, Bytes> owners, long nanos) {
+    sqlRows.beginAgain(nanos);
     owners.forEach((unit, owner) -> {
       if (region.hasLetGo(owner)) return;
       take(rows.apply(unit.array()), all.computeIfAbsent(owner, name -> new LockHolder(name, null, nanos)),
@@ -685,7 +703,8 @@ public final class LockTable implements Participant {
 
   /** Leaders may change faster than a silent coordinator is noticed: what is found has been silent since its transaction began. */
   public void restore(List<Found> found, long term, long nanos, long clockMillis) {
-    named = new NamedLocks<>(term, nanos);
+    named.begin(term, nanos);
+    sqlRows.begin(term, nanos);
     nowNanos = nanos;
     eraEnded = false;
     eraBeganNanos = nanos;
@@ -739,9 +758,10 @@ public final class LockTable implements Participant {
       hold.waiters = new ArrayList<>(0);
       free(hold);
     }
-    named.wakeAll();
+    named.clear();
+    sqlRows.clear();
     named.drainTo(waiting);
-    named = new NamedLocks<>(0, 0);
+    sqlRows.drainTo(waiting);
     all.clear();
     remembered = 0;
     readTs = 0;

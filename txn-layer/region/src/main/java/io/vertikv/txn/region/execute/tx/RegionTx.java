@@ -90,7 +90,7 @@ public final class RegionTx extends AbstractTx {
     this.random = random;
     this.bulkRowsMin = Math.clamp(config.versionCacheBytesMax() >> 13, 1, BULK_ROWS_MIN);
     this.locks = new LockTable(key -> rows().row(key), this::raiseUniqueId,
-        () -> layers.bounds().region().epoch().version(), turns);
+        () -> layers.bounds().region().epoch().version(), turns, memory.rowLocks());
     OpenDrafts drafts = new OpenDrafts(table);
     this.run = new OpenRun(layers.unapplied());
     this.undo = new UndoStack(table, drafts, run, memory);

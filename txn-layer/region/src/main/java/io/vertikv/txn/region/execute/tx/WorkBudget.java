@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute.tx;
 
+import io.vertikv.txn.named.LockQuota;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The memory that all running operations of a store share, for what they gather and write. Any thread. */
@@ -13,6 +14,7 @@ public final class WorkBudget {
 
   private final long bytesMax;
   private final AtomicLong used = new AtomicLong();
+  private final LockQuota rowLocks = new LockQuota();
 
   public WorkBudget(long bytesMax) { this.bytesMax = bytesMax; }
 
@@ -28,6 +30,9 @@ public final class WorkBudget {
    * in log entries and in the engine's batch. The budget is a quarter of the heap, so that takes 70 % of the heap.
    */
   public long writeBytesMax() { return Math.max(WRITE_BYTES_MIN, bytesMax / 10 * 7); }
+
+  /** SQL's locks on rows have a limit of their own, so that they take no room from commands. */
+  LockQuota rowLocks() { return rowLocks; }
 
   public long usedBytes() { return used.get(); }
 

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.named.LockQuota;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.batch.HeapBytes;
@@ -73,6 +74,8 @@ public final class WorkMemory {
   }
 
   public long writeBytesMax() { return budget.writeBytesMax(); }
+
+  LockQuota rowLocks() { return budget.rowLocks(); }
 
   long bytesAtOnceMax() { return budget.bytesAtOnceMax(); }
 

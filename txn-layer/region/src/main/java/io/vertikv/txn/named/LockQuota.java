@@ -1,0 +1,14 @@
+package io.vertikv.txn.named;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Counts the locks and owners of the tables that share it, each of which takes about 200 bytes. Any thread. */
+public final class LockQuota {
+  static final int ENTRIES_MAX = 200_000;
+
+  private final AtomicInteger entries = new AtomicInteger();
+
+  boolean hasRoomFor(int more) { return entries.get() + more <= ENTRIES_MAX; }
+
+  void add(int change) { entries.addAndGet(change); }
+}
