@@ -98,6 +98,7 @@ final class ControlPlane {
         .setFileSystemOptions(new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
     return VertxBootstrap.create().options(options).clusterManager(hazelcast).threadFactory(new NamedThreads()).init()
         .clusteredVertx().map(vertx -> {
+          UnconfirmedSends.install(vertx);
           ControlPlane plane = new ControlPlane(vertx, hazelcast, "vertikv." + config.cluster().name() + ".nodes",
               listener);
           plane.register();

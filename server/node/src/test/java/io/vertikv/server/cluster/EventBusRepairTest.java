@@ -17,7 +17,20 @@ import com.hazelcast.multimap.impl.MultiMapService;
 import com.hazelcast.spi.impl.eventservice.EventRegistration;
 import com.hazelcast.spi.impl.eventservice.EventService;
 import io.vertikv.server.config.DiscoveryConfig;
+import io.vertx.core.Context;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.spi.cluster.NodeInfo;
+import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.spi.cluster.hazelcast.impl.HazelcastNodeInfo;
+import io.vertx.spi.cluster.hazelcast.impl.HazelcastRegistrationInfo;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,16 +38,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes whose Hazelcast loses what the event bus depends on. */
+/** Nodes whose event bus loses a connection, or whose Hazelcast loses what the event bus depends on. */
 @Tag("slow")
 class EventBusRepairTest {
   private static final String SUBSCRIPTIONS = "__vertx.subs";
+  private static final int ACCEPT_MILLIS_MAX = 60_000;
 
   @TempDir
   private Path folder;
@@ -83,6 +98,51 @@ class EventBusRepairTest {
     addresses.clear();
     until(() -> subscriptions.size() > 0, () -> "the subscription stays lost");
     until(() -> !addresses.isEmpty(), () -> "the address stays lost");
+  }
+
+  @Test
+  void aWriteToASubscriberThatHasJustEndedThrowsNoException() throws Exception {
+    ClusterNode node = start(1);
+    Promise<EventBus> opened = Promise.promise();
+    Promise<Context> loop = Promise.promise();
+    node.open(bus -> {
+      MessageConsumer<?> consumer = bus.consumer("loop", _ -> loop.complete(Vertx.currentContext()));
+      consumer.completion().map(bus).onComplete(opened);
+      return List.of(consumer);
+    });
+    EventBus bus = await(opened.future()).send("loop", "");
+    Context context = await(loop.future());
+    List<Throwable> unhandled = new CopyOnWriteArrayList<>();
+    context.owner().exceptionHandler(unhandled::add);
+
+    try (ServerSocket subscriber = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      subscriber.setSoTimeout(ACCEPT_MILLIS_MAX);
+      HazelcastInstance hazelcast = hazelcastOf(node).orElseThrow();
+      hazelcast.getMap("__vertx.nodeInfo").put("other",
+          new HazelcastNodeInfo(new NodeInfo("127.0.0.1", subscriber.getLocalPort(), null)));
+      hazelcast.getMultiMap(SUBSCRIPTIONS).put("news",
+          new HazelcastRegistrationInfo(new RegistrationInfo("other", 0, false)));
+      bus.publish("news", "first");
+      Socket connection = subscriber.accept();
+      assertTrue(connection.getInputStream().read() >= 0);
+      Promise<Void> written = Promise.promise();
+      // In one task, so that the loop cannot read the reset before it writes.
+      context.runOnContext(_ -> {
+        reset(connection);
+        bus.publish("news", "second");
+        context.owner().timer(1).onComplete(written);
+      });
+      await(written.future());
+    }
+    assertEquals(List.of(), unhandled);
+  }
+
+  private static void reset(Socket connection) {
+    try (connection) {
+      connection.setSoLinger(true, 0);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   private ClusterNode start(int founders) throws IOException {
