@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,6 +18,8 @@ public final class NodeLogs {
   /** On a loaded machine this is a true report, and its stack trace is wanted. */
   private static final Pattern BLOCKED_LOOP = Pattern
       .compile("WARN +BlockedThreadChecker .*\\n(?:(?:io\\.vertx|\\t).*\\n)*+");
+  /** A failure begins with the unwanted line and so many more, because CI cuts its output and a stack trace would be lost. */
+  private static final int LINES_AFTER = 30;
 
   private NodeLogs() {}
 
@@ -48,7 +49,7 @@ public final class NodeLogs {
 
   private static void assertLacks(Pattern unwanted, List<String> lines) {
     assertTrue(lines.size() > 3, lines.toString());
-    Optional<String> unfit = lines.stream().filter(unwanted.asPredicate()).findFirst();
-    assertTrue(unfit.isEmpty(), () -> unfit.orElseThrow() + "\nis in\n" + String.join("\n", lines));
+    List<String> excerpt = lines.stream().dropWhile(unwanted.asPredicate().negate()).limit(1 + LINES_AFTER).toList();
+    assertTrue(excerpt.isEmpty(), () -> String.join("\n", excerpt) + "\nis in\n" + String.join("\n", lines));
   }
 }
