@@ -22,10 +22,10 @@ public final class SharedRows {
   public record Region(KeyRange range, SharedSettings settings, KeyUsage usage, RegionTraffic traffic,
       LongPredicate lease) {}
 
-  /** One key of a read, and what was found. Not reused: stores into an old object are work for the garbage collector. Belongs to the reader's thread. */
+  /** One key of a read, and what was found. Belongs to the reader's thread, which reuses it so that a read allocates no row. */
   public static final class Row {
-    public final SharedRows table;
-    public final byte[] key;
+    public SharedRows table;
+    public byte[] key;
     /** Null: the key is absent. */
     public byte[] value;
     /** As it was when the row was read. */
@@ -34,16 +34,25 @@ public final class SharedRows {
     public long commitTs;
     /** The greatest that the region had given out; only after {@link #readForPrewrite}. */
     public long uniqueId;
-    private final int hash;
+    private int hash;
     private int address;
     private long sequence;
     private long version;
     private long clears;
 
-    public Row(SharedRows table, byte[] key) {
-      this.table = table;
-      this.key = key;
-      hash = table.table.hash(key);
+    public Row locate(SharedRows in, byte[] of) {
+      table = in;
+      key = of;
+      hash = in.table.hash(of);
+      return this;
+    }
+
+    /** Drops the references, so that an idle reader keeps no value or closed region in memory. */
+    public void forget() {
+      table = null;
+      key = null;
+      value = null;
+      region = null;
     }
   }
 
@@ -216,7 +225,7 @@ public final class SharedRows {
     return read(row) && row.version == version && row.clears == clears && row.region == before;
   }
 
-  /** See {@link RowCache#prefetch}; for rows of any tables. */
+  /** See {@link RowCache#prefetch}; for rows that were located, in any tables. */
   public static long prefetch(Row[] rows, int count) {
     long sum = 0;
     for (int i = 0; i < count; i++) sum += rows[i].table.cache.touchSlot(rows[i].hash);

@@ -38,9 +38,10 @@ public final class DirectReader {
   private Row[] rows = NO_ROWS;
   private int count;
   private int named;
-  /** Rows that were loaded ahead: from {@link #upcomingAt} on, those of the pipeline's next reads. */
+  /** Rows that were loaded ahead: from {@link #upcomingAt} to {@link #upcomingCount}, those of the pipeline's next reads. */
   private Row[] upcoming = NO_ROWS;
   private int upcomingAt;
+  private int upcomingCount;
   /** The named key that the command will probably ask for next. */
   private int expected;
   private long rowsLeft;
@@ -76,7 +77,7 @@ public final class DirectReader {
    */
   public Copy readRows(SharedRows table, List<byte[]> keys, long settings, long beganNanos, long bytesMax) {
     try {
-      for (byte[] key : keys) add(new Row(table, key));
+      for (byte[] key : keys) add(table, key);
       named = count;
       advanceClocks(beganNanos);
       List<QuietRows.Row> found = new ArrayList<>(count);
@@ -104,7 +105,7 @@ public final class DirectReader {
   public CopiedRow copyRow(byte[] key, long settings, int valueBytesMax) {
     SharedRows table = tables.apply(key);
     if (table == null) return null;
-    Row row = new Row(table, key);
+    Row row = new Row().locate(table, key);
     if (!table.readForPrewrite(row, valueBytesMax) || row.region.settings().number() != settings) return null;
     long nowNanos = loop.nanoTime();
     if (!row.region.lease().test(nowNanos)) return null;
@@ -114,14 +115,17 @@ public final class DirectReader {
 
   /** Makes the next reads look up their regions again. */
   public void forgetUpcoming() {
-    upcoming = NO_ROWS;
+    while (upcomingCount > upcomingAt) upcoming[--upcomingCount].forget();
+    upcomingCount = 0;
     upcomingAt = 0;
   }
 
   private boolean locate(DirectRead read) {
-    if (upcomingAt < upcoming.length && read.keyCount() == 1 && upcoming[upcomingAt].key == read.key(0)) {
-      add(upcoming[upcomingAt]);
-      upcoming[upcomingAt++] = null;
+    if (upcomingAt < upcomingCount && read.keyCount() == 1 && upcoming[upcomingAt].key == read.key(0)) {
+      Row spare = rows[0];
+      rows[0] = upcoming[upcomingAt];
+      upcoming[upcomingAt++] = spare;
+      count = 1;
       named = 1;
       return true;
     }
@@ -131,36 +135,39 @@ public final class DirectReader {
     return true;
   }
 
-  /** Loads the named rows together with those of the next reads, and keeps the latter, so that each read's region is looked up once. */
+  /** Loads the named rows and those of the next reads, and keeps the latter, so that each read's region is looked up once. */
   private void prefetch(List<byte[]> keys) {
-    if (keys.isEmpty()) {
-      if (count > 1) loaded += SharedRows.prefetch(rows, count);
-      return;
-    }
-    Row[] all = Arrays.copyOf(rows, count + keys.size());
-    int located = count;
+    if (count > 1) loaded += SharedRows.prefetch(rows, count);
+    if (keys.isEmpty()) return;
+    forgetUpcoming();
+    upcoming = atLeast(keys.size(), upcoming);
     for (int i = 0; i < keys.size(); i++) {
       SharedRows table = tables.apply(keys.get(i));
-      if (table != null) all[located++] = new Row(table, keys.get(i));
+      if (table != null) upcoming[upcomingCount++].locate(table, keys.get(i));
     }
-    loaded += SharedRows.prefetch(all, located);
-    upcoming = Arrays.copyOfRange(all, count, located);
-    upcomingAt = 0;
+    loaded += SharedRows.prefetch(upcoming, upcomingCount);
   }
 
   private boolean add(byte[] key) {
     SharedRows table = tables.apply(key);
-    if (table != null) add(new Row(table, key));
+    if (table != null) add(table, key);
     return table != null;
   }
 
-  private void add(Row row) {
-    if (count == rows.length) rows = Arrays.copyOf(rows, 2 * count + 1);
-    rows[count++] = row;
+  private void add(SharedRows table, byte[] key) {
+    if (count == rows.length) rows = atLeast(2 * count + 1, rows);
+    rows[count++].locate(table, key);
+  }
+
+  private static Row[] atLeast(int length, Row[] present) {
+    if (present.length >= length) return present;
+    Row[] grown = Arrays.copyOf(present, length);
+    for (int i = present.length; i < length; i++) grown[i] = new Row();
+    return grown;
   }
 
   private void forgetRows() {
-    while (count > 0) rows[--count] = null;
+    while (count > 0) rows[--count].forget();
   }
 
   private boolean copyRows(long beganNanos) {

@@ -129,7 +129,7 @@ class SharedRowsTest {
   void aValueOverTheBoundIsNotCopiedForAPrewrite(int length) {
     table.offer(bytes("a"), new Versioned(new byte[length], 7));
     shared.open(REGION, false, false, 0);
-    SharedRows.Row row = new SharedRows.Row(shared, bytes("a"));
+    SharedRows.Row row = new SharedRows.Row().locate(shared, bytes("a"));
     assertFalse(shared.readForPrewrite(row, length - 1));
     assertNull(row.value);
     assertTrue(shared.readForPrewrite(row, length));
@@ -143,8 +143,8 @@ class SharedRowsTest {
     try {
       byte last = 0;
       for (int answers = 0, changes = 0; (answers < ANSWERS || changes < CHANGES) && !writer.isDone();) {
-        SharedRows.Row first = new SharedRows.Row(shared, key(answers % KEYS));
-        SharedRows.Row second = new SharedRows.Row(shared, key((answers + 1) % KEYS));
+        SharedRows.Row first = new SharedRows.Row().locate(shared, key(answers % KEYS));
+        SharedRows.Row second = new SharedRows.Row().locate(shared, key((answers + 1) % KEYS));
         if (!read(first) || !read(second) || !shared.isUnchanged(first) || !shared.isUnchanged(second)) continue;
         assertEquals(first.value[0], second.value[0], "the rows are of different batches");
         answers++;
