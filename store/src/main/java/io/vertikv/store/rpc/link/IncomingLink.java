@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * A connection that another store's loop made with us. It belongs to one of our loops; what arrives is
  * sorted by the loops that own it, and each of them gets all of one read in one task. So messages for one group keep their
  * order. What other loops have been handed and not taken is bounded: above the limit nothing more is read, while heartbeats
- * still go out, so that a busy store is not taken for a dead one. If a loop takes no request at all, the connection ends,
+ * still go out, so that a busy store is not taken for a dead one. If a loop owes answers and runs no task, the connection ends,
  * and so does each one that brings it another request before it runs again. Raft messages for it are dropped meanwhile.
  */
 final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
@@ -227,7 +227,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
       return;
     }
     long handed = handedBytes.addAndGet(delivery.bytes);
-    handedRequests.handed(owner.index(), !delivery.questions.isEmpty());
+    handedRequests.handed(owner.index(), delivery.questions.size());
     owner.loop().execute(() -> {
       handedRequests.taken(owner.index());
       owner.deliver(store, delivery);
@@ -340,11 +340,23 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
       flush();
       wroteSinceBeat = false;
       handedRequests.beat(paused).ifPresent(this::endForBlockedLoop);
+      for (int i = 0; i < deliveries.length; i++) if (handedRequests.needsProbe(i)) probe(i);
     }
   }
 
+  /** A loop may block after it has taken a request, and the other store may have no further request for it. */
+  private void probe(int loop) {
+    handedRequests.handed(loop, 0);
+    transport.exchange().loop(loop).loop().execute(() -> handedRequests.taken(loop));
+  }
+
+  /** The answer of another loop has reached this link's loop. */
+  void answeredBy(int loop) {
+    handedRequests.answered(loop);
+  }
+
   private void endForBlockedLoop(int loop) {
-    LOG.warn("closed the connection of store {} from {}: event loop {} has taken none of its requests for {} ms",
+    LOG.warn("closed the connection of store {} from {}: event loop {} has its requests, and has been blocked for {} ms",
         from.store(), connection.remote(), loop, blockedMillisMax());
     transport.exchange().loop(loop).markBlocked();
     end();

@@ -80,7 +80,7 @@ public final class LoopTransport implements Transport {
   }
 
   /**
-   * Whether a link has found that this loop takes none of its requests. Links drop the messages for a blocked loop, so that finding takes longer than a
+   * Whether a link has found that this loop runs none of its tasks. Links drop the messages for a blocked loop, so that finding takes longer than a
    * link's whole silence. Any thread.
    */
   boolean isBlocked() { return blocked; }
@@ -225,7 +225,10 @@ public final class LoopTransport implements Transport {
     crossAnswers.get(to).clear();
     LoopTransport home = exchange.loop(to);
     home.loop().execute(() -> {
-      for (CrossAnswer each : answers) home.answer(each.link, each.number, each.payload);
+      for (CrossAnswer each : answers) {
+        each.link.answeredBy(index);
+        home.answer(each.link, each.number, each.payload);
+      }
       home.flush();
     });
   }

@@ -362,6 +362,27 @@ class LinkTest {
     assertEquals(List.of("a"), endsWithin("a", 10));
   }
 
+  @Test
+  void aRequestIsLostSoonIfItsLoopBlocksAfterTakingIt() {
+    one.connectTo(two);
+    two.boxes.get(1).answers = false;
+    List<String> ends = endsWithin("a", 5000);
+    assertEquals(List.of(), ends, "a loop that runs may take long for an answer");
+    time.block(two.transports.get(1).loop(), 8000);
+    time.run(1400);
+    assertEquals(List.of("LOST"), ends);
+  }
+
+  @Test
+  void aBlockedLoopThatOwesNoAnswerKeepsItsLink() {
+    one.connectTo(two);
+    assertEquals(List.of("a"), endsWithin("a", 10));
+    time.block(two.transports.get(1).loop(), 3000);
+    send(2);
+    time.run(4000);
+    assertEquals(List.of(), one.boxes.getFirst().gone);
+  }
+
   private List<String> endsWithin(String question, long millis) {
     Outcome sent = ask(question, 60_000);
     transport().flush();

@@ -95,6 +95,7 @@ public final class SimStore {
   private final SimFront front;
   /** Null if the run has no placement. */
   private final SimPlacement placement;
+  private final UnansweredRequests unanswered = new UnansweredRequests();
   /** Null: none is. */
   private BlockedLoop blocked;
   private boolean dead;
@@ -308,13 +309,16 @@ public final class SimStore {
     }
     if (RequestKind.of(payload) == RequestKind.SNAPSHOT) transfers.asked(fromStore, payload);
     int index = core.loops().loopOfRequest(payload);
-    deliver(index, mailbox -> mailbox.asked(fromStore, payload, answer));
+    Consumer<byte[]> counted = unanswered.add(loops.get(index), fromStore, answer);
+    deliver(index, mailbox -> mailbox.asked(fromStore, payload, counted));
     if (blocked != null) blocked.asked(loops.get(index), fromStore);
   }
 
   /** One loop runs nothing until {@link #unblockLoop}. */
   public void blockLoop(RandomGenerator random) {
-    blocked = new BlockedLoop(cluster, this, loops.get(random.nextInt(loops.size())));
+    SimLoop victim = loops.get(random.nextInt(loops.size()));
+    blocked = new BlockedLoop(cluster, this, victim);
+    for (long store : unanswered.storesWaitingFor(victim)) blocked.asked(victim, store);
   }
 
   public void unblockLoop() {
@@ -358,6 +362,7 @@ public final class SimStore {
   public void connected(long store) { deliverToAll(mailbox -> mailbox.connected(store)); }
 
   public void disconnected(long store) {
+    unanswered.disconnected(store);
     if (cluster.mutation() != Mutation.SLEEPERS_LEFT_ALONE) deliverToAll(mailbox -> mailbox.disconnected(store));
     if (front != null) front.disconnected(store);
   }
