@@ -148,7 +148,7 @@ class OracleFormatTest {
   @Test
   void aRequestThatIsNotUnderstoodIsRefusedByName() {
     byte[][] said = {null};
-    new TimestampServer(new ScriptedGroup(1).store(1).oracle).asked(2, hex("03 07 01"), answer -> said[0] = answer);
+    new ScriptedGroup(1).store(1).timestampServer().asked(2, hex("03 07 01"), answer -> said[0] = answer);
     assertEquals(new TimestampWire.Answer.Refused("timestamp message of version 7"), TimestampWire.answer(said[0]));
   }
 }

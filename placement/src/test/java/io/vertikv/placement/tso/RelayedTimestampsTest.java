@@ -50,7 +50,7 @@ class RelayedTimestampsTest {
   }
 
   private void answer(TestTransport wire, int store) {
-    wire.take().answer(new TimestampServer(group.store(store).oracle));
+    wire.take().answer(group.store(store).timestampServer());
     turn();
   }
 
@@ -89,7 +89,7 @@ class RelayedTimestampsTest {
     group.serve(2);
     fetchThroughHome(2);
     need();
-    ownWire.take().answer(new TimestampServer(group.store(2).oracle));
+    ownWire.take().answer(group.store(2).timestampServer());
     group.store(2).stepDown();
     group.serve(1);
     take();

@@ -1,6 +1,7 @@
 package io.vertikv.placement.tso;
 
 import io.vertikv.placement.TestLoop;
+import io.vertikv.placement.TestTransport;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.raft.log.EntryKind;
@@ -106,6 +107,8 @@ public final class ScriptedGroup {
       oracle = new PlacementGroup(loop, found, (target, entries) -> {});
       oracle.bind(this);
     }
+
+    TimestampServer timestampServer() { return new TimestampServer(loop, new TestTransport(), oracle); }
 
     /** Loses everything but the engine. */
     public void restart() {

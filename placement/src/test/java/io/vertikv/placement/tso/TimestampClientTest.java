@@ -32,7 +32,7 @@ class TimestampClientTest {
     public void run() { need(); }
   }
 
-  private TimestampServer at(int store) { return new TimestampServer(group.store(store).oracle); }
+  private TimestampServer at(int store) { return group.store(store).timestampServer(); }
 
   private User need() {
     User user = new User();
@@ -240,6 +240,7 @@ class TimestampClientTest {
     User user = need();
     group.nowMillis += ScriptedGroup.LEASE_MILLIS;
     take().answer(at(2));
+    group.store(2).loop.pass(TimestampServer.HOLD_MILLIS_MAX);
     assertEquals(0, user.got.size());
     group.store(2).renew();
     here.loop.pass(TimestampClient.PAUSE_MILLIS);

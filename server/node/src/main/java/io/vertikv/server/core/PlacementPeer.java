@@ -94,8 +94,9 @@ public final class PlacementPeer {
     ids = new IdClient(loop, transport, oracle.ids(), sighting.guesses(ports.store(), ports.member().others()));
     peerIds = new NewPeerIds(loop, ids, ports.secureRandom().get());
     clock = new GroupClock(loop, ports.config().tickMillis());
-    store.handle(RequestKind.TIMESTAMPS, new TimestampServer(oracle));
-    link.ifPresent(own -> own.answerWith(probe.handler(RequestKind.TIMESTAMPS, new TimestampServer(oracle))));
+    store.handle(RequestKind.TIMESTAMPS, new TimestampServer(loop, transport, oracle));
+    link.ifPresent(own -> own
+        .answerWith(probe.handler(RequestKind.TIMESTAMPS, new TimestampServer(own.loop(), own.transport(), oracle))));
     store.handle(RequestKind.IDS, new IdServer(oracle.ids(), transport));
     if (store.tombstones().of(ID)) group.retire(() -> {});
     else open(home.snapshots());
