@@ -3,6 +3,7 @@ package io.vertikv.placement.host;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The times at which one loop of a stopping store begins to hand over its busy regions. A transfer pauses its region, and the pause is long if
@@ -22,13 +23,15 @@ public final class HandOverPace {
   /**
    * @param busy the regions that take turns; all other groups are due at the beginning
    * @param spreadNanos all regions are due within this time
-   * @param loop this loop's number, from 0. The loops alternate, without a message between them
+   * @param loops each has an equal part of that time at most
+   * @param claimedNanos shared by the store's loops, from 0. Each loop takes its turns after those that are claimed, so no loop waits for a message
    */
-  public HandOverPace(long beginNanos, long spreadNanos, List<Long> busy, int loop, int loops) {
+  public HandOverPace(long beginNanos, long spreadNanos, List<Long> busy, int loops, AtomicLong claimedNanos) {
     this(beginNanos);
-    for (int i = 0; i < busy.size(); i++)
-      delayNanos.put(busy.get(i),
-          ((long) i * loops + loop) * Math.min(GAP_NANOS_MAX, spreadNanos / busy.size() / loops));
+    if (busy.isEmpty()) return;
+    long gapNanos = Math.min(GAP_NANOS_MAX, spreadNanos / busy.size() / loops);
+    long firstNanos = claimedNanos.getAndAdd(busy.size() * gapNanos);
+    for (int i = 0; i < busy.size(); i++) delayNanos.put(busy.get(i), firstNanos + i * gapNanos);
   }
 
   /** When the group's hand-over may begin. */

@@ -3,6 +3,7 @@ package io.vertikv.placement.host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,8 @@ class HandOverPaceTest {
   /** After the beginning, of all regions of two loops, in rising order. */
   private static List<Long> delays(int regionsPerLoop, long spreadNanos) {
     List<Long> busy = LongStream.rangeClosed(1, regionsPerLoop).boxed().toList();
-    return IntStream.range(0, 2).mapToObj(loop -> new HandOverPace(BEGIN, spreadNanos, busy, loop, 2))
+    AtomicLong claimedNanos = new AtomicLong();
+    return IntStream.range(0, 2).mapToObj(_ -> new HandOverPace(BEGIN, spreadNanos, busy, 2, claimedNanos))
         .flatMap(pace -> busy.stream().map(region -> pace.dueNanos(region) - BEGIN)).sorted().toList();
   }
 
@@ -23,8 +25,15 @@ class HandOverPaceTest {
   }
 
   @Test
-  void theLoopsAlternateAndFewRegionsDoNotUseAllTheTime() {
+  void theLoopsTakeTurnsAndFewRegionsDoNotUseAllTheTime() {
     assertEquals(multiples(4, HandOverPace.GAP_NANOS_MAX), delays(2, SPREAD));
+  }
+
+  @Test
+  void loopsWithoutBusyRegionsDelayNoOtherLoop() {
+    AtomicLong claimedNanos = new AtomicLong();
+    for (int i = 0; i < 7; i++) assertEquals(BEGIN, new HandOverPace(BEGIN, SPREAD, List.of(), 8, claimedNanos).dueNanos(1));
+    assertEquals(BEGIN, new HandOverPace(BEGIN, SPREAD, List.of(1L), 8, claimedNanos).dueNanos(1));
   }
 
   @Test
@@ -39,6 +48,6 @@ class HandOverPaceTest {
 
   @Test
   void aGroupThatIsNotBusyIsDueAtOnce() {
-    assertEquals(BEGIN, new HandOverPace(BEGIN, SPREAD, List.of(1L, 2L), 1, 2).dueNanos(3));
+    assertEquals(BEGIN, new HandOverPace(BEGIN, SPREAD, List.of(1L, 2L), 2, new AtomicLong(1)).dueNanos(3));
   }
 }

@@ -38,6 +38,7 @@ import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -70,7 +71,7 @@ public final class StorePlacement {
   private final RegionLoops loops;
   /** By loop. */
   private final List<LoopReports> reports = new ArrayList<>();
-  /** The other stores, in the order of their last connection. A store that has just restarted is the last. */
+  /** Stores in the order of their last connection with this store. A store that has just restarted is the last. */
   private final SequencedSet<Long> seniority = new LinkedHashSet<>();
   private PlacementHandler.Questions questions;
   private volatile boolean stopped;
@@ -179,12 +180,13 @@ public final class StorePlacement {
     reporter.stopping();
     Loop home = loops.home().loop();
     AtomicInteger busyLoops = new AtomicInteger(loops.all().size());
+    AtomicLong claimedNanos = new AtomicLong();
     List<Long> stores = List.copyOf(seniority);
     Runnable placementGroup = () -> handOver(home, peer::led, stores, new HandOverPace(home.nanoTime()), done);
     loops.onEach(each -> {
       List<Long> busy = each.regions().stream().filter(region -> region.executor().dependsOnCache())
           .map(RegionHost.Hosted::id).toList();
-      HandOverPace pace = new HandOverPace(each.loop().nanoTime(), spreadNanos, busy, each.index(), loops.all().size());
+      HandOverPace pace = new HandOverPace(each.loop().nanoTime(), spreadNanos, busy, loops.all().size(), claimedNanos);
       handOver(each.loop(), () -> each.ledWithPreload(region -> pace.dueNanos(region) + PRELOAD_NANOS_MAX), stores,
           pace, () -> {
             if (busyLoops.decrementAndGet() == 0) home.execute(placementGroup);

@@ -370,7 +370,7 @@ public final class StoreService implements Service {
   public Future<?> handOver() {
     if (member.isAlone()) return Future.succeededFuture();
     Promise<Void> done = Promise.promise();
-    // The other half of the time is for the last transfer and the placement group.
+    // Half of the drain time is left for the last transfer and the placement group.
     long spreadNanos = Math.min(HAND_OVER_SPREAD_MILLIS_MAX, context.config().server().drainMillis() / 2)
         * NANOS_PER_MILLI;
     loop.execute(() -> core.placement().handOverLeaders(spreadNanos, () -> {

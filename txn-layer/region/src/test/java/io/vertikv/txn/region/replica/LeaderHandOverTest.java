@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +53,7 @@ class LeaderHandOverTest {
 
   /** The region is on the second of two loops, so it is not due at the beginning. */
   private static HandOverPace secondTurn() {
-    return new HandOverPace(0, 1_000, List.of(TestReplicas.REGION), 1, 2);
+    return new HandOverPace(0, 1_000, List.of(TestReplicas.REGION), 2, new AtomicLong(500));
   }
 
   @Test
