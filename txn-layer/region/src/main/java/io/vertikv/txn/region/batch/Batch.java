@@ -91,7 +91,6 @@ public final class Batch implements Version, CommitTimes {
   public long index;
   /** Of its entry, from the proposal until it is applied. */
   public Bytes payload;
-  public long payloadBytes;
   /** Of the rows that have left the table and are kept for scans. */
   public long retainedBytes;
   public boolean committed;

@@ -53,7 +53,7 @@ public final class UnappliedBatches {
 
   public void add(Batch proposed) {
     batches.add(proposed);
-    payloadBytes += proposed.payloadBytes;
+    payloadBytes += proposed.payload.length();
   }
 
   /** The next batch up to this index of the log that was not returned before; or null. */
@@ -67,7 +67,7 @@ public final class UnappliedBatches {
     for (; count < batches.size() && batches.get(count).index <= appliedIndex; count++) {
       Batch done = batches.get(count);
       done.applied = true;
-      payloadBytes -= done.payloadBytes;
+      payloadBytes -= done.payload.length();
       each.accept(done);
       done.releaseRows();
     }

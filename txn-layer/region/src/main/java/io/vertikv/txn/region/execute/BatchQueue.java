@@ -228,7 +228,6 @@ public final class BatchQueue {
       return true;
     }
     Bytes payload = encodeHeld(clockMillis);
-    held.payloadBytes = payload.length();
     return switch (group.propose(new EntryBytes(payload))) {
       case ProposeOutcome.Proposed proposed -> proposed(proposed.index(), payload);
       case ProposeOutcome.NotLeader elsewhere -> false;

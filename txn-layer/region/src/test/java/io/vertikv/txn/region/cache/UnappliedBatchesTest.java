@@ -2,6 +2,7 @@ package io.vertikv.txn.region.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.region.batch.Batch;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ class UnappliedBatchesTest {
     Batch batch = new Batch(index);
     batch.index = index;
     batch.bulk = Batch.Bulk.of(List.of(new OverlayCursor.Entry(new byte[1], new byte[1])));
+    batch.payload = Bytes.of(new byte[1]);
     return batch;
   }
 
