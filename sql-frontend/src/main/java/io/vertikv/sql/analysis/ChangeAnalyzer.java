@@ -15,8 +15,8 @@ import io.vertikv.sql.schema.ColumnDefinition.Generation;
 import io.vertikv.sql.schema.IndexDefinition;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.TableDefinition;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.RowLock;
 import java.util.ArrayList;
@@ -123,7 +123,7 @@ final class ChangeAnalyzer {
   }
 
   private List<Term.Variable> columns(List<NameScope.Labelled> returned) {
-    return returned.stream().map(each -> analyzer.variable(each.name(), each.term().type())).toList();
+    return returned.stream().map(each -> analyzer.output(each.name(), each.term())).toList();
   }
 
   private static List<Term> terms(List<NameScope.Labelled> returned) {

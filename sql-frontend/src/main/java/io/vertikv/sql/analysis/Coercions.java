@@ -14,8 +14,11 @@ import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.ListText;
 import io.vertikv.sql.type.NamedOid;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.TextForm;
+import io.vertikv.sql.type.TimeInput;
 import io.vertikv.sql.type.TypeModifiers;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,6 +33,10 @@ final class Coercions {
   final H2Leniency leniency;
   /** The terms are stored as text, so that 'now' must get its value at once. */
   boolean freezesMoments;
+  /** By which a prepared statement has first read its literals; may be null. */
+  Preparation.Moment prepared;
+  boolean readsZone;
+  boolean readsClock;
   /** Whose query is being analysed; may be null. */
   ViewDefinition view;
   /** The relations that literals name. Null unless a view is being defined. */
@@ -134,8 +141,9 @@ final class Coercions {
       return new Term.Constant(type, text);
     }
     if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return moment((String) text, type);
-    if (!namesObjects(type))
-      return new Term.Constant(type, scope.decoded(TextForm.read(type, (String) text, scope.zone())));
+    readsZone |= type.element() == PgType.TIMESTAMPTZ;
+    ZoneId zone = prepared == null ? scope.zone() : prepared.zone();
+    if (!namesObjects(type)) return new Term.Constant(type, scope.decoded(TextForm.read(type, (String) text, zone)));
     if (!type.array()) return new Term.Constant(type, object((String) text, type));
     List<?> names = (List<?>) TextForm.read(PgType.TEXT.single().asArray(), (String) text, null);
     return new Term.Constant(type,
@@ -144,6 +152,9 @@ final class Coercions {
 
   private Term moment(String text, ColumnType type) {
     if (named != null) throw SqlError.unsupported("the literal '" + text + "' in a view");
+    readsClock = true;
+    if (prepared != null && prepared.now() != null)
+      return new Term.Constant(type, TimeInput.read(type.element(), text, prepared.zone(), prepared.now()));
     // Otherwise it stays a text, because a plan may run again on another day.
     return freezesMoments
         ? new Term.Constant(type, castText(text, type))

@@ -148,6 +148,7 @@ final class FromAnalyzer {
         analyzer.rowsOf(view, locked(new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query), alias));
       default -> new RowSource.Listed(analyzer.variables(relation), relation);
     };
+    analyzer.origins.add(relation, source.columns());
     if (outer.view == null) analyzer.mention(table, relation, source.columns());
     return range(source, alias, table.alias(), columns(relation, source, use), relation);
   }
@@ -178,6 +179,7 @@ final class FromAnalyzer {
     if (!(analyzer.scope.existingRelation(name.name()) instanceof TableDefinition table))
       throw SqlError.unsupported("changing the rows of anything but a table");
     RowSource source = stored(table, intended);
+    analyzer.origins.add(table, source.columns());
     return range(source, table.name(), name.alias(), NameScope.labelled(source.columns()), table);
   }
 

@@ -79,7 +79,8 @@ final class NameScope {
         ? range(table)
         : ranges.stream().filter(each -> each.relation != null).findFirst().orElse(null);
     if (range != null && range.relation != null && name.getLast().equals("tableoid"))
-      return ifPresent(range, new Term.Constant(PgType.OID.single(), range.relation.oid()));
+      return analyzer.origins.marked(ifPresent(range, new Term.Constant(PgType.OID.single(), range.relation.oid())),
+          range.relation, ColumnOrigins.TABLEOID);
     if (name.getLast().matches("ctid|[xc]m(in|ax)")) throw SqlError.unsupported("the system column " + name.getLast());
     if (table.isEmpty() && find(outputs, name.getLast()) instanceof Term output) return output;
     List<Range> unstored = (table.isEmpty() ? ranges : List.of(existingRange(table))).stream()
@@ -161,7 +162,7 @@ final class NameScope {
     boolean isFunction = range.joined != null && range.joined.source() instanceof RowSource.Calls;
     return isFunction && range.columns.size() == 1
         ? range.columns.getFirst().term
-        : ifPresent(range, Composites.row(fields));
+        : analyzer.origins.marked(ifPresent(range, Composites.row(fields)), range.relation, ColumnOrigins.WHOLE_ROW);
   }
 
   private static Term ifPresent(Range range, Term value) {

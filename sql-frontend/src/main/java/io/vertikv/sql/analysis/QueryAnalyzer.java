@@ -8,9 +8,9 @@ import io.vertikv.sql.plan.JoinedRows;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.SelectBlock;
 import io.vertikv.sql.plan.Term;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QueryParser;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.RowLock;
 import java.util.ArrayList;
@@ -73,7 +73,9 @@ final class QueryAnalyzer {
     List<Term> outputs = new ArrayList<>(block.outputs());
     for (int i = 0; i < outputs.size(); i++)
       if (Coercions.isUnknown(outputs.get(i))) outputs.set(i, typing.apply(outputs.get(i), i));
-    return block.input().select(columnsFor(block, outputs), outputs, block.arrangement());
+    List<Term.Variable> columns = columnsFor(block, outputs);
+    for (int i = 0; i < columns.size(); i++) analyzer.origins.passed(block.columns().get(i), columns.get(i));
+    return block.input().select(columns, outputs, block.arrangement());
   }
 
   private List<Term.Variable> columnsFor(RowSource query, List<Term> outputs) {
@@ -171,7 +173,7 @@ final class QueryAnalyzer {
     if (rows instanceof ChangePlan && rows.columns().isEmpty())
       throw SqlError.unsupported("reading a WITH query that has no RETURNING");
     return FromAnalyzer.renamed(NameScope.labelled(rows.columns()), alias).stream()
-        .map(column -> analyzer.variable(column.name(), column.term().type())).toList();
+        .map(column -> analyzer.output(column.name(), column.term())).toList();
   }
 
   private RowSource recursive(QuerySyntax.Alias alias, QuerySyntax.Combined both) {

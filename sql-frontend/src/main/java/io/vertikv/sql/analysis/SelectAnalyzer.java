@@ -9,8 +9,8 @@ import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.SelectBlock.Arrangement;
 import io.vertikv.sql.plan.SortTerm;
 import io.vertikv.sql.plan.Term;
-import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.QuerySyntax;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.type.PgType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,8 +63,7 @@ final class SelectAnalyzer {
     qualify = stages.ofGroup(qualify);
     JoinedRows rows = stages.rows(where, having, needed.and(qualify.inputs()).and(Inputs.of(arrangement.keys())));
     if (select.qualify() != null) rows = rows.filtered(qualify);
-    List<Term.Variable> columns = targets.stream().map(target -> analyzer.variable(target.name(), target.term().type()))
-        .toList();
+    List<Term.Variable> columns = targets.stream().map(target -> analyzer.output(target.name(), target.term())).toList();
     if (stages.hasSets() && select.distinct() != null && !select.distinct().isEmpty())
       throw SqlError.unsupported("DISTINCT ON with a function that returns a set");
     boolean isCostly = needed.isVolatile() || ((needed.hasSubquery() || stages.hasSets()) && arrangement.isLimited());
@@ -115,6 +114,11 @@ final class SelectAnalyzer {
     locked.forEach(table -> passed.put(table.handle(), table.handle()));
     // With a limit the engine's sort is not stable, and would mix the values of a set.
     boolean limitsLater = !locked.isEmpty() || (stages.hasSets() && !tail.withTies());
+    // Volatile outputs are computed for the rows before the offset too.
+    if (arrangement.offset() != null && Inputs.of(later).isVolatile()) {
+      if (tail.withTies()) throw SqlError.unsupported("a volatile function in a query with OFFSET and WITH TIES");
+      limitsLater = true;
+    }
     RowSource sorted = rows.select(List.copyOf(passed.values()), List.copyOf(passed.keySet()),
         !limitsLater ? arrangement : new Arrangement(arrangement.distinct(), arrangement.order(), null, false, null));
     if (!limitsLater) return new JoinedRows(sorted).select(columns, later);

@@ -19,6 +19,7 @@ import io.vertikv.sql.text.SqlToken;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,9 +43,14 @@ public final class StatementAnalyzer {
   /** @param through the view that names the relation; may be null */
   public record Right(Privilege privilege, Relation relation, ViewDefinition through) {}
 
-  /** @param changes those within WITH, which run even if their rows are not read @param slots how many variables it has */
-  public record Analyzed(RowSource rows, List<CommonTable> changes, List<ColumnType> parameters, List<Right> rights,
-      int slots) {}
+  /**
+   * @param changes those within WITH, which run even if their rows are not read
+   * @param slots how many variables it has
+   * @param readsZone a literal depends on the time zone
+   * @param readsClock a literal names the present time
+   */
+  public record Analyzed(RowSource rows, List<ResultColumn> columns, List<CommonTable> changes,
+      List<ColumnType> parameters, List<Right> rights, int slots, boolean readsZone, boolean readsClock) {}
 
   public record View(List<ResultColumn> columns, List<ViewDefinition.Use> uses) {}
 
@@ -52,6 +58,7 @@ public final class StatementAnalyzer {
 
   final StatementScope scope;
   final Coercions coercions;
+  final ColumnOrigins origins = new ColumnOrigins();
   final List<Right> rights = new ArrayList<>();
   final List<CommonTable> changes = new ArrayList<>();
   /** The columns that the statement names. */
@@ -71,15 +78,21 @@ public final class StatementAnalyzer {
     coercions = new Coercions(scope, parameters);
   }
 
-  /** The result holds for as long as the catalog, the search path and the time zone stay. */
-  public static Analyzed analyze(StatementScope scope, SqlStatement.Data statement, List<ColumnType> declared) {
+  /**
+   * The result holds for as long as the catalog, the search path and the time zone stay.
+   *
+   * @param moment by which literals are read; null: the session's zone, and the time of each run
+   */
+  public static Analyzed analyze(StatementScope scope, SqlStatement.Data statement, List<ColumnType> declared,
+      Preparation.Moment moment) {
     ColumnType[] parameters = Arrays.copyOf(declared.toArray(ColumnType[]::new),
         Math.max(declared.size(), statement.parameters()));
     StatementAnalyzer analyzer = new StatementAnalyzer(scope, parameters);
+    analyzer.coercions.prepared = moment;
     RowSource rows = new QueryAnalyzer(new NameScope(analyzer, null)).statement(statement.syntax());
-    return new Analyzed(rows, analyzer.changes,
+    return new Analyzed(rows, analyzer.origins.columnsOf(rows), analyzer.changes,
         Arrays.stream(parameters).map(type -> type == null ? PgType.TEXT.single() : type).toList(),
-        analyzer.rights, analyzer.slots);
+        analyzer.rights, analyzer.slots, analyzer.coercions.readsZone, analyzer.coercions.readsClock);
   }
 
   /** @param stored it comes from the catalog, so H2 may have written it */
@@ -99,7 +112,8 @@ public final class StatementAnalyzer {
         if (analyzer.used.contains(each.columns.get(i))) use.used().add(column.number());
       }
     }
-    return new View(columnsOf(rows), QueryStages.both(uses.values(), stored ? Set.of() : analyzer.coercions.named));
+    return new View(analyzer.origins.columnsOf(rows),
+        QueryStages.both(uses.values(), stored ? Set.of() : analyzer.coercions.named));
   }
 
   RowSource rowsOf(ViewDefinition view, QuerySyntax query) {
@@ -108,10 +122,6 @@ public final class StatementAnalyzer {
     RowSource rows = coercions.leniency.during(true, () -> new QueryAnalyzer(new NameScope(this, view)).typed(query));
     coercions.view = outer;
     return rows;
-  }
-
-  public static List<ResultColumn> columnsOf(RowSource rows) {
-    return rows.columns().stream().map(column -> new ResultColumn(column.name(), column.type())).toList();
   }
 
   void mention(QuerySyntax.Table name, Relation relation, List<Term.Variable> columns) {
@@ -141,6 +151,9 @@ public final class StatementAnalyzer {
   List<Term.Variable> copies(List<Term.Variable> columns) {
     return columns.stream().map(column -> variable(column.name(), column.type())).toList();
   }
+
+  /** A column of a query's result, with the origin of its output. */
+  Term.Variable output(String name, Term term) { return origins.passed(term, variable(name, term.type())); }
 
   /** The column in which a block passes the term on. Subqueries find a variable only under its own slot. */
   Term.Variable columnFor(Term term) {

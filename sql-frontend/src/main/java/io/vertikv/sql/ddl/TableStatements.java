@@ -26,6 +26,7 @@ import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.text.Tokens;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -115,7 +116,9 @@ final class TableStatements {
       return "CREATE TABLE";
     }
     Statements.Outcome outcome = empty ? null : statements.run(scope, query, NO_PARAMETERS);
-    List<ResultColumn> columns = empty ? statements.describe(scope, query, List.of()).columns() : outcome.columns();
+    List<ResultColumn> columns = empty
+        ? statements.describe(scope, query, Preparation.withoutTypes()).columns()
+        : outcome.columns();
     TableElements elements = created.create(change);
     for (ColumnDefinition column : ViewStatements.columns(columns,
         group.isEmpty() ? List.of() : new TokenReader(group).names()))

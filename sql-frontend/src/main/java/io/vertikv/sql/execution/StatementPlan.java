@@ -14,13 +14,19 @@ import io.vertikv.sql.plan.Restriction;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.SelectBlock;
 import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.schema.Relation;
+import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.type.Description;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** An analysed statement, with H2's plans for those of its blocks that have run. */
 final class StatementPlan {
@@ -40,9 +46,28 @@ final class StatementPlan {
     this.analyzed = analyzed;
     List<ResultColumn> columns = explains
         ? List.of(new ResultColumn("QUERY PLAN", PgType.TEXT.single()))
-        : StatementAnalyzer.columnsOf(analyzed.rows());
+        : analyzed.columns();
     description = new Description(analyzed.parameters(),
         columns.isEmpty() && analyzed.rows() instanceof ChangePlan ? null : columns);
+  }
+
+  /** By which the literals are read if the statement is analysed in this scope; null if no literal depends on it. */
+  Preparation.Moment moment(StatementScope scope) {
+    if (analyzed.readsClock()) return new Preparation.Moment(scope.zone(), scope.transactionStart());
+    return analyzed.readsZone() ? new Preparation.Moment(scope.zone(), null) : null;
+  }
+
+  /** The settings and definitions after whose change PostgreSQL analyses a prepared statement again. */
+  Object dependencies(StatementScope scope) {
+    Set<Object> all = new HashSet<>(Set.of(scope.context().settings().searchPath()));
+    for (StatementAnalyzer.Right right : analyzed.rights()) {
+      Relation relation = right.relation();
+      all.add(List.of(relation.oid(), relation.name(), scope.catalog().traits(relation.oid()).grants(),
+          relation instanceof TableDefinition table
+              ? List.of(table.columns(), table.constraints(), table.layout().all())
+              : relation));
+    }
+    return all;
   }
 
   Planned planned(SelectBlock block) {

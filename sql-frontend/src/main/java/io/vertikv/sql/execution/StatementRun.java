@@ -7,6 +7,7 @@ import io.vertikv.sql.plan.Applied;
 import io.vertikv.sql.plan.ChangePlan;
 import io.vertikv.sql.plan.CommonTable;
 import io.vertikv.sql.plan.GroupCall;
+import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.Joined;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.SelectBlock;
@@ -117,6 +118,13 @@ final class StatementRun implements BlockHost {
         rowCount(block.arrangement().limit(), Long.MAX_VALUE, SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE),
         Long.MAX_VALUE - offset);
     if (limit == 0) return () -> null;
+    if (offset == 0 || !Inputs.of(block.outputs()).isVolatile()) return block(block, offset, limit, wanted);
+    // PostgreSQL computes the rows before the offset too, which shows in a call of nextval.
+    long[] computed = {0};
+    return filtered(block(block, 0, offset + limit, wanted), _ -> computed[0]++ >= offset);
+  }
+
+  private Supplier<Object[]> block(SelectBlock block, long offset, long limit, int wanted) {
     int rowsWanted = offset + limit < WANTED_MAX ? (int) (offset + limit) : wanted;
     StatementPlan.Planned planned = plan.planned(block);
     if (planned.engine() != null) return planned.engine().open(this, offset, limit, rowsWanted);

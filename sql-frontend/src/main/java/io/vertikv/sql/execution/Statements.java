@@ -2,7 +2,6 @@ package io.vertikv.sql.execution;
 
 import io.vertikv.sql.analysis.RowExpression;
 import io.vertikv.sql.analysis.StatementAnalyzer;
-import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.h2.H2Session;
 import io.vertikv.sql.memory.MemoryLease;
@@ -11,10 +10,13 @@ import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Description;
+import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import java.time.ZoneId;
 import java.util.Arrays;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Plans and runs the queries and changes of one connection, on its thread, and keeps their plans. */
@@ -41,7 +44,10 @@ public final class Statements {
   /** What plans depend on besides their text. */
   private record Circumstances(Object catalog, List<String> searchPath, ZoneId zone) {}
 
-  private record PlanKey(Circumstances circumstances, String text, List<ColumnType> declared) {}
+  private record PlanKey(Circumstances circumstances, String text, List<ColumnType> declared,
+      Preparation.Moment moment) {}
+
+  private record Taken(PlanKey key, StatementPlan plan) {}
 
   private record FormulaKey(List<ColumnDefinition> columns, String text, ColumnType type) {}
 
@@ -63,6 +69,21 @@ public final class Statements {
     return circumstances;
   }
 
+  /** The plan for this run of a statement, which agrees with what its preparation has fixed. */
+  private Taken take(StatementScope scope, SqlStatement.Data statement, Preparation preparation) {
+    preparation.beginAnalysis();
+    while (true) {
+      Preparation.Moment moment = preparation.moment();
+      boolean isPresent = moment != null && moment.now() == null && moment.zone().equals(scope.zone());
+      PlanKey key = new PlanKey(adaptTo(scope), statement.text(), preparation.declared(), isPresent ? null : moment);
+      StatementPlan plan = take(key, scope, statement);
+      Supplier<Object> dependencies = () -> plan.dependencies(scope);
+      if (preparation.rejects(plan.description, dependencies)) continue;
+      preparation.endAnalysis(plan.description, plan.moment(scope), dependencies);
+      return new Taken(key, plan);
+    }
+  }
+
   private StatementPlan take(PlanKey key, StatementScope scope, SqlStatement.Data statement) {
     StatementPlan kept = plans.take(key);
     if (kept != null) {
@@ -71,7 +92,7 @@ public final class Statements {
     }
     MemoryLease memory = scope.context().memory().current();
     long before = memory.held();
-    StatementPlan plan = new StatementPlan(session, StatementAnalyzer.analyze(scope, statement, key.declared),
+    StatementPlan plan = new StatementPlan(session, StatementAnalyzer.analyze(scope, statement, key.declared, key.moment),
         statement.verb().equals("EXPLAIN"));
     plan.heapBytes = memory.held() - before + 2L * key.text.length();
     return plan;
@@ -85,19 +106,17 @@ public final class Statements {
     plans.keep(key, plan);
   }
 
-  public Description describe(StatementScope scope, SqlStatement.Data statement, List<ColumnType> declared) {
-    PlanKey key = new PlanKey(adaptTo(scope), statement.text(), declared);
-    StatementPlan plan = take(key, scope, statement);
-    keep(key, plan);
-    return plan.description;
+  public Description describe(StatementScope scope, SqlStatement.Data statement, Preparation preparation) {
+    Taken taken = take(scope, statement, preparation);
+    keep(taken.key, taken.plan);
+    return taken.plan.description;
   }
 
   public Outcome run(StatementScope scope, SqlStatement.Data statement, BoundParameters parameters) {
-    PlanKey key = new PlanKey(adaptTo(scope), statement.text(), parameters.declaredTypes());
-    StatementPlan plan = take(key, scope, statement);
+    Taken taken = take(scope, statement, parameters.preparation());
+    PlanKey key = taken.key;
+    StatementPlan plan = taken.plan;
     List<ResultColumn> columns = plan.description.columns();
-    if (parameters.expectedColumns() != null && !parameters.expectedColumns().equals(columns))
-      throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
     if (statement.changes() || statement.locks())
       for (StatementAnalyzer.Right right : plan.analyzed.rights())
         if (right.privilege() != Privilege.SELECT)
@@ -137,6 +156,19 @@ public final class Statements {
     adaptTo(scope);
     RowExpression expression = formulas.computeIfAbsent(new FormulaKey(table.columns(), text, type),
         _ -> RowExpression.of(scope, table, text, type));
+    return evaluator(scope, expression);
+  }
+
+  /** The WHERE clause of COPY FROM, as a test of the table's rows. */
+  public static Predicate<Object[]> condition(StatementScope scope, TableDefinition table, SqlExpr condition) {
+    RowExpression expression = RowExpression.of(scope, table, condition, PgType.BOOL.single());
+    if (expression.columns().stream().anyMatch(position -> table.columns().get(position).isGenerated()))
+      throw SqlState.INVALID_COLUMN_REFERENCE.error("generated columns are not supported in COPY FROM WHERE conditions");
+    Function<Object[], Object> value = evaluator(scope, expression);
+    return row -> Boolean.TRUE.equals(value.apply(row));
+  }
+
+  private static Function<Object[], Object> evaluator(StatementScope scope, RowExpression expression) {
     TermEvaluator terms = new TermEvaluator(scope, expression.slots(), null, null);
     return row -> {
       if (!expression.term().inputs().variables().isEmpty()) terms.bind(expression.row(), row);

@@ -7,17 +7,17 @@ import io.vertikv.sql.text.CopyFormat;
 final class CopyLines {
   private CopyLines() {}
 
-  /** @param field null for NULL */
-  static String field(String field, CopyFormat format) {
-    return field == null
-        ? format.nullText()
-        : format.csv() ? csv(field, format) : Backslashes.escape(field, format.delimiter());
+  /** @param field null for NULL @param forcesQuotes in CSV @param isAlone the line has no other field */
+  static String field(String field, CopyFormat format, boolean forcesQuotes, boolean isAlone) {
+    if (field == null) return format.nullText();
+    if (!format.isCsv()) return Backslashes.escape(field, format.delimiter());
+    // A reader would take this line for the end of the data.
+    return csv(field, format, forcesQuotes || (isAlone && field.equals("\\.")));
   }
 
-  private static String csv(String field, CopyFormat format) {
-    boolean plain = !field.equals(format.nullText()) && !field.equals("\\.")
-        && field.chars()
-            .noneMatch(next -> next == format.delimiter() || next == format.quote() || next == '\n' || next == '\r');
+  private static String csv(String field, CopyFormat format, boolean forcesQuotes) {
+    boolean plain = !forcesQuotes && !field.equals(format.nullText()) && field.chars()
+        .noneMatch(next -> next == format.delimiter() || next == format.quote() || next == '\n' || next == '\r');
     if (plain) return field;
     StringBuilder quoted = new StringBuilder().append(format.quote());
     for (char next : field.toCharArray()) {

@@ -6,6 +6,7 @@ import java.util.List;
 /** Which values are binary, as Bind says it: none, one code for all, or a code for each. */
 record Formats(List<Boolean> binary) {
   static final Formats TEXT = new Formats(List.of());
+  static final Formats BINARY = new Formats(List.of(true));
 
   static Formats read(PgMessage in) {
     List<Boolean> binary = new ArrayList<>();

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 /** Writes messages to a client. Its thread waits while the client does not read. */
 final class MessageOutbox {
   private static final int FLUSH_BYTES = 64 << 10;
+  private static final int HEADER_BYTES = 1 + Integer.BYTES;
   private static final int ROW_BYTES_MAX = 64 << 20;
   private static final int ERROR_LENGTH_MAX = 4_096;
 
@@ -61,6 +62,17 @@ final class MessageOutbox {
 
   /** Since the start of the connection. */
   long flushedBytes() { return flushedBytes; }
+
+  /** A position for {@link #takeBack}. The acknowledgements of Parse and Bind fit behind it without a flush. */
+  long mark() {
+    if (out.length() + 2 * HEADER_BYTES >= FLUSH_BYTES) flush();
+    return flushedBytes + out.length();
+  }
+
+  /** Drops the messages after the mark, unless they are on their way to the client. */
+  void takeBack(long mark) {
+    if (mark >= flushedBytes + sent) out = out.getBuffer(0, (int) (mark - flushedBytes));
+  }
 
   void flush() {
     if (out.length() == 0) return;
@@ -126,26 +138,29 @@ final class MessageOutbox {
       body.appendShort((short) columns.size());
       for (int i = 0; i < columns.size(); i++) {
         ColumnType type = columns.get(i).type();
-        // No table and no column number.
-        string(body, columns.get(i).name()).appendInt(0).appendShort((short) 0).appendInt(type.oid())
-            .appendShort((short) type.length())
+        ResultColumn.Origin origin = columns.get(i).origin();
+        string(body, columns.get(i).name()).appendInt((int) origin.relation()).appendShort((short) origin.number())
+            .appendInt(type.oid()).appendShort((short) type.length())
             .appendInt(Math.max(-1, type.modifier())).appendShort((short) (formats.isBinary(i) ? 1 : 0));
       }
     });
   }
 
   void row(Object[] row, List<ResultColumn> columns, Formats formats, TextStyle style) {
-    send('D', body -> {
-      body.appendShort((short) row.length);
-      for (int i = 0; i < row.length; i++) {
-        int start = body.appendInt(-1).length();
-        if (row[i] == null) continue;
-        makeRoom(row[i]);
-        if (formats.isBinary(i)) BinaryForm.write(columns.get(i).type(), row[i], body);
-        else body.appendString(TextForm.write(columns.get(i).type(), row[i], style));
-        body.setInt(start - Integer.BYTES, body.length() - start);
-      }
-    });
+    send('D', body -> appendRow(body, row, columns, formats, style));
+  }
+
+  /** DataRow and the binary format of COPY have the same form of a row. */
+  void appendRow(Buffer body, Object[] row, List<ResultColumn> columns, Formats formats, TextStyle style) {
+    body.appendShort((short) row.length);
+    for (int i = 0; i < row.length; i++) {
+      int start = body.appendInt(-1).length();
+      if (row[i] == null) continue;
+      makeRoom(row[i]);
+      if (formats.isBinary(i)) BinaryForm.write(columns.get(i).type(), row[i], body);
+      else body.appendString(TextForm.write(columns.get(i).type(), row[i], style));
+      body.setInt(start - Integer.BYTES, body.length() - start);
+    }
   }
 
   /** @param tag null for an empty query */

@@ -12,12 +12,11 @@ import io.vertikv.sql.text.SqlToken;
 import io.vertikv.sql.text.Tokens;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
-import io.vertikv.sql.type.Description;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** The prepared statements, portals and cursors of a connection, and the statements of SQL that name them. */
 final class NamedStatements {
@@ -43,20 +42,23 @@ final class NamedStatements {
     ofMarks = memory.newLease();
   }
 
-  Description describe(SqlStatement statement, List<ColumnType> types) {
-    return switch (statement) {
-      case SqlStatement.Declare declare -> new Description(session.describe(declare.query(), types).parameters(), null);
-      case SqlStatement.Execute execute ->
-        new Description(List.of(), describe(statements.get(execute.name())).columns());
-      case SqlStatement.Fetch fetch when !fetch.moves() -> {
-        StatementResult result = portals.get(fetch.name()).result;
-        yield new Description(List.of(), result == null ? null : result.columns());
-      }
-      default -> session.describe(statement, types);
-    };
+  /** Checks the statement against the catalog, as Parse and Bind do. */
+  void analyze(PreparedQuery prepared) {
+    if (prepared.query() != null) session.describe(prepared.query(), prepared.preparation);
   }
 
-  private Description describe(PreparedQuery prepared) { return session.describe(prepared.statement, prepared.types); }
+  /** After {@link #analyze}. Null if the statement returns no rows. */
+  List<ResultColumn> columns(PreparedQuery prepared) {
+    return switch (prepared.statement) {
+      case SqlStatement.Execute execute -> statements.get(execute.name()).columns();
+      case SqlStatement.Fetch fetch when !fetch.moves() -> {
+        StatementResult result = portals.get(fetch.name()).result;
+        yield result == null ? null : result.columns();
+      }
+      case SqlStatement.Show show -> session.describe(show, prepared.preparation).columns();
+      default -> prepared.columns();
+    };
+  }
 
   /** Any statement but COPY. */
   StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
@@ -91,18 +93,14 @@ final class NamedStatements {
   private StatementResult runNamed(SqlStatement.OfName statement, BoundParameters parameters, boolean last) {
     return switch (statement) {
       case SqlStatement.Prepare(String name, List<ColumnType> types, SqlStatement.Data query) -> {
-        statements.put(name, kept(query, session.describe(query, types).parameters()));
+        Preparation preparation = new Preparation(types, true);
+        session.describe(query, preparation);
+        statements.put(name, kept(query, preparation));
         yield new StatementResult("PREPARE");
       }
-      case SqlStatement.Execute execute ->
-        execute(statements.get(execute.name()), execute.arguments(), parameters.expectedColumns(), last);
+      case SqlStatement.Execute execute -> execute(statements.get(execute.name()), execute.arguments(), last);
       case SqlStatement.Declare declare -> declare(declare, parameters, last);
-      case SqlStatement.Fetch fetch -> {
-        StatementResult result = portals.get(fetch.name()).fetch(fetch);
-        if (parameters.expectedColumns() != null && !parameters.expectedColumns().equals(result.columns()))
-          throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
-        yield result;
-      }
+      case SqlStatement.Fetch fetch -> portals.get(fetch.name()).fetch(fetch);
       case SqlStatement.CloseCursor(String name) -> {
         if (name == null) portals.removeIf(portal -> portal.serial > 0);
         else portals.removeExisting(name);
@@ -127,38 +125,34 @@ final class NamedStatements {
     session.unlockAll();
   }
 
-  private PreparedQuery kept(SqlStatement.Data query, List<ColumnType> types) {
+  private PreparedQuery kept(SqlStatement.Data query, Preparation preparation) {
     MemoryLease lease = memory.newLease();
     lease.hold(query.heapBytes());
-    return new PreparedQuery(query, types, lease);
+    return new PreparedQuery(query, preparation, lease);
   }
 
-  private StatementResult execute(PreparedQuery prepared, List<List<SqlToken>> arguments, List<ResultColumn> expected,
-      boolean last) {
+  private StatementResult execute(PreparedQuery prepared, List<List<SqlToken>> arguments, boolean last) {
     if (!(prepared.statement instanceof SqlStatement.Data data))
       throw SqlError.unsupported("EXECUTE of this kind of statement");
-    if (prepared.types.size() < data.parameters() || prepared.types.stream().anyMatch(Objects::isNull))
-      prepared.types = describe(prepared).parameters();
-    if (!prepared.types.isEmpty() && arguments.size() != prepared.types.size())
+    List<ColumnType> types = prepared.parameterTypes();
+    if (!types.isEmpty() && arguments.size() != types.size())
       throw SqlState.SYNTAX_ERROR.error("wrong number of parameters for prepared statement");
     List<SqlToken> select = new ArrayList<>();
-    for (int i = 0; i < prepared.types.size(); i++)
-      select.addAll(Tokens.template((i == 0 ? "select" : ",") + " ($1)::" + prepared.types.get(i).declaration(),
+    for (int i = 0; i < types.size(); i++)
+      select.addAll(Tokens.template((i == 0 ? "select" : ",") + " ($1)::" + types.get(i).declaration(),
           arguments.get(i)));
     Object[] values = select.isEmpty()
         ? new Object[0]
         : session.run(DataStatements.parse(select), BoundParameters.NONE, last).next();
     if (values == null) throw SqlError.unsupported("a set-returning function in a parameter");
-    Portal bound = new Portal(prepared, (index, _) -> values[index], Formats.TEXT, memory.current());
-    bound.expected = expected;
-    return session.run(data, bound, last);
+    return session.run(data, new Portal(prepared, (index, _) -> values[index], Formats.TEXT, memory.current()), last);
   }
 
   /** The rows of a cursor WITH HOLD are read at once, because they outlast the transaction. */
   private StatementResult declare(SqlStatement.Declare declare, BoundParameters parameters, boolean last) {
     if (!declare.held() && last && session.status() == SqlSession.Status.IDLE)
       throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("DECLARE CURSOR can only be used in transaction blocks");
-    PreparedQuery query = kept(declare.query(), parameters.declaredTypes());
+    PreparedQuery query = kept(declare.query(), parameters.preparation());
     Portal cursor = new Portal(query, parameters::value, Formats.TEXT, query.memory);
     cursor.serial = ++cursors;
     cursor.isHeld = declare.held();

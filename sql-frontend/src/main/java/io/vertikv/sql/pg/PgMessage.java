@@ -59,6 +59,18 @@ final class PgMessage {
     return type == 'E' && size() >= name.length && Arrays.equals(body.array(), 0, name.length, name, 0, name.length);
   }
 
+  /** Whether it is a Describe of this portal. It reads nothing. */
+  boolean describes(String portal) {
+    return type == 'D' && Arrays.equals(body.array(), ('P' + portal + '\0').getBytes(UTF_8));
+  }
+
+  /** Whether it is a Bind of the statement without a name. It reads nothing. */
+  boolean bindsUnnamed() {
+    int end = 0;
+    while (end < size() && body.get(end) != 0) end++;
+    return type == 'B' && end + 1 < size() && body.get(end + 1) == 0;
+  }
+
   void end() {
     if (body.hasRemaining()) throw violation("invalid message format");
   }

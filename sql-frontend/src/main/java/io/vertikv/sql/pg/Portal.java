@@ -7,8 +7,7 @@ import io.vertikv.sql.session.StatementResult;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
-import io.vertikv.sql.type.ResultColumn;
-import java.util.List;
+import io.vertikv.sql.type.Preparation;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -23,7 +22,6 @@ final class Portal implements BoundParameters {
   final long boundBytes;
   /** The client waits for the description, which is sent with the result. */
   boolean describes;
-  List<ResultColumn> expected;
   /** Null until it runs. */
   StatementResult result;
   /** Of a cursor: rises with each one of the connection. Else 0. */
@@ -44,10 +42,7 @@ final class Portal implements BoundParameters {
   }
 
   @Override
-  public List<ColumnType> declaredTypes() { return prepared.types; }
-
-  @Override
-  public List<ResultColumn> expectedColumns() { return expected; }
+  public Preparation preparation() { return prepared.preparation; }
 
   @Override
   public Object value(int index, ColumnType type) { return values.apply(index, type); }

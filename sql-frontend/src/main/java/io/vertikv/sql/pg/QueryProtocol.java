@@ -5,32 +5,36 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.session.StatementResult;
-import io.vertikv.sql.text.CopyFormat;
 import io.vertikv.sql.text.SqlParser;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BinaryForm;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
-import io.vertikv.sql.type.Description;
-import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextForm;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Simple and extended queries, and COPY, for a client that has logged in. */
+/**
+ * Simple and extended queries, for a client that has logged in.
+ *
+ * <p>PostgreSQL analyses a statement at Parse, and checks it against the catalog at Bind. Here each analysis confirms the catalog's version,
+ * which Execute does within its first read. So Parse and Bind leave the analysis to the next message if that message needs one anyway. If
+ * the analysis then fails, their acknowledgements are taken back, and the client sees the error where PostgreSQL sends it.
+ */
 final class QueryProtocol {
   private static final Logger LOG = LoggerFactory.getLogger(QueryProtocol.class);
 
   /** Of a message while it is handled: its text, a literal, the statement's own text, and what they are built in. */
   private static final long MESSAGE_COPIES = 5;
   private static final long OBJECT_BYTES = 256;
+
+  /** A statement whose analysis a later message will make. @param mark of the outbox, before the acknowledgements */
+  private record Postponed(PreparedQuery prepared, long mark) {}
 
   private final MessageInbox in;
   private final MessageOutbox out;
@@ -40,10 +44,15 @@ final class QueryProtocol {
   private final StatementTurns turns;
   private final ConnectionMemory memory;
   private final NamedStatements named;
+  private final CopyProtocol copies;
   private final NamedObjects<PreparedQuery> statements;
   private final NamedObjects<Portal> portals;
   /** After an error in an extended query, messages are dropped until Sync. */
   private boolean skips;
+  /** May be null. */
+  private Postponed postponed;
+  /** The statement that the previous message has parsed and analysed; else null. */
+  private PreparedQuery justParsed;
 
   QueryProtocol(MessageInbox in, MessageOutbox out, SqlSession session, StatementWatch.Watched watched,
       StatementMeter meter) {
@@ -55,6 +64,7 @@ final class QueryProtocol {
     turns = new StatementTurns(meter.login(), session, out);
     memory = meter.context().memory();
     named = new NamedStatements(session, memory);
+    copies = new CopyProtocol(in, out, session, turns);
     statements = named.statements;
     portals = named.portals;
   }
@@ -93,6 +103,12 @@ final class QueryProtocol {
     skips = true;
     memory.current().close();
     portals.remove("");
+    if (postponed != null && postponed.prepared.preparation.hasFailed()) {
+      out.takeBack(postponed.mark);
+      // Only the statement without a name is kept before its first analysis.
+      if (!postponed.prepared.preparation.isSettled()) statements.remove("");
+    }
+    postponed = null;
     meter.monitor().failed(failure.state());
     out.error(failure);
     // A client that sends COPY data, or has sent Flush, waits for nothing else.
@@ -114,6 +130,7 @@ final class QueryProtocol {
   private void handle(PgMessage message) {
     watched.begin(session.settings().timeoutMillis());
     turns.received(message);
+    if (message.type() != 'D') justParsed = null;
     if (message.type() != 'd') memory.current().hold(OBJECT_BYTES + MESSAGE_COPIES * message.size());
     switch (message.type()) {
       case 'Q' -> query(message);
@@ -170,12 +187,26 @@ final class QueryProtocol {
 
   private void parse(PgMessage message) {
     String name = message.string();
+    if (name.isEmpty()) statements.remove(name);
     List<SqlStatement> all = parse(message.string());
     if (all.size() > 1) throw SqlState.SYNTAX_ERROR.error("cannot insert multiple commands into a prepared statement");
     List<ColumnType> types = new ArrayList<>();
     for (int left = message.count(); left > 0; left--) types.add(ColumnType.ofOid(message.integer()));
     message.end();
-    statements.put(name, new PreparedQuery(all.getFirst(), types, memory.current().handOver()));
+    SqlStatement statement = all.getFirst();
+    session.requireAllowed(statement);
+    long parsedBytes = memory.current().held();
+    Preparation preparation = new Preparation(types, statement instanceof SqlStatement.Data);
+    PreparedQuery prepared = new PreparedQuery(statement, preparation, memory.newLease());
+    if (prepared.query() != null && name.isEmpty() && in.peek() instanceof PgMessage next && next.bindsUnnamed())
+      postponed = new Postponed(prepared, out.mark());
+    else {
+      named.analyze(prepared);
+      justParsed = prepared;
+    }
+    memory.current().close();
+    prepared.memory.hold(parsedBytes);
+    statements.put(name, prepared);
     out.send('1');
   }
 
@@ -191,19 +222,26 @@ final class QueryProtocol {
     valueFormats.requireFor(values.size());
     Formats formats = Formats.read(message);
     message.end();
-    SqlStatement query = prepared.statement instanceof SqlStatement.Declare declare
-        ? declare.query()
-        : prepared.statement;
-    int needed = Math.max(prepared.types.size(), query instanceof SqlStatement.Data data ? data.parameters() : 0);
+    int needed = prepared.parameterCount();
     if (values.size() != needed)
       throw PgMessage.violation(
           "bind message supplies " + values.size() + " parameters, but the prepared statement requires " + needed);
+    session.requireAllowed(prepared.statement);
+    if (prepared.query() != null && in.peek() instanceof PgMessage next
+        && (next.executes(name) || next.describes(name))) {
+      if (postponed == null) postponed = new Postponed(prepared, out.mark());
+    } else analyze(prepared);
     // A named portal may outlast its statement.
     memory.current().resize(
         OBJECT_BYTES + 2 * SqlValues.bytes(values) + name.length() + (name.isEmpty() ? 0 : prepared.memory.held()));
     portals.put(name, new Portal(prepared, (index, type) -> value(values, valueFormats, index, type), formats,
         memory.current().handOver()));
     out.send('2');
+  }
+
+  private void analyze(PreparedQuery prepared) {
+    named.analyze(prepared);
+    postponed = null;
   }
 
   private Object value(List<byte[]> values, Formats formats, int index, ColumnType type) {
@@ -225,14 +263,20 @@ final class QueryProtocol {
   }
 
   private void describe(PreparedQuery prepared) {
-    Description description = named.describe(prepared.statement, prepared.types);
-    prepared.types = description.parameters();
-    prepared.toldColumns = description.columns();
+    if (!prepared.preparation.isSettled()) analyze(prepared);
+    List<ColumnType> types = prepared.parameterTypes();
     out.send('t', body -> {
-      body.appendShort((short) prepared.types.size());
-      prepared.types.forEach(type -> body.appendInt(type.oid()));
+      body.appendShort((short) types.size());
+      types.forEach(type -> body.appendInt(type.oid()));
     });
-    out.rowDescription(description.columns(), Formats.TEXT);
+    if (prepared != justParsed && prepared.columns() != null) analyze(prepared);
+    justParsed = null;
+    describeRows(prepared, named.columns(prepared), Formats.TEXT);
+  }
+
+  private void describeRows(PreparedQuery prepared, List<ResultColumn> columns, Formats formats) {
+    if (prepared.statement instanceof SqlStatement.OfName) prepared.toldColumns = columns;
+    out.rowDescription(columns, formats);
   }
 
   /** If the portal runs next, its result describes it, which saves a look at the catalog's version. */
@@ -242,10 +286,8 @@ final class QueryProtocol {
     portal.describes = portal.result == null && prepared.statement instanceof SqlStatement.Data && next != null
         && next.executes(name);
     if (portal.describes) return;
-    prepared.toldColumns = portal.result == null
-        ? named.describe(prepared.statement, prepared.types).columns()
-        : portal.result.columns();
-    out.rowDescription(prepared.toldColumns, portal.formats);
+    if (portal.result == null) analyze(prepared);
+    describeRows(prepared, portal.result == null ? named.columns(prepared) : portal.result.columns(), portal.formats);
   }
 
   private void execute(PgMessage message) {
@@ -277,13 +319,14 @@ final class QueryProtocol {
     PreparedQuery prepared = portal.prepared;
     // A client cannot wait for this result before it has sent Sync or Flush.
     PgMessage next = in.peek();
-    portal.expected = portal.describes ? null : prepared.toldColumns;
+    if (prepared.toldColumns != null && !ResultColumn.haveSameShape(prepared.toldColumns, named.columns(prepared)))
+      throw SqlState.FEATURE_NOT_SUPPORTED.error(SqlError.RESULT_TYPE_CHANGED);
     portal.result = memory.within(portal.memory,
         () -> run(prepared.statement, portal, next != null && next.type() == 'S'));
+    prepared.preparation.settle();
+    postponed = null;
     if (portal.result.columns() != null) portal.formats.requireFor(portal.result.columns().size());
-    if (!portal.describes) return;
-    prepared.toldColumns = portal.result.columns();
-    out.rowDescription(prepared.toldColumns, portal.formats);
+    if (portal.describes) out.rowDescription(portal.result.columns(), portal.formats);
   }
 
   /** False if it has stopped at the limit. @param rowsMax 0: no limit */
@@ -305,56 +348,8 @@ final class QueryProtocol {
   }
 
   private StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
-    if (!(statement instanceof SqlStatement.Copy copy)) return named.run(statement, parameters, last);
-    return new StatementResult(
-        "COPY " + (copy.table() == null ? copyOut(copy, last) : session.copyIn(copy, this::beginCopyIn)));
-  }
-
-  private void announceCopy(char type, int columns) {
-    // The format is text, as a whole and for each column.
-    out.send(type,
-        body -> body.appendByte((byte) 0).appendShort((short) columns).appendBytes(new byte[columns * Short.BYTES]));
-  }
-
-  private Supplier<byte[]> beginCopyIn(int columns) {
-    announceCopy('G', columns);
-    out.flush();
-    return () -> {
-      PgMessage message = in.take();
-      turns.received(message);
-      return switch (message.type()) {
-        case 'd' -> message.bytes(message.size());
-        case 'H', 'S' -> new byte[0];
-        case 'c' -> null;
-        case 'f' -> throw SqlState.QUERY_CANCELED.error("COPY from stdin failed: " + message.string());
-        default -> throw new ConnectionEnded(
-            PgMessage.violation("unexpected message type " + (int) message.type() + " during COPY"));
-      };
-    };
-  }
-
-  private long copyOut(SqlStatement.Copy copy, boolean last) {
-    StatementResult result = session.run(copy.rows(), BoundParameters.NONE, last);
-    List<ResultColumn> columns = Objects.requireNonNullElse(result.columns(), List.of());
-    announceCopy('H', columns.size());
-    if (copy.format().header())
-      copyLine(columns.stream().map(ResultColumn::name).toArray(), _ -> PgType.TEXT.single(), copy.format());
-    long count = 0;
-    for (Object[] row; (row = result.next()) != null; count++) copyLine(row, i -> columns.get(i).type(), copy.format());
-    out.send('c');
-    return count;
-  }
-
-  private void copyLine(Object[] row, IntFunction<ColumnType> types, CopyFormat format) {
-    turns.pace();
-    out.send('d', body -> {
-      for (int i = 0; i < row.length; i++) {
-        out.makeRoom(row[i]);
-        if (i > 0) body.appendString(String.valueOf(format.delimiter()));
-        body.appendString(CopyLines
-            .field(row[i] == null ? null : TextForm.write(types.apply(i), row[i], session.settings().style()), format));
-      }
-      body.appendByte((byte) '\n');
-    });
+    return statement instanceof SqlStatement.Copy copy
+        ? new StatementResult("COPY " + copies.run(copy, last))
+        : named.run(statement, parameters, last);
   }
 }

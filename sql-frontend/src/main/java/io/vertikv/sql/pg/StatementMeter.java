@@ -48,7 +48,7 @@ record StatementMeter(SqlMonitor monitor, SqlContext context, ClusterLogin login
       case SqlStatement.Data data -> data.text();
       case SqlStatement.Definition definition -> Tokens.sql(definition.tokens());
       case SqlStatement.Copy copy ->
-        "copy " + (copy.table() == null ? copy.rows().text() : String.join(".", copy.table()));
+        "copy " + (copy.rows() != null ? copy.rows().text() : String.join(".", copy.table()));
       case SqlStatement.Declare declare -> "declare " + declare.query().text();
       case SqlStatement.Execute execute -> "execute " + execute.name();
       default -> statement.getClass().getSimpleName().toLowerCase(Locale.ROOT);

@@ -4,6 +4,7 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +19,7 @@ final class CaughtInserts {
   static StatementResult run(SqlSession session, SqlStatement.Data insert) {
     if (session.status() == SqlSession.Status.IDLE)
       throw SqlError.unsupported("a temporary function outside of a transaction block");
-    List<ResultColumn> columns = session.describe(insert, List.of()).columns();
+    List<ResultColumn> columns = session.describe(insert, Preparation.withoutTypes()).columns();
     Object[] row = new Object[columns.size()];
     session.run(new SqlStatement.Savepoint(SAVEPOINT), BoundParameters.NONE, false);
     try {

@@ -24,6 +24,7 @@ import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Description;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import java.util.HashSet;
 import java.util.List;
@@ -83,16 +84,22 @@ public final class SqlSession {
 
   public SessionSettings settings() { return context.settings(); }
 
-  public Description describe(SqlStatement statement, List<ColumnType> declared) {
+  public Description describe(SqlStatement statement, Preparation preparation) {
     if (statement instanceof SqlStatement.Show show) return new Description(List.of(), show(show).columns());
     if (!(statement instanceof SqlStatement.Data data)) return new Description(List.of(), null);
     requireNotFailed();
     boolean apart = current == null;
+    Function<SqlTransaction, Description> analysis = transaction -> transaction.describe(data, preparation);
     try {
-      return attempt(apart, StoreTransaction.Isolation.ONE_READ, transaction -> transaction.describe(data, declared));
+      attempt(apart, StoreTransaction.Isolation.ONE_READ, analysis);
     } finally {
       if (apart) closeTransaction();
     }
+    // The literal 'now' is the start of the transaction in which the statement is prepared, so that transaction must begin here.
+    if (apart && !preparation.isSettled() && preparation.moment() != null && preparation.moment().now() != null)
+      attempt(false, isolation(false), analysis);
+    preparation.settle();
+    return preparation.description();
   }
 
   /**
@@ -102,9 +109,7 @@ public final class SqlSession {
    */
   public StatementResult run(SqlStatement statement, BoundParameters parameters, boolean last) {
     boolean alone = last && status == Status.IDLE && current == null;
-    if (!(statement instanceof SqlStatement.Commit || statement instanceof SqlStatement.Rollback
-        || statement instanceof SqlStatement.RollbackTo || statement instanceof SqlStatement.Empty))
-      requireNotFailed();
+    requireAllowed(statement);
     return switch (statement) {
       case SqlStatement.Data data -> data(data, parameters, alone);
       case SqlStatement.Definition definition -> define(definition, alone);
@@ -116,6 +121,13 @@ public final class SqlSession {
         throw SqlState.NO_ACTIVE_SQL_TRANSACTION.error("LOCK TABLE can only be used in transaction blocks");
       default -> new StatementResult(control(statement));
     };
+  }
+
+  /** A block that has failed accepts only its end, or a return to a savepoint. */
+  public void requireAllowed(SqlStatement statement) {
+    if (!(statement instanceof SqlStatement.Commit || statement instanceof SqlStatement.Rollback
+        || statement instanceof SqlStatement.RollbackTo || statement instanceof SqlStatement.Empty))
+      requireNotFailed();
   }
 
   public void requireNotFailed() {

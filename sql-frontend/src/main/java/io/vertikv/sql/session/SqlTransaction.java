@@ -4,6 +4,7 @@ import io.vertikv.sql.ddl.SchemaStatements;
 import io.vertikv.sql.ddl.TemporaryStatements;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.execution.Statements;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.SqlCatalog;
@@ -11,12 +12,13 @@ import io.vertikv.sql.schema.TemporaryObjects;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.Restart;
 import io.vertikv.sql.store.StoreTransaction;
+import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.table.CopyIn;
 import io.vertikv.sql.table.ForeignKeys;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
-import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Description;
+import io.vertikv.sql.type.Preparation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -140,8 +142,8 @@ final class SqlTransaction {
 
   StoreTransaction store() { return store; }
 
-  Description describe(SqlStatement.Data statement, List<ColumnType> declared) {
-    return statement(false, scope -> engine.statements().describe(scope, statement, declared));
+  Description describe(SqlStatement.Data statement, Preparation preparation) {
+    return statement(false, scope -> engine.statements().describe(scope, statement, preparation));
   }
 
   StatementResult run(SqlStatement.Data statement, BoundParameters parameters) {
@@ -162,8 +164,15 @@ final class SqlTransaction {
   /** See {@link CopyIn#run}. */
   long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     finishResults();
-    return statement(false, scope -> CopyIn.run(scope, copy.table(), copy.columns(), copy.format(), begin,
-        layout -> savepoints.isEmpty() && !shared.stored().has(layout)));
+    return statement(false, scope -> {
+      CopyIn target = new CopyIn(scope, copy);
+      TableLayout layout = target.table().layout();
+      SqlCatalog before = savepoints.isEmpty() ? shared : savepoints.getLast().catalog;
+      boolean isNew = !before.stored().has(layout);
+      return target.run(begin,
+          copy.where() == null ? _ -> true : Statements.condition(scope, target.table(), copy.where()), isNew,
+          !savepoints.isEmpty());
+    });
   }
 
   /** A query does not see what is changed after it has begun. */

@@ -9,14 +9,11 @@ import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
-import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.text.CopyFormat;
+import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.ColumnType;
-import io.vertikv.sql.type.TextForm;
 import io.vertikv.sql.type.TypeModifiers;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -25,67 +22,71 @@ import java.util.function.Supplier;
 public final class CopyIn {
   private final StatementScope scope;
   private final TableDefinition table;
+  private final CopyFormat format;
   private final List<Integer> positions;
   private final RowRules rules;
 
-  private CopyIn(StatementScope scope, TableDefinition table, List<String> columns) {
+  public CopyIn(StatementScope scope, SqlStatement.Copy copy) {
     this.scope = scope;
-    this.table = table;
+    format = copy.format();
+    Relation relation = scope.existingRelation(copy.table());
+    if (relation instanceof SystemTable) throw SqlError.unsupported("changing a table of the system");
+    if (!(relation instanceof TableDefinition stored))
+      throw SqlState.WRONG_OBJECT_TYPE.error("cannot copy to "
+          + (relation instanceof ViewDefinition ? "view" : "sequence") + " \"" + relation.name() + "\"");
+    table = stored;
     rules = new RowRules(scope, table, false);
-    positions = columns.isEmpty()
-        ? table.visiblePositions().filter(position -> !isGenerated(position)).boxed().toList()
-        : positionsOf(columns);
+    positions = copy.columns().isEmpty()
+        ? table.visiblePositions().filter(position -> !table.columns().get(position).isGenerated()).boxed().toList()
+        : copy.columns().stream().map(this::positionOf).toList();
+    scope.require(Privilege.INSERT, table, null);
+    scope.requireWritable(table, "COPY FROM");
+    for (List<String> forced : List.of(format.forced().notNull(), format.forced().toNull()))
+      for (String name : forced)
+        if (!positions.contains(positionOf(name)))
+          throw SqlState.INVALID_COLUMN_REFERENCE.error("column \"" + name + "\" is not referenced by COPY");
+  }
+
+  public TableDefinition table() { return table; }
+
+  private int positionOf(String name) {
+    int position = table.positionOf(name);
+    String column = "column \"" + name + "\"";
+    if (position < 0)
+      throw SqlState.UNDEFINED_COLUMN.error(column + " of relation \"" + table.name() + "\" does not exist");
+    if (table.columns().get(position).isGenerated())
+      throw SqlState.INVALID_COLUMN_REFERENCE.error(column + " is a generated column");
+    return position;
   }
 
   /**
-   * Returns the number of rows.
+   * Returns the number of rows that were inserted.
    *
-   * @param columns none: all
    * @param begin is told the number of columns, and returns the pieces of the data and then null
-   * @param isNew whether this transaction has made the table's keys, and has no savepoints
+   * @param wanted tests a row with its defaults
+   * @param isNew whether this transaction has made the table's keys, and after its last savepoint
    */
-  public static long run(StatementScope scope, List<String> name, List<String> columns, CopyFormat format,
-      IntFunction<Supplier<byte[]>> begin, Predicate<TableLayout> isNew) {
-    Relation relation = scope.existingRelation(name);
-    if (relation instanceof SystemTable) throw SqlError.unsupported("changing a table of the system");
-    if (!(relation instanceof TableDefinition table))
-      throw SqlState.WRONG_OBJECT_TYPE.error("cannot copy to "
-          + (relation instanceof ViewDefinition ? "view" : "sequence") + " \"" + relation.name() + "\"");
-    CopyIn copy = new CopyIn(scope, table, columns);
-    scope.require(Privilege.INSERT, table, null);
-    scope.requireWritable(table, "COPY FROM");
-    boolean inBulk = isNew.test(table.layout()) && !scope.transaction().hasUsed(table.layout())
+  public long run(IntFunction<Supplier<byte[]>> begin, Predicate<Object[]> wanted, boolean isNew,
+      boolean hasSavepoints) {
+    boolean inBulk = isNew && !hasSavepoints && !scope.transaction().hasUsed(table.layout())
         && table.foreignKeys().isEmpty();
     scope.transaction().serving(table.layout()).forbidRestart(table.layout());
-    CopyReader lines = new CopyReader(format, begin.apply(copy.positions.size()));
+    CopyBytes bytes = new CopyBytes(begin.apply(positions.size()));
+    if (format.freezes() && !isNew)
+      throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error(
+          "cannot perform COPY FREEZE because the table was not created or truncated in the current subtransaction");
+    List<ColumnDefinition> columns = positions.stream().map(table.columns()::get).toList();
+    CopyRows input = format.isBinary()
+        ? new BinaryCopyReader(bytes, columns)
+        : new CopyReader(bytes, format, columns, scope.zone());
     try {
-      Supplier<Object[]> rows = () -> copy.row(lines.next());
-      return inBulk
-          ? TableLoad.fill(scope, table, rows, copy.rules, new Violations(scope, table)::duplicate)
-          : copy.insert(rows);
+      Supplier<Object[]> rows = () -> nextRow(input, wanted);
+      return inBulk ? TableLoad.fill(scope, table, rows, rules, new Violations(scope, table)::duplicate) : insert(rows);
     } catch (SqlError failure) {
       // Keys are checked some lines later.
       boolean late = failure.state() == SqlState.UNIQUE_VIOLATION || failure.state() == SqlState.FOREIGN_KEY_VIOLATION;
-      throw failure.with('W', "COPY " + table.name() + (late ? "" : ", line " + lines.line()));
+      throw failure.with('W', "COPY " + table.name() + (late ? "" : ", line " + input.line()));
     }
-  }
-
-  private boolean isGenerated(int position) {
-    return table.columns().get(position).generation() == ColumnDefinition.Generation.STORED;
-  }
-
-  private List<Integer> positionsOf(List<String> columns) {
-    List<Integer> found = new ArrayList<>();
-    for (String name : columns) {
-      int position = table.positionOf(name);
-      String column = "column \"" + name + "\"";
-      if (position < 0)
-        throw SqlState.UNDEFINED_COLUMN.error(column + " of relation \"" + table.name() + "\" does not exist");
-      if (isGenerated(position)) throw SqlState.INVALID_COLUMN_REFERENCE.error(column + " is a generated column");
-      if (found.contains(position)) throw SqlState.DUPLICATE_COLUMN.error(column + " specified more than once");
-      found.add(position);
-    }
-    return found;
   }
 
   private long insert(Supplier<Object[]> rows) {
@@ -99,19 +100,19 @@ public final class CopyIn {
     return count;
   }
 
-  private Object[] row(List<String> texts) {
-    if (texts == null) return null;
-    if (texts.size() > positions.size() && !texts.equals(List.of("")))
-      throw SqlState.BAD_COPY_FILE_FORMAT.error("extra data after last expected column");
-    Object[] values = new Object[table.columns().size()];
-    for (int i = 0; i < positions.size(); i++) {
-      ColumnDefinition column = table.columns().get(positions.get(i));
-      if (i == texts.size())
-        throw SqlState.BAD_COPY_FILE_FORMAT.error("missing data for column \"" + column.name() + "\""
-            + (i == 1 && Objects.toString(texts.getFirst(), "").isEmpty() ? "\nThe line is empty." : ""));
-      if (texts.get(i) != null)
-        values[positions.get(i)] = fitted(column.type(), TextForm.read(column.type(), texts.get(i), scope.zone()));
+  /** Null after the last. */
+  private Object[] nextRow(CopyRows input, Predicate<Object[]> wanted) {
+    for (Object[] given; (given = input.next()) != null; scope.check()) {
+      Object[] row = row(given);
+      if (wanted.test(row)) return row;
     }
+    return null;
+  }
+
+  private Object[] row(Object[] given) {
+    Object[] values = new Object[table.columns().size()];
+    for (int i = 0; i < given.length; i++)
+      values[positions.get(i)] = fitted(table.columns().get(positions.get(i)).type(), given[i]);
     if (positions.size() < values.length)
       for (int i = 0; i < values.length; i++) if (!positions.contains(i)) values[i] = rules.defaultValue(i);
     return values;

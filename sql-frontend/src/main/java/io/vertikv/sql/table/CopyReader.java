@@ -1,80 +1,74 @@
 package io.vertikv.sql.table;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.vertikv.sql.error.SqlState;
-import io.vertikv.sql.memory.RunningWork;
+import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.text.Backslashes;
 import io.vertikv.sql.text.CopyFormat;
 import io.vertikv.sql.type.ListText;
 import io.vertikv.sql.type.TextForm;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Objects;
 
-/** Reads the rows of COPY FROM, as text or CSV. Lines may end with LF, CR or both, and the data may begin with a byte order mark. */
-final class CopyReader {
-  private static final int LINE_BYTES_MAX = 16 << 20;
-  private static final long LINE_COPIES = 5;
-  private static final String BYTE_ORDER_MARK = new String("\uFEFF".getBytes(UTF_8), ISO_8859_1);
-
+/** Reads the rows of COPY FROM, as text or CSV. */
+final class CopyReader implements CopyRows {
+  private final CopyLineReader lines;
   private final CopyFormat format;
-  private final Supplier<byte[]> pieces;
-  /** Null after the last. */
-  private byte[] piece = {};
-  private int at;
-  private long line;
+  private final List<ColumnDefinition> columns;
+  private final ZoneId zone;
 
-  CopyReader(CopyFormat format, Supplier<byte[]> pieces) {
+  CopyReader(CopyBytes bytes, CopyFormat format, List<ColumnDefinition> columns, ZoneId zone) {
+    lines = new CopyLineReader(bytes, format);
     this.format = format;
-    this.pieces = pieces;
+    this.columns = columns;
+    this.zone = zone;
   }
 
-  long line() { return line; }
+  @Override
+  public long line() { return lines.number(); }
 
-  /** Null after the last. */
-  List<String> next() {
-    String text = nextLine();
-    if (line == 1 && format.header()) text = nextLine();
-    if (text == null || text.equals("\\.")) {
-      while (piece != null) piece = pieces.get();
-      return null;
+  @Override
+  public Object[] next() {
+    if (lines.number() == 0 && format.header() != CopyFormat.Header.NONE) {
+      String header = Objects.requireNonNullElse(lines.next(), "");
+      if (format.header() == CopyFormat.Header.MATCH) requireNames(fields(header));
     }
-    return format.csv() ? csvFields(text) : textFields(text);
+    String line = lines.next();
+    if (line == null) return null;
+    List<String> fields = fields(line);
+    if (fields.size() > columns.size()) throw CopyBytes.malformed("extra data after last expected column");
+    Object[] values = new Object[columns.size()];
+    for (int i = 0; i < values.length; i++) {
+      ColumnDefinition column = columns.get(i);
+      if (i == fields.size())
+        throw CopyBytes.malformed(
+            "missing data for column \"" + column.name() + "\"" + (line.isEmpty() ? "\nThe line is empty." : ""));
+      String text = forced(fields.get(i), column.name());
+      if (text != null) values[i] = TextForm.read(column.type(), text, zone);
+    }
+    return values;
   }
 
-  /** The next byte; -1 at the end. */
-  private int peek() {
-    while (piece != null && at == piece.length) {
-      piece = pieces.get();
-      at = 0;
-    }
-    return piece == null ? -1 : piece[at] & 0xFF;
+  private void requireNames(List<String> header) {
+    if (header.size() != columns.size())
+      throw CopyBytes
+          .malformed("wrong number of fields in header line: got " + header.size() + ", expected " + columns.size());
+    for (int i = 0; i < header.size(); i++)
+      if (!columns.get(i).name().equals(header.get(i)))
+        throw CopyBytes.malformed("column name mismatch in header line field " + (i + 1) + ": got "
+            + (header.get(i) == null ? "null value" : "\"" + header.get(i) + "\"") + ", expected \""
+            + columns.get(i).name() + "\"");
   }
 
-  private String nextLine() {
-    if (peek() < 0) return null;
-    line++;
-    StringBuilder bytes = new StringBuilder();
-    boolean inQuotes = false;
-    boolean escaped = false;
-    for (int next; (next = peek()) >= 0; bytes.append((char) next)) {
-      at++;
-      RunningWork.scratch(LINE_COPIES * bytes.length());
-      if (bytes.length() == LINE_BYTES_MAX)
-        throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a line is longer than " + LINE_BYTES_MAX + " bytes");
-      if ((next == '\n' || next == '\r') && !inQuotes && !escaped) {
-        if (next == '\r' && peek() == '\n') at++;
-        break;
-      }
-      if (format.csv() && next == format.quote() && !escaped) inQuotes = !inQuotes;
-      escaped = !escaped
-          && (format.csv() ? inQuotes && next == format.escape() && next != format.quote() : next == '\\');
-    }
-    if (inQuotes) throw SqlState.BAD_COPY_FILE_FORMAT.error("unterminated CSV quoted field");
-    if (line == 1 && bytes.indexOf(BYTE_ORDER_MARK) == 0) bytes.delete(0, BYTE_ORDER_MARK.length());
-    return TextForm.utf8(bytes.toString().getBytes(ISO_8859_1));
+  /** Applies FORCE_NOT_NULL and FORCE_NULL. */
+  private String forced(String field, String column) {
+    if (field == null) return format.forced().notNull().contains(column) ? format.nullText() : null;
+    return field.equals(format.nullText()) && format.forced().toNull().contains(column) ? null : field;
+  }
+
+  private List<String> fields(String line) {
+    if (columns.isEmpty() && line.isEmpty()) return List.of();
+    return format.isCsv() ? csvFields(line) : textFields(line);
   }
 
   private List<String> textFields(String text) {
@@ -94,6 +88,7 @@ final class CopyReader {
     boolean quoted = false;
     boolean inQuotes = false;
     for (int i = 0; i <= text.length(); i++) {
+      if (inQuotes && i == text.length()) throw CopyBytes.malformed("unterminated CSV quoted field");
       char next = i < text.length() ? text.charAt(i) : format.delimiter();
       char after = i + 1 < text.length() ? text.charAt(i + 1) : 0;
       if (inQuotes && next == format.escape() && (after == format.quote() || after == format.escape()))

@@ -1,55 +1,28 @@
 package io.vertikv.sql.text;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.vertikv.sql.error.SqlError;
-import io.vertikv.sql.error.SqlState;
-import io.vertikv.sql.type.PgType;
-import io.vertikv.sql.type.TextForm;
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
+import java.nio.charset.Charset;
+import java.util.List;
 
-/** The options of COPY. */
-public record CopyFormat(boolean csv, boolean header, char delimiter, String nullText, char quote, char escape) {
-  private static final Set<String> FLAGS = Set.of("csv", "binary", "header");
-  private static final Set<String> WITH_VALUE = Set.of("format", "freeze", "delimiter", "null", "quote", "escape",
-      "encoding");
+/**
+ * The options of COPY.
+ *
+ * @param freezes the table must be new in this transaction; the rows are stored as any others
+ */
+public record CopyFormat(Kind kind, Header header, char delimiter, String nullText, char quote, char escape,
+    Forced forced, Charset encoding, boolean freezes) {
+  public enum Kind { TEXT, CSV, BINARY }
 
-  /** Reads the options in parentheses, or in the older form without them. */
-  static CopyFormat read(TokenReader statement) {
-    statement.skip("with");
-    TokenReader in = statement.peek().isGroup() ? new TokenReader(statement.next().inner()) : statement;
-    Map<String, String> options = new HashMap<>();
-    while (!in.atEnd()) {
-      String name = in.name();
-      if (!FLAGS.contains(name) && !WITH_VALUE.contains(name)) throw SqlError.unsupported("the COPY option " + name);
-      in.skip("as");
-      boolean bare = in.atEnd() || in.peek().is(",") || in == statement && FLAGS.contains(name);
-      options.put(name, bare ? "true" : in.next().text());
-      in.skip(",");
-    }
-    statement.expectEnd();
-    return of(options);
-  }
+  public enum Header { NONE, PRESENT, MATCH }
 
-  private static CopyFormat of(Map<String, String> options) {
-    String unnamed = options.containsKey("binary") ? "binary" : options.containsKey("csv") ? "csv" : "text";
-    String format = options.getOrDefault("format", unnamed).toLowerCase(Locale.ROOT);
-    boolean csv = format.equals("csv");
-    if (!csv && !format.equals("text")) throw SqlError.unsupported("the COPY format " + format);
-    if (!options.getOrDefault("encoding", "utf8").replace("-", "").equalsIgnoreCase("utf8"))
-      throw SqlError.unsupported("the encoding " + options.get("encoding"));
-    boolean header = (Boolean) TextForm.read(PgType.BOOL.single(), options.getOrDefault("header", "false"), null);
-    char quote = character(options, "quote", '"');
-    return new CopyFormat(csv, header, character(options, "delimiter", csv ? ',' : '\t'),
-        options.getOrDefault("null", csv ? "" : "\\N"), quote, character(options, "escape", quote));
-  }
+  /** The columns of FORCE_QUOTE, FORCE_NOT_NULL and FORCE_NULL. */
+  public record Forced(boolean quotesAll, List<String> quoted, List<String> notNull, List<String> toNull) {}
 
-  private static char character(Map<String, String> options, String name, char byDefault) {
-    String text = options.getOrDefault(name, String.valueOf(byDefault));
-    if (text.getBytes(UTF_8).length == 1 && !text.equals("\n") && !text.equals("\r")) return text.charAt(0);
-    throw SqlState.FEATURE_NOT_SUPPORTED.error("COPY " + name + " must be a single one-byte character");
-  }
+  /** With these bytes the binary format begins. */
+  public static byte[] signature() { return "PGCOPY\n\377\r\n\0".getBytes(ISO_8859_1); }
+
+  public boolean isCsv() { return kind == Kind.CSV; }
+
+  public boolean isBinary() { return kind == Kind.BINARY; }
 }

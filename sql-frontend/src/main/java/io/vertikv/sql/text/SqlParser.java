@@ -69,7 +69,7 @@ public final class SqlParser {
       case "declare" -> CursorStatements.declare(in);
       case "fetch", "move" -> CursorStatements.fetch(in, verb.equals("move"));
       case "close" -> new SqlStatement.CloseCursor(in.skip("all") ? null : in.name());
-      case "copy" -> copy(in);
+      case "copy" -> CopyParser.parse(in);
       default -> throw refusal(verb);
     };
   }
@@ -111,23 +111,5 @@ public final class SqlParser {
       return new SqlStatement.SetModes(TransactionClauses.modes(in, lasting));
     }
     return SettingStatements.set(in, local);
-  }
-
-  private static SqlStatement copy(TokenReader in) {
-    List<SqlToken> table = in.peek().isGroup() ? null : in.qualifiedName();
-    List<SqlToken> inner = in.peek().isGroup() ? in.next().inner() : null;
-    boolean copiesIn = table != null && in.skip("from");
-    if (!copiesIn) in.expect("to");
-    if (in.peek().isString() || in.peek().is("program"))
-      throw SqlError.forbidden("COPY with a file or a program (psql's \\copy reads the client's files)");
-    in.expect(copiesIn ? "stdin" : "stdout");
-    List<String> columns = table == null || inner == null
-        ? List.of()
-        : new TokenReader(inner).whole(names -> names.list(TokenReader::name));
-    if (copiesIn) return new SqlStatement.Copy(null, new TokenReader(table).nameParts(), columns, CopyFormat.read(in));
-    List<SqlToken> query = table == null
-        ? inner
-        : Tokens.template("select $1 from $2", inner == null ? Tokens.template("*") : inner, table);
-    return new SqlStatement.Copy(DataStatements.parse(query), null, columns, CopyFormat.read(in));
   }
 }

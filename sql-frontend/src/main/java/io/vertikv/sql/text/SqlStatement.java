@@ -61,8 +61,14 @@ public sealed interface SqlStatement {
   /** VACUUM, or a statement that has nothing to do, such as ANALYZE. */
   record Maintenance(String tag) implements SqlStatement {}
 
-  /** @param rows reads what is copied out; null for a copy in @param table null for a copy out @param columns none: all */
-  record Copy(Data rows, List<String> table, List<String> columns, CopyFormat format) implements SqlStatement {}
+  /**
+   * @param rows reads what is copied out; null for a copy in
+   * @param table null for the copy of a query
+   * @param columns none: all
+   * @param where selects the rows that are copied in; may be null
+   */
+  record Copy(Data rows, List<String> table, List<String> columns, CopyFormat format, SqlExpr where)
+      implements SqlStatement {}
 
   /** An INSERT of one row whose last result column gets the detail of a duplicate key, in place of the error. */
   record CaughtInsert(Data insert) implements SqlStatement {}

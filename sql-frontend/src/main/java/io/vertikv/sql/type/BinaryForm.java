@@ -2,6 +2,7 @@ package io.vertikv.sql.type;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
 import io.vertx.core.buffer.Buffer;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -14,6 +15,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -23,6 +25,8 @@ public final class BinaryForm {
   /** A numeric has digits of base 10,000. */
   private static final int GROUP = 4;
   private static final short NEGATIVE = 0x4000;
+  /** The signs of NaN and of the two infinities. */
+  private static final Set<Short> NOT_FINITE = Set.of((short) 0xC000, (short) 0xD000, (short) 0xF000);
 
   private BinaryForm() {}
 
@@ -113,9 +117,11 @@ public final class BinaryForm {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     try {
       Object value = type.array() ? readArray(type.element(), in) : read(type.element(), in);
-      if (in.hasRemaining()) throw new BufferUnderflowException();
+      if (in.hasRemaining()) throw new IllegalArgumentException();
       return value;
-    } catch (BufferUnderflowException | DateTimeException malformed) {
+    } catch (BufferUnderflowException cut) {
+      throw new SqlError(SqlState.PROTOCOL_VIOLATION, "insufficient data left in message", cut);
+    } catch (IllegalArgumentException | DateTimeException malformed) {
       throw new SqlError(SqlState.INVALID_BINARY_REPRESENTATION,
           "incorrect binary data format for type " + type.sqlName(),
           malformed);
@@ -124,20 +130,22 @@ public final class BinaryForm {
 
   private static List<Object> readArray(PgType type, ByteBuffer in) {
     int dimensions = in.getInt();
-    if (dimensions != 0 && dimensions != 1) throw SqlError.unsupported("an array of several dimensions");
-    // The upper half says whether there are nulls.
-    if ((int) in.getLong() != type.oid())
+    if (dimensions < 0) throw new IllegalArgumentException();
+    if (dimensions > 1) throw SqlError.unsupported("an array of several dimensions");
+    int hasNulls = in.getInt();
+    if (hasNulls != 0 && hasNulls != 1) throw new IllegalArgumentException();
+    if (in.getInt() != type.oid())
       throw SqlState.DATATYPE_MISMATCH.error("binary data has another element type than " + type.sqlName());
     if (dimensions == 0) return List.of();
     int count = in.getInt();
-    if (count < 0) throw new BufferUnderflowException();
+    ListText.allow(Integer.toUnsignedLong(count));
     if (in.getInt() != 1 && count > 0) throw SqlError.unsupported("an array that does not count from 1");
     return ListText.collect(Stream.generate(in::getInt).limit(count)
         .map(length -> length == -1 ? null : read(type.single(), take(in, length))));
   }
 
   private static byte[] take(ByteBuffer in, int length) {
-    if (length < 0 || length > in.remaining()) throw new BufferUnderflowException();
+    if (length < 0 || length > in.remaining()) throw new IllegalArgumentException();
     byte[] bytes = new byte[length];
     in.get(bytes);
     return bytes;
@@ -158,7 +166,7 @@ public final class BinaryForm {
       case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID ->
         TextForm.read(type.single(), TextForm.utf8(take(in, in.remaining())), ZoneOffset.UTC);
       case JSONB -> {
-        if (in.get() != JSONB_VERSION) throw new BufferUnderflowException();
+        if (in.get() != JSONB_VERSION) throw new IllegalArgumentException();
         yield Jsonb.parse(TextForm.utf8(take(in, in.remaining())));
       }
       case DATE -> Times.date(in.getInt());
@@ -180,13 +188,14 @@ public final class BinaryForm {
     int weight = in.getShort();
     short sign = in.getShort();
     int scale = Short.toUnsignedInt(in.getShort());
-    if (sign != 0 && sign != NEGATIVE) throw NumberRanges.notFinite();
-    if (scale > NumberRanges.SCALE_MAX) throw new BufferUnderflowException();
+    if (NOT_FINITE.contains(sign)) throw NumberRanges.notFinite();
+    if ((sign != 0 && sign != NEGATIVE) || scale > NumberRanges.SCALE_MAX) throw new IllegalArgumentException();
     BigInteger base = BigInteger.TEN.pow(GROUP);
     BigInteger digits = BigInteger.ZERO;
     for (int i = 0; i < groups; i++) {
       BigInteger group = BigInteger.valueOf(Short.toUnsignedInt(in.getShort()));
-      if (group.compareTo(base) >= 0) throw new BufferUnderflowException();
+      if (group.compareTo(base) >= 0) throw new IllegalArgumentException();
+      RunningWork.check();
       digits = digits.multiply(base).add(group);
     }
     return new BigDecimal(sign == 0 ? digits : digits.negate(), (groups - weight - 1) * GROUP).setScale(scale,

@@ -7,13 +7,7 @@ import java.util.List;
 public interface BoundParameters {
   BoundParameters NONE = of(List.of(), List.of());
 
-  /** As far as the client has named them; null where it has not. */
-  List<ColumnType> declaredTypes();
-
-  /** The columns that the client was told of before, and will read the rows by; null if it was not. */
-  default List<ResultColumn> expectedColumns() {
-    return null;
-  }
+  Preparation preparation();
 
   /** @param index from 0 @param type the declared one, or the one that was inferred */
   Object value(int index, ColumnType type);
@@ -21,7 +15,7 @@ public interface BoundParameters {
   static BoundParameters of(List<ColumnType> types, List<Object> values) {
     return new BoundParameters() {
       @Override
-      public List<ColumnType> declaredTypes() { return types; }
+      public Preparation preparation() { return new Preparation(types, true); }
 
       @Override
       public Object value(int index, ColumnType type) {

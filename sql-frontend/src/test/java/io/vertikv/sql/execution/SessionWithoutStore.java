@@ -12,6 +12,7 @@ import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.Description;
+import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import io.vertikv.sql.type.TextForm;
 import java.time.Instant;
@@ -54,7 +55,7 @@ final class SessionWithoutStore {
   }
 
   Description describe(SqlStatement.Data query) {
-    return inScope(scope -> engine.statements().describe(scope, query, List.of()));
+    return inScope(scope -> engine.statements().describe(scope, query, Preparation.withoutTypes()));
   }
 
   private <T> T inScope(Function<StatementScope, T> work) {

@@ -246,7 +246,9 @@ class SqlGuardsTest {
       assertEquals("22021", firstError(node, login, message('Q', "select '\u00ff'\0")));
       byte[] parse = message('P', "\0select $1::int\0\0\0");
       assertEquals("08P01", firstError(node, login, parse, message('B', "\0\0\0\0\0\1\u007f\u00ff\u00ff\u00ff")));
-      assertEquals("22P03", firstError(node, login, parse, message('B', "\0\0\0\1\0\1\0\1\0\0\0\1x\0\0"),
+      assertEquals("08P01", firstError(node, login, parse, message('B', "\0\0\0\1\0\1\0\1\0\0\0\1x\0\0"),
+          message('E', "\0\0\0\0\0"), message('S', "")));
+      assertEquals("22P03", firstError(node, login, parse, message('B', "\0\0\0\1\0\1\0\1\0\0\0\5xxxxx\0\0"),
           message('E', "\0\0\0\0\0"), message('S', "")));
 
       byte[] exchange = ByteBuffer.allocate(200).put(parse).put(message('B', "\0\0\0\0\0\1\0\0\0\0017\0\0"))

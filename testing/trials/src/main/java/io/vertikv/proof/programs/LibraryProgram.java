@@ -22,6 +22,8 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
   private static final List<String> PIP_MANIFESTS = List.of("requirements.txt");
   private static final List<String> PIP = List.of("python3", "-m", "pip", "install", "--quiet", "--no-deps", "--target",
       "lib", "-r", "requirements.txt");
+  private static final List<String> GO_MANIFESTS = List.of("go.mod", "go.sum");
+  private static final List<String> GO = List.of("go", "mod", "download");
   private static final List<String> MAVEN_MANIFESTS = List.of("pom.xml");
   private static final List<String> MAVEN = List.of("mvn", "-B", "-q",
       "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies", "-DoutputDirectory=lib");
@@ -35,6 +37,7 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
       framework("rails", List.of(), List.of()), framework("sqlalchemy", PIP_MANIFESTS, PIP),
       framework("flyway", MAVEN_MANIFESTS, MAVEN), framework("sequelize", NPM_MANIFESTS, NPM),
       framework("typeorm", NPM_MANIFESTS, NPM), framework("knex", NPM_MANIFESTS, NPM),
+      framework("pgx", GO_MANIFESTS, GO), framework("asyncpg", PIP_MANIFESTS, PIP),
       framework("jooq", MAVEN_MANIFESTS, MAVEN), framework("liquibase", MAVEN_MANIFESTS, MAVEN),
       framework("drizzle", NPM_MANIFESTS, NPM));
   /** Each adds to the list {@code sentinel:NAME} until the key {@code sentinel:stop} exists. */

@@ -18,14 +18,14 @@ import picocli.CommandLine.Option;
 /** {@code vertikv trial programs}. */
 @Command(name = "programs",
     header = "Run BullMQ, Sidekiq, Redisson, psql, Hibernate, Django, Rails and other programs on three nodes.",
-    description = "Needs node, npm, mvn, ruby, rake, sidekiq, python3 with pip, and psql on the PATH, and the gems pg, railties and activerecord 6.1. Installs the other libraries into ~/.cache/vertikv/programs. Fails if a result is wrong or a program is missing.")
+    description = "Needs node, npm, mvn, go, ruby, rake, sidekiq, python3 with pip, and psql on the PATH, and the gems pg, railties and activerecord 6.1. Installs the other libraries into ~/.cache/vertikv/programs. Fails if a result is wrong or a program is missing.")
 public final class ProgramsCommand extends TrialCommand {
   private static final int NODES = 3;
 
   @Option(names = "--only", paramLabel = "NAME", split = ",",
       description = "Some of: bullmq, sidekiq, django-channels, redisson, rate-limiter-flexible, node-redis-filters, "
           + "node-redis-json, psql, pg, hibernate, django, rails, sqlalchemy, flyway, sequelize, typeorm, knex, "
-          + "jooq, liquibase, drizzle. Default: all.")
+          + "pgx, asyncpg, jooq, liquibase, drizzle. Default: all.")
   private List<String> only;
 
   @Option(names = "--redis", paramLabel = "HOST:PORT",

@@ -30,6 +30,8 @@ final class PgWire implements AutoCloseable {
   /** @param lines of each statement that has succeeded: its columns, rows and tag @param state the SQLSTATE, or null */
   record Response(List<String> lines, String state, String message) {}
 
+  record Message(char kind, ByteBuffer body) {}
+
   private final Socket socket;
   private final DataInputStream in;
   private final DataOutputStream out;
@@ -81,9 +83,17 @@ final class PgWire implements AutoCloseable {
     return response;
   }
 
-  private void send(char kind, String body) throws IOException {
+  private void send(char kind, String body) throws IOException { send(kind, Buffer.buffer(body)); }
+
+  /** The message leaves with the next {@link #receive}. */
+  void send(char kind, Buffer body) throws IOException {
     out.write(kind);
-    write(Buffer.buffer(body));
+    write(body);
+  }
+
+  Message receive() throws IOException {
+    out.flush();
+    return new Message((char) in.readByte(), ByteBuffer.wrap(in.readNBytes(in.readInt() - Integer.BYTES)));
   }
 
   private void write(Buffer body) throws IOException {
@@ -104,8 +114,9 @@ final class PgWire implements AutoCloseable {
     int completeLines = 0;
     Map<Character, String> error = new HashMap<>();
     for (int statement = 0;;) {
-      int kind = in.readByte();
-      ByteBuffer body = ByteBuffer.wrap(in.readNBytes(in.readInt() - Integer.BYTES));
+      Message message = receive();
+      char kind = message.kind;
+      ByteBuffer body = message.body;
       switch (kind) {
         case 'R' -> {
           if (body.getInt() != 0) throw new IOException("port " + socket.getPort() + " asks for a password");
@@ -129,7 +140,7 @@ final class PgWire implements AutoCloseable {
     }
   }
 
-  private static String fields(ByteBuffer body, Function<ByteBuffer, String> field) {
+  static String fields(ByteBuffer body, Function<ByteBuffer, String> field) {
     StringJoiner line = new StringJoiner(" ");
     for (int left = body.getShort(); left > 0; left--) line.add(field.apply(body));
     return line.toString();
@@ -143,7 +154,7 @@ final class PgWire implements AutoCloseable {
     return name + ":" + (type >= FIRST_OID_OF_USERS ? PgType.RECORD.oid() : type);
   }
 
-  private static String value(ByteBuffer body) {
+  static String value(ByteBuffer body) {
     int length = body.getInt();
     if (length < 0) return "null";
     byte[] bytes = new byte[length];
@@ -151,7 +162,7 @@ final class PgWire implements AutoCloseable {
     return DiffGrammar.quoted(new String(bytes, UTF_8));
   }
 
-  private static String string(ByteBuffer body) {
+  static String string(ByteBuffer body) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (byte next = body.get(); next != 0; next = body.get()) bytes.write(next);
     return bytes.toString(UTF_8);
