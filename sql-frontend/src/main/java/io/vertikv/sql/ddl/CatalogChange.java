@@ -181,9 +181,19 @@ final class CatalogChange {
   /** Gives new tables and indexes their keys, and checks the rows against new constraints. */
   void settle() {
     List<RowWork> all = List.copyOf(work.values());
+    excludeReaders();
     all.forEach(RowWork::store);
+    excludeReaders();
     all.forEach(RowWork::validate);
     work.clear();
+  }
+
+  /** Before the rows are read. Waiting for readers with a lock against writers would deadlock with each transaction that does both. */
+  private void excludeReaders() {
+    for (long oid : changed)
+      if (old.table(oid) instanceof TableDefinition before && !before.isTemporary()
+          && ReaderExclusion.isNeeded(before, catalog().table(oid)))
+        scope.transaction().tables().lockAgainstReaders(before.layout());
   }
 
   /** Leaves the catalog to be stored in the scope. */
@@ -193,6 +203,8 @@ final class CatalogChange {
     if (catalog().hasTemporarySchema())
       for (long oid : changed) TemporaryStatements.requireIndependent(scope, catalog().object(oid));
     if (!changed.isEmpty()) scope.use(CatalogCodec.write(old, catalog(), changed));
+    if (!changed.isEmpty() && scope.transaction().locks().leasesExist())
+      scope.use(catalog().storedAs(catalog().stored().admittingLeases()));
     for (SqlError notice : notices) {
       if (notice.state() == SqlState.WARNING) scope.context().notices().warning(notice);
       else scope.context().notices().notice(notice);

@@ -1,5 +1,6 @@
 package io.vertikv.sql.execution;
 
+import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.analysis.RowExpression;
 import io.vertikv.sql.analysis.StatementAnalyzer;
 import io.vertikv.sql.error.SqlState;
@@ -123,6 +124,7 @@ public final class Statements {
           scope.requireWritable(right.relation(), statement.verb().replace(" 0", ""));
     for (StatementAnalyzer.Right right : plan.analyzed.rights())
       scope.require(right.privilege(), right.relation(), right.through());
+    lockTables(scope, statement, plan);
     Object[] values = new Object[statement.parameters()];
     Arrays.setAll(values, i -> scope.decoded(parameters.value(i, plan.description.parameters().get(i))));
     StatementRun run = new StatementRun(scope, plan, values);
@@ -138,6 +140,16 @@ public final class Statements {
     return columns == null
         ? new Outcome(null, () -> null, changed.size())
         : new Outcome(columns, ending(rows, () -> keep(key, plan)), 0);
+  }
+
+  /** Before anything is read, so that a statement that has waited sees what the holder of the lock has done. */
+  private static void lockTables(StatementScope scope, SqlStatement.Data statement, StatementPlan plan) {
+    for (StatementAnalyzer.Right right : plan.analyzed.rights()) {
+      if (!(right.relation() instanceof TableDefinition table)) continue;
+      LockClaim.Mode changing = statement.changes() ? LockClaim.Mode.ROW_EXCLUSIVE : LockClaim.Mode.ROW_SHARE;
+      scope.transaction().tables().lockForStatement(table.layout(),
+          right.privilege() == Privilege.SELECT ? LockClaim.Mode.ACCESS_SHARE : changing);
+    }
   }
 
   private static Supplier<Object[]> ending(Supplier<Object[]> rows, Runnable end) {

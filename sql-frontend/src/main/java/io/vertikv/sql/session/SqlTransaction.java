@@ -106,6 +106,7 @@ final class SqlTransaction {
       result = work.apply(new StatementScope(context, engine, catalog, store, start));
     } catch (SqlError failure) {
       if (failure.state() != SqlState.CONNECTION_FAILURE) store.confirm();
+      if (failure.state() == SqlState.UNDEFINED_TABLE) store.doubtLease();
       throw failure;
     }
     store.confirm();

@@ -174,14 +174,14 @@ final class BufferedTransaction extends StoreTransaction {
     snapshots.add(view.snapshot);
     view.grants = locks.grants();
     needsSnapshot = !view.firstValues
-        .equals(withoutVersion(await(view.snapshot.getAll(SqlKeys.withVersion(view.firstKeys)))));
+        .equals(withoutVersion(await(versions.after(view.firstKeys, view.snapshot, catalog))));
     if (needsSnapshot) throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
     return view.snapshot;
   }
 
   /** A lock may have waited for a change of the schema, so the version is read each time. */
   private List<Buffer> newest(List<Buffer> keys) {
-    return repeatable ? await(raw.getAll(keys)) : withoutVersion(await(raw.getAll(SqlKeys.withVersion(keys))));
+    return repeatable ? await(raw.getAll(keys)) : withoutVersion(await(versions.after(keys, raw, catalog)));
   }
 
   private List<Buffer> withoutVersion(List<Buffer> values) {
@@ -364,7 +364,7 @@ final class BufferedTransaction extends StoreTransaction {
 
   @Override
   public void commit() {
-    if (pending.hasWrites()) pending.apply(this::expect);
+    if (pending.hasWrites()) pending.apply(versions, catalog, this::expect);
     else locks.confirm();
   }
 

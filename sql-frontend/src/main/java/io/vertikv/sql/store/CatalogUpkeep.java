@@ -58,6 +58,7 @@ public final class CatalogUpkeep {
     for (RetryPauses pauses = new RetryPauses(waits, random);;) {
       NodeTransaction transaction = new NodeTransaction(locks, catalog, StoreTransaction.Isolation.ONE_STATEMENT);
       try {
+        transaction.ignoreLease();
         transaction.confirm();
         work.accept(transaction, catalog);
         transaction.commit();

@@ -24,7 +24,11 @@ final class NodeTransaction extends StoreTransaction {
   private volatile StorageTransaction open;
   private Future<Buffer> storedVersion;
   private boolean confirmed;
-  private boolean wrote;
+  /** 0: it has written nothing. */
+  private long writtenBytes;
+  private boolean replacesCatalog;
+  /** False if it works on the catalog, and so must know the stored version. */
+  private boolean usesLease = true;
   /** The version is among its reads, so it cannot follow a later catalog. */
   private boolean bound;
   private volatile Buffer lastLocked;
@@ -35,6 +39,10 @@ final class NodeTransaction extends StoreTransaction {
 
     bound = isolation != Isolation.SERIALIZABLE;
   }
+
+  void ignoreLease() { usesLease = false; }
+
+  private boolean isLeased() { return usesLease && versions.isLeasedFor(catalog, writtenBytes); }
 
   void renewLease(long id) { waits.await(writable().put(SqlKeys.build(id), Buffer.buffer(), LEASE_MILLIS)); }
 
@@ -55,8 +63,9 @@ final class NodeTransaction extends StoreTransaction {
   @Override
   public void beginStatement(boolean changesSchema) {
     defines = changesSchema;
+    usesLease &= !changesSchema;
     if (changesSchema) tables.lockCatalog();
-    if (confirmed && !bound && followsCatalog()) expect(waits.await(raw.get(SqlKeys.VERSION)));
+    if (confirmed && !bound && followsCatalog()) expect(waits.await(newestVersion()));
     if (changesSchema) confirm();
   }
 
@@ -68,8 +77,15 @@ final class NodeTransaction extends StoreTransaction {
       isolation = Isolation.SNAPSHOT;
     }
     open = raw.begin(readsSnapshot() ? RawMode.READ_ONLY : RawMode.SERIALIZABLE);
-    if (!confirmed) storedVersion = (bound ? open : raw).get(SqlKeys.VERSION);
+    if (confirmed) return;
+    if (readsSnapshot()) storedVersion = versions.ofSnapshot(open, catalog);
+    else {
+      bound &= !isLeased();
+      storedVersion = bound ? versions.storedIn(open) : newestVersion();
+    }
   }
+
+  private Future<Buffer> newestVersion() { return usesLease ? versions.newest(catalog) : versions.stored(); }
 
   private StorageTransaction opened() {
     open();
@@ -85,13 +101,13 @@ final class NodeTransaction extends StoreTransaction {
   public void confirm() {
     if (confirmed) return;
     if (isolation != Isolation.ONE_READ) open();
-    expect(waits.await(open == null ? raw.get(SqlKeys.VERSION) : storedVersion));
+    expect(waits.await(open == null ? newestVersion() : storedVersion));
     confirmed = true;
   }
 
   private void bind(boolean mayFollow) {
     if (bound) return;
-    Buffer stored = await(opened().get(SqlKeys.VERSION));
+    Buffer stored = await(versions.storedIn(opened()));
     if (!mayFollow && !Objects.equals(stored, catalog.version())) throw schemaChanged();
     expect(stored);
     bound = true;
@@ -110,14 +126,14 @@ final class NodeTransaction extends StoreTransaction {
   @Override
   List<Buffer> read(List<Buffer> keys) {
     // It saves the commit a round trip.
-    if (wrote && !bound && !followsCatalog()) {
-      List<Buffer> values = await(open.getAll(SqlKeys.withVersion(keys)));
+    if (writtenBytes > 0 && !bound && !followsCatalog() && !isLeased()) {
+      List<Buffer> values = await(open.getAll(CatalogVersion.appended(keys, SqlKeys.VERSION)));
       if (!Objects.equals(values.getLast(), catalog.version())) throw schemaChanged();
       bound = true;
       return values.subList(0, keys.size());
     }
     if (isolation != Isolation.ONE_READ || confirmed) return await(opened().getAll(keys));
-    List<Buffer> values = waits.await(raw.getAll(SqlKeys.withVersion(keys)));
+    List<Buffer> values = waits.await(versions.after(keys, raw, catalog));
     expect(values.getLast());
     confirmed = true;
     return values.subList(0, keys.size());
@@ -182,9 +198,12 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   void put(Buffer key, Buffer value) {
-    if (key.equals(SqlKeys.VERSION)) bind(false);
+    if (key.equals(SqlKeys.VERSION)) {
+      bind(false);
+      replacesCatalog = true;
+    }
     waits.await(value == null ? writable().delete(key) : writable().put(key, value));
-    wrote = true;
+    writtenBytes += CatalogVersion.bytes(key, value);
 
     cache.put(key, value);
   }
@@ -216,9 +235,13 @@ final class NodeTransaction extends StoreTransaction {
   public void commit() {
     confirm();
     lockKeys(unlocked, RowLock.Strength.NO_KEY_UPDATE, TableLocks.Purpose.WRITE);
-    bind(!bound && followsCatalog());
     locks.confirm();
-    if (open != null) waits.awaitToTheEnd(open.commit());
+    boolean isLeased = !bound && isLeased();
+    if (isLeased && writtenBytes > 0 && versions.commitUnderLease(open, catalog)) return;
+    if (!isLeased || writtenBytes > 0) bind(!bound && followsCatalog());
+    locks.confirm();
+    if (replacesCatalog) versions.commitChange(open, catalog);
+    else if (open != null) waits.awaitToTheEnd(open.commit());
   }
 
   /** A lock at a region is not kept for a silent client. */

@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  * reads this data again. So a lost lock, or a writer that takes none, fails the commit and never loses an update.
  */
 final class PendingCommit {
-  private static final int ENTRY_BYTES = 160;
   private static final int BATCH_KEYS = 1_000;
   private static final int BATCH_BYTES = 1 << 20;
 
@@ -100,9 +99,7 @@ final class PendingCommit {
     keys.put(entry.key(), entry);
   }
 
-  private static long bytes(KeyValue entry) {
-    return (long) ENTRY_BYTES + entry.key().length() + (entry.value() == null ? 0 : entry.value().length());
-  }
+  private static long bytes(KeyValue entry) { return CatalogVersion.bytes(entry.key(), entry.value()); }
 
   private void note(long bytes, Runnable undoing) {
     locks.shared().memory().take(bytes, heldBytes);
@@ -126,21 +123,26 @@ final class PendingCommit {
 
   void close() { free(heldBytes); }
 
-  /** @param version checks the catalog's */
-  void apply(Consumer<Buffer> version) {
+  /** @param version checks the stored version, unless the catalog is leased */
+  void apply(CatalogVersion versions, StoredCatalog catalog, Consumer<Buffer> version) {
+    boolean replacesCatalog = writes.containsKey(SqlKeys.VERSION);
     RetryPauses pauses = new RetryPauses(waits, locks.random());
     for (boolean contended = false;; contended = true) {
       locks.confirm();
       StorageTransaction transaction = locks.raw().begin(RawMode.SERIALIZABLE);
       try {
-        Future<Buffer> storedVersion = transaction.get(SqlKeys.VERSION);
+        boolean isLeased = !replacesCatalog && versions.isLeasedFor(catalog, heldBytes);
+        Future<Buffer> storedVersion = isLeased ? null : versions.storedIn(transaction);
         boolean holds = keysHold(transaction, contended) && ranges.stream().allMatch(read -> holds(transaction, read));
-        version.accept(waits.await(storedVersion));
+        if (!isLeased) version.accept(waits.await(storedVersion));
         if (!holds) break;
         for (KeyValue write : writes.values())
           waits.await(
               write.value() == null ? transaction.delete(write.key()) : transaction.put(write.key(), write.value()));
-        waits.awaitToTheEnd(transaction.commit());
+        if (isLeased && versions.commitUnderLease(transaction, catalog)) return;
+        if (isLeased) version.accept(waits.await(versions.storedIn(transaction)));
+        if (replacesCatalog) versions.commitChange(transaction, catalog);
+        else waits.awaitToTheEnd(transaction.commit());
         return;
       } catch (SqlError failure) {
         transaction.rollback();

@@ -2,6 +2,7 @@ package io.vertikv.sql.store;
 
 import io.vertikv.client.FailureCode;
 import io.vertikv.client.VertikvException;
+import io.vertikv.client.lock.LockRegions;
 import io.vertikv.sql.memory.SqlMemory;
 import io.vertikv.sql.storage.Storage;
 import io.vertx.core.Future;
@@ -12,13 +13,17 @@ import java.util.function.LongSupplier;
 public final class ProcessTransactions {
   /** The cluster version that has named locks. */
   static final int LOCKS_VERSION = 20;
+  /** The cluster version that has leases on the schema. */
+  static final int LEASES_VERSION = 28;
   /** The newest cluster version on which anything in SQL depends. */
-  private static final int NEWEST_VERSION = 28;
+  private static final int NEWEST_VERSION = LEASES_VERSION;
   private static final long VERSION_AGE_NANOS_MAX = 1_000_000_000;
 
   private final boolean readCommitted;
   private final LongSupplier nanos;
   private final SqlMemory memory;
+  private final SchemaLease lease;
+  private final LockRegions lockRegions = new LockRegions();
   private final AtomicInteger version = new AtomicInteger();
   private volatile long askedNanos;
 
@@ -27,9 +32,14 @@ public final class ProcessTransactions {
     this.readCommitted = readCommitted;
     this.nanos = nanos;
     this.memory = memory;
+    lease = new SchemaLease(nanos);
   }
 
   boolean readCommitted() { return readCommitted; }
+
+  SchemaLease lease() { return lease; }
+
+  LockRegions lockRegions() { return lockRegions; }
 
   LongSupplier nanos() { return nanos; }
 

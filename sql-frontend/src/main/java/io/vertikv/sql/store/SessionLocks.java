@@ -1,14 +1,11 @@
 package io.vertikv.sql.store;
 
-import io.vertikv.client.lock.LockChannel;
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.client.lock.LockOwner;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.storage.Storage;
-import io.vertx.core.Future;
-import io.vertx.core.Timer;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -36,7 +33,7 @@ public final class SessionLocks {
   private final Waits waits;
   private final RandomGenerator random;
   private final LongSupplier timeoutMillis;
-  private final LockChannel channel;
+  private final LockPlaces places;
   private final MessageDigest digest = StoredCatalog.sha256();
   private final Set<LockClaim> spare = new LinkedHashSet<>();
   private final SequencedSet<LockClaim> ofTransaction = new LinkedHashSet<>();
@@ -56,7 +53,8 @@ public final class SessionLocks {
     this.random = random;
     this.waits = waits;
     this.timeoutMillis = timeoutMillis;
-    channel = new LockChannel(new SessionLink(raw, waits.vertx(), shared.nanos()), LockOwner.id(random.nextLong(), 0));
+    places = new LockPlaces(shared, new SessionLink(raw, waits.vertx(), shared.nanos()), waits, random,
+        () -> !ofSession.isEmpty());
   }
 
   ProcessTransactions shared() { return shared; }
@@ -68,6 +66,9 @@ public final class SessionLocks {
   Waits waits() { return waits; }
 
   public boolean exist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LOCKS_VERSION; }
+
+  /** True if the cluster has leases on the schema, and keeps the locks on rows in their regions. */
+  public boolean leasesExist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LEASES_VERSION; }
 
   /** True if requested isolation levels count. Then all writes and changes of the schema take locks. */
   public boolean levelsCount() {
@@ -106,7 +107,24 @@ public final class SessionLocks {
   /** Rises whenever locks are granted. */
   long grants() { return grants; }
 
-  /** False, and nothing is taken, if it would have to wait and may not. */
+  /** Takes a weak lock on a table without a request, if the process has the lease on the schema or can get it. */
+  void takeInProcess(LockClaim claim) {
+    if (!holds(SchemaLease.ENDING) && places.takeInProcess(List.of(claim))) spare.add(claim);
+  }
+
+  /**
+   * Waits until all processes have returned their leases on the schema, and keeps them from getting new ones. That waits for no other
+   * transaction's end, so {@code lock_timeout} and NOWAIT do not apply.
+   *
+   * @param forTransaction else only for the statement
+   */
+  public void endLeases(boolean forTransaction) {
+    if (!exist()) return;
+    if (!holds(SchemaLease.ENDING) && places.take(List.of(SchemaLease.ENDING), true, 0)) spare.add(SchemaLease.ENDING);
+    if (forTransaction) keepForTransaction(SchemaLease.ENDING);
+  }
+
+  /** False, and nothing is taken, if it would have to wait and may not. @param claims either all have a key, or none */
   public boolean take(List<LockClaim> claims, boolean mayWait) {
     // The spare locks of an earlier try are out of order, and a wait with them could close a cycle.
     if (mayWait && tries > 0 && tries < YIELDING_TRIES_MAX && !spare.isEmpty() && !request(claims, false))
@@ -120,43 +138,14 @@ public final class SessionLocks {
     if (missing.isEmpty()) return true;
     if (count() + missing.size() > LockOwner.LOCKS_MAX)
       throw SqlState.OUT_OF_MEMORY.error("a session may hold " + LockOwner.LOCKS_MAX + " locks");
-    if (!ask(List.copyOf(missing), mayWait)) return false;
+    if (!places.take(List.copyOf(missing), mayWait, mayWait ? timeoutMillis.getAsLong() : 0)) return false;
     spare.addAll(missing);
     grants++;
     return true;
   }
 
-  private boolean ask(List<LockClaim> claims, boolean mayWait) {
-    Future<LockOwner.Result> result = channel.take(claims, mayWait);
-    long millis = mayWait ? timeoutMillis.getAsLong() : 0;
-    Timer timer = millis == 0 ? null : waits.vertx().timer(millis);
-    try {
-      if (timer != null) waits.await(Future.any(result.otherwiseEmpty(), timer));
-      if (timer != null && !result.isComplete())
-        throw SqlState.LOCK_NOT_AVAILABLE.error("canceling statement due to lock timeout");
-      return switch (waits.await(result)) {
-        case GRANTED, WANTED -> true;
-        case TAKEN -> false;
-        case DEADLOCK -> throw SqlState.DEADLOCK_DETECTED.error("deadlock detected");
-        case FULL -> throw SqlState.OUT_OF_MEMORY.error("the cluster has no room for more locks");
-        case LOST -> throw ofSession.isEmpty()
-            ? SqlState.SERIALIZATION_FAILURE.error("could not serialize access: the transaction has lost its locks")
-            : SqlState.CONNECTION_FAILURE
-                .error("terminating connection because the session has lost its advisory locks");
-      };
-    } catch (SqlError failure) {
-      waits.awaitToTheEnd(channel.release(claims));
-      throw failure;
-    } finally {
-      if (timer != null) timer.cancel();
-    }
-  }
-
   /** @throws SqlError if another session may have had one of the locks since it was granted */
-  public void confirm() {
-    channel.giveUpAfter(0);
-    if (!channel.isCertain()) ask(List.of(), false);
-  }
+  public void confirm() { if (count() > 0) places.confirm(); }
 
   public void keepForTransaction(LockClaim claim) {
     spare.remove(claim);
@@ -202,7 +191,7 @@ public final class SessionLocks {
     countsBefore.clear();
     releaseSpare();
     if (tookKeys && !ofTransaction.isEmpty() && !shared.readCommitted() && !usesAdvisory())
-      channel.giveUpAfter(IDLE_MILLIS_MAX);
+      places.giveUpAfter(IDLE_MILLIS_MAX);
   }
 
   public void endTransaction() {
@@ -217,14 +206,14 @@ public final class SessionLocks {
     spare.removeIf(this::isKept);
     List<LockClaim> released = spare.stream().filter(claim -> !countsBefore.containsKey(claim)).toList();
     released.forEach(spare::remove);
-    waits.awaitToTheEnd(channel.release(released));
-    if (count() == 0) channel.forgetLoss();
+    places.release(released);
+    if (!areHeldByTransaction()) places.forgetLoss();
   }
 
   public void close() {
     dropSessionLocks();
     returnTo(0);
     endStatement();
-    channel.close();
+    places.close();
   }
 }

@@ -13,7 +13,9 @@ import java.util.List;
  * All keys of the layer. They are tuples.
  *
  * <pre>
- * ("sql", "version")                      a hash of the catalog, which every transaction reads
+ * ("sql", "version")                      a hash of the catalog, which a transaction reads unless its process has a {@link SchemaLease}
+ * ("sql", "changing")                     a mark, while a change of the schema commits; see {@link CatalogVersion#commitChange}
+ * ("sql", "catalog", 8)                   the format of a catalog that admits leases, by which older programs refuse it
  * ("sql", "catalog", kind, schema, name)  a {@link CatalogEntry}
  * ("sql", "counter", id)                  the next number of a sequence or of a table's row ids; id 0 counts the ids
  * ("sql", "counter", id, process)         which block of that counter a process has, see {@link StoredCounters}
@@ -27,7 +29,10 @@ import java.util.List;
 final class SqlKeys {
   private static final Tuple ROOT = Tuple.of("sql");
   static final Buffer VERSION = ROOT.with("version").pack();
+  static final Buffer CHANGING = ROOT.with("changing").pack();
   static final Tuple CATALOG = ROOT.with("catalog");
+  /** It lies among the entries of the database itself, which a restore does not count as data. */
+  static final Buffer CATALOG_FORMAT = CATALOG.with(8).pack();
   static final Tuple GARBAGE = ROOT.with("garbage");
 
   /** It is read to keep a transaction alive. */
@@ -47,12 +52,6 @@ final class SqlKeys {
     TupleReader reader = new TupleReader(key.getBytes());
     reader.next();
     return reader.next() && reader.value() instanceof Long id ? id : 0;
-  }
-
-  static List<Buffer> withVersion(List<Buffer> keys) {
-    List<Buffer> all = new ArrayList<>(keys);
-    all.add(VERSION);
-    return all;
   }
 
   static Buffer counter(long id) { return ROOT.with("counter", id).pack(); }

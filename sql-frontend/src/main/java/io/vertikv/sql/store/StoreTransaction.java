@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * A transaction on raw keys that was planned with a catalog from a cache. It reads the catalog's version too, and throws {@link Restart} if
+ * A transaction on raw keys that was planned with a catalog from a cache. It checks the {@link CatalogVersion}, and throws {@link Restart} if
  * that catalog is outdated. Only for one thread, which it blocks.
  *
  * <p>The calls that lock return the newest values, with the transaction's own writes, and null where a key is absent.
@@ -54,6 +54,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   final Waits waits;
   final SessionLocks locks;
   final TableLocks tables;
+  final CatalogVersion versions;
   StoredCatalog catalog;
   /** The statement changes the schema. */
   boolean defines;
@@ -70,7 +71,8 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     this.catalog = catalog;
     raw = locks.raw();
     waits = locks.waits();
-    tables = new TableLocks(locks);
+    tables = new TableLocks(locks, catalog);
+    versions = new CatalogVersion(locks);
   }
 
   /** The caller ends the transaction's locks. */
@@ -164,7 +166,18 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   public abstract boolean restsOn(TableLayout table);
 
   /** Goes on with a newer catalog. */
-  public void follow(StoredCatalog newer) { catalog = newer; }
+  public void follow(StoredCatalog newer) {
+    catalog = newer;
+    tables.follow(newer);
+  }
+
+  /** A client of the Redis port may have replaced the catalog, which a lease does not prevent. @throws Restart if it has */
+  public void doubtLease() {
+    if (versions.isLeased(catalog)) expect(waits.await(versions.stored()));
+  }
+
+  /** Null unless the process has a lease on the transaction's catalog. */
+  SchemaLease.Grant grant() { return locks.shared().lease().grantFor(catalog); }
 
   public static SqlError schemaChanged() {
     return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to a concurrent change of the schema");

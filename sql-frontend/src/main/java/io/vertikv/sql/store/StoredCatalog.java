@@ -4,6 +4,7 @@ import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
+import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.storage.StorageTransaction;
@@ -27,19 +28,23 @@ import java.util.stream.Stream;
 
 /** All objects of the database, as they are stored. All entries have one format. Immutable. */
 public final class StoredCatalog {
-  public static final StoredCatalog EMPTY = new StoredCatalog(new TreeMap<>());
+  public static final StoredCatalog EMPTY = new StoredCatalog(new TreeMap<>(), false);
   /** The cluster version from which format 2 is written. */
   public static final int SECOND_FORMAT_VERSION = 20;
   private static final int VERSION_BYTES = 16;
+  private static final Buffer THIRD_FORMAT = Tuple.of(3).pack();
 
   private final NavigableMap<CatalogEntry.Place, CatalogEntry> entries;
+  private final boolean admitsLeases;
   private final Buffer version;
 
-  private StoredCatalog(NavigableMap<CatalogEntry.Place, CatalogEntry> entries) {
+  private StoredCatalog(NavigableMap<CatalogEntry.Place, CatalogEntry> entries, boolean admitsLeases) {
     this.entries = entries;
+    this.admitsLeases = admitsLeases;
     // Unlike a counter, a hash does not repeat for another catalog after a restore.
     MessageDigest digest = sha256();
     for (CatalogEntry entry : entries.values()) digest.update(entry.hashed());
+    if (admitsLeases) digest.update(THIRD_FORMAT.getBytes());
     version = entries.isEmpty() ? null : Buffer.buffer(Arrays.copyOf(digest.digest(), VERSION_BYTES));
   }
 
@@ -58,15 +63,23 @@ public final class StoredCatalog {
     NavigableMap<CatalogEntry.Place, CatalogEntry> changed = new TreeMap<>(entries);
     removed.forEach(changed::remove);
     for (CatalogEntry entry : written) changed.put(entry.place(), entry);
-    return new StoredCatalog(changed);
+    return new StoredCatalog(changed, admitsLeases);
   }
+
+  /** True if no program of an earlier release can use it. Such a program would change the schema without waiting for leases. */
+  boolean admitsLeases() { return admitsLeases; }
+
+  /** The same entries, which are not of format 1, for programs from cluster version 28 on. */
+  public StoredCatalog admittingLeases() { return admitsLeases ? this : new StoredCatalog(entries, true); }
 
   public static StoredCatalog load(Storage raw, Waits waits) {
     StorageTransaction snapshot = raw.begin(RawMode.READ_ONLY);
     try {
       Buffer version = waits.await(snapshot.get(SqlKeys.VERSION));
       List<KeyValue> found = waits.await(snapshot.scan(Scan.of(RawRange.prefix(SqlKeys.CATALOG))));
-      StoredCatalog catalog = of(found.stream().map(CatalogEntry::read).toList());
+      KeyValue format = new KeyValue(SqlKeys.CATALOG_FORMAT, THIRD_FORMAT);
+      StoredCatalog catalog = of(found.stream().filter(each -> !each.equals(format)).map(CatalogEntry::read).toList());
+      if (found.contains(format)) catalog = catalog.admittingLeases();
       if (Objects.equals(version, catalog.version)) return catalog;
       throw SqlState.DATA_CORRUPTED.error("the catalog does not match its version: is a restore under way?");
     } finally {
@@ -130,6 +143,7 @@ public final class StoredCatalog {
       entry.ids().forEach(unused::remove);
     }
     for (long id : unused) transaction.put(SqlKeys.garbage(id), Buffer.buffer());
+    if (admitsLeases && !old.admitsLeases) transaction.put(SqlKeys.CATALOG_FORMAT, THIRD_FORMAT);
     transaction.put(SqlKeys.VERSION, version);
   }
 

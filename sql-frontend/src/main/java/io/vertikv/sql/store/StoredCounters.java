@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  *
  * <p>A restore or a deletion can set a counter back while the process runs. So each reservation also stores a mark that
  * no other has, in the same commit, and a transaction reads that mark before it takes its first number. Any state of the
- * store that has the mark also has the reservation.
+ * store that has the mark also has the reservation. Under a {@link SchemaLease} the mark is read only once: setval and a restore end the lease.
  */
 public final class StoredCounters {
   private static final Counter IDS = new Counter(0, "ids", 1, 1, 1, Long.MAX_VALUE, false, 1);
@@ -52,6 +52,8 @@ public final class StoredCounters {
     private long left;
     /** Null: the block has only one number. */
     private Buffer mark;
+    /** The lease under which the mark was last read; may be null. */
+    private volatile SchemaLease.Grant checkedUnder;
   }
 
   private final Map<Long, Block> blocks = new ConcurrentHashMap<>();
@@ -91,7 +93,11 @@ public final class StoredCounters {
       if (counter.isTemporary()) return temporary.next(counter);
       if (blocks.size() > BLOCKS_MAX) blocks.clear();
       Block block = blocks.computeIfAbsent(counter.id, _ -> new Block());
-      if (transaction.beginsToUse(counter)) giveUpIfRevoked(counter, block);
+      SchemaLease.Grant grant = transaction.grant();
+      if (transaction.beginsToUse(counter) && (grant == null || grant != block.checkedUnder)) {
+        giveUpIfRevoked(counter, block);
+        block.checkedUnder = grant;
+      }
       synchronized (block) {
         if (block.left == 0) {
           Block reserved = reserve(counter, wanted);

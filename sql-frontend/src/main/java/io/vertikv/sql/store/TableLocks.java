@@ -24,8 +24,17 @@ public final class TableLocks {
   private final SessionLocks locks;
   /** The id of a table's rows, by the id of each of its indexes. */
   private final Map<Long, Long> tables = new HashMap<>();
+  /** Programs of earlier releases may use an older catalog too, and look for all locks in the first region. */
+  private boolean catalogAdmitsLeases;
 
-  TableLocks(SessionLocks locks) { this.locks = locks; }
+  TableLocks(SessionLocks locks, StoredCatalog catalog) {
+    this.locks = locks;
+    follow(catalog);
+  }
+
+  void follow(StoredCatalog catalog) { catalogAdmitsLeases = catalog.admitsLeases(); }
+
+  private boolean areSpread() { return catalogAdmitsLeases && locks.leasesExist(); }
 
   void use(TableLayout table) { table.all().forEach(index -> tables.put(index.id(), table.rows().id())); }
 
@@ -40,7 +49,13 @@ public final class TableLocks {
 
   /** LOCK TABLE. False if it would have to wait and may not. */
   public boolean lockExplicitly(TableLayout table, Mode mode, boolean mayWait) {
+    if (mode.isStrong()) locks.endLeases(true);
     return keep(List.of(onRows(table.rows().id(), mode), onDefinition(table.rows().id(), Mode.ACCESS_SHARE)), mayWait);
+  }
+
+  /** Before a statement reads or changes the table. @param mode a weak one */
+  public void lockForStatement(TableLayout table, Mode mode) {
+    if (!table.isTemporary() && areSpread()) keepOnTable(table.rows().id(), mode, true);
   }
 
   /** Changes of the schema take turns, because each replaces the catalog's version. */
@@ -49,13 +64,23 @@ public final class TableLocks {
   }
 
   void lockIfLevelsCount(TableLayout table, Mode mode) {
-    if (locks.levelsCount()) keep(List.of(onRows(table.rows().id(), mode)), true);
+    if (locks.levelsCount()) keepOnTable(table.rows().id(), mode, true);
   }
 
   /** Before a change of the table's definition is committed. */
   public void lockDefinition(TableLayout table) {
     lockIfLevelsCount(table, Mode.EXCLUSIVE);
     if (locks.exist()) keep(List.of(onDefinition(table.rows().id(), Mode.ACCESS_EXCLUSIVE)), true);
+  }
+
+  /** For a change of the schema that excludes the table's readers too. */
+  public void lockAgainstReaders(TableLayout table) { lockIfLevelsCount(table, Mode.ACCESS_EXCLUSIVE); }
+
+  private boolean keepOnTable(long table, Mode mode, boolean mayWait) {
+    LockClaim claim = onRows(table, mode);
+    if (mode.isStrong()) locks.endLeases(true);
+    else if (!locks.holds(claim) && areSpread()) locks.takeInProcess(claim);
+    return keep(List.of(claim), mayWait);
   }
 
   private boolean keep(List<LockClaim> claims, boolean mayWait) {
@@ -71,15 +96,15 @@ public final class TableLocks {
     // The commit checks new keys and parents too, and they rarely conflict. So large loads need not exclude each other.
     boolean mayOmit = purpose == Purpose.INSERT || (purpose == Purpose.WRITE && strength == Strength.KEY_SHARE);
     Mode weak = purpose == Purpose.SELECT || strength == Strength.KEY_SHARE ? Mode.ROW_SHARE : Mode.ROW_EXCLUSIVE;
-    List<Buffer> sorted = new ArrayList<>(keys);
-    sorted.sort(SqlKeys.ORDER);
     Set<Long> ids = new TreeSet<>();
     for (Buffer key : keys) ids.add(tables.get(SqlKeys.idOf(key)));
-    List<LockClaim> whole = new ArrayList<>();
-    for (long table : ids) whole.add(onRows(table, tooMany && !mayOmit ? Mode.EXCLUSIVE : weak));
-    List<LockClaim> all = new ArrayList<>(whole);
-    if (!tooMany) for (Buffer key : sorted) all.add(onKey(key, strength));
-    return locks.take(all, mayWait) && keep(whole, false);
+    for (long table : ids) if (!keepOnTable(table, tooMany && !mayOmit ? Mode.EXCLUSIVE : weak, mayWait)) return false;
+    if (tooMany) return true;
+    List<Buffer> sorted = new ArrayList<>(keys);
+    sorted.sort(SqlKeys.ORDER);
+    List<LockClaim> claims = new ArrayList<>(keys.size());
+    for (Buffer key : sorted) claims.add(onKey(key, strength));
+    return locks.take(claims, mayWait);
   }
 
   void keepKeys(List<Buffer> keys, Strength strength) {
@@ -90,25 +115,26 @@ public final class TableLocks {
   /** A stronger lock serves too. */
   private LockClaim onKey(Buffer key, Strength strength) {
     long name = locks.nameOf(key);
+    Buffer place = areSpread() ? key : null;
     for (Strength enough : EnumSet.range(strength, Strength.UPDATE))
-      if (locks.holds(onName(name, enough))) return onName(name, enough);
-    return onName(name, strength);
+      if (locks.holds(onName(name, enough, place))) return onName(name, enough, place);
+    return onName(name, strength, place);
   }
 
-  private static LockClaim onName(long name, Strength strength) {
+  private static LockClaim onName(long name, Strength strength, Buffer place) {
     return new LockClaim(name, switch (strength) {
       case KEY_SHARE -> Mode.ACCESS_SHARE;
       case SHARE -> Mode.ROW_SHARE;
       case NO_KEY_UPDATE -> Mode.EXCLUSIVE;
       case UPDATE -> Mode.ACCESS_EXCLUSIVE;
-    });
+    }, place);
   }
 
   /** FOR UPDATE and its weaker forms; as {@link #takeKeys}. False if the rows are to be skipped. */
   boolean select(List<Buffer> keys, RowLock lock) {
     boolean mayWait = lock.waiting() == RowLock.Waiting.WAIT;
     // NOWAIT and SKIP LOCKED apply only to rows.
-    if (!mayWait) keep(keys.stream().map(key -> onRows(tables.get(SqlKeys.idOf(key)), Mode.ROW_SHARE)).toList(), true);
+    if (!mayWait) for (Buffer key : keys) keepOnTable(tables.get(SqlKeys.idOf(key)), Mode.ROW_SHARE, true);
     if (takeKeys(keys, lock.strength(), Purpose.SELECT, mayWait)) return true;
     if (lock.waiting() == RowLock.Waiting.NOWAIT)
       throw SqlState.LOCK_NOT_AVAILABLE.error("could not obtain lock on row");

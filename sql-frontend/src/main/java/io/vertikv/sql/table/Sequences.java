@@ -80,7 +80,9 @@ public final class Sequences {
     SequenceDefinition sequence = sequence(call, Privilege.UPDATE, Privilege.UPDATE);
     StoredCounters.Counter counter = sequence.counter();
     long value = call.integer(1);
-    writable(call.scope(), sequence, "setval()").set(counter, value, used);
+    StoredCounters.Access counters = writable(call.scope(), sequence, "setval()");
+    if (!sequence.isTemporary()) call.scope().transaction().locks().endLeases(false);
+    counters.set(counter, value, used);
     LinkedHashMap<Long, Long> current = call.scope().context().currentValues();
     // lastval stays with the sequence of the last nextval.
     if (used && current.replace(counter.id(), value) == null) current.putFirst(counter.id(), value);
