@@ -5,7 +5,9 @@ import static io.vertikv.proof.sql.SqlNode.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawRange;
+import io.vertikv.client.Scan;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.client.lock.LockOwner;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** READ COMMITTED where locks do not suffice: beside a server without the setting, beyond their limit, and after their loss. */
 @Tag("slow")
@@ -36,7 +39,7 @@ class SqlLockSafetyTest {
   private SqlNode node;
   private int second;
   private Connection here;
-  /** Its inserts and changes of the schema wait for no writer. */
+  /** Its inserts wait for no row, and its changes of the schema for no writer. */
   private Connection there;
 
   @BeforeAll
@@ -67,8 +70,6 @@ class SqlLockSafetyTest {
       insert into t values (3, 0)          | insert into t values (3, 1)
       delete from t where id = 1           | insert into child values (1, 1)
       insert into child values (1, 1)      | delete from t where id + 0 = 1
-      alter table t alter v set not null   | insert into t values (3, null)
-      create index on t (v)                | insert into t values (3, 0)
       update t set v = 1                   | create index on t (v)
       delete from t                        | create table other (id int references t)
       create view shown as select 1 as one | create table other (id int)
@@ -76,6 +77,18 @@ class SqlLockSafetyTest {
   void aWriterThatTakesNoLockFailsTheCommit(String own, String rival) throws SQLException {
     run(here, "begin", own);
     run(there, rival);
+    assertEquals("ERROR 40001", ask(here, "commit"));
+  }
+
+  /** Every INSERT waits for a change of the schema, so the row is written as raw keys. */
+  @ParameterizedTest
+  @ValueSource(strings = {"alter table t alter v set not null", "create index on t (v)"})
+  void aRowThatComesWithoutALockFailsAChangeOfTheSchema(String change) throws SQLException {
+    Scan rows = Scan.of(new RawRange(Tuple.of("sql", 0).pack(), Tuple.of("sql").packEnd()));
+    run(here, "insert into t values (3, null)");
+    List<KeyValue> withRow = node.store().scan(rows);
+    run(here, "delete from t where id = 3", "begin", change);
+    for (KeyValue entry : withRow) node.store().put(entry.key(), entry.value());
     assertEquals("ERROR 40001", ask(here, "commit"));
   }
 
