@@ -1,5 +1,6 @@
 package io.vertikv.sql.table;
 
+import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.StatementScope;
@@ -68,6 +69,7 @@ public final class CopyIn {
    */
   public long run(IntFunction<Supplier<byte[]>> begin, Predicate<Object[]> wanted, boolean isNew,
       boolean hasSavepoints) {
+    scope.transaction().tables().lockForStatement(table.layout(), LockClaim.Mode.ROW_EXCLUSIVE);
     boolean inBulk = isNew && !hasSavepoints && !scope.transaction().hasUsed(table.layout())
         && table.foreignKeys().isEmpty();
     scope.transaction().serving(table.layout()).forbidRestart(table.layout());

@@ -46,7 +46,7 @@ class SqlFormatTest {
       u int default 1 on update 2, n int default 3 default on null, g int generated always as (u * 10))""";
 
   @ParameterizedTest
-  @ValueSource(strings = {"format-1", "format-2"})
+  @ValueSource(strings = {"format-1", "format-2", "format-3-leases"})
   void whatWasStoredIsReadAndWrittenOn(String name, SqlNode node) throws IOException, SQLException {
     Connection sql = open(node, name);
     run(sql, "set time zone 'UTC'");
@@ -69,7 +69,7 @@ class SqlFormatTest {
     run(node.connect(), "comment on column p.name is 'c'", "revoke delete on c from public",
         "create extension pgcrypto",
         "alter default privileges in schema s grant select on tables to public");
-    assertPinned("format-2", node);
+    assertPinned("format-3-leases", node);
   }
 
   @Test

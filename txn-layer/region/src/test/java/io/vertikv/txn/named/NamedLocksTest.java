@@ -129,10 +129,10 @@ class NamedLocksTest {
 
   @Test
   void ofACycleOverRegionsOnlyTheYoungestWaitFails() {
+    ask(1, Verb.TRY, ALONE);
     assertEquals(Status.AGAIN, ask(1, Verb.BLOCKED, new NamedLock(2, 0)));
     nanos++;
     assertEquals(Status.AGAIN, ask(2, Verb.BLOCKED, new NamedLock(3, 0)));
-    ask(1, Verb.TRY, ALONE);
     assertEquals(Status.AGAIN, ask(3, Verb.WAIT, ALONE), "a report may be outdated");
     assertEquals(Status.AGAIN, ask(1, Verb.BLOCKED, new NamedLock(2, 0)));
     nanos += NamedLocks.PARKED_NANOS;
