@@ -50,7 +50,7 @@ final class Conversation {
     }
   }
 
-  private final Line line;
+  private final RawLine line;
   private final Line.Link link;
   /** Any error reply fails the transaction. */
   private final boolean strict;
@@ -66,7 +66,7 @@ final class Conversation {
   private boolean ended;
   private VertikvException over;
 
-  Conversation(Line line, boolean strict) {
+  Conversation(RawLine line, boolean strict) {
     this.line = line;
     this.link = line.link();
     this.strict = strict;

@@ -7,45 +7,11 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 
 /** The way to the nodes: the event bus, or TCP. Any thread may call it. Its futures fail with {@link VertikvException}. */
-interface Line {
-  /** What a command does, which decides whether it may share a connection and whether it may be sent again. */
-  enum Effect {
-    /** Reads some keys. */
-    READ,
-    /** Reads a page of a range of raw keys, whose start is the first argument. */
-    SCAN,
-    /** Reads a page from the end of a range. */
-    BACKWARD_SCAN,
-    /** Writes, and neither blocks nor changes its session. */
-    WRITE,
-    /** Anything, including blocking. */
-    ANY
-  }
-
-  /** One session on one node. The next call must wait until the previous one has completed. */
-  interface Link {
-    /**
-     * Returns one reply for each command. Fails if the commands were not sent, or if the answer was lost.
-     *
-     * @param last the session ends with these commands
-     * @param allOrNothing if one reply is a failure, the others that are no failures may be given as nil
-     */
-    Future<List<Reply>> exchange(List<List<Buffer>> commands, boolean last, boolean allOrNothing);
-
-    /** Ends the session without waiting, and rolls back its transaction. Does nothing if it has ended. */
-    void abandon();
-  }
-
+interface Line extends RawLine {
   /** A subscription on one node. */
   interface Listening {
     Future<Void> end();
   }
-
-  /** Runs one command in a session of its own. An error reply fails the future. */
-  Future<Reply> ask(List<Buffer> command, Effect effect);
-
-  /** The session starts with its first exchange. */
-  Link link();
 
   /**
    * Succeeds when the node has confirmed the subscription.

@@ -15,9 +15,10 @@ import java.util.function.Function;
  * <p>A write that fails with {@link FailureCode#UNKNOWN} may or may not take effect.
  */
 public final class RawClient extends RawReader {
-  private final Line line;
+  private final RawLine line;
 
-  RawClient(Vertx vertx, Line line) {
+  /** Internal: programs use {@link VertikvClient#raw}. */
+  public RawClient(Vertx vertx, RawLine line) {
     super(vertx);
     this.line = line;
   }

@@ -23,7 +23,7 @@ public final class RawTransaction extends RawReader {
   /** The oldest first. The client checks names itself, because it holds the commands back. */
   private final List<String> savepoints = new ArrayList<>();
 
-  RawTransaction(Vertx vertx, Line line, List<Buffer> begin, boolean readsSnapshot) {
+  RawTransaction(Vertx vertx, RawLine line, List<Buffer> begin, boolean readsSnapshot) {
     super(vertx);
     this.conversation = new Conversation(line, true);
     this.readsSnapshot = readsSnapshot;

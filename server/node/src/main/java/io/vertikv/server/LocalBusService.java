@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Serves event bus clients on the Vert.x that the node runs on: the SQL layer, and a program that embeds the node. Clients send to one fixed address, so a second node there
+ * Serves event bus clients on the Vert.x that the node runs on, for a program that embeds the node. Clients send to one fixed address, so a second node there
  * would get every other request, for other data. For the same reason other members of a clustered Vert.x do not reach this node.
  */
 final class LocalBusService implements Service {
@@ -38,7 +38,7 @@ final class LocalBusService implements Service {
     if (claims.putIfAbsent(OWNER, address) != null)
       return Future.failedFuture(
           new StartRefused(
-              "server.event-bus = true or sql-port: another node already serves the event bus of this Vert.x"));
+              "server.event-bus = true: another node already serves the event bus of this Vert.x"));
     consumers = new BusGateway(address, frontEnd.loops(), true, new SecureRandom()).listenLocally(vertx.eventBus());
     return Future.all(consumers.stream().map(MessageConsumer::completion).toList());
   }

@@ -144,7 +144,7 @@ public final class NodeAssembly implements NodeServices {
     services.add(Service.of("replication", replication::start, replication::stop));
     services.add(serviceOf(jobs));
     services.add(leaseLimit);
-    if (context.config().server().eventBus() && context.embedded() || context.config().sql().isOn())
+    if (context.config().server().eventBus() && context.embedded())
       services.add(new LocalBusService(context.vertx(), clients));
     if (context.config().server().eventBus() && cluster != null)
       services.add(new EventBusService(cluster, clients, member.store(), context.config().listen().onlyThisMachine()));

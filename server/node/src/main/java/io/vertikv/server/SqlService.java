@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The SQL port. The layer is a client like any other, and reaches this node over its {@linkplain LocalBusService local event bus}. */
+/** The SQL port. The layer is a client like any other, and reaches this node through {@link OwnNodeAccess}. */
 final class SqlService implements Service {
   /** SLOWLOG cuts longer arguments. */
   private static final Pattern PIECE = Pattern.compile("(?s).{1,120}(?: |$)|.{1,120}");
@@ -60,8 +60,9 @@ final class SqlService implements Service {
     SqlOptions options = new SqlOptions(config.listen().bind(), sql.port(), sql.connectionsMax(),
         sql.statementMillisMax(),
         sql.memoryBytes(), tls, !config.tls().plainPort(), sql.clearText(), sql.readCommitted());
-    SqlServer server = new SqlServer(options,
-        new OwnNodeAccess(context.vertx(), clients.loops().getLast()), meters, new SecureRandom());
+    SecureRandom random = new SecureRandom();
+    SqlServer server = new SqlServer(options, new OwnNodeAccess(context.vertx(), clients.loops(), random), meters,
+        random);
     meters.watch(server);
     return Ports.explain(context.vertx().deployVerticle(server).onSuccess(id -> deployment = id), "sql-port",
         options.host(), sql.port());

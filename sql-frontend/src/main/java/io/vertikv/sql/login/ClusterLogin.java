@@ -1,13 +1,14 @@
 package io.vertikv.sql.login;
 
 import io.vertikv.client.ClientOptions;
-import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
 import io.vertikv.client.tcp.FailureKind;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.login.ClusterAccess.SessionClient;
 import io.vertikv.sql.runtime.SqlRole;
 import io.vertikv.sql.runtime.SqlRoles;
+import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.Waits;
 import io.vertx.core.Future;
 import java.util.HexFormat;
@@ -33,7 +34,7 @@ public final class ClusterLogin implements SqlRoles {
   private final ListedSession listed;
   private final Waits waits;
   private final String user;
-  private Future<VertikvClient> client;
+  private Future<SessionClient> client;
   /** As at the login, which has decided whose rights the reads and writes have. */
   private boolean confined;
   private boolean atOlderNode;
@@ -47,12 +48,12 @@ public final class ClusterLogin implements SqlRoles {
   }
 
   /** @throws SqlError if the client is refused */
-  public VertikvClient logIn(Questions questions, RandomGenerator random) {
+  public Storage logIn(Questions questions, RandomGenerator random) {
     try {
       String method = method();
       client = listed.connect(method == null ? atOlderNode(questions) : open(prove(method, questions), random),
           confined);
-      return waits.await(client);
+      return waits.await(client).storage();
     } catch (SqlError refused) {
       if (refused.state() != SqlState.INVALID_PASSWORD) throw refused;
       throw confined
@@ -160,7 +161,7 @@ public final class ClusterLogin implements SqlRoles {
   }
 
   public void close() {
-    if (client != null) client.onSuccess(VertikvClient::close);
+    if (client != null) client.onSuccess(open -> open.close().run());
     listed.close();
   }
 }

@@ -1,9 +1,9 @@
 package io.vertikv.sql.login;
 
 import io.vertikv.client.ClientOptions;
-import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.login.ClusterAccess.SessionClient;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -112,7 +112,7 @@ public final class ListedSession {
     return standby;
   }
 
-  Future<VertikvClient> connect(ClientOptions user, boolean confined) {
+  Future<SessionClient> connect(ClientOptions user, boolean confined) {
     return cluster.connect(user, confined, () -> node);
   }
 

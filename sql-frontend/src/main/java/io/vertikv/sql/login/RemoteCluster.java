@@ -3,6 +3,7 @@ package io.vertikv.sql.login;
 import io.vertikv.client.ClientOptions;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.client.tcp.TcpOptions;
+import io.vertikv.sql.storage.ClientStorage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -45,9 +46,10 @@ public final class RemoteCluster implements ClusterAccess {
   }
 
   @Override
-  public Future<VertikvClient> connect(ClientOptions user, boolean confined, IntSupplier home) {
-    return confined
+  public Future<SessionClient> connect(ClientOptions user, boolean confined, IntSupplier home) {
+    Future<VertikvClient> connected = confined
         ? VertikvClient.connect(vertx, tcp, account)
         : VertikvClient.connect(vertx, tcp.withLoginFallback(home), user);
+    return connected.map(client -> new SessionClient(new ClientStorage(client.raw()), client::command, client::close));
   }
 }

@@ -10,7 +10,6 @@ import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.SqlNotices;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.setting.SessionSettings;
-import io.vertikv.sql.storage.ClientStorage;
 import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.Waits;
 import io.vertx.core.Context;
@@ -163,7 +162,7 @@ final class PgConnection {
     long listing = loop.owner().setPeriodic(LISTING_MILLIS, _ -> loop.runOnContext(_ -> listed.tick()));
     SqlSession session = null;
     try {
-      Storage storage = new ClientStorage(login.authenticate(in, out, user, shared.random()).raw());
+      Storage storage = login.authenticate(in, out, user, shared.random());
       SessionSettings settings = new SessionSettings(login.settings(), Map.of("session_authorization", login.user(),
           "default_transaction_isolation", shared.options().readCommitted() ? "read committed" : "serializable",
           "is_superuser", user.current().isAdministrator() ? "on" : "off", "max_connections",

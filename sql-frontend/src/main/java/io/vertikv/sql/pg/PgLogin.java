@@ -1,10 +1,10 @@
 package io.vertikv.sql.pg;
 
-import io.vertikv.client.VertikvClient;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.login.ClusterLogin;
 import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.storage.Storage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,14 +47,14 @@ final class PgLogin {
 
   Map<String, String> settings() { return settings; }
 
-  VertikvClient authenticate(MessageInbox in, MessageOutbox out, ClusterLogin cluster, RandomGenerator random) {
+  Storage authenticate(MessageInbox in, MessageOutbox out, ClusterLogin cluster, RandomGenerator random) {
     if (wantsNewerProtocol || !unknownExtensions.isEmpty()) {
       out.send('v', body -> {
         body.appendInt(PROTOCOL_3 << Short.SIZE).appendInt(unknownExtensions.size());
         unknownExtensions.forEach(name -> MessageOutbox.string(body, name));
       });
     }
-    VertikvClient client = cluster.logIn(new PasswordQuestions(in, out), random);
+    Storage storage = cluster.logIn(new PasswordQuestions(in, out), random);
     in.loggedIn();
     // Any other name could be that of a test database, and must not lead to the real tables.
     if (database != null && !database.isEmpty() && !database.equals(user)
@@ -63,6 +63,6 @@ final class PgLogin {
           .error("database \"" + database + "\" does not exist: the only one is \"" + SessionSettings.DATABASE + "\"");
     }
     out.send('R', body -> body.appendInt(ACCEPTED));
-    return client;
+    return storage;
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.store.loop;
 
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.AbstractEventExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.Future;
@@ -53,6 +54,12 @@ public final class VertxLoop implements Loop {
   /** Netty logs what such a task throws. */
   @Override
   public void execute(Runnable task) { loop.execute(task); }
+
+  @Override
+  public void executeWhenAwake(Runnable task) {
+    if (loop instanceof AbstractEventExecutor executor) executor.lazyExecute(task);
+    else loop.execute(task);
+  }
 
   /** Netty takes up timers once after each look at its sockets. */
   @Override

@@ -6,6 +6,7 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.Numbers;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Cuts commands out of what a socket brings, however the network has split it.
@@ -33,6 +34,8 @@ public final class RespDecoder {
     public static final UnauthenticatedLimits DEFAULT = new UnauthenticatedLimits(10, 16_384);
   }
 
+  private static final String ARGUMENT_TOO_LONG = "invalid bulk length";
+  private static final String REQUEST_TOO_LONG = "too big request";
   private static final byte[] NOTHING = new byte[0];
   private static final int UNKNOWN = -1;
   /** Argument positions allotted at once, whatever count was announced. */
@@ -86,7 +89,7 @@ public final class RespDecoder {
 
   /** Bytes held for the pending ones, and for the positions of their arguments. */
   public int heldBytes() {
-    return buffer.length + (bounds == null ? 0 : Integer.BYTES * bounds.length);
+    return Math.max(buffer.length, aheadBytes) + (bounds == null ? 0 : Integer.BYTES * bounds.length);
   }
 
   /** Takes all readable bytes; the buffer stays the caller's. */
@@ -102,6 +105,23 @@ public final class RespDecoder {
     }
     in.readBytes(buffer, end, more);
     end += more;
+  }
+
+  /**
+   * Takes commands that need no decoding, from a client that never sends bytes.
+   *
+   * @throws ProtocolError one of the commands exceeds a limit, and none is taken
+   */
+  public void append(List<Args> commands) {
+    for (Args command : commands) {
+      if (command.count() > limits.argumentsMax()) throw new ProtocolError(ErrorKind.TOO_MANY_WORDS, "invalid");
+      if (command.totalBytes() > limits.requestBytesMax()) throw new ProtocolError(REQUEST_TOO_LONG);
+      for (int i = 0; i < command.count(); i++)
+        if (command.length(i) > limits.bulkBytesMax()) throw new ProtocolError(ARGUMENT_TOO_LONG);
+    }
+    if (ahead == null) ahead = new ArrayDeque<>(commands.size());
+    ahead.addAll(commands);
+    for (Args command : commands) aheadBytes += (int) command.totalBytes();
   }
 
   /** As much as the argument in progress still needs, but never more than twice what has come. */
@@ -234,9 +254,9 @@ public final class RespDecoder {
     if (line < 0) return false;
     long length = number(at + 1, line);
     if (length < 0 || length > limits.bulkBytesMax() && (!longArguments || length > limits.requestBytesMax()))
-      throw new ProtocolError("invalid bulk length");
+      throw new ProtocolError(ARGUMENT_TOO_LONG);
     if (!trusted && length > limits.stranger().bulkBytesMax()) throw new ProtocolError("unauthenticated bulk length");
-    if (line - start + length > limits.requestBytesMax()) throw new ProtocolError("too big request");
+    if (line - start + length > limits.requestBytesMax()) throw new ProtocolError(REQUEST_TOO_LONG);
     at = searched = line + 2;
     bulkLength = (int) length;
     return true;

@@ -9,6 +9,7 @@ import io.vertikv.resp.protocol.RespDecoder;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Connection;
 import io.vertikv.resp.session.output.ReplyForecast;
+import java.util.List;
 
 /**
  * A session's flow control: when commands are taken from the input, and when the socket is read.
@@ -71,11 +72,32 @@ public final class FlowControl {
   /** False: there is more than may be kept, and nothing was taken. */
   boolean append(ByteBuf bytes, long nowNanos) {
     if (decoder.pendingBytes() > limits.inputBytesMax() && frontLoop.load().inputExhausted(inputBytes)) return false;
-    delivery.pace().received(frontLoop.statistics().commands, nowNanos);
-    frontLoop.statistics().read(bytes.readableBytes());
-    if (session.login().throttle() != null) session.login().throttle().received(bytes.readableBytes());
+    countInput(bytes.readableBytes(), nowNanos);
     decoder.append(bytes);
     return true;
+  }
+
+  /** The client has the replies to all earlier commands, so nothing else waits in the input. Returns the bytes that were taken. */
+  int append(List<Args> commands, long nowNanos) {
+    try {
+      decoder.append(commands);
+    } catch (ProtocolError error) {
+      refuse(error);
+    }
+    countInput(decoder.pendingBytes(), nowNanos);
+    return decoder.pendingBytes();
+  }
+
+  private void countInput(int bytes, long nowNanos) {
+    delivery.pace().received(frontLoop.statistics().commands, nowNanos);
+    frontLoop.statistics().read(bytes);
+    if (session.login().throttle() != null) session.login().throttle().received(bytes);
+  }
+
+  private void refuse(ProtocolError error) {
+    frontLoop.statistics().protocolErrors++;
+    frontLoop.statistics().error(error.text());
+    session.turnAway(RespReply.error(error.text()), CloseReason.PROTOCOL_ERROR);
   }
 
   /** Takes commands from the input as long as nothing stops it. */
@@ -97,9 +119,7 @@ public final class FlowControl {
         else break;
       }
     } catch (ProtocolError error) {
-      frontLoop.statistics().protocolErrors++;
-      frontLoop.statistics().error(error.text());
-      session.turnAway(RespReply.error(error.text()), CloseReason.PROTOCOL_ERROR);
+      refuse(error);
     } finally {
       proceeding = false;
       if (delivery.pace().hasUnparsed()) delivery.pace().parsed(frontLoop.loop().nanoTime());

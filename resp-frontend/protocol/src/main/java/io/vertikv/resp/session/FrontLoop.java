@@ -38,6 +38,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /** One event loop's part of the front end: its sessions, its door to the regions, its counters. Only for its loop. */
 public final class FrontLoop {
@@ -235,6 +237,9 @@ public final class FrontLoop {
 
   /** See {@link RegionGateway#readNow}. */
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
+
+  /** See {@link RegionGateway#readerForThread}. Any thread. */
+  public Predicate<DirectRead> readerForThread(RandomGenerator random) { return gateway.readerForThread(random); }
 
   /** See {@link RegionGateway#runInBatch}. */
   public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then,

@@ -7,6 +7,7 @@ import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.pubsub.Message;
 import io.vertikv.resp.session.client.Connection;
 import java.util.ArrayDeque;
+import java.util.function.ObjLongConsumer;
 
 /**
  * A session's replies as bytes on their way to the socket: encoded as they come, sent once a turn. When the client does not take
@@ -29,6 +30,8 @@ final class OutputBuffer {
 
   private final Session session;
   private final Connection connection;
+  /** See {@link Connection#replyReceiver}. */
+  private final ObjLongConsumer<RespReply> receiver;
   private final LoopLoad load;
   private final int wideWindow;
   private int window;
@@ -63,6 +66,7 @@ final class OutputBuffer {
     this.session = session;
     this.connection = connection;
     this.window = window;
+    receiver = connection.replyReceiver();
     wideWindow = window;
     load = session.frontLoop().load();
   }
@@ -70,6 +74,10 @@ final class OutputBuffer {
   /** Not while one {@link #isUnfinished}. */
   void write(RespReply reply, int version) {
     if (muted) return;
+    if (receiver != null) {
+      handOver(reply, RespEncoder.lengthUpTo(reply, Long.MAX_VALUE));
+      return;
+    }
     if (out == null) {
       out = connection.buffer(Math.min(lastPartBytes, FIRST_BYTES_MAX));
       toSend();
@@ -81,11 +89,26 @@ final class OutputBuffer {
   /** One whose end may have to wait until the client takes more; not while another one {@link #isUnfinished}. */
   void writeLong(RespReply reply, int version, long bytes) {
     if (muted) return;
+    if (receiver != null) {
+      handOver(reply, bytes);
+      return;
+    }
     if (out != null && out.writableBytes() < bytes) sendPart();
     unfinished = new LongReply(reply, version);
     unfinishedBytes = bytes;
     toSend();
     goOn();
+  }
+
+  private void handOver(RespReply reply, long bytes) {
+    countSent(Math.clamp(bytes, 0, Integer.MAX_VALUE));
+    toSend();
+    receiver.accept(reply, bytes);
+  }
+
+  private void countSent(int bytes) {
+    session.frontLoop().statistics().written(bytes);
+    if (session.login().throttle() != null) session.login().throttle().sent(bytes);
   }
 
   /** See {@link ReplyWriter#writePage}. */
@@ -223,8 +246,7 @@ final class OutputBuffer {
     adjustWindow();
     int bytes = out.readableBytes();
     lastPartBytes = bytes;
-    session.frontLoop().statistics().written(bytes);
-    if (session.login().throttle() != null) session.login().throttle().sent(bytes);
+    countSent(bytes);
     // The connection owns it from here on, and may mute this buffer within the call.
     ByteBuf part = out;
     out = null;

@@ -23,6 +23,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -82,6 +83,14 @@ public final class Session implements ReplicaConnection.Link {
       return;
     }
     client.active(nowNanos, length);
+    takeCommands();
+  }
+
+  /** Commands came from a client in this process, which has the replies to all earlier ones. */
+  public void received(List<Args> commands) {
+    if (closing || closed) return;
+    long nowNanos = frontLoop.loop().nanoTime();
+    client.active(nowNanos, intake.append(commands, nowNanos));
     takeCommands();
   }
 

@@ -29,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -159,6 +160,11 @@ public final class RegionRouter implements RegionGateway {
   }
 
   @Override
+  public Predicate<DirectRead> readerForThread(RandomGenerator random) {
+    return new DirectReader(loop, key -> rowsIfLed(cache.find(key)), random)::read;
+  }
+
+  @Override
   public KeyRange ledHere(byte[] key) {
     RegionRoute route = cache.map().find(key);
     LocalReplica own = route == null ? null : context.replicas.find(route.region());
@@ -169,7 +175,12 @@ public final class RegionRouter implements RegionGateway {
   private SharedRows sharedRows(byte[] key) {
     RegionRoute route = sole != null ? sole.route() : owner(key);
     if (route == null || !leaving.isEmpty() && leaving.contains(channels.find(route.region()))) return null;
-    LocalReplica own = context.replicas.find(route.region());
+    return rowsIfLed(route);
+  }
+
+  /** Any thread. @param route may be null */
+  private SharedRows rowsIfLed(RegionRoute route) {
+    LocalReplica own = route == null ? null : context.replicas.find(route.region());
     return own != null && own.leads() ? own.rows() : null;
   }
 

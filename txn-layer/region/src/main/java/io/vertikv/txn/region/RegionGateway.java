@@ -5,6 +5,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /**
  * A loop's door to the regions. Operations submitted between two flushes and bound for the same leader travel together.
@@ -26,6 +28,9 @@ public interface RegionGateway {
    * @return false: whatever it has found is void, and it is to be submitted
    */
   default boolean readNow(DirectRead read) { return false; }
+
+  /** Makes a {@link #readNow} for one thread that is no loop. Any thread. @param random belongs to that thread */
+  default Predicate<DirectRead> readerForThread(RandomGenerator random) { return _ -> false; }
 
   /**
    * Runs operations of one kind with one request for each store, and gives them their outcomes through their {@link RegionOperation#codec}.

@@ -23,6 +23,8 @@ public enum CloseReason {
   SUBSCRIBER_MEMORY(Level.WARN, "it is the furthest behind, and limits.total-subscriber-output-buffer is full"), //
   BUS_TIMEOUT(Level.INFO, "its conversation on the event bus has timed out"), //
   BUS_REPLIES(Level.WARN, "its replies do not fit into one message of the event bus"), //
+  SQL_TIMEOUT(Level.INFO, "its request or transaction for a SQL session has timed out"), //
+  SQL_REPLIES(Level.WARN, "its replies to one request of a SQL session are too long"), //
   CONSOLE_TIMEOUT(Level.INFO, "its commands took longer than console.command-timeout"), //
   CONSOLE_REPLIES(Level.INFO, "its replies are too long for the console"), //
   /** Health checks and clients that exit do this all the time. */

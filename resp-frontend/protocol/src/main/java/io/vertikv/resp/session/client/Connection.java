@@ -1,6 +1,8 @@
 package io.vertikv.resp.session.client;
 
 import io.netty.buffer.ByteBuf;
+import io.vertikv.redis.reply.RespReply;
+import java.util.function.ObjLongConsumer;
 
 /** What a session needs of its socket. All calls on the session's loop. */
 public interface Connection {
@@ -12,6 +14,9 @@ public interface Connection {
 
   /** Takes over the buffer; it leaves with the next {@link #flush}. */
   void send(ByteBuf bytes);
+
+  /** Takes each reply as a value, with about the length that it has in RESP. Null: replies are encoded, and go to {@link #send}. */
+  default ObjLongConsumer<RespReply> replyReceiver() { return null; }
 
   void flush();
 

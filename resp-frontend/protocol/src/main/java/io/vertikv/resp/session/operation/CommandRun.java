@@ -18,6 +18,7 @@ import io.vertikv.resp.acl.CommandAudit;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.protocol.RespEncoder;
+import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.TrackedOperation;
 import io.vertikv.resp.session.client.ScriptReads;
@@ -338,6 +339,13 @@ final class CommandRun implements OperationRun, ReplyMeter {
     if (changed) session.frontLoop().statistics().changes++;
     if (trail != null) trail.count(session, route, args, nanos, failed() ? reply : null);
     else session.frontLoop().executed(session, route, args, nanos, failed() ? reply : null);
+  }
+
+  /** For a read that has succeeded without a session, and that neither MONITOR nor the slow log wants. */
+  void countRead(FrontLoop frontLoop) {
+    frontLoop.statistics().commands++;
+    frontLoop.statistics().looked(hits, misses, expiredKeys);
+    frontLoop.statistics().ran(route.index, nanos);
   }
 
   /** It was not run. */

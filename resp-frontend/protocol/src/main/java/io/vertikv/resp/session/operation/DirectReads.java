@@ -62,7 +62,7 @@ public final class DirectReads {
     return true;
   }
 
-  private static boolean isShort(BoundCommand route, Args args) {
+  static boolean isShort(BoundCommand route, Args args) {
     return route.kind == Kind.READ_OF_KEY
         ? args.count() <= ARGUMENTS_MAX && args.hasShortKey()
         : route.kind == Kind.READ_OF_KEYS && args.count() <= 1 + KEYS_MAX
@@ -83,6 +83,23 @@ public final class DirectReads {
         && session.state().lane().underWay() == 0 && session.intake().forecast().isShort();
   }
 
+  static int keyCount(CommandRun command) {
+    return command.route().kind == Kind.READ_OF_KEYS ? command.args().count() - 1 : 1;
+  }
+
+  static byte[] key(CommandRun command, int index) {
+    return command.route().command.keys().place(command.args(), 1 + index);
+  }
+
+  /** See {@link DirectRead#run}. Any thread. */
+  static long run(CommandRun command, Tx tx, FrontLoop frontLoop, long beganNanos) {
+    FrontEnd frontEnd = frontLoop.frontEnd();
+    command.run(tx, frontEnd.databases(), frontEnd.events(),
+        Math.min(ReplyMemory.SHORT_BYTES, frontEnd.config().limits().outputBytesMax()));
+    command.took(frontLoop.loop().nanoTime() - beganNanos);
+    return command.nanos();
+  }
+
   private final class Read implements DirectRead {
     private final Session session;
     private final CommandRun command;
@@ -95,10 +112,10 @@ public final class DirectReads {
     }
 
     @Override
-    public int keyCount() { return command.route().kind == Kind.READ_OF_KEYS ? command.args().count() - 1 : 1; }
+    public int keyCount() { return DirectReads.keyCount(command); }
 
     @Override
-    public byte[] key(int index) { return command.route().command.keys().place(command.args(), 1 + index); }
+    public byte[] key(int index) { return DirectReads.key(command, index); }
 
     @Override
     public List<byte[]> upcomingKeys() {
@@ -118,11 +135,6 @@ public final class DirectReads {
     public long beganNanos() { return beganNanos; }
 
     @Override
-    public long run(Tx tx) {
-      command.run(tx, frontEnd.databases(), frontEnd.events(),
-          Math.min(ReplyMemory.SHORT_BYTES, frontEnd.config().limits().outputBytesMax()));
-      command.took(frontLoop.loop().nanoTime() - beganNanos);
-      return command.nanos();
-    }
+    public long run(Tx tx) { return DirectReads.run(command, tx, frontLoop, beganNanos); }
   }
 }

@@ -15,6 +15,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /**
  * The base of the simulator's wrappers around a router. It passes on every method: a default of the interface would silently keep a path of
@@ -33,6 +35,9 @@ public abstract class ForwardingGateway implements RegionGateway {
 
   @Override
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
+
+  @Override
+  public Predicate<DirectRead> readerForThread(RandomGenerator random) { return gateway.readerForThread(random); }
 
   @Override
   public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then,
