@@ -11,6 +11,7 @@ import io.vertikv.sql.runtime.SqlNotices;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.storage.Storage;
+import io.vertikv.sql.store.Scheduler;
 import io.vertikv.sql.store.Waits;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -57,7 +58,7 @@ final class PgConnection {
     this.shared = shared;
     this.loop = loop;
     this.socket = socket;
-    waits = new Waits(loop.owner());
+    waits = new Waits(Scheduler.of(loop.owner()));
     memory = new ConnectionMemory(shared.memory(), shared.options().memoryBytes());
     in = new MessageInbox(socket, loop, shared.messageBudget(), this::opens);
     out = new MessageOutbox(socket, waits, memory);

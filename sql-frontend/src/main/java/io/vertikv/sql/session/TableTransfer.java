@@ -7,18 +7,13 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.memory.SqlMemory;
-import io.vertikv.sql.runtime.SqlContext;
-import io.vertikv.sql.runtime.SqlNotices;
-import io.vertikv.sql.runtime.SqlRole;
-import io.vertikv.sql.runtime.SqlRoles;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.TableDefinition;
-import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.storage.ClientStorage;
 import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.ProcessTransactions;
+import io.vertikv.sql.store.Scheduler;
 import io.vertikv.sql.store.StoreTransaction;
-import io.vertikv.sql.store.StoredCounters;
 import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.text.Keywords;
 import io.vertikv.sql.text.SqlLexer;
@@ -26,9 +21,7 @@ import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -42,11 +35,8 @@ import java.util.random.RandomGenerator;
  * those keys. All methods block and throw {@link SqlError}; for one thread.
  */
 public final class TableTransfer implements AutoCloseable {
-  private static final SqlRole ROLE = new SqlRole("default", true, false);
   private static final long KEEP_ALIVE_MILLIS = 5_000;
   private static final int HEAP_PARTS = 3;
-
-  private record OnlyRole(SqlRole current, List<SqlRole> all) implements SqlRoles {}
 
   private final Vertx vertx;
   private final ConnectionMemory memory;
@@ -60,16 +50,8 @@ public final class TableTransfer implements AutoCloseable {
     this.vertx = vertx;
     SqlMemory shared = new SqlMemory(Runtime.getRuntime().maxMemory() / HEAP_PARTS);
     memory = new ConnectionMemory(shared, shared.limit());
-    Function<Storage, SqlSession> open = raw -> {
-      Waits waits = new Waits(vertx);
-      SessionSettings settings = new SessionSettings(Map.of(), Map.of("session_authorization", ROLE.name()));
-      SqlNotices notices = new SqlNotices(settings, (_, notice) -> warnings.accept(notice.getMessage()));
-      SqlContext context = new SqlContext(ROLE.name(), 0, settings, new StoredCounters(random).through(raw, waits),
-          waits,
-          memory, new LinkedHashMap<>(), clock, random, new OnlyRole(ROLE, List.of(ROLE)), notices);
-      return new SqlSession(context, raw, new CatalogCache(), new ProcessTransactions(true, shared, nanos),
-          notices::warning);
-    };
+    Function<Storage, SqlSession> open = raw -> EmbeddedSessions.open(raw, new Waits(Scheduler.of(vertx)),
+        new ProcessTransactions(true, shared, nanos), memory, "serializable", clock, random, warnings);
     source = open.apply(new ClientStorage(from));
     target = open.apply(new ClientStorage(to));
     timer = vertx.setPeriodic(KEEP_ALIVE_MILLIS, _ -> target.keepAlive());

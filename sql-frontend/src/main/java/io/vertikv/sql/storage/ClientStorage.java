@@ -9,7 +9,6 @@ import io.vertikv.client.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
-import java.util.function.Function;
 
 /** The storage of a process that reaches the cluster through the Java client. */
 public final class ClientStorage extends ClientReader implements Storage {
@@ -42,11 +41,6 @@ public final class ClientStorage extends ClientReader implements Storage {
 
   @Override
   public StorageTransaction begin(RawMode mode) { return new Transaction(raw.begin(mode)); }
-
-  @Override
-  public <T> Future<T> run(Function<StorageTransaction, Future<T>> work) {
-    return raw.run(open -> work.apply(new Transaction(open)));
-  }
 
   @Override
   public Future<Reply> lockRequest(List<String> arguments) { return raw.sqlLogin(arguments); }

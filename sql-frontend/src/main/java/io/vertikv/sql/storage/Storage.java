@@ -7,7 +7,6 @@ import io.vertikv.client.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * What one SQL connection needs of the cluster: raw keys, transactions on them, and named locks. Any thread may call, and no call blocks.
@@ -32,9 +31,6 @@ public interface Storage extends StorageReader {
 
   /** The transaction starts with its first read, and the caller ends it. */
   StorageTransaction begin(RawMode mode);
-
-  /** Commits the work in a serializable transaction, and repeats the work a few times after a failure that may pass. */
-  <T> Future<T> run(Function<StorageTransaction, Future<T>> work);
 
   /** A request for named locks, which may wait. @param arguments of SQL.LOGIN */
   Future<Reply> lockRequest(List<String> arguments);

@@ -8,7 +8,6 @@ import io.vertikv.client.lock.RowLocks;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.Future;
-import io.vertx.core.Timer;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -60,10 +59,9 @@ final class LockPlaces {
   }
 
   private boolean await(Locks place, Future<LockOwner.Result> result, List<LockClaim> claims, long timeoutMillis) {
-    Timer timer = timeoutMillis == 0 ? null : waits.vertx().timer(timeoutMillis);
     try {
-      if (timer != null) waits.await(Future.any(result.otherwiseEmpty(), timer));
-      if (timer != null && !result.isComplete())
+      if (timeoutMillis > 0) waits.awaitFor(result, timeoutMillis);
+      if (timeoutMillis > 0 && !result.isComplete())
         throw SqlState.LOCK_NOT_AVAILABLE.error("canceling statement due to lock timeout");
       return switch (waits.await(result)) {
         case GRANTED, WANTED -> true;
@@ -78,8 +76,6 @@ final class LockPlaces {
     } catch (SqlError failure) {
       waits.awaitToTheEnd(place.release(claims));
       throw failure;
-    } finally {
-      if (timer != null) timer.cancel();
     }
   }
 

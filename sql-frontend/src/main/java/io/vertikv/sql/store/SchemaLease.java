@@ -1,11 +1,13 @@
 package io.vertikv.sql.store;
 
+import io.vertikv.client.RawMode;
 import io.vertikv.client.Reply;
 import io.vertikv.client.lock.LockChannel;
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.client.lock.LockLink;
 import io.vertikv.client.lock.LockOwner;
 import io.vertikv.sql.storage.Storage;
+import io.vertikv.sql.storage.StorageTransaction;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -320,8 +322,13 @@ final class SchemaLease {
   private static Future<Buffer> settledVersion(Storage storage) {
     return storage.getAll(List.of(SqlKeys.VERSION, SqlKeys.CHANGING)).compose(values -> values.getLast() == null
         ? Future.succeededFuture(values.getFirst())
-        : storage.run(open -> open.get(SqlKeys.CHANGING)
-            .compose(mark -> values.getLast().equals(mark) ? open.delete(SqlKeys.CHANGING) : Future.succeededFuture()))
-            .mapEmpty());
+        : deleteMark(storage.begin(RawMode.SERIALIZABLE), values.getLast()).mapEmpty());
+  }
+
+  /** A later mark belongs to a change that has its lock. */
+  private static Future<Void> deleteMark(StorageTransaction open, Buffer mark) {
+    return open.get(SqlKeys.CHANGING)
+        .compose(stored -> mark.equals(stored) ? open.delete(SqlKeys.CHANGING) : Future.succeededFuture())
+        .compose(_ -> open.commit()).eventually(open::rollback);
   }
 }

@@ -53,7 +53,7 @@ public final class SessionLocks {
     this.random = random;
     this.waits = waits;
     this.timeoutMillis = timeoutMillis;
-    places = new LockPlaces(shared, new SessionLink(raw, waits.vertx(), shared.nanos()), waits, random,
+    places = new LockPlaces(shared, new SessionLink(raw, waits.scheduler(), shared.nanos()), waits, random,
         () -> !ofSession.isEmpty());
   }
 

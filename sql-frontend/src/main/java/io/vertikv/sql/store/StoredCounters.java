@@ -1,10 +1,12 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
+import io.vertikv.client.RawMode;
 import io.vertikv.client.Scan;
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.storage.Storage;
-import io.vertx.core.Future;
+import io.vertikv.sql.storage.StorageTransaction;
 import io.vertx.core.buffer.Buffer;
 import java.math.BigInteger;
 import java.util.List;
@@ -58,10 +60,12 @@ public final class StoredCounters {
 
   private final Map<Long, Block> blocks = new ConcurrentHashMap<>();
   private final AtomicLong reservations = new AtomicLong();
+  private final RandomGenerator random;
   private final long process;
 
   /** @param random names this process among all that ever use the cluster */
   public StoredCounters(RandomGenerator random) {
+    this.random = random;
     process = random.nextLong();
   }
 
@@ -149,9 +153,20 @@ public final class StoredCounters {
     private boolean advance(Counter counter, Buffer from, Buffer to, Buffer mark) {
       Buffer key = SqlKeys.counter(counter.id);
       if (mark == null) return waits.await(raw.compareAndSet(key, from, to));
-      return waits.await(raw.run(both -> both.get(key).compose(stored -> Objects.equals(stored, from)
-          ? both.put(key, to).compose(_ -> both.put(SqlKeys.block(counter.id, process), mark, MARK_MILLIS)).map(true)
-          : Future.succeededFuture(false))));
+      for (RetryPauses pauses = new RetryPauses(waits, random);;) {
+        StorageTransaction both = raw.begin(RawMode.SERIALIZABLE);
+        try {
+          if (!Objects.equals(waits.await(both.get(key)), from)) return false;
+          waits.await(both.put(key, to));
+          waits.await(both.put(SqlKeys.block(counter.id, process), mark, MARK_MILLIS));
+          waits.await(both.commit());
+          return true;
+        } catch (SqlError failure) {
+          pauses.after(failure);
+        } finally {
+          both.rollback();
+        }
+      }
     }
 
     /** Transactions that have taken a number go on with their block. @param used the next number is the one after the value */

@@ -4,28 +4,26 @@ import io.vertikv.client.VertikvException;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.Future;
-import io.vertx.core.Timer;
-import io.vertx.core.Vertx;
-import java.util.concurrent.locks.LockSupport;
+import io.vertx.core.Promise;
 
 /** Where the thread of a connection waits, and how other threads stop its statement. */
 public final class Waits {
-  private final Vertx vertx;
+  private final Scheduler scheduler;
   private volatile Thread waiter;
   private volatile SqlError stop;
   private boolean forGood;
   private int retries;
   private volatile Runnable onStop = () -> {};
 
-  public Waits(Vertx vertx) { this.vertx = vertx; }
+  public Waits(Scheduler scheduler) { this.scheduler = scheduler; }
 
-  Vertx vertx() { return vertx; }
+  Scheduler scheduler() { return scheduler; }
 
   /** Any thread. The first reason counts, until {@link #resume}. */
   public void stop(SqlError why) {
     if (stop == null) stop = why;
     onStop.run();
-    LockSupport.unpark(waiter);
+    scheduler.unpark(waiter);
   }
 
   /** @param action stops a computation; any thread runs it */
@@ -58,11 +56,18 @@ public final class Waits {
   }
 
   public void sleep(long millis) {
-    Timer timer = vertx.timer(Math.max(1, millis));
+    awaitFor(Promise.promise().future(), Math.max(1, millis));
+  }
+
+  /** Returns when the future is complete, or after this time. @throws SqlError if the statement is stopped */
+  void awaitFor(Future<?> future, long millis) {
+    Promise<Void> over = Promise.promise();
+    Runnable cancel = scheduler.after(millis, over::tryComplete);
+    future.onComplete(_ -> over.tryComplete());
     try {
-      await(timer);
+      await(over.future());
     } finally {
-      timer.cancel();
+      cancel.run();
     }
   }
 
@@ -79,10 +84,10 @@ public final class Waits {
   private <T> T await(Future<T> future, boolean stoppable) {
     Thread thread = Thread.currentThread();
     waiter = thread;
-    if (!future.isComplete()) future.onComplete(_ -> LockSupport.unpark(thread));
+    if (!future.isComplete()) future.onComplete(_ -> scheduler.unpark(thread));
     while (!future.isComplete()) {
       if (stoppable) check();
-      LockSupport.park();
+      scheduler.park();
     }
     if (future.succeeded()) return future.result();
     if (future.cause() instanceof SqlError failure) throw failure;

@@ -34,6 +34,7 @@ import io.vertikv.proof.sim.service.QueueOrderTrial;
 import io.vertikv.proof.sim.service.ServiceTrial;
 import io.vertikv.proof.sim.sized.SizedPhase;
 import io.vertikv.proof.sim.sized.SizedPhases;
+import io.vertikv.proof.sim.sql.SqlTrial;
 import io.vertikv.proof.sim.work.StoredReminder;
 import io.vertikv.proof.sim.workload.Workloads;
 import io.vertikv.raft.quorum.PeerSet;
@@ -221,6 +222,8 @@ public final class SimRun {
     if (rows.strike()) awaitRepair();
     if (cluster.has(SimFeature.QUEUES)) new QueueOrderTrial(cluster, this::step).run();
     if (cluster.has(SimFeature.SERVICE_CHECK)) new ServiceTrial(cluster, this::step).run();
+    // A full cache refuses SQL's writes, and the service check leaves its fault in place.
+    else if (cluster.has(SimFeature.SQL) && !cluster.has(SimFeature.EVICTION)) new SqlTrial(cluster, this::step).run();
   }
 
   private void awaitRepair() {

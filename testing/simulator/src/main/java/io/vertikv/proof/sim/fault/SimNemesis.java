@@ -173,7 +173,7 @@ public final class SimNemesis {
     if (chance(profile.change)) change(group);
     if (chance(profile.split())) split(leader);
     if (chance(profile.move())) move(leader);
-    if (profile.merge() > 0 && chance(profile.merge())) merge(leader);
+    if (profile.merge() > 0 && chance(profile.merge())) merge(cluster, leader);
     if (group.status().quiesced()) cluster.trace().note(store, "sleeps", group.term(), 0);
   }
 
@@ -223,8 +223,8 @@ public final class SimNemesis {
   }
 
   /** Whatever else is happening to the two regions. */
-  private void merge(SimReplica leader) {
-    long left = leftOf(leader);
+  static void merge(SimCluster cluster, SimReplica leader) {
+    long left = leftOf(cluster, leader);
     if (left == 0) return;
     leader.loop().execute(() -> {
       if (leader.executor().merges().mergeInto(left) == null)
@@ -233,7 +233,7 @@ public final class SimNemesis {
   }
 
   /** The region that ends where the replica's begins; 0: none is known. */
-  private long leftOf(SimReplica replica) {
+  private static long leftOf(SimCluster cluster, SimReplica replica) {
     KeyRange range = replica.executor().region().range();
     if (cluster.keepsLedger()) return cluster.ledger().reference().leftOf(range);
     for (SimReplica each : replica.store().replicas().all())

@@ -87,6 +87,8 @@ public enum SimFeature {
   TIKV(Kind.WORKLOAD, 20, FRONT_END),
   /** Clients of etcd's keys, leases and watches. */
   ETCD(Kind.WORKLOAD, 20, FRONT_END),
+  /** The run ends with SQL's transactions and changes of the schema, which have rare faults of their own. */
+  SQL(Kind.WORKLOAD, 3, FRONT_END, REGIONS),
   /** The fence of a standby. It would stop all other workloads, so it runs alone, and only when it is asked for. */
   WRITE_FENCE(Kind.WORKLOAD, 0, FRONT_END),
   /** Large requests, one at a time, which must be answered at once. It runs without faults and other clients, and only when it is asked for. */
@@ -215,7 +217,7 @@ public enum SimFeature {
 
   /** False: it cannot act beside some other features, acts after them or is rare, so the report counts its seeds, but not its pairs. */
   public boolean combinesWithAll() {
-    return this != WRITE_FENCE && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
+    return this != WRITE_FENCE && this != SQL && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
         && this != REPLICA_LOWERING && this != AIMED_FAULTS && this != SNAPSHOT_FILES && this != PACED_WRITES
         && this != CHANGED_ROWS && this != SERVICE_CHECK
         && !prerequisites.contains(SERVICE_CHECK) && !isOfCopies();

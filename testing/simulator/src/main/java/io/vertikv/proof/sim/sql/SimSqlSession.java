@@ -1,0 +1,78 @@
+package io.vertikv.proof.sim.sql;
+
+import io.vertikv.client.RawClient;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.memory.ConnectionMemory;
+import io.vertikv.sql.memory.MemoryLease;
+import io.vertikv.sql.session.EmbeddedSessions;
+import io.vertikv.sql.session.SqlSession;
+import io.vertikv.sql.session.StatementResult;
+import io.vertikv.sql.storage.ClientStorage;
+import io.vertikv.sql.store.Scheduler;
+import io.vertikv.sql.store.Waits;
+import io.vertikv.sql.text.SqlParser;
+import io.vertikv.sql.type.BoundParameters;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * One session of a {@link SqlProcess}, on its {@link SessionThread}. Sessions share the process's lease, but not its catalog and
+ * counters, whose monitors are held while a thread waits.
+ */
+final class SimSqlSession {
+  final SqlProcess process;
+  private final Waits waits;
+  private final ConnectionMemory memory;
+  private final SqlSession session;
+
+  SimSqlSession(SqlProcess process, Scheduler scheduler) {
+    this.process = process;
+    waits = new Waits(scheduler);
+    memory = new ConnectionMemory(process.memory, process.memory.limit());
+    session = EmbeddedSessions.open(new ClientStorage(new RawClient(null, process.line)), waits, process.transactions,
+        memory, process.readsCommitted ? "read committed" : "serializable",
+        () -> Instant.ofEpochMilli(nowNanos() / SimScheduler.MILLI), process.random, _ -> {});
+  }
+
+  long nowNanos() { return process.cluster.time().nowNanos(); }
+
+  void sleep(long millis) { waits.sleep(millis); }
+
+  /** Returns the rows, with bars between their values. After a failure the session is outside of a transaction. */
+  List<String> run(String sql) {
+    long beganNanos = nowNanos();
+    try {
+      List<String> rows = runOne(sql);
+      note("has run SQL: " + sql.replaceFirst("^(\\w+( \\D\\w*)?).*", "$1"), beganNanos);
+      return rows;
+    } catch (SqlError failure) {
+      note("SQL has failed with " + failure.state(), beganNanos);
+      session.fail();
+      if (session.status() != SqlSession.Status.IDLE) runOne("rollback");
+      throw failure;
+    }
+  }
+
+  private void note(String what, long beganNanos) {
+    process.cluster.trace().note(0, what, (nowNanos() - beganNanos) / SimScheduler.MILLI, 0);
+  }
+
+  private List<String> runOne(String sql) {
+    try (MemoryLease lease = memory.newLease()) {
+      return memory.within(lease, () -> {
+        StatementResult result = session.run(SqlParser.parse(sql, _ -> {}).getFirst(), BoundParameters.NONE, true);
+        List<String> rows = new ArrayList<>();
+        for (Object[] row = result.next(); row != null; row = result.next())
+          rows.add(Arrays.stream(row).map(String::valueOf).collect(Collectors.joining("|")));
+        session.sync();
+        return rows;
+      });
+    }
+  }
+
+  void close() { session.close(); }
+}

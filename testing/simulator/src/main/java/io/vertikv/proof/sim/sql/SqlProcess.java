@@ -1,0 +1,75 @@
+package io.vertikv.proof.sim.sql;
+
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.sql.memory.SqlMemory;
+import io.vertikv.sql.store.ProcessTransactions;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.random.RandomGenerator;
+
+/** A process like {@code sql-server}. All that it does passes {@link #run}, so it can be stopped for a while, or killed. */
+final class SqlProcess {
+  /** No read may wait for memory, because that wait takes real time. */
+  private static final long MEMORY_BYTES = 1L << 33;
+
+  final SimCluster cluster;
+  final RandomGenerator random;
+  final boolean readsCommitted;
+  final SqlMemory memory = new SqlMemory(MEMORY_BYTES);
+  final ProcessTransactions transactions;
+  final SqlLine line;
+  private final List<SessionThread> threads = new ArrayList<>();
+  private final Queue<Runnable> heldBack = new ArrayDeque<>();
+  private boolean isPaused;
+  private boolean isDead;
+  /** The process is paused for so long when its next commit under a lease is about to leave; 0: it is not. */
+  private long commitPauseNanos;
+
+  SqlProcess(SimCluster cluster, RandomGenerator random, boolean readsCommitted) {
+    this.cluster = cluster;
+    this.random = random;
+    this.readsCommitted = readsCommitted;
+    transactions = new ProcessTransactions(readsCommitted, memory, cluster.time()::nowNanos);
+    line = new SqlLine(this);
+  }
+
+  void add(SessionThread thread) { threads.add(thread); }
+
+  /** On the simulator's thread. */
+  void run(Runnable task) {
+    if (isDead) return;
+    if (isPaused) heldBack.add(task);
+    else task.run();
+  }
+
+  void after(long nanos, Runnable task) { cluster.time().handOverAfter(nanos, () -> run(task)); }
+
+  void pause(long nanos) {
+    if (isPaused) return;
+    cluster.trace().note(0, "pauses a SQL process", nanos / SimScheduler.MILLI, 0);
+    isPaused = true;
+    cluster.time().handOverAfter(nanos, () -> {
+      isPaused = false;
+      while (!isPaused && !isDead && !heldBack.isEmpty()) heldBack.remove().run();
+    });
+  }
+
+  void pauseAtNextCommit(long nanos) { commitPauseNanos = nanos; }
+
+  /** Before a commit with a deadline is sent. */
+  void commits() {
+    if (commitPauseNanos > 0) pause(commitPauseNanos);
+    commitPauseNanos = 0;
+  }
+
+  boolean isBusy() { return threads.stream().anyMatch(SessionThread::isAlive); }
+
+  void kill() {
+    isDead = true;
+    threads.forEach(SessionThread::kill);
+    line.hangUp();
+  }
+}
