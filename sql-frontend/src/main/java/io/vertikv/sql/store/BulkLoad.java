@@ -1,10 +1,13 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
+import io.vertikv.client.RawMode;
 import io.vertikv.client.VertikvException;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.storage.Storage;
+import io.vertikv.sql.storage.StorageTransaction;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +28,8 @@ public final class BulkLoad implements AutoCloseable {
   private static final int PART_KEYS = 2_048;
   /** A smaller load is written by its owner. */
   private static final int LOAD_BYTES_MIN = 16 << 10;
+  private static final int PUT_TRIES_MAX = 10;
+  private static final ClientBackoff PUT_BACKOFF = new ClientBackoff(10, 1_000);
 
   private final StoreTransaction owner;
   private final Storage raw;
@@ -109,18 +114,25 @@ public final class BulkLoad implements AutoCloseable {
 
   /** A user of SQL need not have the right to RAW.MSET. A transaction is also tried again after a passing failure. */
   private Future<Void> put(List<KeyValue> entries) {
-    if (!mayPutAll) return putEach(entries);
+    if (!mayPutAll) return putEach(entries, 1);
     return raw.putAll(entries).recover(failure -> {
       if (!(failure instanceof VertikvException known) || !known.code().nothingDone())
         return Future.failedFuture(failure);
       mayPutAll = known.code().worthRepeating();
-      return putEach(entries);
+      return putEach(entries, 1);
     });
   }
 
-  private Future<Void> putEach(List<KeyValue> entries) {
-    return raw
-        .run(all -> Future.all(entries.stream().map(entry -> all.put(entry.key(), entry.value())).toList()).mapEmpty());
+  private Future<Void> putEach(List<KeyValue> entries, int tries) {
+    StorageTransaction all = raw.begin(RawMode.SERIALIZABLE);
+    return Future.all(entries.stream().map(entry -> all.put(entry.key(), entry.value())).toList())
+        .compose(_ -> all.commit()).eventually(all::rollback).recover(failure -> {
+          if (tries == PUT_TRIES_MAX || !(failure instanceof VertikvException known && known.code().worthRepeating()))
+            return Future.failedFuture(failure);
+          Promise<Void> rested = Promise.promise();
+          waits.scheduler().after(PUT_BACKOFF.millisAfter(tries), rested::complete);
+          return rested.future().compose(_ -> putEach(entries, tries + 1));
+        });
   }
 
   private Future<?> renewLeases() {
