@@ -3,6 +3,7 @@ package io.vertikv.sql.store;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.VertikvException;
+import io.vertikv.client.retry.ClientBackoff;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.storage.StorageTransaction;
