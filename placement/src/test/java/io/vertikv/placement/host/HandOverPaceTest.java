@@ -32,7 +32,8 @@ class HandOverPaceTest {
   @Test
   void loopsWithoutBusyRegionsDelayNoOtherLoop() {
     AtomicLong claimedNanos = new AtomicLong();
-    for (int i = 0; i < 7; i++) assertEquals(BEGIN, new HandOverPace(BEGIN, SPREAD, List.of(), 8, claimedNanos).dueNanos(1));
+    for (int i = 0; i < 7; i++)
+      assertEquals(BEGIN, new HandOverPace(BEGIN, SPREAD, List.of(), 8, claimedNanos).dueNanos(1));
     assertEquals(BEGIN, new HandOverPace(BEGIN, SPREAD, List.of(1L), 8, claimedNanos).dueNanos(1));
   }
 

@@ -356,7 +356,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
   }
 
   private void endForBlockedLoop(int loop) {
-    LOG.warn("closed the connection of store {} from {}: event loop {} has its requests, and has been blocked for {} ms",
+    LOG.warn("closed the connection of store {} from {}: event loop {} owes answers and is blocked for {} ms",
         from.store(), connection.remote(), loop, blockedMillisMax());
     transport.exchange().loop(loop).markBlocked();
     end();
