@@ -90,7 +90,8 @@ final class ChangeAnalyzer {
 
   private RowSource change(JoinedRows rows, Term limit, List<Action> actions, boolean once,
       List<NameScope.Labelled> returned) {
-    Inputs needed = Inputs.of(terms(returned)).and(target.handle().inputs());
+    Inputs needed = Inputs.of(terms(returned)).and(target.handle().inputs())
+        .and(Inputs.of(rows.rechecked(List.of(target))));
     for (Action action : actions) needed = needed.and(action.condition().inputs()).and(Inputs.of(action.values()));
     List<Term.Variable> read = rows.variablesOf(needed);
     return new ChangePlan(columns(returned), target,

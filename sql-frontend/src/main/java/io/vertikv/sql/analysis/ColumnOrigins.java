@@ -32,7 +32,7 @@ final class ColumnOrigins {
   }
 
   /** Gives the origin of an output, if it has one, to the column in which a query passes the output on. */
-  Term.Variable passed(Term output, Term.Variable column) {
+  <T extends Term> T passed(Term output, T column) {
     ResultColumn.Origin origin = origins.get(output);
     if (origin != null) origins.put(column, origin);
     return column;

@@ -7,10 +7,12 @@ import io.vertikv.sql.analysis.NameScope.Range;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.plan.Applied;
+import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.Joined;
 import io.vertikv.sql.plan.JoinedRows;
 import io.vertikv.sql.plan.Predicates;
 import io.vertikv.sql.plan.RowSource;
+import io.vertikv.sql.plan.SelectBlock;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.ColumnDefinition;
@@ -48,9 +50,13 @@ final class FromAnalyzer {
     NameScope within(NameScope outer) { return outer.inner(ranges, columns); }
   }
 
+  /** The tables whose rows the query locks, also those within views and subqueries that have become part of its join. */
+  final List<RowSource.Stored> locked = new ArrayList<>();
   private final NameScope outer;
   private final StatementAnalyzer analyzer;
   private final List<QuerySyntax.Locking> locks;
+  /** The present item is on a side of an outer join that may lack a row. */
+  private boolean isOptional;
 
   FromAnalyzer(NameScope outer, List<QuerySyntax.Locking> locks) {
     this.outer = outer;
@@ -71,7 +77,7 @@ final class FromAnalyzer {
       case QuerySyntax.Derived(QuerySyntax query, boolean lateral, QuerySyntax.Alias alias) -> {
         RowSource rows = new QueryAnalyzer(lateral ? before.within(outer) : outer)
             .typed(locked(query, alias == null ? "" : alias.name()));
-        yield range(rows, "", alias, NameScope.labelled(rows.columns()), null);
+        yield subquery(rows, "", alias, NameScope.labelled(rows.columns()), null, query);
       }
       case QuerySyntax.Function function -> function(function, before.within(outer));
       case QuerySyntax.Join join -> join(join, before);
@@ -95,18 +101,36 @@ final class FromAnalyzer {
         .orElse(null);
   }
 
-  /** A subquery or a view locks all rows that it gives. */
+  /** Passes the lock on a subquery or a view to the tables within. */
   private QuerySyntax locked(QuerySyntax query, String range) {
     RowLock lock = lockOf(range);
     if (lock == null || query instanceof QuerySyntax.Values) return query;
-    if (lock.waiting() != RowLock.Waiting.WAIT)
-      throw SqlError.unsupported("NOWAIT or SKIP LOCKED on a view or a subquery");
     return new QuerySyntax.Ordered(query, List.of(), null, false, null,
         List.of(new QuerySyntax.Locking(lock, List.of())));
   }
 
+  /**
+   * A plain subquery or view that is locked becomes part of the outer join, as in PostgreSQL. So only the rows that the outer query returns
+   * are locked. Any other one locks the rows that are read from it.
+   */
+  private Part subquery(RowSource source, String name, QuerySyntax.Alias alias, List<Labelled> columns, Relation relation,
+      QuerySyntax query) {
+    if (isOptional || !(query instanceof QuerySyntax.Select) || !(source instanceof SelectBlock block)
+        || block.lockedSource() == null || Inputs.of(block.outputs()).isVolatile())
+      return range(source, name, alias, columns, relation);
+    locked.addAll(block.lockedSource().tables());
+    List<Labelled> terms = columns.stream().map(column -> block.columns().contains(column.term())
+        ? new Labelled(column.name(),
+            analyzer.origins.passed(column.term(), block.outputs().get(block.columns().indexOf(column.term()))))
+        : column).toList();
+    Range range = new Range(alias == null ? name : alias.name(), alias == null ? terms : renamed(terms, alias), null, relation);
+    return new Part(block.lockedSource().input().input(), List.of(range), range.columns());
+  }
+
   private Part range(RowSource source, String name, QuerySyntax.Alias alias, List<Labelled> columns,
       Relation relation) {
+    analyzer.sources++;
+    if (source instanceof RowSource.Stored) analyzer.readsTables = true;
     Joined joined = new Joined(source, analyzer.variable("*", Predicates.BOOL), null);
     Range range = alias == null
         ? new Range(name, columns, joined, relation)
@@ -142,15 +166,18 @@ final class FromAnalyzer {
     if (lockOf(alias) != null) analyzer.rights.add(new StatementAnalyzer.Right(Privilege.UPDATE, relation, outer.view));
     // Each use of a view has its own copy of the literals.
     if (relation instanceof ViewDefinition view) analyzer.scope.hold(SqlValues.bytes(view.query()));
+    QuerySyntax query = relation instanceof ViewDefinition view
+        ? new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query)
+        : null;
     RowSource source = switch (relation) {
       case TableDefinition stored -> stored(stored, lockOf(alias));
-      case ViewDefinition view ->
-        analyzer.rowsOf(view, locked(new TokenReader(SqlLexer.tokens(view.query())).whole(QueryParser::query), alias));
+      case ViewDefinition view -> analyzer.rowsOf(view, locked(query, alias));
       default -> new RowSource.Listed(analyzer.variables(relation), relation);
     };
     analyzer.origins.add(relation, source.columns());
     if (outer.view == null) analyzer.mention(table, relation, source.columns());
-    return range(source, alias, table.alias(), columns(relation, source, use), relation);
+    if (source instanceof RowSource.Stored stored && stored.intended() != null) locked.add(stored);
+    return subquery(source, alias, table.alias(), columns(relation, source, use), relation, query);
   }
 
   /** A view sees those that the relation had when the view was made. One that was dropped since is not used, but keeps its place. */
@@ -206,9 +233,13 @@ final class FromAnalyzer {
   }
 
   private Part join(QuerySyntax.Join join, Part before) {
+    boolean wasOptional = isOptional;
+    isOptional = wasOptional || join.kind().equals("right") || join.kind().equals("full");
     Part left = part(join.left(), before);
+    isOptional = wasOptional || join.kind().equals("left") || join.kind().equals("full");
     Part right = part(join.right(),
         join.kind().equals("inner") || join.kind().equals("left") ? before.and(left) : before);
+    isOptional = wasOptional;
     Part pair = left.and(right);
     List<Term> conditions = new ArrayList<>();
     List<Labelled> columns = pair.columns;

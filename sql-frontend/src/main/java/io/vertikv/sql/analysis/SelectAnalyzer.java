@@ -6,13 +6,13 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.JoinedRows;
 import io.vertikv.sql.plan.RowSource;
+import io.vertikv.sql.plan.SelectBlock;
 import io.vertikv.sql.plan.SelectBlock.Arrangement;
 import io.vertikv.sql.plan.SortTerm;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.text.QuerySyntax;
 import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.type.PgType;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +27,16 @@ final class SelectAnalyzer {
   private final QueryStages stages;
   private final TermAnalyzer terms;
   private final List<Labelled> targets;
+  private final List<RowSource.Stored> locked;
 
   SelectAnalyzer(NameScope outer, QuerySyntax.Select select, QuerySyntax.Ordered tail) {
     this.outer = outer;
     analyzer = outer.analyzer;
     this.select = select;
     this.tail = tail;
-    FromAnalyzer.Part from = new FromAnalyzer(outer, tail.locks()).all(select.from());
+    FromAnalyzer tables = new FromAnalyzer(outer, tail.locks());
+    FromAnalyzer.Part from = tables.all(select.from());
+    locked = tables.locked;
     names = from.within(outer);
     JoinedRows rows = select.from().isEmpty() ? new JoinedRows(RowSource.Values.ONE_ROW) : from.rows();
     stages = new QueryStages(names, rows, select.windows());
@@ -110,7 +113,10 @@ final class SelectAnalyzer {
     List<Term> later = outputs.stream().map(output -> passed.containsKey(output) ? passed.get(output) : output)
         .toList();
     rows.variablesOf(Inputs.of(later)).forEach(column -> passed.put(column, column));
-    List<RowSource.Stored> locked = lockedTables();
+    requireLockable();
+    if (!locked.isEmpty())
+      for (Term.Variable column : QueryStages.both(rows.rechecked(locked), rows.variablesOf(Inputs.of(arrangement.keys()))))
+        passed.put(column, column);
     locked.forEach(table -> passed.put(table.handle(), table.handle()));
     // With a limit the engine's sort is not stable, and would mix the values of a set.
     boolean limitsLater = !locked.isEmpty() || (stages.hasSets() && !tail.withTies());
@@ -119,14 +125,14 @@ final class SelectAnalyzer {
       if (tail.withTies()) throw SqlError.unsupported("a volatile function in a query with OFFSET and WITH TIES");
       limitsLater = true;
     }
-    RowSource sorted = rows.select(List.copyOf(passed.values()), List.copyOf(passed.keySet()),
+    SelectBlock sorted = rows.select(List.copyOf(passed.values()), List.copyOf(passed.keySet()),
         !limitsLater ? arrangement : new Arrangement(arrangement.distinct(), arrangement.order(), null, false, null));
     if (!limitsLater) return new JoinedRows(sorted).select(columns, later);
     return new JoinedRows(locked.isEmpty() ? sorted : new RowSource.Locked(sorted, locked)).select(columns, later,
         new Arrangement(List.of(), List.of(), arrangement.limit(), false, arrangement.offset()));
   }
 
-  private List<RowSource.Stored> lockedTables() {
+  private void requireLockable() {
     for (QuerySyntax.Locking lock : tail.locks()) {
       if (!stages.isEmpty() || select.distinct() != null || tail.withTies())
         throw SqlError.unsupported("FOR UPDATE with groups, windows, sets, DISTINCT or ties");
@@ -135,11 +141,5 @@ final class SelectAnalyzer {
           throw SqlState.UNDEFINED_TABLE
               .error("relation \"" + table + "\" in FOR UPDATE clause not found in FROM clause");
     }
-    List<RowSource.Stored> locked = new ArrayList<>();
-    for (NameScope.Range range : names.ranges)
-      if (range.joined() != null && range.joined().source() instanceof RowSource.Stored table
-          && table.intended() != null)
-        locked.add(table);
-    return locked;
   }
 }

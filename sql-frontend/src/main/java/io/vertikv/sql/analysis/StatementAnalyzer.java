@@ -46,11 +46,12 @@ public final class StatementAnalyzer {
   /**
    * @param changes those within WITH, which run even if their rows are not read
    * @param slots how many variables it has
+   * @param sources how many tables, subqueries and functions it has in FROM or as targets; 0 if none of them is a table
    * @param readsZone a literal depends on the time zone
    * @param readsClock a literal names the present time
    */
   public record Analyzed(RowSource rows, List<ResultColumn> columns, List<CommonTable> changes,
-      List<ColumnType> parameters, List<Right> rights, int slots, boolean readsZone, boolean readsClock) {}
+      List<ColumnType> parameters, List<Right> rights, int slots, int sources, boolean readsZone, boolean readsClock) {}
 
   public record View(List<ResultColumn> columns, List<ViewDefinition.Use> uses) {}
 
@@ -69,6 +70,8 @@ public final class StatementAnalyzer {
   private final List<Mention> mentions = new ArrayList<>();
   /** Null unless the text of a view is wanted. */
   Meanings meanings;
+  int sources;
+  boolean readsTables;
   private int slots;
   private int steps;
 
@@ -92,7 +95,8 @@ public final class StatementAnalyzer {
     RowSource rows = new QueryAnalyzer(new NameScope(analyzer, null)).statement(statement.syntax());
     return new Analyzed(rows, analyzer.origins.columnsOf(rows), analyzer.changes,
         Arrays.stream(parameters).map(type -> type == null ? PgType.TEXT.single() : type).toList(),
-        analyzer.rights, analyzer.slots, analyzer.coercions.readsZone, analyzer.coercions.readsClock);
+        analyzer.rights, analyzer.slots, analyzer.readsTables ? analyzer.sources : 0,
+        analyzer.coercions.readsZone, analyzer.coercions.readsClock);
   }
 
   /** @param stored it comes from the catalog, so H2 may have written it */

@@ -49,6 +49,8 @@ final class StatementRun implements BlockHost {
   private final Map<List<String>, List<Object[]>> systemRows = new HashMap<>();
   private final CombinedRows combined;
   private ChangeRun changes;
+  /** Null unless the statement only returns rows that it locks. */
+  private LockedRows lockedResult;
 
   StatementRun(StatementScope scope, StatementPlan plan, Object[] parameters) {
     this.scope = scope;
@@ -90,11 +92,17 @@ final class StatementRun implements BlockHost {
       case RowSource.Listed(_, Relation relation) ->
         each(systemRows.computeIfAbsent(List.of(relation.schema(), relation.name()),
             _ -> relation instanceof SystemTable table
-                ? new HeldMemory(scope).hold(table.rows().apply(scope))
+                ? new HeldMemory(scope).hold(table.rows().apply(scope.ofSystemTables()))
                 : List.<Object[]>of(TableRows.ofSequence(scope, relation)))
             .iterator());
       case RowSource.Calls calls -> calls(calls.calls());
-      case RowSource.Locked locked -> filtered(open(locked.input(), wanted), row -> lock(row, locked.tables()));
+      case RowSource.Locked locked -> {
+        LockedRows rows = new LockedRows(this, locked, wanted);
+        if (plan.analyzed.rows() instanceof SelectBlock top && locked.equals(top.lockedSource())
+            && !Inputs.of(top.outputs()).hasSubquery())
+          lockedResult = rows;
+        yield rows;
+      }
       case RowSource.Combined both -> combined.open(both);
       case RowSource.Shared(_, CommonTable table) ->
         table.isInline() ? open(table.rows(), wanted) : combined.shared(table);
@@ -174,11 +182,10 @@ final class StatementRun implements BlockHost {
     return terms.computed(set) instanceof Iterator<?> values ? values : Collections.emptyIterator();
   }
 
-  private boolean lock(Object[] row, List<RowSource.Stored> locked) {
-    int at = row.length - locked.size();
-    for (RowSource.Stored table : locked)
-      if (row[at++] instanceof StoredRow stored && !rowsOf(table).lock(stored, table.intended())) return false;
-    return true;
+  /** See {@link Statements.Outcome#readInput}. */
+  boolean readInput() {
+    if (lockedResult != null) lockedResult.readInput();
+    return lockedResult != null;
   }
 
   TableRows rowsOf(RowSource.Stored source) {

@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -39,8 +40,13 @@ public final class Statements {
    * @param columns null if it returns no rows
    * @param rows gives row after row, and then null; a query reads them when they are asked for
    * @param changed how many rows, if it returns none
+   * @param readInput reads what the remaining rows are made of, without locking them. False if the rows themselves must be read
    */
-  public record Outcome(List<ResultColumn> columns, Supplier<Object[]> rows, long changed) {}
+  public record Outcome(List<ResultColumn> columns, Supplier<Object[]> rows, long changed, BooleanSupplier readInput) {
+    public Outcome(List<ResultColumn> columns, Supplier<Object[]> rows, long changed) {
+      this(columns, rows, changed, () -> false);
+    }
+  }
 
   /** What plans depend on besides their text. */
   private record Circumstances(Object catalog, List<String> searchPath, ZoneId zone) {}
@@ -127,6 +133,9 @@ public final class Statements {
     lockTables(scope, statement, plan);
     Object[] values = new Object[statement.parameters()];
     Arrays.setAll(values, i -> scope.decoded(parameters.value(i, plan.description.parameters().get(i))));
+    int sources = plan.analyzed.sources();
+    if (sources > 0)
+      scope.transaction().announce(statement.changes(), sources > 1 || !(statement.changes() || statement.locks()));
     StatementRun run = new StatementRun(scope, plan, values);
     List<Object[]> changed = statement.changes() ? run.change() : List.of();
     Supplier<Object[]> rows = statement.changes() || !statement.runs()
@@ -139,7 +148,7 @@ public final class Statements {
     if (columns == null) keep(key, plan);
     return columns == null
         ? new Outcome(null, () -> null, changed.size())
-        : new Outcome(columns, ending(rows, () -> keep(key, plan)), 0);
+        : new Outcome(columns, ending(rows, () -> keep(key, plan)), 0, run::readInput);
   }
 
   /** Before anything is read, so that a statement that has waited sees what the holder of the lock has done. */

@@ -27,6 +27,8 @@ final class Portal implements BoundParameters {
   /** Of a cursor: rises with each one of the connection. Else 0. */
   long serial;
   boolean isHeld;
+  /** The Execute that starts it has a limit of rows. */
+  boolean isLimited;
 
   private final BiFunction<Integer, ColumnType, Object> values;
   /** Of the row that was read last, from 1. */
@@ -46,6 +48,9 @@ final class Portal implements BoundParameters {
 
   @Override
   public Object value(int index, ColumnType type) { return values.apply(index, type); }
+
+  @Override
+  public boolean fetchesInParts() { return serial > 0 || isLimited; }
 
   StatementResult fetch(SqlStatement.Fetch fetch) {
     if (result == null || result.columns() == null || prepared.statement instanceof SqlStatement.Fetch)

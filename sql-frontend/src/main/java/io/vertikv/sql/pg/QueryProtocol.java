@@ -295,6 +295,7 @@ final class QueryProtocol {
     int rowsMax = message.integer();
     message.end();
     if (portal.result == null) {
+      portal.isLimited = rowsMax > 0;
       // The wait for the next message is not the statement's.
       in.peek();
       turns.before(portal.prepared.statement);

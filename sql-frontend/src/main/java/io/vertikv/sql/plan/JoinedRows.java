@@ -50,11 +50,20 @@ public record JoinedRows(List<Joined> sources, List<Term> where) {
     return variables().stream().filter(needed.variables()::contains).toList();
   }
 
-  public RowSource select(List<Term.Variable> columns, List<? extends Term> outputs) {
+  /** The variables that the conditions need if they are checked again with newer rows of the tables, besides those of these tables. */
+  public List<Term.Variable> rechecked(List<RowSource.Stored> tables) {
+    Inputs needed = Inputs.of(where);
+    for (Joined each : sources)
+      if (each.on() != null && each.present() != null) needed = needed.and(Inputs.of(each.on())).and(each.present().inputs());
+    for (RowSource.Stored table : tables) needed = needed.without(table.columns());
+    return variablesOf(needed);
+  }
+
+  public SelectBlock select(List<Term.Variable> columns, List<? extends Term> outputs) {
     return select(columns, outputs, SelectBlock.Arrangement.NONE);
   }
 
-  public RowSource select(List<Term.Variable> columns, List<? extends Term> outputs,
+  public SelectBlock select(List<Term.Variable> columns, List<? extends Term> outputs,
       SelectBlock.Arrangement arrangement) {
     return new SelectBlock(columns, this, outputs, false, List.of(), arrangement);
   }

@@ -48,7 +48,7 @@ public final class Pushdown {
 
   /** Null if the condition would have another effect within the source. */
   public static RowSource filtered(RowSource source, Term condition) {
-    if (condition.inputs().isVolatile() || source.inputs().isVolatile()) return null;
+    if (condition.inputs().isVolatile() || isVolatile(source)) return null;
     return switch (source) {
       case SelectBlock block when passes(block) -> {
         Term inner = translated(condition, block.columns(), block.outputs());
@@ -57,6 +57,8 @@ public final class Pushdown {
             : new SelectBlock(block.columns(), block.input().filtered(inner), block.outputs(), block.isGrouped(),
                 block.calls(), block.arrangement());
       }
+      case RowSource.Locked(SelectBlock input, List<RowSource.Stored> tables) ->
+        filtered(input, condition) instanceof SelectBlock narrowed ? new RowSource.Locked(narrowed, tables) : null;
       case RowSource.Shared shared when shared.table().isInline() ->
         filtered(renamed(shared.table().rows(), shared.columns()), condition);
       // A condition may fail for a row that EXCEPT removes, or tell equal values apart.
@@ -68,6 +70,14 @@ public final class Pushdown {
       }
       default -> null;
     };
+  }
+
+  /** Locks do not count: a row that a condition excludes is not to be locked. */
+  private static boolean isVolatile(RowSource source) {
+    if (source instanceof RowSource.Locked locked) return locked.input().inputs().isVolatile();
+    if (source instanceof SelectBlock block && block.lockedSource() != null)
+      return isVolatile(block.lockedSource()) || Inputs.of(block.outputs()).and(Inputs.of(block.input().where())).isVolatile();
+    return source.inputs().isVolatile();
   }
 
   private static RowSource renamed(RowSource source, List<Term.Variable> columns) {

@@ -59,7 +59,7 @@ public sealed interface RowSource
   }
 
   /** Locks each row when it is asked for. The last columns of the input are the handles of the tables. */
-  record Locked(RowSource input, List<Stored> tables) implements RowSource {
+  record Locked(SelectBlock input, List<Stored> tables) implements RowSource {
     @Override
     public List<Term.Variable> columns() { return input.columns(); }
 

@@ -54,6 +54,11 @@ public final class SelectBlock implements RowSource {
 
   public List<Term> outputs() { return outputs; }
 
+  /** Null unless the block's only source locks rows. */
+  public Locked lockedSource() {
+    return input.sources().size() == 1 && input.sources().getFirst().source() instanceof Locked locked ? locked : null;
+  }
+
   public boolean isGrouped() { return grouped; }
 
   public List<GroupCall> calls() { return calls; }

@@ -37,6 +37,7 @@ public final class StatementScope {
   private final Map<Object, Object> shared = new HashMap<>();
   private final MemoryLease memory;
   private SqlCatalog catalog;
+  private Supplier<SqlCatalog> listed;
 
   public StatementScope(SqlContext context, SqlEngine engine, SqlCatalog catalog, StoreTransaction transaction,
       Instant transactionStart) {
@@ -57,6 +58,14 @@ public final class StatementScope {
 
   /** After each step of a change of the schema. */
   public void use(SqlCatalog changed) { catalog = changed; }
+
+  /** @param older the catalog of the transaction's snapshot */
+  public void listInSystemTables(Supplier<SqlCatalog> older) { listed = older; }
+
+  /** As in PostgreSQL, the system tables show the transaction's snapshot, although names are resolved in the newest catalog. */
+  public StatementScope ofSystemTables() {
+    return listed == null ? this : new StatementScope(context, engine, listed.get(), transaction, transactionStart);
+  }
 
   public StoreTransaction transaction() { return transaction; }
 

@@ -38,7 +38,9 @@ final class AdvisoryLocks {
     call.scope().rights().requireAny();
     SessionLocks locks = call.scope().transaction().locks();
     LockClaim claim = locks.advisory(call.values(), shared);
+    if (mayWait) call.scope().transaction().beforeWait();
     if (!locks.take(List.of(claim), mayWait)) return false;
+    call.scope().transaction().afterExplicitLock();
     if (forSession) locks.countForSession(claim, 1);
     else locks.keepForTransaction(claim);
     return true;

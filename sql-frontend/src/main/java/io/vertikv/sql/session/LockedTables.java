@@ -21,6 +21,7 @@ final class LockedTables {
 
   static void lock(StatementScope scope, SqlStatement.LockTables statement) {
     scope.transaction().locks().require("LOCK TABLE");
+    scope.transaction().afterExplicitLock();
     for (List<String> name : statement.names()) {
       Relation relation = scope.existingRelation(name);
       if (relation instanceof SequenceDefinition)
@@ -46,6 +47,14 @@ final class LockedTables {
     return older.all(TableDefinition.class, table -> !isSame(table, newer.table(table.oid()))
         || !referringKeys(older, table).equals(referringKeys(newer, table))).stream().map(TableDefinition::layout)
         .toList();
+  }
+
+  /** The tables of the newer catalog whose rows were copied to new keys. TRUNCATE gives a table new keys too, and changes nothing else. */
+  static List<TableLayout> copied(SqlCatalog older, SqlCatalog newer) {
+    return newer.all(TableDefinition.class, table -> older.table(table.oid()) instanceof TableDefinition before
+        && before.layout().rows().id() != table.layout().rows().id()
+        && !(before.columns().equals(table.columns()) && before.layout().rows().hasShapeOf(table.layout().rows())))
+        .stream().map(TableDefinition::layout).toList();
   }
 
   private static boolean isSame(TableDefinition table, TableDefinition other) {

@@ -139,7 +139,7 @@ public final class SqlSession {
   private StatementResult data(SqlStatement.Data statement, BoundParameters parameters, boolean alone) {
     boolean writes = statement.changes() || statement.locks();
     return attempt(alone, alone && !writes ? StoreTransaction.Isolation.ONE_READ : isolation(alone), transaction -> {
-      StatementResult result = transaction.run(statement, parameters);
+      StatementResult result = transaction.run(statement, parameters, alone);
       if (!result.isComplete() && transaction.store().isolation() == StoreTransaction.Isolation.ONE_READ)
         throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
 
@@ -152,7 +152,8 @@ public final class SqlSession {
     String level = locks.levelsCount() ? settings().get("transaction_isolation") : "serializable";
     if (level.equals("read committed") || level.equals("read uncommitted"))
       return StoreTransaction.Isolation.READ_COMMITTED;
-    if (settings().isReadOnly()) return StoreTransaction.Isolation.SNAPSHOT;
+    if (settings().isReadOnly())
+      return locks.levelsCount() ? StoreTransaction.Isolation.REPEATABLE_READ : StoreTransaction.Isolation.SNAPSHOT;
     if (level.equals("repeatable read")) return StoreTransaction.Isolation.REPEATABLE_READ;
     return alone ? StoreTransaction.Isolation.ONE_STATEMENT : StoreTransaction.Isolation.SERIALIZABLE;
   }
@@ -182,6 +183,7 @@ public final class SqlSession {
         return work.apply(current);
       } catch (Restart restart) {
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
+        else if (restart.why() == Restart.Cause.MUST_WAIT) isolation = StoreTransaction.Isolation.SERIALIZABLE;
         else isolation = StoreTransaction.Isolation.SNAPSHOT;
         closeTransaction();
         context.waits().check();

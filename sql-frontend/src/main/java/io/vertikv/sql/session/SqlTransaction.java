@@ -56,6 +56,8 @@ final class SqlTransaction {
   /** The committed catalog, and that with the session's temporary objects and the changes of this transaction. */
   private SqlCatalog shared;
   private SqlCatalog catalog;
+  /** The catalog at the time of the snapshot, while the store is behind its catalog. */
+  private SqlCatalog ofSnapshot;
   /** Before, a {@link Restart} is for the whole transaction. */
   private boolean restartsStatements;
 
@@ -63,8 +65,7 @@ final class SqlTransaction {
   SqlTransaction(SqlContext context, ConnectionEngine engine, SqlCatalog shared, TemporarySchema temporary,
       StoreTransaction store, UnaryOperator<SqlCatalog> reload) {
     this.reload = reload;
-    restartsStatements = store.isolation() == StoreTransaction.Isolation.READ_COMMITTED
-        || store.isolation() == StoreTransaction.Isolation.REPEATABLE_READ;
+    restartsStatements = store.restartsStatements();
     this.context = context;
     this.shared = shared;
     this.store = store;
@@ -103,7 +104,10 @@ final class SqlTransaction {
   private <T> T confirmed(Function<StatementScope, T> work) {
     T result;
     try {
-      result = work.apply(new StatementScope(context, engine, catalog, store, start));
+      StatementScope scope = new StatementScope(context, engine, catalog, store, start);
+      if (store.isBehindCatalog() && catalog.stored().isSameAs(shared.stored()))
+        scope.listInSystemTables(() -> TemporaryObjects.of(catalog).over(ofSnapshot));
+      result = work.apply(scope);
     } catch (SqlError failure) {
       if (failure.state() != SqlState.CONNECTION_FAILURE) store.confirm();
       if (failure.state() == SqlState.UNDEFINED_TABLE) store.doubtLease();
@@ -126,9 +130,10 @@ final class SqlTransaction {
     UnaryOperator<SqlCatalog> follow = old -> followed.computeIfAbsent(old, _ -> TemporaryObjects.of(old).over(newer));
     savepoints.replaceAll(
         each -> new Savepoint(each.name, follow.apply(each.catalog), each.settings, each.point, each.temporaryMark));
+    if (!store.isBehindCatalog()) ofSnapshot = shared;
+    store.follow(newer.stored(), LockedTables.copied(shared, newer));
     shared = newer;
     catalog = follow.apply(catalog);
-    store.follow(newer.stored());
   }
 
   /** For a statement without a result. */
@@ -144,16 +149,21 @@ final class SqlTransaction {
   StoreTransaction store() { return store; }
 
   Description describe(SqlStatement.Data statement, Preparation preparation) {
-    return statement(false, scope -> engine.statements().describe(scope, statement, preparation));
+    return statement(false, scope -> {
+      store.beginQuery();
+      return engine.statements().describe(scope, statement, preparation);
+    });
   }
 
-  StatementResult run(SqlStatement.Data statement, BoundParameters parameters) {
+  /** @param alone the statement is the whole transaction */
+  StatementResult run(SqlStatement.Data statement, BoundParameters parameters, boolean alone) {
     if (statement.changes()) finishResults();
     StatementResult result = statement(false, scope -> {
+      store.beginQuery();
       StatementResult rows = new StatementResult(statement.verb(),
           engine.statements().run(scope, statement, parameters), context.memory().current());
-      if (statement.changes() || statement.locks()) rows.readAll();
-      else rows.readAhead();
+      if (!statement.changes() && !statement.locks()) rows.readAhead();
+      else if (statement.changes() || alone || !parameters.fetchesInParts() || !store.restartsStatements()) rows.readAll();
       if (!rows.isComplete()) rows.goOnLater(store);
       return rows;
     });
@@ -166,6 +176,7 @@ final class SqlTransaction {
   long copyIn(SqlStatement.Copy copy, IntFunction<Supplier<byte[]>> begin) {
     finishResults();
     return statement(false, scope -> {
+      store.beginQuery();
       CopyIn target = new CopyIn(scope, copy);
       TableLayout layout = target.table().layout();
       SqlCatalog before = savepoints.isEmpty() ? shared : savepoints.getLast().catalog;
@@ -176,10 +187,7 @@ final class SqlTransaction {
     });
   }
 
-  /** A query does not see what is changed after it has begun. */
-  private void finishResults() {
-    for (StatementResult result : unread) if (!result.isComplete()) result.readAll();
-  }
+  private void finishResults() { unread.forEach(StatementResult::readBeforeWrites); }
 
   /** See {@link SchemaStatements#run}. */
   String define(SqlStatement.Definition statement, Set<Long> built) {
@@ -191,6 +199,7 @@ final class SqlTransaction {
     finishResults();
     temporary.beginDefinition();
     return statement(true, scope -> {
+      store.beginQuery();
       T result = change.apply(scope);
       temporary.count(catalog, scope.catalog());
       LockedTables.changed(catalog, scope.catalog()).stream().filter(shared.stored()::has)

@@ -9,6 +9,7 @@ import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** What a statement returns. Its rows may still be in the store, and can then be read only while its transaction lasts. */
@@ -20,6 +21,8 @@ public final class StatementResult {
   private final List<ResultColumn> columns;
   private final Deque<Object[]> ahead = new ArrayDeque<>();
   private Supplier<Object[]> source;
+  private BooleanSupplier readInput = () -> false;
+  private boolean hasReadInput;
   private Runnable atEnd = () -> {};
   /** Null if the rows were given at once. */
   private MemoryLease memory;
@@ -43,6 +46,7 @@ public final class StatementResult {
     counts = !verb.equals("EXPLAIN");
     columns = source.columns();
     this.source = columns == null ? null : source.rows();
+    readInput = source.readInput();
     count = source.changed();
   }
 
@@ -89,6 +93,15 @@ public final class StatementResult {
 
   public void readAll() { readAhead(Long.MAX_VALUE); }
 
+  /** Before the transaction writes, because a query does not see what is changed after it has begun. */
+  void readBeforeWrites() {
+    if (isComplete() || hasReadInput) return;
+    lost = true;
+    hasReadInput = readInput.getAsBoolean();
+    lost = false;
+    if (!hasReadInput) readAll();
+  }
+
   /** No further row is wanted. */
   public void discard() {
     close();
@@ -105,9 +118,12 @@ public final class StatementResult {
 
   /** Its other rows are read after its statement has ended. */
   void goOnLater(StoreTransaction store) {
-    StoreTransaction.LaterRows later = store.later(source);
-    source = later.rows();
-    atEnd = later.close();
+    StoreTransaction.OpenQuery query = store.later();
+    Supplier<Object[]> rows = source;
+    BooleanSupplier input = readInput;
+    source = () -> query.resume(rows);
+    readInput = () -> query.resume(input::getAsBoolean);
+    atEnd = query::close;
   }
 
   private void end() {

@@ -6,13 +6,16 @@ import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.storage.StorageReader;
 import io.vertikv.sql.storage.StorageTransaction;
 import io.vertikv.sql.type.RowLock;
 import io.vertikv.sql.type.RowLock.Strength;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -21,17 +24,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * READ COMMITTED and REPEATABLE READ. It reads a snapshot of each statement or of the whole transaction, locks what it changes, and keeps
- * its writes in this process until the commit. If a row has changed before its lock, the statement begins again or the transaction fails.
+ * READ COMMITTED, and the base of the levels with one snapshot. The transaction reads a snapshot of each statement, locks what it changes,
+ * and keeps its writes in this process until the commit.
  */
-final class BufferedTransaction extends StoreTransaction {
+sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransaction {
   /** How often a transaction repeats a statement because a read has failed, as it may in a failover. */
   private static final int FAILED_READS_MAX = 5;
   /** How often it does so without a new lock. A key that a writer without locks has changed would never match. */
   private static final int FUTILE_RESTARTS_MAX = 100;
 
   /** The stored data at one moment. A first read of keys is atomic, so only a second read needs a snapshot. */
-  private static final class View {
+  static final class View {
     final ReadCache cache = new ReadCache();
     StorageTransaction snapshot;
     List<Buffer> firstKeys = List.of();
@@ -40,32 +43,38 @@ final class BufferedTransaction extends StoreTransaction {
     long grants = -1;
     boolean confirmed;
     boolean mayRestart = true;
-    boolean outlivesStatement;
+    /** How many queries read it after their statements have ended. */
+    int openQueries;
+    /** A lock that was tried before the first read is taken. */
+    boolean metLock;
   }
 
-  private final boolean repeatable;
-  private final PendingCommit pending;
-  private final Set<StorageTransaction> snapshots = ConcurrentHashMap.newKeySet();
-  /** The ids of indexes that another session is filling. */
-  private final Set<Long> unfinished = new HashSet<>();
+  final PendingCommit pending;
+  /** The ids of indexes whose entries a snapshot may lack, such as those that another session is filling. */
+  final Set<Long> unfinished = new HashSet<>();
   /** The ids in the stored catalog; null until the transaction changes the schema, and so has others too. */
-  private Set<Long> storedIds;
-  private View view = new View();
-  private boolean checks;
+  Set<Long> storedIds;
+  View view = new View();
+  boolean checks;
+  /** The keys that ON CONFLICT has found absent in this statement, with {@link KeyLocks#waits} before. Their locks are spare. */
+  private final Map<Buffer, Long> freeArbiters = new HashMap<>();
+  private final Set<StorageTransaction> snapshots = ConcurrentHashMap.newKeySet();
   /** The last try has read twice, and its first keys had changed in between. */
   private boolean needsSnapshot;
   private int failedReads;
   private int futileRestarts;
   private long grantsAtRestart;
 
-  BufferedTransaction(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
+  BufferedTransaction(SessionLocks locks, StoredCatalog catalog) {
     super(locks, catalog);
-    repeatable = isolation == Isolation.REPEATABLE_READ;
     pending = new PendingCommit(locks);
   }
 
   @Override
-  public Isolation isolation() { return repeatable ? Isolation.REPEATABLE_READ : Isolation.READ_COMMITTED; }
+  public Isolation isolation() { return Isolation.READ_COMMITTED; }
+
+  @Override
+  public boolean restartsStatements() { return true; }
 
   @Override
   public void use(TableLayout table) {
@@ -80,8 +89,14 @@ final class BufferedTransaction extends StoreTransaction {
     // A cursor may have filled it from the snapshot.
     view.cache.clear();
     tables.lockCatalog();
+    view.confirmed = false;
     confirm();
     storedIds = catalog.ids();
+  }
+
+  @Override
+  public void beforeWait() {
+    if (readsAfterWaits) snapshot();
   }
 
   /** A second read finds that out in time. */
@@ -90,17 +105,15 @@ final class BufferedTransaction extends StoreTransaction {
 
   @Override
   public void confirm() {
-    if (view.confirmed) return;
-    if (repeatable) snapshot();
-    else newest(List.of());
+    if (!view.confirmed) withoutVersion(await(versions.after(List.of(), raw, catalog)));
   }
 
   @Override
   public void forbidRestart(TableLayout table) {
     use(table);
     tables.lockIfLevelsCount(table, LockClaim.Mode.ROW_EXCLUSIVE);
-    if (repeatable) confirm();
-    else newest(List.of());
+    view.confirmed = false;
+    confirm();
     view.mayRestart = false;
   }
 
@@ -108,57 +121,83 @@ final class BufferedTransaction extends StoreTransaction {
   public RuntimeException changed() {
     futileRestarts = grantsAtRestart == locks.grants() ? futileRestarts + 1 : 0;
     grantsAtRestart = locks.grants();
-    boolean restarts = view.mayRestart && !repeatable && !defines && futileRestarts < FUTILE_RESTARTS_MAX;
+    boolean restarts = view.mayRestart && !defines && futileRestarts < FUTILE_RESTARTS_MAX && renewSnapshot();
     return restarts ? new Restart(Restart.Cause.ROW_CHANGED) : conflict();
   }
 
+  /** False if the statement's next try would read the same snapshot. */
+  boolean renewSnapshot() { return true; }
+
   @Override
-  public LaterRows later(Supplier<Object[]> rows) {
-    if (repeatable) return super.later(rows);
+  public OpenQuery later() {
     snapshot();
     View own = view;
-    own.mayRestart = false;
-    own.outlivesStatement = true;
-    return new LaterRows(() -> {
-      View other = view;
-      view = own;
-      try {
-        return rows.get();
-      } finally {
-        view = other;
+    own.openQueries++;
+    return new OpenQuery() {
+      private boolean isClosed;
+
+      @Override
+      public <T> T resume(Supplier<T> part) {
+        View other = view;
+        boolean mayRestart = own.mayRestart;
+        view = own;
+        own.mayRestart = false;
+        try {
+          return part.get();
+        } finally {
+          own.mayRestart = mayRestart;
+          view = other;
+        }
       }
-    }, () -> close(own));
+
+      @Override
+      public void close() {
+        if (isClosed) return;
+        isClosed = true;
+        own.openQueries--;
+        if (isolation() == Isolation.READ_COMMITTED) closeSnapshot(own.snapshot);
+      }
+    };
   }
 
   @Override
   public void endStatement() {
     super.endStatement();
-    if (repeatable && view.confirmed) view.cache.clear();
-    else {
-      if (!view.outlivesStatement) close(view);
-      view = new View();
-    }
+    freeArbiters.clear();
+    endView();
   }
 
-  private void close(View ended) {
-    if (ended.snapshot != null && snapshots.remove(ended.snapshot)) ended.snapshot.rollback();
+  void endView() {
+    if (view.openQueries == 0) closeSnapshot(view.snapshot);
+    view = new View();
+  }
+
+  StorageTransaction beginSnapshot() {
+    StorageTransaction snapshot = raw.begin(RawMode.READ_ONLY);
+    snapshots.add(snapshot);
+    return snapshot;
+  }
+
+  /** @param snapshot may be null */
+  void closeSnapshot(StorageTransaction snapshot) {
+    if (snapshot != null && snapshots.remove(snapshot)) snapshot.rollback();
   }
 
   @Override
   public boolean restsOn(TableLayout table) { return table.all().stream().anyMatch(pending::restsOn); }
 
   @Override
-  public void follow(StoredCatalog newer) {
+  public void follow(StoredCatalog newer, List<TableLayout> copied) {
     // Changes that cancel out have written the older catalog's version.
     if (pending.written(SqlKeys.VERSION) != null) throw schemaChanged();
-    super.follow(newer);
+    super.follow(newer, copied);
     storedIds = null;
     unfinished.clear();
   }
 
   // ---- reads
 
-  private <T> T await(Future<T> read) {
+  <T> T await(Future<T> read) {
     try {
       return waits.await(read);
     } catch (SqlError failure) {
@@ -168,10 +207,9 @@ final class BufferedTransaction extends StoreTransaction {
     }
   }
 
-  private StorageTransaction snapshot() {
+  StorageTransaction snapshot() {
     if (view.snapshot != null) return view.snapshot;
-    view.snapshot = raw.begin(RawMode.READ_ONLY);
-    snapshots.add(view.snapshot);
+    view.snapshot = beginSnapshot();
     view.grants = locks.grants();
     needsSnapshot = !view.firstValues
         .equals(withoutVersion(await(versions.after(view.firstKeys, view.snapshot, catalog))));
@@ -180,11 +218,11 @@ final class BufferedTransaction extends StoreTransaction {
   }
 
   /** A lock may have waited for a change of the schema, so the version is read each time. */
-  private List<Buffer> newest(List<Buffer> keys) {
-    return repeatable ? await(raw.getAll(keys)) : withoutVersion(await(versions.after(keys, raw, catalog)));
+  List<Buffer> newest(List<Buffer> keys) {
+    return withoutVersion(await(versions.after(keys, raw, catalog)));
   }
 
-  private List<Buffer> withoutVersion(List<Buffer> values) {
+  List<Buffer> withoutVersion(List<Buffer> values) {
     if (view.mayRestart) expect(values.getLast());
     view.confirmed = true;
     return values.subList(0, values.size() - 1);
@@ -193,11 +231,10 @@ final class BufferedTransaction extends StoreTransaction {
   @Override
   ReadCache cache() { return checks ? new ReadCache() : view.cache; }
 
-  /** An index that the transaction has made may have rows that are newer than its only snapshot. */
   @Override
-  boolean readsSnapshot() { return !checksReads() && !(repeatable && storedIds != null); }
+  boolean readsSnapshot() { return !checksReads(); }
 
-  private boolean checksReads() { return checks || defines; }
+  boolean checksReads() { return checks || defines; }
 
   @Override
   public <T> T checked(Supplier<T> reads) {
@@ -211,11 +248,11 @@ final class BufferedTransaction extends StoreTransaction {
   }
 
   /** No other transaction knows the key's table, but a {@link BulkLoad} may have written it since the snapshot. */
-  private boolean isPrivate(Buffer key) {
+  boolean isPrivate(Buffer key) {
     return storedIds != null && SqlKeys.idOf(key) != 0 && !storedIds.contains(SqlKeys.idOf(key));
   }
 
-  private boolean isChecked(Buffer key) {
+  boolean isChecked(Buffer key) {
     return checksReads() || SqlKeys.idOf(key) == 0 || unfinished.contains(SqlKeys.idOf(key));
   }
 
@@ -232,19 +269,39 @@ final class BufferedTransaction extends StoreTransaction {
       for (int i = 0; i < keys.size(); i++) pending.expect(keys.get(i), values.get(i), false);
       return values;
     }
-    if (repeatable || view.grants >= 0 || !view.mayRestart || needsSnapshot) return await(snapshot().getAll(keys));
+    return inSnapshot(keys);
+  }
+
+  List<Buffer> inSnapshot(List<Buffer> keys) {
+    if (view.grants >= 0 || !view.mayRestart || needsSnapshot) return await(snapshot().getAll(keys));
     view.grants = locks.grants();
     view.firstKeys = keys;
     view.firstValues = newest(keys);
     return view.firstValues;
   }
 
+  Future<Scan.Page> pageInSnapshot(Scan scan) { return snapshot().page(scan); }
+
+  /** Is told of each page of the snapshot that the statement uses. @param entries in ascending order */
+  void noteRange(RawRange range, List<KeyValue> entries) {}
+
+  long countInSnapshot(RawRange range) { return await(snapshot().count(range)); }
+
+  @Override
+  List<Buffer> peek(List<Buffer> keys) { return completed(keys, pending::written, this::newest); }
+
+  @Override
+  boolean hasWritten(Buffer key) { return pending.written(key) != null; }
+
+  /** Reads keys for the check of a foreign key. The commit checks only that a parent exists, so its other columns may change. */
+  List<Buffer> parents(List<Buffer> keys) { return peek(keys); }
+
   @Override
   Supplier<Scan.Page> page(Scan scan) {
     boolean isPrivate = isPrivate(scan.range().from());
     boolean isChecked = !isPrivate && checksReads();
     boolean exactly = defines;
-    Future<Scan.Page> asked = (isPrivate || isChecked ? raw : snapshot()).page(scan);
+    Future<Scan.Page> asked = isPrivate || isChecked ? raw.page(scan) : pageInSnapshot(scan);
     return () -> {
       Scan.Page page = await(asked);
       RawRange range = scan.range();
@@ -253,6 +310,7 @@ final class BufferedTransaction extends StoreTransaction {
             ? new RawRange(page.rest().range().to(), range.to())
             : new RawRange(range.from(), page.rest().range().from());
       if (isChecked) pending.expect(range, page.entries(), exactly);
+      else if (!isPrivate) noteRange(range, scan.isBackwards() ? page.entries().reversed() : page.entries());
       return withWrites(page, pending.written(range), scan.isBackwards());
     };
   }
@@ -269,7 +327,7 @@ final class BufferedTransaction extends StoreTransaction {
   @Override
   long count(RawRange range) {
     if (!checksReads() && pending.written(range).isEmpty())
-      return await((isPrivate(range.from()) ? raw : snapshot()).count(range));
+      return isPrivate(range.from()) ? await(raw.count(range)) : countInSnapshot(range);
     long count = 0;
     for (Scan rest = Scan.of(range); rest != null;) {
       Scan.Page page = page(rest).get();
@@ -281,23 +339,29 @@ final class BufferedTransaction extends StoreTransaction {
 
   // ---- locks and writes
 
+  @Override
+  public boolean locksRowByRow() { return !defines; }
+
   /** It does not wait, because the statement must not wait for a row that its snapshot does not select. */
   @Override
   void lockEarly(List<Buffer> keys, RowLock lock) {
-    if (repeatable || view.grants >= 0) return;
-    tables.takeKeys(keys, lock.strength(),
-        lock.strength() == Strength.NO_KEY_UPDATE ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT, false);
+    if (view.grants < 0) view.metLock = !keyLocks.tryTake(writes ? keyLocks.withMarks(keys) : keys, lock.strength(), purpose());
   }
+
+  /** Whether the statement's only read has followed a failed try of the same locks, so that a second try would be in vain. */
+  boolean hasJustMetLock() { return view.metLock && view.snapshot == null && view.grants == locks.grants(); }
 
   /** Of keys that are locked. What was read after the last grant need not be read again. */
-  private List<Buffer> current(List<Buffer> keys, boolean anyValue) {
-    boolean isCurrent = !repeatable && !checks && view.grants == locks.grants();
-    return completed(keys,
-        key -> pending.known(key, anyValue) instanceof KeyValue known ? known : isCurrent ? view.cache.get(key) : null,
-        this::newest);
+  List<Buffer> current(List<Buffer> keys, boolean anyValue) {
+    boolean isCurrent = !checks && view.grants == locks.grants();
+    return completed(keys, key -> {
+      if (pending.known(key, anyValue) instanceof KeyValue known) return known;
+      if (Objects.equals(freeArbiters.get(key), keyLocks.waits())) return new KeyValue(key, null);
+      return isCurrent ? view.cache.get(key) : null;
+    }, this::newest);
   }
 
-  private List<Buffer> keep(List<Buffer> keys, List<Buffer> values, Strength strength) {
+  List<Buffer> keep(List<Buffer> keys, List<Buffer> values, Strength strength) {
     tables.keepKeys(keys, strength);
     boolean anyValue = strength == Strength.KEY_SHARE;
     for (int i = 0; i < keys.size(); i++)
@@ -305,44 +369,45 @@ final class BufferedTransaction extends StoreTransaction {
     return values;
   }
 
+  void expectPresent(Buffer key, Buffer value) { pending.expect(key, value, true); }
+
   @Override
   List<Buffer> lockAll(List<Buffer> keys, RowLock lock) {
     if (!tables.select(keys, lock)) return null;
-    List<Buffer> values = current(keys, false);
-    if (lock.strength() == Strength.KEY_SHARE && !values.contains(null))
-      return keep(keys, getAll(keys), lock.strength());
-    // A row that has changed since the statement began was locked during the statement.
-    if (lock.waiting() == RowLock.Waiting.SKIP_LOCKED && !repeatable && !values.equals(getAll(keys))) return null;
-    return keep(keys, values, lock.strength());
+    tables.keepKeys(keys, lock.strength());
+    afterExplicitLock();
+    return current(keys, false);
   }
 
   @Override
   List<Buffer> lockForWrite(List<Buffer> keys, Strength strength) {
-    List<Buffer> seen = repeatable && !checks ? getAll(keys) : null;
-    tables.takeKeys(keys, strength, TableLocks.Purpose.WRITE, true);
-    List<Buffer> values = current(keys, strength == Strength.KEY_SHARE && !checks);
-    if (seen == null) return keep(keys, values, strength);
-    for (int i = 0; i < keys.size(); i++) {
-      if (strength == Strength.KEY_SHARE
-          ? seen.get(i) != null && values.get(i) == null
-          : !Objects.equals(seen.get(i), values.get(i)))
-        throw conflict();
-    }
-    return keep(keys, seen, strength);
+    keyLocks.take(keys, strength, TableLocks.Purpose.WRITE);
+    return keep(keys, current(keys, strength == Strength.KEY_SHARE && !checks), strength);
+  }
+
+  /** See {@link KeyLocks#lockAbsent}. */
+  List<Buffer> lockAbsent(List<Buffer> keys, boolean inserts) {
+    return keyLocks.lockAbsent(keys, locked -> current(locked, false), inserts);
   }
 
   @Override
   List<Buffer> lockNew(List<Buffer> keys) {
-    if (repeatable) confirm();
-    List<Buffer> values = lockAbsent(keys, locked -> current(locked, false));
-    for (int i = 0; i < keys.size(); i++) if (values.get(i) == null) pending.expect(keys.get(i), null, false);
+    List<Buffer> values = lockAbsent(keys, true);
+    for (int i = 0; i < values.size(); i++) {
+      boolean wasFree = freeArbiters.remove(keys.get(i)) != null;
+      if (values.get(i) == null) pending.expect(keys.get(i), null, false);
+      else if (wasFree) throw changed();
+    }
     return values;
   }
 
   @Override
-  List<Buffer> lockArbiters(List<Buffer> keys) {
-    List<Buffer> values = lockNew(keys);
-    if (repeatable && !values.equals(getAll(keys))) throw conflict();
+  List<Buffer> lockArbiters(List<Buffer> keys, boolean locksPresent) {
+    boolean waitsForAnyLock = locksPresent && locks.levelsCount();
+    if (waitsForAnyLock) keyLocks.take(keys, Strength.NO_KEY_UPDATE, TableLocks.Purpose.INSERT);
+    long waitsBefore = keyLocks.waits();
+    List<Buffer> values = waitsForAnyLock ? current(keys, false) : lockAbsent(keys, false);
+    for (int i = 0; i < keys.size(); i++) if (values.get(i) == null) freeArbiters.put(keys.get(i), waitsBefore);
     return values;
   }
 
@@ -364,9 +429,12 @@ final class BufferedTransaction extends StoreTransaction {
 
   @Override
   public void commit() {
-    if (pending.hasWrites()) pending.apply(versions, catalog, this::expect);
+    if (pending.hasWrites()) pending.apply(versions, catalog, this::expect, this::readsHold);
     else locks.confirm();
   }
+
+  /** Whether the commit may go on, as far as the level protects reads. */
+  boolean readsHold(StorageReader committing) { return true; }
 
   @Override
   public void keepAlive() { snapshots.forEach(snapshot -> snapshot.get(SqlKeys.UNUSED)); }

@@ -5,6 +5,7 @@ import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlState;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
@@ -66,10 +67,14 @@ public record IndexLayout(long id, Kind kind, List<Part> parts) {
 
   /** The values of the row's indexed columns. */
   public List<Object> valuesOf(Object[] row) {
-    if (parts.isEmpty()) return List.of(row[TableLayout.ROW_ID]);
+    if (parts.isEmpty()) return List.of(DetailedField.keyOf(row[TableLayout.ROW_ID]));
     List<Object> values = new ArrayList<>(parts.size());
     for (Part part : parts) values.add(DetailedField.keyOf(row[part.field]));
     return values;
+  }
+
+  boolean keepsValues(RowChange change) {
+    return Arrays.deepEquals(valuesOf(change.before()).toArray(), valuesOf(change.after()).toArray());
   }
 
   /** A copy without the other fields, which may be large. */

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/** A serializable or read-only transaction, which is open at a node. Its commit checks all reads, so locks only prevent conflicts. */
+/**
+ * A single serializable statement, or a read-only transaction, which is open at a node.
+ * Its commit checks all reads, so locks only prevent conflicts.
+ */
 final class NodeTransaction extends StoreTransaction {
 
   private final ReadCache cache = new ReadCache();
@@ -29,6 +32,7 @@ final class NodeTransaction extends StoreTransaction {
   private boolean replacesCatalog;
   /** False if it works on the catalog, and so must know the stored version. */
   private boolean usesLease = true;
+  private boolean runsQuery;
   /** The version is among its reads, so it cannot follow a later catalog. */
   private boolean bound;
   private volatile Buffer lastLocked;
@@ -67,6 +71,22 @@ final class NodeTransaction extends StoreTransaction {
     if (changesSchema) tables.lockCatalog();
     if (confirmed && !bound && followsCatalog()) expect(waits.await(newestVersion()));
     if (changesSchema) confirm();
+  }
+
+  /** A single statement reads the newest data, so after a wait it would fail and lose its place. A block keeps its locks instead. */
+  private boolean restartsAsBlock() {
+    return isolation == Isolation.ONE_STATEMENT && runsQuery && !defines && locks.levelsCount();
+  }
+
+  @Override
+  public void beginQuery() { runsQuery = true; }
+
+  @Override
+  public void beforeWait() {
+    if (restartsAsBlock()) throw new Restart(Restart.Cause.MUST_WAIT);
+    if (!readsAfterWaits || !readsSnapshot()) return;
+    open();
+    confirm();
   }
 
   @Override
@@ -159,14 +179,17 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   void lockEarly(List<Buffer> keys, RowLock lock) {
-    if (locks.exist())
+    if (restartsAsBlock())
+      keyLocks.take(writes ? keyLocks.withMarks(keys) : keys, lock.strength(), purpose());
+    else if (locks.exist())
       lockKeys(keys, lock.strength(),
           lock.strength() == RowLock.Strength.NO_KEY_UPDATE ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT);
     else keys.forEach(this::lock);
   }
 
   private void lockKeys(List<Buffer> keys, RowLock.Strength strength, TableLocks.Purpose purpose) {
-    tables.takeKeys(keys, strength, purpose, true);
+    if (restartsAsBlock()) keyLocks.take(keys, strength, purpose);
+    else tables.takeKeys(keys, strength, purpose, true);
     tables.keepKeys(keys, strength);
   }
 
@@ -174,7 +197,8 @@ final class NodeTransaction extends StoreTransaction {
   List<Buffer> lockAll(List<Buffer> keys, RowLock lock) {
     if (lock.waiting() != RowLock.Waiting.WAIT) locks.require("NOWAIT or SKIP LOCKED");
     if (!locks.exist()) return keys.stream().map(this::lock).toList();
-    if (!tables.select(keys, lock)) return null;
+    if (restartsAsBlock()) keyLocks.take(keys, lock.strength(), TableLocks.Purpose.SELECT);
+    else if (!tables.select(keys, lock)) return null;
     tables.keepKeys(keys, lock.strength());
     return getAll(keys);
   }
@@ -188,7 +212,12 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   List<Buffer> lockNew(List<Buffer> keys) {
-    return locks.levelsCount() ? lockAbsent(keys, this::getAll) : getAll(keys);
+    return locks.levelsCount() ? keyLocks.lockAbsent(keys, this::getAll, true) : getAll(keys);
+  }
+
+  @Override
+  List<Buffer> lockArbiters(List<Buffer> keys, boolean locksPresent) {
+    return locks.levelsCount() ? keyLocks.lockAbsent(keys, this::getAll, false) : getAll(keys);
   }
 
   private StorageTransaction writable() {
@@ -202,7 +231,7 @@ final class NodeTransaction extends StoreTransaction {
       bind(false);
       replacesCatalog = true;
     }
-    waits.await(value == null ? writable().delete(key) : writable().put(key, value));
+    waits.await(SqlKeys.write(writable(), key, value));
     writtenBytes += CatalogVersion.bytes(key, value);
 
     cache.put(key, value);

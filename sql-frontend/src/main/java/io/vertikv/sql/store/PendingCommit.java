@@ -6,6 +6,7 @@ import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.storage.StorageReader;
 import io.vertikv.sql.storage.StorageTransaction;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -123,8 +125,18 @@ final class PendingCommit {
 
   void close() { free(heldBytes); }
 
-  /** @param version checks the stored version, unless the catalog is leased */
-  void apply(CatalogVersion versions, StoredCatalog catalog, Consumer<Buffer> version) {
+  /** The stored value that the commit requires of the key; null if it requires none. */
+  KeyValue expected(Buffer key) { return values.get(key); }
+
+  /** The keys that exist and will be changed. */
+  List<Buffer> replaced() {
+    return values.values().stream().filter(entry -> entry.value() != null && SqlKeys.idOf(entry.key()) != 0)
+        .map(KeyValue::key).filter(writes::containsKey).toList();
+  }
+
+  /** @param version checks the stored version, unless the catalog is leased @param readsHold checks what else was read */
+  void apply(CatalogVersion versions, StoredCatalog catalog, Consumer<Buffer> version,
+      Predicate<StorageReader> readsHold) {
     boolean replacesCatalog = writes.containsKey(SqlKeys.VERSION);
     RetryPauses pauses = new RetryPauses(waits, locks.random());
     for (boolean contended = false;; contended = true) {
@@ -133,12 +145,11 @@ final class PendingCommit {
       try {
         boolean isLeased = !replacesCatalog && versions.isLeasedFor(catalog, heldBytes);
         Future<Buffer> storedVersion = isLeased ? null : versions.storedIn(transaction);
-        boolean holds = keysHold(transaction, contended) && ranges.stream().allMatch(read -> holds(transaction, read));
+        boolean holds = keysHold(transaction, contended) && ranges.stream().allMatch(read -> holds(transaction, read))
+            && readsHold.test(transaction);
         if (!isLeased) version.accept(waits.await(storedVersion));
         if (!holds) break;
-        for (KeyValue write : writes.values())
-          waits.await(
-              write.value() == null ? transaction.delete(write.key()) : transaction.put(write.key(), write.value()));
+        for (KeyValue write : writes.values()) waits.await(SqlKeys.write(transaction, write.key(), write.value()));
         if (isLeased && versions.commitUnderLease(transaction, catalog)) return;
         if (isLeased) version.accept(waits.await(versions.storedIn(transaction)));
         if (replacesCatalog) versions.commitChange(transaction, catalog);

@@ -201,7 +201,7 @@ public final class SessionLocks {
     releaseSpare();
   }
 
-  private void releaseSpare() {
+  void releaseSpare() {
     if (spare.isEmpty()) return;
     spare.removeIf(this::isKept);
     List<LockClaim> released = spare.stream().filter(claim -> !countsBefore.containsKey(claim)).toList();

@@ -4,6 +4,8 @@ import io.vertikv.client.RawRange;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.client.tuple.TupleReader;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.storage.StorageTransaction;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +23,7 @@ import java.util.List;
  * ("sql", "counter", id, process)         which block of that counter a process has, see {@link StoredCounters}
  * ("sql", "build", id)                    a lease, while a session builds this index or loads this table
  * ("sql", "garbage", id)                  the keys of this id are still to be deleted
+ * ("sql", "moved", id, hash, identity)    for a day, the new key and identity of a row whose primary key was changed
  * ("sql", id, column, ...)                a row or an index entry, see {@link IndexLayout}
  * </pre>
  *
@@ -39,7 +42,21 @@ final class SqlKeys {
   static final Buffer UNUSED = ROOT.with("unused").pack();
   static final Comparator<Buffer> ORDER = SqlKeys::compare;
 
+  private static final Tuple MOVED = ROOT.with("moved");
+  private static final RawRange MOVES = RawRange.prefix(MOVED);
+  /** Only statements and cursors that began before a move need its record. */
+  private static final long MOVE_KEPT_MILLIS = 24 * 3_600_000L;
+
   private SqlKeys() {}
+
+  static Buffer moved(long id, long keyHash, long identity) { return MOVED.with(id, keyHash, identity).pack(); }
+
+  /** Writes any of these keys. @param value null deletes the key */
+  static Future<Void> write(StorageTransaction transaction, Buffer key, Buffer value) {
+    if (value == null) return transaction.delete(key);
+    boolean expires = compare(key, MOVES.from()) >= 0 && compare(key, MOVES.to()) < 0;
+    return expires ? transaction.put(key, value, MOVE_KEPT_MILLIS) : transaction.put(key, value);
+  }
 
   private static int compare(Buffer a, Buffer b) {
     for (int i = 0, common = Math.min(a.length(), b.length()); i < common; i++)

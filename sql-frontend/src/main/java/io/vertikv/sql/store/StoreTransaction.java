@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /**
  * A transaction on raw keys that was planned with a catalog from a cache. It checks the {@link CatalogVersion}, and throws {@link Restart} if
@@ -55,9 +54,16 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   final SessionLocks locks;
   final TableLocks tables;
   final CatalogVersion versions;
+  final KeyLocks keyLocks;
   StoredCatalog catalog;
   /** The statement changes the schema. */
   boolean defines;
+  /** The statement changes rows. */
+  boolean writes;
+  /** The statement may read after it has waited for a lock. */
+  boolean readsAfterWaits;
+  /** The transaction may hold FOR UPDATE on a row that it has not changed. */
+  boolean hasLockedForUpdate;
   private final Set<Long> usedCounters = new HashSet<>();
   private DeferredChecks deferred = DeferredChecks.NONE;
   private Buffer seenVersion;
@@ -73,13 +79,16 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     waits = locks.waits();
     tables = new TableLocks(locks, catalog);
     versions = new CatalogVersion(locks);
+    keyLocks = new KeyLocks(this);
   }
 
   /** The caller ends the transaction's locks. */
   public static StoreTransaction begin(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
-    return isolation == Isolation.READ_COMMITTED || isolation == Isolation.REPEATABLE_READ
-        ? new BufferedTransaction(locks, catalog, isolation)
-        : new NodeTransaction(locks, catalog, isolation);
+    if (isolation == Isolation.READ_COMMITTED) return new BufferedTransaction(locks, catalog);
+    if (isolation == Isolation.REPEATABLE_READ) return new SnapshotTransaction(locks, catalog);
+    // Before a cluster has named locks, only a transaction at a node can lock rows.
+    if (isolation != Isolation.SERIALIZABLE || !locks.exist()) return new NodeTransaction(locks, catalog, isolation);
+    return locks.levelsCount() ? new SerializableTransaction(locks, catalog) : new OptimisticTransaction(locks, catalog);
   }
 
   Storage raw() { return raw; }
@@ -107,6 +116,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** Before any of its keys is used. */
   public void use(TableLayout table) {
     tables.use(table);
+    keyLocks.use(table);
     if (defines) tables.lockIfLevelsCount(table, LockClaim.Mode.EXCLUSIVE);
   }
 
@@ -126,6 +136,24 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** Before each try of a statement. @throws Restart if the catalog is outdated */
   public abstract void beginStatement(boolean changesSchema);
 
+  /** Whether a {@link Restart} concerns only the present statement, also if that is the first one. */
+  public boolean restartsStatements() { return false; }
+
+  /** Before a statement that fixes the snapshot of a whole transaction in PostgreSQL. SET, SAVEPOINT and LOCK TABLE do not. */
+  public void beginQuery() {}
+
+  /** Once the statement is planned. @param readsAgain it may read after it has waited for a lock */
+  public void announce(boolean changesRows, boolean readsAgain) {
+    writes = changesRows;
+    readsAfterWaits = readsAgain;
+  }
+
+  /** Before the statement may wait for a row or an advisory lock. Its later reads must not see what is committed meanwhile. */
+  public void beforeWait() {}
+
+  /** After the statement has taken an advisory lock or a lock on a table. */
+  public void afterExplicitLock() {}
+
   /** The statement will need more than one read. */
   public abstract void open();
 
@@ -142,13 +170,22 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to concurrent update");
   }
 
-  /** The rest of a query's rows, which may be read during later statements that change nothing. */
-  public record LaterRows(Supplier<Object[]> rows, Runnable close) {}
+  /** A query whose remaining rows are read after its statement has ended. */
+  public interface OpenQuery {
+    /** Runs a part of the query, with the query's snapshot. */
+    <T> T resume(Supplier<T> part);
 
-  public LaterRows later(Supplier<Object[]> rows) { return new LaterRows(rows, () -> {}); }
+    default void close() {}
+  }
+
+  public OpenQuery later() { return Supplier::get; }
 
   /** After each try of a statement. */
-  public void endStatement() { defines = false; }
+  public void endStatement() {
+    defines = false;
+    writes = false;
+    readsAfterWaits = false;
+  }
 
   // ---- the catalog
 
@@ -165,8 +202,8 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** True if it cannot go on after a change of the table's definition. */
   public abstract boolean restsOn(TableLayout table);
 
-  /** Goes on with a newer catalog. */
-  public void follow(StoredCatalog newer) {
+  /** Goes on with a newer catalog. @param copied the tables whose rows a change of the schema has copied to new keys */
+  public void follow(StoredCatalog newer, List<TableLayout> copied) {
     catalog = newer;
     tables.follow(newer);
   }
@@ -178,6 +215,20 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** Null unless the process has a lease on the transaction's catalog. */
   SchemaLease.Grant grant() { return locks.shared().lease().grantFor(catalog); }
+
+  /** Whether the transaction reads a snapshot that is older than its catalog. */
+  public boolean isBehindCatalog() { return false; }
+
+  /** Whether the index was made after the transaction's snapshot, which has the table. */
+  boolean isLate(IndexLayout index) { return false; }
+
+  /** Whether rows may get a {@link RowStamp}. Programs of earlier releases would not keep stamps, and cannot use such a catalog. */
+  boolean hasStamps() { return catalog.admitsLeases(); }
+
+  /** The key that tells where the row has gone, if its primary key was changed. */
+  Buffer movedKey(Buffer rowKey, long identity) {
+    return SqlKeys.moved(SqlKeys.idOf(rowKey), locks.nameOf(rowKey), identity);
+  }
 
   public static SqlError schemaChanged() {
     return SqlState.SERIALIZATION_FAILURE.error("could not serialize access due to a concurrent change of the schema");
@@ -254,12 +305,24 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   abstract List<Buffer> read(List<Buffer> keys);
 
+  /** Reads the newest values, on which nothing of the transaction rests. They decide which lock it waits for. */
+  List<Buffer> peek(List<Buffer> keys) { return waits.await(raw.getAll(keys)); }
+
+  /** Whether the transaction keeps a write of the key for its commit. */
+  boolean hasWritten(Buffer key) { return false; }
+
   /** Sends the request. The result waits for its answer. */
   abstract Supplier<Scan.Page> page(Scan scan);
 
   abstract long count(RawRange range);
 
   // ---- locks and writes
+
+  /** Whether a statement locks its rows one after the other with a {@link RowLocker}, and not only when it writes them. */
+  public boolean locksRowByRow() { return false; }
+
+  /** Why the statement locks the rows that it reads. */
+  TableLocks.Purpose purpose() { return writes ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT; }
 
   /** Before rows are read that the statement will probably lock. */
   abstract void lockEarly(List<Buffer> keys, RowLock lock);
@@ -270,20 +333,14 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** For keys that will be changed. With KEY_SHARE, for those that must stay: then only their presence counts. */
   abstract List<Buffer> lockForWrite(List<Buffer> keys, RowLock.Strength strength);
 
-  /** For unique keys that will be written where they are absent. */
+  /** For unique keys that will be written where they are absent. The result may end after the first that is present. */
   abstract List<Buffer> lockNew(List<Buffer> keys);
 
-  /** As {@link #lockNew}, for ON CONFLICT. */
-  List<Buffer> lockArbiters(List<Buffer> keys) { return lockNew(keys); }
+  /** As {@link #lockNew}, for ON CONFLICT. @param locksPresent the keys are of rows, which will be locked if they exist */
+  List<Buffer> lockArbiters(List<Buffer> keys, boolean locksPresent) { return lockNew(keys); }
 
-  /** Takes the locks for {@link #lockNew}, and keeps those of the keys that the reader finds absent. */
-  List<Buffer> lockAbsent(List<Buffer> keys, UnaryOperator<List<Buffer>> reader) {
-    tables.takeKeys(keys, RowLock.Strength.NO_KEY_UPDATE, TableLocks.Purpose.INSERT, true);
-    List<Buffer> values = reader.apply(keys);
-    tables.keepKeys(IntStream.range(0, keys.size()).filter(i -> values.get(i) == null).mapToObj(keys::get).toList(),
-        RowLock.Strength.NO_KEY_UPDATE);
-    return values;
-  }
+  /** Fails or begins the statement again if the transaction's only snapshot has other versions of the rows than the newest. */
+  void requireInSnapshot(List<Buffer> rowKeys) {}
 
   /** @param value null deletes the key */
   abstract void put(Buffer key, Buffer value);

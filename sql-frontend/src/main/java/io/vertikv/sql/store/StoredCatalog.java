@@ -125,6 +125,12 @@ public final class StoredCatalog {
     return entries.values().stream().anyMatch(entry -> !Collections.disjoint(entry.ids(), ids));
   }
 
+  /** The ids of rows and of finished indexes. */
+  Set<Long> readableIds() {
+    return layouts().flatMap(table -> Stream.concat(Stream.of(table.rows()), table.indexes().stream()))
+        .map(IndexLayout::id).collect(Collectors.toSet());
+  }
+
   Set<Long> ids() {
     return entries.values().stream().flatMap(entry -> entry.ids().stream()).collect(Collectors.toSet());
   }

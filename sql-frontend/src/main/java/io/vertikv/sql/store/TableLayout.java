@@ -7,8 +7,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How a table lies in keys. A row is a tuple: field 0 is its row id if the table has no primary key, and each column has a field that
- * no other column has ever had. So adding or dropping a column changes no row.
+ * How a table lies in keys. A row is a tuple: field 0 has its {@link RowStamp}, and its row id if the table has no primary key. Each
+ * column has a field that no other column has ever had. So adding or dropping a column changes no row.
  *
  * @param building indexes that writers keep up to date and that readers do not use yet
  * @param fields of the columns, in their order
@@ -48,6 +48,13 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
   }
 
   public Buffer keyOf(Object[] row) { return rows.key(row, null); }
+
+  /** Whether the change of an existing row takes a unique key from it, and so conflicts with FOR KEY SHARE. */
+  public boolean changesKey(RowChange change) {
+    if (change.after() == null || !rows.keepsValues(change)) return true;
+    for (IndexLayout index : indexes) if (index.kind() != IndexLayout.Kind.PLAIN && !index.keepsValues(change)) return true;
+    return false;
+  }
 
   /** @param stored may be null, or lack the fields of later columns @param row packed */
   boolean isSame(Buffer stored, Buffer row) {

@@ -112,6 +112,8 @@ public final class TableLocks {
     keys.stream().map(key -> onKey(key, strength)).filter(locks::holds).forEach(locks::keepForTransaction);
   }
 
+  boolean holds(Buffer key, Strength strength) { return locks.holds(onKey(key, strength)); }
+
   /** A stronger lock serves too. */
   private LockClaim onKey(Buffer key, Strength strength) {
     long name = locks.nameOf(key);

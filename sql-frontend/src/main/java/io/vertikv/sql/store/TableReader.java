@@ -31,6 +31,8 @@ public final class TableReader {
   /** So many keys that are certainly needed share a request, even before the size of the rows is known. */
   private static final int FIRST_KEYS = 16;
   private static final int SCANS_AHEAD_MAX = 16;
+  /** How often ON CONFLICT looks for the rows with its keys, which may lose the keys during a wait. */
+  private static final int CLAIMS_MAX = 5;
   private static final RowLock UPDATING = new RowLock(RowLock.Strength.NO_KEY_UPDATE, RowLock.Waiting.WAIT);
 
   private final StoreTransaction transaction;
@@ -52,6 +54,9 @@ public final class TableReader {
    * @param intended what the statement will probably do with the rows; may be null
    */
   public Supplier<Object[]> withKeys(IndexLayout index, List<List<Object>> keys, boolean backwards, RowLock intended) {
+    if (transaction.isLate(index))
+      return LateIndex.rows(layout, index, all(0), keys.stream().map(key -> index.range(key, key)).toList(), backwards);
+    if (keys.size() > FIRST_KEYS) transaction.readsAfterWaits = true;
     for (List<Object> key : keys) if (!index.identifies(key)) return rows(index, pages(index, keys, backwards));
     return flat(index, inBatches(keys, some -> find(index, some, intended)));
   }
@@ -82,18 +87,29 @@ public final class TableReader {
     if (!hasRows(index)) transaction.getAll(present(found));
   }
 
-  /** False if the row is to be skipped. If it has changed, the statement begins again or fails. */
-  public boolean lock(Object[] row, RowLock lock) {
+  private RowLocker locker() { return new RowLocker((BufferedTransaction) transaction, layout); }
+
+  /** Returns the same array if the row is unchanged, another one for its newest version, and null if it is gone or is to be skipped. */
+  public Object[] lock(Object[] row, RowLock lock) {
+    if (transaction.locksRowByRow()) return locker().lock(row, lock, false);
     List<Buffer> locked = transaction.lockAll(List.of(layout.keyOf(row)), lock);
-    if (locked != null && layout.isSame(locked.getFirst(), DetailedField.pack(row))) return true;
-    if (lock.waiting() == RowLock.Waiting.SKIP_LOCKED) return false;
+    if (locked == null) return null;
+    if (layout.isSame(locked.getFirst(), DetailedField.pack(row))) return row;
+    // A cursor skips a row that a later statement of its own transaction has changed.
+    if (transaction.hasWritten(layout.keyOf(row))) return null;
     throw transaction.changed();
+  }
+
+  /** As {@link #lock}, for one or more of the first rows, which will be written. Only if the transaction locks row by row. */
+  public List<Object[]> lockSome(List<Object[]> rows, List<RowLock.Strength> strengths) {
+    return locker().lockSome(rows, strengths);
   }
 
   /** Gives for each key of a unique index whether a row has it now. Others cannot take it from that row until this transaction ends. */
   public Supplier<Boolean> keep(IndexLayout index, List<List<Object>> keys) {
-    return flat(inBatches(keys, some -> transaction.lockForWrite(prefixes(index, some), RowLock.Strength.KEY_SHARE)
-        .stream().map(Objects::nonNull).toList()));
+    return flat(inBatches(keys, some -> transaction.locksRowByRow()
+        ? locker().keepParents(index, prefixes(index, some))
+        : transaction.lockForWrite(prefixes(index, some), RowLock.Strength.KEY_SHARE).stream().map(Objects::nonNull).toList()));
   }
 
   /** As {@link #keep}, for a change of the schema, which needs no locks. */
@@ -107,15 +123,20 @@ public final class TableReader {
     return flat(inBatches(values, some -> {
       List<Buffer> keys = prefixes(index, some);
       if (updates && hasRows(index)) transaction.lockEarly(keys, UPDATING);
-      List<Buffer> found = transaction.lockArbiters(keys);
-      List<Integer> taken = IntStream.range(0, keys.size()).filter(i -> found.get(i) != null).boxed().toList();
-      if (!updates || taken.isEmpty()) return taken.stream().map(i -> withOnly(index, some.get(i))).toList();
-      List<Buffer> rowKeys = taken.stream().map((hasRows(index) ? keys : found)::get).toList();
-      transaction.lockEarly(rowKeys, UPDATING);
-      List<Object[]> rows = decode(present(transaction.lockForWrite(rowKeys, UPDATING.strength())));
-      if (prefixes(index, rows.stream().map(index::valuesOf).toList()).equals(taken.stream().map(keys::get).toList()))
-        return rows;
-      throw transaction.changed();
+      for (int tries = 1;; tries++) {
+        List<Buffer> found = transaction.lockArbiters(keys, updates && hasRows(index));
+        List<Integer> taken = IntStream.range(0, keys.size()).filter(i -> found.get(i) != null).boxed().toList();
+        if (taken.isEmpty()) return List.of();
+        List<Buffer> rowKeys = taken.stream().map((hasRows(index) ? keys : found)::get).toList();
+        if (!updates && !hasRows(index)) transaction.requireInSnapshot(rowKeys);
+        if (!updates) return taken.stream().map(i -> withOnly(index, some.get(i))).toList();
+        transaction.lockEarly(rowKeys, UPDATING);
+        List<Object[]> rows = decode(present(transaction.lockForWrite(rowKeys, UPDATING.strength())));
+        if (prefixes(index, rows.stream().map(index::valuesOf).toList()).equals(taken.stream().map(keys::get).toList()))
+          return rows;
+        if (tries == CLAIMS_MAX || transaction.isolation() != StoreTransaction.Isolation.READ_COMMITTED)
+          throw transaction.changed();
+      }
     }));
   }
 
@@ -171,6 +192,7 @@ public final class TableReader {
    * @param wanted how many rows will probably be used; 0: not known
    */
   public Supplier<Object[]> scan(IndexLayout index, RawRange range, boolean backwards, int wanted) {
+    if (transaction.isLate(index)) return LateIndex.rows(layout, index, all(0), List.of(range), backwards);
     countLookup(index);
     return rows(index, new RangeScan(transaction, range, backwards, wanted)::nextPage);
   }

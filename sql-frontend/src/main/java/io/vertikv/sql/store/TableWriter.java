@@ -1,12 +1,12 @@
 package io.vertikv.sql.store;
 
 import io.vertikv.client.KeyValue;
+import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.ReadGate;
 import io.vertikv.sql.type.RowLock;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -39,8 +39,33 @@ public final class TableWriter {
 
   /** All old keys go before any new one comes, so that rows may swap unique values. */
   public void write(List<RowChange> changes) {
+    if (!layout.isTemporary() && transaction.hasStamps()) stamp(changes);
     for (Iterator<RowChange> rest = changes.iterator(); rest.hasNext();) removeSome(rest);
     for (Iterator<RowChange> rest = changes.iterator(); rest.hasNext();) addSome(rest);
+  }
+
+  /** Only a server with all isolation levels stamps every row. Any server keeps stamps up to date, and records moves. */
+  private void stamp(List<RowChange> changes) {
+    boolean stampsAll = transaction.locks.levelsCount();
+    long fresh = RowStamp.fresh(transaction.locks.random());
+    for (RowChange change : changes) {
+      if (change.after() == null) continue;
+      if (change.before() == null) {
+        if (stampsAll && !layout.rows().parts().isEmpty()) RowStamp.set(layout, change.after(), fresh);
+      } else if (layout.rows().keepsValues(change)) {
+        long stamp = RowStamp.of(layout, change.before());
+        if (stampsAll || stamp != 0) RowStamp.set(layout, change.after(), RowStamp.afterUpdate(stamp, isOfKeys(change)));
+      } else {
+        RowStamp.set(layout, change.after(), fresh);
+        transaction.put(transaction.movedKey(rowKey(change.before()), RowStamp.identityOf(layout, change.before())),
+            Tuple.of(rowKey(change.after()), RowStamp.identityOf(layout, change.after())).pack());
+      }
+    }
+  }
+
+  private boolean isOfKeys(RowChange change) {
+    return layout.changesKey(change)
+        || (transaction.hasLockedForUpdate && transaction.tables.holds(rowKey(change.before()), RowLock.Strength.UPDATE));
   }
 
   private void removeSome(Iterator<RowChange> rest) {
@@ -78,20 +103,18 @@ public final class TableWriter {
   }
 
   private boolean keepsKey(IndexLayout index, RowChange change) {
-    if (change.before() == null || change.after() == null || isShared(index) || !keepsValues(index, change))
+    if (change.before() == null || change.after() == null || isShared(index) || !index.keepsValues(change))
       return false;
-    return index.identifies(index.valuesOf(change.before())) || keepsValues(layout.rows(), change);
-  }
-
-  private static boolean keepsValues(IndexLayout index, RowChange change) {
-    return Arrays.deepEquals(index.valuesOf(change.before()).toArray(), index.valuesOf(change.after()).toArray());
+    return index.identifies(index.valuesOf(change.before())) || layout.rows().keepsValues(change);
   }
 
   private void lockUnchanged(List<KeyValue> rows, RowLock.Strength strength) {
     if (rows.isEmpty()) return;
-    List<Buffer> newest = transaction.lockForWrite(rows.stream().map(KeyValue::key).toList(), strength);
+    List<Buffer> keys = rows.stream().map(KeyValue::key).toList();
+    List<Buffer> newest = transaction.lockForWrite(keys, strength);
     for (int i = 0; i < rows.size(); i++)
       if (!layout.isSame(newest.get(i), rows.get(i).value())) throw transaction.changed();
+    if (!layout.isTemporary()) transaction.keyLocks.markWritten(keys, strength);
   }
 
   private void addSome(Iterator<RowChange> rest) {
@@ -102,7 +125,7 @@ public final class TableWriter {
       if (change.after() == null) continue;
       for (IndexLayout index : indexes) {
         boolean keepsKey = keepsKey(index, change);
-        if (keepsKey && index.kind() != IndexLayout.Kind.ROWS && keepsValues(layout.rows(), change)) continue;
+        if (keepsKey && index.kind() != IndexLayout.Kind.ROWS && layout.rows().keepsValues(change)) continue;
         KeyValue entry = entry(index, change.after());
         entries.add(entry);
         bytes += entry.key().length() + entry.value().length();

@@ -42,7 +42,11 @@ final class ConflictClause {
   /** @param earlier changes of the statement that are not written yet */
   List<Object[]> apply(List<Object[]> rows, List<RowChange> earlier) {
     List<Object[]> proposed = rows.stream().map(values -> changes.fields(table, values, null)).toList();
-    for (IndexLayout index : arbiters) read(index, proposed);
+    // DO NOTHING does not wait for the other keys of a row that one key refuses.
+    for (IndexLayout index : arbiters)
+      read(index, update != null || !earlier.isEmpty() || holders.isEmpty()
+          ? proposed
+          : proposed.stream().filter(row -> keys(row).noneMatch(holders::containsKey)).toList());
     earlier.forEach(this::note);
     List<Object[]> written = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {

@@ -7,6 +7,7 @@ import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.store.BulkLoad;
 import io.vertikv.sql.store.DeferredChecks;
+import io.vertikv.sql.store.DetailedField;
 import io.vertikv.sql.store.IndexLayout;
 import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.type.PgType;
@@ -40,7 +41,8 @@ public final class ExistingRows {
     Supplier<Object[]> rows = TableRows.of(scope, table).reader().all(0);
     for (int count = 0; count < COMPARED_ROWS_MAX; count++) {
       Object[] row = rows.get();
-      if (row == null || !row[TableLayout.ROW_ID].equals(row[part.field()])) return row == null;
+      if (row == null || !DetailedField.keyOf(row[TableLayout.ROW_ID]).equals(row[part.field()]))
+        return row == null;
     }
     return false;
   }

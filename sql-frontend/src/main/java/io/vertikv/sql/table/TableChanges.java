@@ -71,14 +71,16 @@ public final class TableChanges {
     return new ConflictClause(scope, this, table, arbiters, update).apply(rows, of(table).changes);
   }
 
-  /** False, and nothing is done, if the statement has changed the row before. @param values null deletes the row */
-  public boolean change(TableDefinition table, StoredRow row, Object[] values) {
-    if (changedRows.contains(table.layout().keyOf(row.fields()))) return false;
-    add(table, new RowChange(row.fields(), values == null ? null : fields(table, values, row.fields())));
-    return true;
+  public boolean hasChanged(TableDefinition table, StoredRow row) {
+    return !changedRows.isEmpty() && changedRows.contains(table.layout().keyOf(row.fields()));
   }
 
-  void add(TableDefinition table, RowChange change) {
+  /** Checks the new values, and returns the change for {@link #add}. @param values null deletes the row */
+  public RowChange prepare(TableDefinition table, StoredRow row, Object[] values) {
+    return new RowChange(row.fields(), values == null ? null : fields(table, values, row.fields()));
+  }
+
+  public void add(TableDefinition table, RowChange change) {
     long bytes = KEY_BYTES * table.indexes().size() + KEY_BYTES + SqlValues.bytes(change.before())
         + SqlValues.bytes(change.after());
     heldBytes += bytes;

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Reads one table for one statement. Each supplier gives row after row, and then null. */
 public final class TableRows {
@@ -84,8 +85,16 @@ public final class TableRows {
 
   public long count() { return reader.count(); }
 
-  /** False if the row is to be skipped. If it has changed since it was read, the statement begins again or fails. */
-  public boolean lock(StoredRow row, RowLock lock) {
-    return reader.lock(row.fields(), lock);
+  /** Returns the row's newest version; null if the row is gone or is to be skipped. */
+  public StoredRow lock(StoredRow row, RowLock lock) { return newest(row, reader.lock(row.fields(), lock)); }
+
+  /** As {@link #lock}, for one or more of the first rows that are about to be changed. */
+  public List<StoredRow> lockSome(List<StoredRow> rows, List<RowLock.Strength> strengths) {
+    List<Object[]> locked = reader.lockSome(rows.stream().map(StoredRow::fields).toList(), strengths);
+    return IntStream.range(0, locked.size()).mapToObj(i -> newest(rows.get(i), locked.get(i))).toList();
+  }
+
+  private StoredRow newest(StoredRow read, Object[] fields) {
+    return fields == read.fields() ? read : StoredRow.of(table, fields);
   }
 }

@@ -9,6 +9,11 @@ public interface BoundParameters {
 
   Preparation preparation();
 
+  /** Whether the client may take only some of the rows, as from a cursor. */
+  default boolean fetchesInParts() {
+    return false;
+  }
+
   /** @param index from 0 @param type the declared one, or the one that was inferred */
   Object value(int index, ColumnType type);
 
