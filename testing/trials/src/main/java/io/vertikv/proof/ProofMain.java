@@ -43,6 +43,7 @@ import io.vertikv.proof.sim.SimCommand;
 import io.vertikv.proof.sql.PgDumpCommand;
 import io.vertikv.proof.sql.PgbenchCommand;
 import io.vertikv.proof.sql.SqlDiffCommand;
+import io.vertikv.proof.sql.SqlSchedulesCommand;
 import io.vertikv.proof.story.ReopenCommand;
 import io.vertikv.proof.story.StandbyTrialCommand;
 import io.vertikv.proof.story.StoryCommand;
@@ -91,6 +92,7 @@ public final class ProofMain {
         new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
         new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(),
+        new SqlSchedulesCommand(),
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand(),
         new CopiesCommand());

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Interleaved transactions. A line of a case names a session, its statement, and after an arrow the answer, which otherwise is any but an
  * error. A, B and C begin in a transaction, and X outside. Slashes separate the answers of the three levels. PostgreSQL 15's answer is in
- * parentheses where it differs: {@code -Dsql.postgres=JDBC_URL} checks those, and drops three tables there.
+ * parentheses where it differs: {@code -Dsql.postgres=JDBC_URL} checks those, and drops the tables of {@link Schedule} there.
  */
 @Tag("slow")
 @Timeout(120)
 class SqlIsolationTest {
   private static final String POSTGRES = System.getProperty("sql.postgres");
-  private static final List<String> LEVELS = List.of("read committed", "repeatable read", "serializable");
+  private static final List<String> LEVELS = Schedule.LEVELS;
   /** The time for a statement to reach its lock. */
   private static final int WAIT_MILLIS = 250;
 
@@ -38,8 +38,15 @@ class SqlIsolationTest {
   @Test
   void theCasesHaveTheirOutcomes() throws Exception {
     try (SqlNode node = new SqlNode("sql-read-committed", "true")) {
-      for (int level = 0; level < LEVELS.size(); level++) playAll(node, "anomalies", level);
+      for (int level = 0; level < LEVELS.size(); level++) {
+        playAll(node, "anomalies", level);
+        playAll(node, "snapshots", level);
+      }
       playAll(node, "locks", 0);
+      playAll(node, "rechecks", 0);
+    }
+    try (SqlNode node = new SqlNode()) {
+      playAll(node, "only-serializable", LEVELS.indexOf(Schedule.SERIALIZABLE));
     }
     assertEquals("", String.join("\n", differences));
   }
@@ -51,8 +58,7 @@ class SqlIsolationTest {
           Connection b = connect(node, level);
           Connection c = connect(node, level);
           Connection x = connect(node, level)) {
-        run(x, "drop table if exists other, child, t; create table t (id int primary key, v int);"
-            + "create table child (id int primary key, parent int references t); insert into t values (1, 100), (2, 200)");
+        run(x, String.join(";", Schedule.DROP_TABLES, Schedule.CREATE_TABLES, Schedule.FILL_TABLES));
         for (Connection each : List.of(a, b, c)) run(each, "begin");
         play(text.lines().toList(), Map.of('A', a, 'B', b, 'C', c, 'X', x), level);
       }

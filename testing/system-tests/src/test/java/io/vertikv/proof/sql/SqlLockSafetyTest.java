@@ -101,10 +101,11 @@ class SqlLockSafetyTest {
 
   @Test
   void aStatementDoesNotRepeatForEverIfItsLockWasIgnored() throws SQLException {
-    run(here, "create table other (id int primary key, v int unique)", "insert into other values (1, 1)");
-    run(here, "set statement_timeout = '10s'", "begin", "insert into other values (2, 1) on conflict do nothing");
-    run(there, "insert into other values (2, 2)");
-    assertEquals("ERROR 40001", ask(here, "delete from other where id = 2"));
+    List<KeyValue> older = node.store().scan(Scan.of(new RawRange(Tuple.of("sql", 0).pack(), Tuple.of("sql").packEnd())));
+    run(here, "update t set v = 5", "set statement_timeout = '10s'", "begin", "select * from t for update");
+    for (KeyValue entry : older) node.store().put(entry.key(), entry.value());
+    assertEquals("OK 1", ask(here, "update t set v = v + 1 where id = 1"));
+    assertEquals("ERROR 40001", ask(here, "commit"));
   }
 
   @Test
@@ -123,9 +124,8 @@ class SqlLockSafetyTest {
 
   @Test
   void changesOfTheSchemaThatCancelOutDoNotRestoreAnOldVersion() throws SQLException {
-    run(here, "begin isolation level repeatable read", "select * from t");
+    run(here, "begin", "create schema passing", "drop schema passing");
     run(there, "create table other (id int)");
-    run(here, "alter table t rename to renamed", "alter table renamed rename to t");
     assertEquals("ERROR 40001", ask(here, "commit"));
     assertEquals("0", ask(there, "select count(*) from other"));
   }

@@ -57,6 +57,13 @@ final class PgWire implements AutoCloseable {
     expectSuccess(sql);
   }
 
+  /** Sends one query, and keeps the order of its first statement's rows. */
+  Response ask(String sql) throws IOException {
+    send('Q', sql + "\0");
+    out.flush();
+    return read(BitSet.valueOf(new long[]{1}));
+  }
+
   /** Does not wait, so that two servers can work at once. */
   void begin(DiffCase test) throws IOException {
     send('Q', "begin\0");
