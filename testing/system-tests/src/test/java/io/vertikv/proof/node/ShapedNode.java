@@ -2,6 +2,7 @@ package io.vertikv.proof.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
@@ -57,6 +58,13 @@ final class ShapedNode implements AutoCloseable {
         answer = http.send(request, HttpResponse.BodyHandlers.ofString());
       while (answer.statusCode() == 503);
       assertEquals(200, answer.statusCode(), answer::body);
+    }
+  }
+
+  /** The committed Raft entries of all regions. */
+  long dataEntries() throws IOException, InterruptedException {
+    try (AdminPort admin = new AdminPort(node.adminPort(), Credentials.APP)) {
+      return (long) admin.figure("vertikv_raft_commit_index{group=\"data\"}");
     }
   }
 

@@ -53,12 +53,15 @@ final class UpgradeTrial {
     return TrialRun.play(plan, 1, out, stage -> {
       stage.say("upgrade of %d nodes, %d clients, in %s", plan.nodes(), plan.load().clients(), plan.folder());
       UpgradeTrial trial = new UpgradeTrial(stage, older, Program.own(plan.mainClass()));
-      trial.run(downgrade);
+      for (ChaosNode node : stage.cluster().nodes()) node.configure("--sql-read-committed", "true");
+      try (UpgradedTables tables = new UpgradedTables(stage.cluster().serveSql(), stage.cluster().shape().login())) {
+        trial.run(downgrade, tables);
+      }
       return stage.finish(RollingTrial.failures(stage.meter()));
     });
   }
 
-  private void run(boolean downgrade) throws IOException, InterruptedException {
+  private void run(boolean downgrade, UpgradedTables tables) throws IOException, InterruptedException {
     List<ChaosNode> all = stage.cluster().nodes();
     List<ChaosNode> founders = all.subList(0, all.size() - 1);
     Shape shape = stage.cluster().shape();
@@ -67,6 +70,7 @@ final class UpgradeTrial {
     stage.cluster().split(REGIONS);
     int before = version(founders.getFirst());
     ChaosNode last = founders.getLast();
+    tables.create(last);
     for (ChaosNode node : founders.subList(0, founders.size() - 1)) {
       restart(node, newer, "upgraded");
       if (node == founders.getFirst()) join(all.getLast());
@@ -79,12 +83,16 @@ final class UpgradeTrial {
       for (ChaosNode node : founders.subList(0, founders.size() - 1)) restart(node, older, "downgraded");
       for (ChaosNode node : founders.subList(0, founders.size() - 1)) restart(node, newer, "upgraded again");
     }
+    tables.useTogether(founders.getFirst());
+    stage.say("SQL sessions of both programs have worked on one table");
     restart(last, newer, "upgraded, the last one");
     for (ChaosNode node : all)
       await(node.name() + " knows of cluster version " + Feature.NEWEST,
           () -> version(node) == Feature.NEWEST);
     stage.say("the cluster's version has risen from %d to %d", before, Feature.NEWEST);
     merge(last);
+    tables.useUpgraded(last);
+    stage.say("the tables have the catalog of this program");
     if (shape.lease()) expectLease(last);
     if (before < Feature.NEWEST) refuse(founders.getFirst());
     else restart(founders.getFirst(), older, "downgraded: no format is new");
