@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Builds an index on a table that is in use. The catalog first names it as unfinished. Every transaction checks the catalog at its
- * commit, so from then on all writers keep it up to date. Small transactions then add the entries of the other rows.
+ * Builds an index on a table that is in use. The catalog first names it as unfinished. No transaction commits under an
+ * older catalog, so from then on all writers keep it up to date. Small transactions then add the entries of the other rows.
  */
 public final class IndexBuild {
   private static final int BATCH_MAX = 1_000;

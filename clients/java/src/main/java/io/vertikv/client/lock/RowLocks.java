@@ -32,6 +32,13 @@ public final class RowLocks implements Locks {
   /** Status, lease and term come first in a reply. */
   private static final int DETAILS = 3;
 
+  /** The statuses of a reply that no {@link LockOwner} gets. */
+  private enum Status {
+    MOVED, DEADLOCK;
+
+    boolean is(List<Reply> reply) { return name().equals(reply.get(0).text()); }
+  }
+
   /** The session's owner in one region. */
   private final class Part implements LockLink {
     final LockOwner owner;
@@ -160,7 +167,7 @@ public final class RowLocks implements Locks {
 
   private void observe(Part part, List<Reply> reply) {
     List<Reply> details = reply.subList(DETAILS, reply.size());
-    if (reply.get(0).text().equals("MOVED"))
+    if (Status.MOVED.is(reply))
       moved(part, new Region(details.get(1).bytes().getBytes(), details.get(2).bytes().getBytes(), details.get(0).integer()));
     else if (!details.isEmpty() && taking != null && taking.asked == part) report(taking, details);
   }
@@ -195,7 +202,7 @@ public final class RowLocks implements Locks {
     sendReport(blockers).onSuccess(reply -> {
       synchronized (monitor) {
         boolean stillWaits = taking == call && call.requests == request && call.asked != null;
-        if (stillWaits && reply.items().get(0).text().equals("DEADLOCK")) call.result.tryComplete(Result.DEADLOCK);
+        if (stillWaits && Status.DEADLOCK.is(reply.items())) call.result.tryComplete(Result.DEADLOCK);
       }
     });
   }
