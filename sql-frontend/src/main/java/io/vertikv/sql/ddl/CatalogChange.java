@@ -203,7 +203,7 @@ final class CatalogChange {
     if (catalog().hasTemporarySchema())
       for (long oid : changed) TemporaryStatements.requireIndependent(scope, catalog().object(oid));
     if (!changed.isEmpty()) scope.use(CatalogCodec.write(old, catalog(), changed));
-    if (!changed.isEmpty() && scope.transaction().locks().leasesExist())
+    if (!changed.isEmpty() && scope.transaction().locks().leasesExistByNow())
       scope.use(catalog().storedAs(catalog().stored().admittingLeases()));
     for (SqlError notice : notices) {
       if (notice.state() == SqlState.WARNING) scope.context().notices().warning(notice);

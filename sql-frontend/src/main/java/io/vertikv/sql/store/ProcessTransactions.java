@@ -47,6 +47,10 @@ public final class ProcessTransactions {
   int clusterVersion(Storage raw, Waits waits) {
     int known = version.get();
     if (known >= NEWEST_VERSION || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX)) return known;
+    return askClusterVersion(raw, waits);
+  }
+
+  int askClusterVersion(Storage raw, Waits waits) {
     // An older node answers with a syntax error.
     int told = waits.await(raw.clusterVersion()
         .recover(failure -> failure instanceof VertikvException refusal && refusal.code() == FailureCode.ERROR

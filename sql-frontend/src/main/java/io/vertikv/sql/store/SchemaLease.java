@@ -11,10 +11,13 @@ import io.vertikv.sql.storage.StorageTransaction;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +71,7 @@ final class SchemaLease {
   }
 
   private final LongSupplier nanos;
-  /** The lease has no connection of its own, so its requests go through that of the first session. */
+  /** The lease has no connection of its own, so the sessions take turns in carrying its requests. */
   private final SequencedSet<LocalTableLocks> sessions = new LinkedHashSet<>();
   /** Null: the process neither has the lease nor asks for it. */
   private volatile Tenure current;
@@ -83,7 +86,9 @@ final class SchemaLease {
   Grant grantFor(StoredCatalog catalog) {
     Tenure tenure = current;
     Grant grant = tenure == null ? null : tenure.grant;
-    return grant != null && grant.version.equals(catalog.version()) && tenure.isConfirmed() ? grant : null;
+    return grant != null && catalog.admitsLeases() && grant.version.equals(catalog.version()) && tenure.isConfirmed()
+        ? grant
+        : null;
   }
 
   /** A transaction has read the version. If that differs, the lease vouches for none until it has read the version itself. */
@@ -123,7 +128,7 @@ final class SchemaLease {
   synchronized Future<Void> leave(LocalTableLocks session) {
     if (!sessions.contains(session)) return Future.succeededFuture();
     Tenure tenure = current;
-    boolean carried = sessions.getFirst() == session;
+    boolean carried = tenure != null && tenure.carriers.contains(session);
     Future<Void> returned = tenure != null && sessions.size() == 1
         ? tenure.end(tenure.hasNoCommits())
         : Future.succeededFuture();
@@ -137,6 +142,8 @@ final class SchemaLease {
     private final LockLink timers;
     private final LockOwner owner;
     private final LockChannel channel;
+    /** A session is here once for each request that has no answer yet. */
+    private final List<LocalTableLocks> carriers = new ArrayList<>();
     private final Promise<Void> ready = Promise.promise();
     private Promise<Void> nextAnswer = Promise.promise();
     private State state = State.ASKED;
@@ -162,15 +169,20 @@ final class SchemaLease {
     @Override
     public Future<Reply> ask(List<String> arguments) {
       if (sessions.isEmpty()) return Future.failedFuture(new IllegalStateException("the process has no session"));
-      LocalTableLocks carrier = sessions.getFirst();
-      return carrier.link().ask(arguments).onFailure(_ -> passOver(carrier));
+      return carried(carrier -> carrier.ask(arguments));
     }
 
-    /** The session may have been killed, or lack a right. */
-    private void passOver(LocalTableLocks carrier) {
-      synchronized (SchemaLease.this) {
-        if (sessions.contains(carrier)) sessions.addLast(carrier);
-      }
+    /** A session may have been killed, lack a right or wait for its user's limits, so one that owes an answer is passed over. */
+    private <T> Future<T> carried(Function<SessionLink, Future<T>> request) {
+      LocalTableLocks carrier = sessions.stream().filter(each -> !carriers.contains(each)).findFirst()
+          .orElse(sessions.getFirst());
+      sessions.addLast(carrier);
+      carriers.add(carrier);
+      return request.apply(carrier.link()).andThen(_ -> {
+        synchronized (SchemaLease.this) {
+          carriers.remove(carrier);
+        }
+      });
     }
 
     @Override
@@ -188,6 +200,12 @@ final class SchemaLease {
     }
 
     boolean isConfirmed() { return nanos.getAsLong() - usableUntilNanos < 0; }
+
+    private boolean isHeld() {
+      synchronized (SchemaLease.this) {
+        return state == State.HELD;
+      }
+    }
 
     void renew() {
       int renewal = ++renewals;
@@ -237,17 +255,14 @@ final class SchemaLease {
     }
 
     private void readVersion() {
-      LocalTableLocks carrier = sessions.getFirst();
       long settingsBefore = settings;
       readsVersion = true;
       versionReadNanos = nanos.getAsLong();
-      settledVersion(carrier.link().storage()).onComplete(read -> {
+      carried(carrier -> settledVersion(carrier.storage(), this::isHeld)).onComplete(read -> {
         synchronized (SchemaLease.this) {
           readsVersion = false;
-          if (read.failed()) {
-            LOG.debug("the lease on the schema could not read its version: {}", read.cause().getMessage());
-            passOver(carrier);
-          } else if (state == State.HELD && settings == settingsBefore
+          if (read.failed()) LOG.debug("the lease could not read the catalog's version: {}", read.cause().getMessage());
+          else if (state == State.HELD && settings == settingsBefore
               && !Objects.equals(grant == null ? null : grant.version, read.result()))
             grant = read.result() == null ? null : new Grant(this, read.result());
           ready.tryComplete();
@@ -319,10 +334,13 @@ final class SchemaLease {
    * The version, once no change of the schema can commit any more. A session that has lost its lock {@link #ENDING} may still have a
    * commit under way, and has left its mark. That commit fails if the mark is deleted. Null: there was a mark, or there is no catalog.
    */
-  private static Future<Buffer> settledVersion(Storage storage) {
-    return storage.getAll(List.of(SqlKeys.VERSION, SqlKeys.CHANGING)).compose(values -> values.getLast() == null
-        ? Future.succeededFuture(values.getFirst())
-        : deleteMark(storage.begin(RawMode.SERIALIZABLE), values.getLast()).mapEmpty());
+  private static Future<Buffer> settledVersion(Storage storage, BooleanSupplier isHeld) {
+    return storage.getAll(List.of(SqlKeys.VERSION, SqlKeys.CHANGING)).compose(values -> {
+      if (values.getLast() == null) return Future.succeededFuture(values.getFirst());
+      // Once the lease is returned, the mark may be that of a change that has its lock.
+      if (!isHeld.getAsBoolean()) return Future.succeededFuture();
+      return deleteMark(storage.begin(RawMode.SERIALIZABLE), values.getLast()).mapEmpty();
+    });
   }
 
   /** A later mark belongs to a change that has its lock. */

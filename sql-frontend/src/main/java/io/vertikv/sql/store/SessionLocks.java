@@ -68,7 +68,12 @@ public final class SessionLocks {
   public boolean exist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LOCKS_VERSION; }
 
   /** True if the cluster has leases on the schema, and keeps the locks on rows in their regions. */
-  public boolean leasesExist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LEASES_VERSION; }
+  boolean leasesExist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LEASES_VERSION; }
+
+  /** As {@link #leasesExist}, but it does not rely on an earlier answer that says no. */
+  public boolean leasesExistByNow() {
+    return leasesExist() || shared.askClusterVersion(raw, waits) >= ProcessTransactions.LEASES_VERSION;
+  }
 
   /** True if requested isolation levels count. Then all writes and changes of the schema take locks. */
   public boolean levelsCount() {
@@ -95,13 +100,15 @@ public final class SessionLocks {
 
   boolean holds(LockClaim claim) { return spare.contains(claim) || isKept(claim); }
 
-  private boolean isKept(LockClaim claim) { return ofTransaction.contains(claim) || ofSession.containsKey(claim); }
+  boolean isKept(LockClaim claim) { return ofTransaction.contains(claim) || ofSession.containsKey(claim); }
 
   int count() { return spare.size() + ofTransaction.size() + ofSession.size(); }
 
-  /** Those of the session are left out: a program may hold them for as long as it runs. */
+  /** Those of the session are left out: a program may hold them for as long as it runs. So are those that any query has on its tables. */
   public boolean areHeldByTransaction() {
-    return !spare.isEmpty() || !ofTransaction.isEmpty();
+    for (Set<LockClaim> claims : List.of(spare, ofTransaction))
+      for (LockClaim claim : claims) if (claim.key() != null || claim.mode() != LockClaim.Mode.ACCESS_SHARE) return true;
+    return false;
   }
 
   /** Rises whenever locks are granted. */
@@ -118,8 +125,7 @@ public final class SessionLocks {
    *
    * @param forTransaction else only for the statement
    */
-  public void endLeases(boolean forTransaction) {
-    if (!exist()) return;
+  void endLeases(boolean forTransaction) {
     if (!holds(SchemaLease.ENDING) && places.take(List.of(SchemaLease.ENDING), true, 0)) spare.add(SchemaLease.ENDING);
     if (forTransaction) keepForTransaction(SchemaLease.ENDING);
   }
@@ -207,7 +213,7 @@ public final class SessionLocks {
     List<LockClaim> released = spare.stream().filter(claim -> !countsBefore.containsKey(claim)).toList();
     released.forEach(spare::remove);
     places.release(released);
-    if (!areHeldByTransaction()) places.forgetLoss();
+    if (spare.isEmpty() && ofTransaction.isEmpty()) places.forgetLoss();
   }
 
   public void close() {

@@ -2,6 +2,7 @@ package io.vertikv.sql.store;
 
 import io.vertikv.client.lock.LockClaim;
 import io.vertikv.client.lock.LockClaim.Mode;
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.type.RowLock;
 import io.vertikv.sql.type.RowLock.Strength;
@@ -9,6 +10,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,15 +28,33 @@ public final class TableLocks {
   private final Map<Long, Long> tables = new HashMap<>();
   /** Programs of earlier releases may use an older catalog too, and look for all locks in the first region. */
   private boolean catalogAdmitsLeases;
+  /** Null until it is needed. */
+  private Boolean areSpread;
+  /** The locks on rows that were taken in the first region. */
+  private final Set<LockClaim> centralRows = new HashSet<>();
 
   TableLocks(SessionLocks locks, StoredCatalog catalog) {
     this.locks = locks;
     follow(catalog);
   }
 
-  void follow(StoredCatalog catalog) { catalogAdmitsLeases = catalog.admitsLeases(); }
+  /** @throws SqlError if other transactions look for this one's locks in another place from here on */
+  void follow(StoredCatalog catalog) {
+    if (catalog.admitsLeases() && centralRows.stream().anyMatch(locks::isKept)) throw StoreTransaction.schemaChanged();
+    catalogAdmitsLeases = catalog.admitsLeases();
+    areSpread = null;
+  }
 
-  private boolean areSpread() { return catalogAdmitsLeases && locks.leasesExist(); }
+  /** A standby may have a lower cluster version than its catalog needs. */
+  private boolean areSpread() {
+    if (areSpread == null) areSpread = catalogAdmitsLeases && locks.leasesExistByNow();
+    return areSpread;
+  }
+
+  /** See {@link SessionLocks#endLeases}. */
+  public void endLeases(boolean forTransaction) {
+    if (catalogAdmitsLeases || locks.leasesExist()) locks.endLeases(forTransaction);
+  }
 
   void use(TableLayout table) { table.all().forEach(index -> tables.put(index.id(), table.rows().id())); }
 
@@ -49,13 +69,19 @@ public final class TableLocks {
 
   /** LOCK TABLE. False if it would have to wait and may not. */
   public boolean lockExplicitly(TableLayout table, Mode mode, boolean mayWait) {
-    if (mode.isStrong()) locks.endLeases(true);
+    if (mode.isStrong()) endLeases(true);
     return keep(List.of(onRows(table.rows().id(), mode), onDefinition(table.rows().id(), Mode.ACCESS_SHARE)), mayWait);
   }
 
-  /** Before a statement reads or changes the table. @param mode a weak one */
+  /**
+   * Before a statement reads or changes the table. Where all transactions are serializable, a large one locks its table at its commit, so
+   * open writers must not hold more than ACCESS SHARE.
+   *
+   * @param mode a weak one
+   */
   public void lockForStatement(TableLayout table, Mode mode) {
-    if (!table.isTemporary() && areSpread()) keepOnTable(table.rows().id(), mode, true);
+    if (table.isTemporary() || !areSpread()) return;
+    keepOnTable(table.rows().id(), locks.levelsCount() ? mode : Mode.ACCESS_SHARE, true);
   }
 
   /** Changes of the schema take turns, because each replaces the catalog's version. */
@@ -78,7 +104,7 @@ public final class TableLocks {
 
   private boolean keepOnTable(long table, Mode mode, boolean mayWait) {
     LockClaim claim = onRows(table, mode);
-    if (mode.isStrong()) locks.endLeases(true);
+    if (mode.isStrong()) endLeases(true);
     else if (!locks.holds(claim) && areSpread()) locks.takeInProcess(claim);
     return keep(List.of(claim), mayWait);
   }
@@ -104,6 +130,7 @@ public final class TableLocks {
     sorted.sort(SqlKeys.ORDER);
     List<LockClaim> claims = new ArrayList<>(keys.size());
     for (Buffer key : sorted) claims.add(onKey(key, strength));
+    if (!areSpread()) centralRows.addAll(claims);
     return locks.take(claims, mayWait);
   }
 

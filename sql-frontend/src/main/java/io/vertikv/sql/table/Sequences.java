@@ -81,7 +81,7 @@ public final class Sequences {
     StoredCounters.Counter counter = sequence.counter();
     long value = call.integer(1);
     StoredCounters.Access counters = writable(call.scope(), sequence, "setval()");
-    if (!sequence.isTemporary()) call.scope().transaction().locks().endLeases(false);
+    if (!sequence.isTemporary()) call.scope().transaction().tables().endLeases(false);
     counters.set(counter, value, used);
     LinkedHashMap<Long, Long> current = call.scope().context().currentValues();
     // lastval stays with the sequence of the last nextval.

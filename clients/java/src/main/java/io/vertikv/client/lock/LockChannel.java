@@ -111,6 +111,9 @@ public final class LockChannel implements Locks {
     }
   }
 
+  /** Under the monitor. The locks come from that channel, and are given up when its own are. */
+  void inheritLimit(LockChannel from) { ticksLeft = from.ticksLeft; }
+
   /** Under the monitor. False if it holds nothing, has nothing to send, and has no loss to report. */
   boolean isInUse() { return lost || owner.hasWork() || !owner.held().isEmpty(); }
 

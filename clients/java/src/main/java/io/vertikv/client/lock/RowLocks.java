@@ -178,18 +178,19 @@ public final class RowLocks implements Locks {
     part.region = regions.learn(region);
     byRegion.putIfAbsent(part.region, part);
     List<LockClaim> beyond = part.owner.held().stream().filter(claim -> !region.contains(claim.key().getBytes())).toList();
-    if (!beyond.isEmpty()) reclaimElsewhere(beyond, part.owner);
+    if (!beyond.isEmpty()) reclaimElsewhere(beyond, part);
     Taking call = taking != null && taking.asked == part ? taking : null;
     part.owner.moved(beyond, call != null);
     part.channel.sendNext();
     if (call != null) askNextRegion(call);
   }
 
-  private void reclaimElsewhere(List<LockClaim> claims, LockOwner from) {
+  private void reclaimElsewhere(List<LockClaim> claims, Part from) {
     byte[] first = claims.stream().map(claim -> claim.key().getBytes())
         .min(Arrays::compareUnsigned).orElseThrow();
     Part heir = new Part(Region.unknownAt(first));
-    heir.owner.inherit(claims, from);
+    heir.owner.inherit(claims, from.owner);
+    heir.channel.inheritLimit(from.channel);
     inUse.add(heir);
     for (LockClaim claim : claims) holders.put(claim, heir);
     heir.channel.sendNext();

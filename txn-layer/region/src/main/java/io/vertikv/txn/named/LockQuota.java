@@ -6,7 +6,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class LockQuota {
   static final int ENTRIES_MAX = 200_000;
 
-  private final AtomicInteger entries = new AtomicInteger();
+  private final AtomicInteger entries;
+
+  public LockQuota() { this(0); }
+
+  /** @param further entries beyond the usual limit */
+  LockQuota(int further) { entries = new AtomicInteger(-further); }
 
   boolean hasRoomFor(int more) { return entries.get() + more <= ENTRIES_MAX; }
 

@@ -15,10 +15,12 @@ public record NamedLock(long name, int mode) {
 
   boolean excludes(int otherMode) { return ((EXCLUDED[mode] >> otherMode) & 1) != 0; }
 
+  boolean isAdvisory() { return (name & 1) != 0; }
+
   boolean endsSchemaLeases() { return name == SCHEMA_LEASE.name && excludes(SCHEMA_LEASE.mode); }
 
   /** True if a user who may only read may take it in the first region. */
   public boolean isForReaders() {
-    return mode == 0 || (name & 1) != 0 || equals(SCHEMA_LEASE);
+    return mode == 0 || isAdvisory() || equals(SCHEMA_LEASE);
   }
 }

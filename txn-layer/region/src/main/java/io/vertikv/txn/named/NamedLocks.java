@@ -28,6 +28,8 @@ public final class NamedLocks<P> {
   static final long GRACE_NANOS = 1_500_000_000L;
   /** A parked request is answered after this time, so its owner can renew the lease. */
   static final long PARKED_NANOS = 200_000_000L;
+  /** Advisory locks leave this much room, because queries may need a lease or a lock on their table. */
+  private static final int RESERVED_ENTRIES = 50_000;
 
   private final class Owner {
     final long session;
@@ -78,7 +80,7 @@ public final class NamedLocks<P> {
   }
 
   /** The table for the locks on tables, the advisory locks and the leases on the schema. */
-  public static <P> NamedLocks<P> ofCluster() { return new NamedLocks<>(false, new LockQuota()); }
+  public static <P> NamedLocks<P> ofCluster() { return new NamedLocks<>(false, new LockQuota(RESERVED_ENTRIES)); }
 
   /** The table for the rows of one region. @param quota of all regions of the store */
   public static <P> NamedLocks<P> ofRows(LockQuota quota) { return new NamedLocks<>(true, quota); }
@@ -191,7 +193,7 @@ public final class NamedLocks<P> {
         // A cycle that only the order of this queue closes is opened by passing the queue.
         if (!waitsForItself(owner.session, this::allBlockers)) return Status.AGAIN;
       }
-      if (!quota.hasRoomFor(1)) return Status.FULL;
+      if (!quota.hasRoomFor(lock.isAdvisory() ? RESERVED_ENTRIES + 1 : 1)) return Status.FULL;
       grant(owner, lock);
       hasGranted = true;
     }

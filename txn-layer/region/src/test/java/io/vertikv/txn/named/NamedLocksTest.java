@@ -161,18 +161,25 @@ class NamedLocksTest {
     NamedLocks<Long> other = begun(NamedLocks.ofRows(quota), 1);
     nanos = NamedLocks.GRACE_NANOS;
     locks = other;
-    ask(1, Verb.WAIT,
-        IntStream.range(0, LockQuota.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new));
+    ask(1, Verb.WAIT, IntStream.range(0, LockQuota.ENTRIES_MAX).mapToObj(number -> new NamedLock(2L * number, 0))
+        .toArray(NamedLock[]::new));
     locks = begun(NamedLocks.ofRows(quota), 1);
     assertEquals(Status.FULL, ask(2, Verb.TRY, ALONE));
     other.clear();
-    assertEquals(Status.GRANTED, ask(3, Verb.TRY, ALONE));
+    assertEquals(Status.GRANTED, ask(3, Verb.TRY, OTHER));
+  }
+
+  @Test
+  void advisoryLocksLeaveRoomForLeases() {
+    assertEquals(Status.FULL, ask(1, Verb.WAIT, IntStream.range(0, LockQuota.ENTRIES_MAX)
+        .mapToObj(number -> new NamedLock(2L * number + 1, 6)).toArray(NamedLock[]::new)));
+    assertEquals(Status.GRANTED, ask(2, Verb.LEASE, NamedLock.SCHEMA_LEASE));
   }
 
   @Test
   void theTableIsLimited() {
     assertEquals(Status.FULL, ask(1, Verb.WAIT,
-        IntStream.range(0, LockQuota.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new)));
+        IntStream.range(0, 2 * LockQuota.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new)));
     ask(1, Verb.KEEP);
     assertEquals(Status.GRANTED, ask(2, Verb.TRY, ALONE));
   }
