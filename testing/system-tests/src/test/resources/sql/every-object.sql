@@ -16,6 +16,13 @@ create table lines (n int generated always as identity, "order" bigint, "user" i
   foreign key (ticket, "user") references "Sales"."order" (ticket, "userId") on delete restrict);
 create table kinds (a real default 1.5, b float8, c numeric, d bytea default '\x00', e time, f timestamptz default current_timestamp,
   g interval default '1 day', h uuid default uuid_generate_v4(), i json, j jsonb default '{}', k int[] default '{}', l varchar(5)[]);
+create type mood as enum ('sad', 'it''s ok', 'happy');
+alter type mood add value 'fine' before 'happy';
+create type "Sales"."Stage" as enum ('open', 'won');
+create table moods (m mood primary key default 'fine' check (m > 'sad'), stages "Sales"."Stage"[] default '{open}');
+create view glad as select m, 'won'::"Sales"."Stage" as stage from moods where m in ('fine', 'happy');
+comment on type mood is 'of a day';
+insert into moods values ('happy', '{won,null}'), ('it''s ok', default);
 create index users_age on users (age desc, name nulls first);
 create index users_like on users (email varchar_pattern_ops);
 create index users_code on users using hash (code);

@@ -6,7 +6,9 @@ import io.vertikv.sql.plan.Applied;
 import io.vertikv.sql.plan.GroupCall;
 import io.vertikv.sql.plan.SortTerm;
 import io.vertikv.sql.plan.Term;
+import io.vertikv.sql.runtime.MissingFunctions;
 import io.vertikv.sql.runtime.SqlFunction;
+import io.vertikv.sql.runtime.UserTypes;
 import io.vertikv.sql.text.QuerySyntax;
 import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.type.ColumnType;
@@ -76,8 +78,12 @@ final class CallAnalyzer {
     if (arguments.size() == 1 && name.equals("pg_typeof")) {
       ColumnType type = arguments.getFirst().type();
       return Applied.special(name, PgType.REGTYPE.single(), false, arguments,
-          _ -> new NamedOid(type.oid(), type.sqlName()));
+          call -> new NamedOid(type.oid(), UserTypes.shown(call.scope(), type)));
     }
+    if (arguments.size() == 1 && analyzer.scope.engine().functions().named(name).isEmpty() && !MissingFunctions.includes(name)
+        && coercions.types.called(name) instanceof ColumnType user && (arguments.getFirst().type().isSameAs(user)
+            || "SX".indexOf(Coercions.category(arguments.getFirst().type())) >= 0))
+      return coercions.explicit(arguments.getFirst(), user);
     // date('...') is a cast, although there are functions of that name.
     boolean readsText = arguments.size() == 1 && name.equals("date")
         && ((arguments.getFirst() instanceof Term.Constant literal && Coercions.isUnknown(literal))

@@ -31,6 +31,7 @@ final class Coercions {
   private static final Pattern MOMENT = Pattern.compile("(?i)now|today|tomorrow|yesterday");
 
   final H2Leniency leniency;
+  final TypeUses types;
   /** The terms are stored as text, so that 'now' must get its value at once. */
   boolean freezesMoments;
   /** By which a prepared statement has first read its literals; may be null. */
@@ -39,7 +40,7 @@ final class Coercions {
   boolean readsClock;
   /** Whose query is being analysed; may be null. */
   ViewDefinition view;
-  /** The relations that literals name. Null unless a view is being defined. */
+  /** The relations that literals name, and the uses of types. Null unless a view is being defined. */
   Set<ViewDefinition.Use> named;
   private final StatementScope scope;
   private final ColumnType[] parameters;
@@ -48,6 +49,7 @@ final class Coercions {
     this.scope = scope;
     this.parameters = parameters;
     leniency = new H2Leniency(parameters.clone());
+    types = new TypeUses(scope, this);
   }
 
   static boolean isUnknown(Term term) { return term.type().is(PgType.UNKNOWN); }
@@ -140,6 +142,7 @@ final class Coercions {
       if (!type.is(PgType.BYTEA)) throw SqlError.unsupported("a bit string");
       return new Term.Constant(type, text);
     }
+    if (type.user() != null) return types.literal(unknown, (String) text, type);
     if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return moment((String) text, type);
     readsZone |= type.element() == PgType.TIMESTAMPTZ;
     ZoneId zone = prepared == null ? scope.zone() : prepared.zone();
@@ -162,6 +165,7 @@ final class Coercions {
   }
 
   private Object object(String name, ColumnType type) {
+    if (type.is(PgType.REGTYPE)) return types.oidOf(name, text -> (NamedOid) castText(text, type));
     if (!type.is(PgType.REGCLASS)) return castText(name, type);
     List<String> written = List.of("", name);
     ViewDefinition.Use use = view == null ? null : view.use(written);
@@ -194,9 +198,10 @@ final class Coercions {
     if (from.equals(ColumnType.EITHER_JSON) && to.is(PgType.JSONB))
       return new Conversion(Coercion.IMPLICIT, listed.function());
     if (listed != null || (category(from) != 'S' && category(to) != 'S')) return listed;
-    boolean usesSettings = "DT".indexOf(from.element().category()) >= 0 || "DT".indexOf(to.element().category()) >= 0;
+    // The text of a time depends on settings, and that of an enum value on the catalog.
+    boolean isStable = "DTE".indexOf(from.element().category()) >= 0 || "DTE".indexOf(to.element().category()) >= 0;
     return new Conversion(category(to) == 'S' ? Coercion.ASSIGNMENT : Coercion.EXPLICIT,
-        Applied.function(to, true, usesSettings ? SqlFunction.Volatility.STABLE : SqlFunction.Volatility.IMMUTABLE,
+        Applied.function(to, true, isStable ? SqlFunction.Volatility.STABLE : SqlFunction.Volatility.IMMUTABLE,
             one -> TextForm.read(to.plain(), TextForm.write(from, one.get(0), one.scope().style()),
                 one.scope().zone())));
   }

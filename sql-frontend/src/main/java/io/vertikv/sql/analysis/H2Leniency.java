@@ -42,6 +42,9 @@ final class H2Leniency {
     }
   }
 
+  /** Whether the text that is being analysed comes from the catalog. */
+  boolean isStored() { return stored; }
+
   /** It is a text, for lack of the type timetz. */
   static boolean isCurrentTime(Term term) {
     return term instanceof Applied applied && applied.form() == Applied.Form.KEYWORD

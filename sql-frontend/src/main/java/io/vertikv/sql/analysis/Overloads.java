@@ -139,7 +139,7 @@ final class Overloads {
 
   private static boolean isPolymorphic(ColumnType type) {
     return type.element() == PgType.ANYELEMENT || type.element() == PgType.ANYNONARRAY
-        || type.element() == PgType.ANYCOMPATIBLE;
+        || type.element() == PgType.ANYENUM || type.element() == PgType.ANYCOMPATIBLE;
   }
 
   /** Null if the function does not take such arguments, as for the next. */
@@ -157,10 +157,12 @@ final class Overloads {
       }
       ColumnType element = declared.array() ? type.item() : type;
       if (element == null || (declared.is(PgType.ANYNONARRAY) && type.array())) return null;
+      if (declared.is(PgType.ANYENUM) && !type.is(PgType.ENUM)) return null;
       if (declared.element() != PgType.ANYCOMPATIBLE && !elements.stream().allMatch(element::isSameAs)) return null;
       elements.add(element.plain());
     }
-    if (elements.isEmpty()) return new Candidate(function, positions, null);
+    if (elements.isEmpty())
+      return function.result().element() == PgType.ANYENUM ? null : new Candidate(function, positions, null);
     ColumnType common = coercions.common(elements);
     return common != null && elements.stream().allMatch(each -> coercions.isImplicit(each, common))
         && fitsArrays(function, common)

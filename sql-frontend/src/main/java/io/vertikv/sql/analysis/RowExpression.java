@@ -1,14 +1,15 @@
 package io.vertikv.sql.analysis;
 
 import io.vertikv.sql.error.SqlError;
+import io.vertikv.sql.plan.Applied;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SqlCatalog;
-import io.vertikv.sql.text.SqlExpr;
-import io.vertikv.sql.text.OperatorParser;
 import io.vertikv.sql.text.Keywords;
+import io.vertikv.sql.text.OperatorParser;
+import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
@@ -70,6 +71,18 @@ public record RowExpression(Term term, List<Term.Variable> row, int slots) {
     term.replaced(part -> {
       if (part instanceof Term.Constant(ColumnType type, NamedOid relation) && type.is(PgType.REGCLASS))
         found.add(relation.oid());
+      return null;
+    });
+    return found;
+  }
+
+  /** The enum types and their arrays that its text names. */
+  public Set<ColumnType> types() {
+    Set<ColumnType> found = new LinkedHashSet<>();
+    term.replaced(part -> {
+      boolean names = part instanceof Term.Constant || (part instanceof Applied applied
+          && (applied.form() == Applied.Form.CAST || (applied.is("array") && applied.arguments().isEmpty())));
+      if (names && part.type().user() != null) found.add(part.type());
       return null;
     });
     return found;

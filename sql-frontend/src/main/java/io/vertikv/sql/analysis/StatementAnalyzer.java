@@ -7,6 +7,7 @@ import io.vertikv.sql.plan.CommonTable;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.runtime.UserTypes;
 import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.Relation;
@@ -90,6 +91,7 @@ public final class StatementAnalyzer {
       Preparation.Moment moment) {
     ColumnType[] parameters = Arrays.copyOf(declared.toArray(ColumnType[]::new),
         Math.max(declared.size(), statement.parameters()));
+    Arrays.setAll(parameters, i -> parameters[i] == null ? null : UserTypes.resolved(scope, parameters[i]));
     StatementAnalyzer analyzer = new StatementAnalyzer(scope, parameters);
     analyzer.coercions.prepared = moment;
     RowSource rows = new QueryAnalyzer(new NameScope(analyzer, null)).statement(statement.syntax());

@@ -72,7 +72,7 @@ final class TermAnalyzer {
       case SqlExpr.Operator(String symbol, List<SqlExpr> operands) -> operator(symbol, operands);
       case SqlExpr.Special(String name, List<SqlExpr> operands) -> special(name, operands);
       case SqlExpr.Keyword(String name, SqlExpr meaning) -> keyword(name, term(meaning));
-      case SqlExpr.Cast(SqlExpr operand, ColumnType type) -> cast(operand, type);
+      case SqlExpr.Cast(SqlExpr operand, ColumnType type) -> cast(operand, coercions.types.resolved(type));
       case SqlExpr.Case(SqlExpr operand, List<SqlExpr> branches) -> operand == null
           ? branches(branches, when -> condition(when, "CASE/WHEN"))
           : analyzer.let("case", term(operand),
@@ -256,7 +256,7 @@ final class TermAnalyzer {
     if (own != null) return own;
     if (value.is("subscript") || value.is("slice")) return label(((SqlExpr.Special) value).operands().getFirst());
     return value instanceof SqlExpr.Cast cast
-        ? cast.type().element().catalogName()
+        ? cast.type().elementName()
         : value instanceof SqlExpr.Case ? "case" : NO_NAME;
   }
 

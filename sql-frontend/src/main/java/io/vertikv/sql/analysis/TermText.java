@@ -9,6 +9,7 @@ import io.vertikv.sql.plan.Predicates;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.runtime.UserTypes;
 import io.vertikv.sql.schema.ExtensionDefinition;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
@@ -126,8 +127,12 @@ final class TermText {
 
   private static String literal(String text) { return "'" + text.replace("'", "''") + "'"; }
 
+  private String declaration(ColumnType type) {
+    return reader == null || type.user() == null ? type.declaration() : UserTypes.shown(reader, type);
+  }
+
   private String constant(Term.Constant constant, ColumnType type) {
-    String label = type.is(PgType.UNKNOWN) ? "" : "::" + type.declaration();
+    String label = type.is(PgType.UNKNOWN) ? "" : "::" + declaration(type);
     if (constant.value() == null) return "NULL" + label;
     if (constant.value() instanceof Boolean truth) return truth.toString();
     String text = TextForm.write(type, constant.value(),
@@ -150,7 +155,7 @@ final class TermText {
   }
 
   private String cast(String value, ColumnType type) {
-    return (pretty ? value : "(" + value + ")") + "::" + type.declaration();
+    return (pretty ? value : "(" + value + ")") + "::" + declaration(type);
   }
 
   private Piece junction(Applied junction, Shape shape) {
@@ -217,7 +222,7 @@ final class TermText {
 
   private String array(Applied array) {
     List<Term> items = array.arguments();
-    if (items.isEmpty()) return "ARRAY[]::" + array.type().declaration();
+    if (items.isEmpty()) return "ARRAY[]::" + declaration(array.type());
     // IN on a varchar casts the whole array, and reading the stored text has moved that cast to the items.
     if (items.stream()
         .allMatch(item -> isCast(item) && item.type().is(PgType.TEXT)

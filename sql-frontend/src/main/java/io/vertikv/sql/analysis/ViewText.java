@@ -306,6 +306,7 @@ public final class ViewText {
   /** The text of what the term alone does not tell; else null. */
   private TermText.Piece piece(Term term) {
     if (columnTexts.containsKey(term)) return new TermText.Piece(columnTexts.get(term));
+    if (analyzer.coercions.types.constantOf(term) instanceof Term label) return new TermText.Piece(terms.text(label));
     return switch (meanings.origins.get(term)) {
       case SqlExpr.Call call when term instanceof Term.Variable -> new TermText.Piece(call(call));
       case SqlExpr.Subquery query ->

@@ -14,7 +14,10 @@ import io.vertikv.sql.schema.SequenceDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.schema.TypeDefinition;
 import io.vertikv.sql.setting.SessionSettings;
+import io.vertikv.sql.store.StoredCatalog;
+import io.vertikv.sql.type.UserType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +56,7 @@ final class CatalogChange {
   /** For a permanent object. */
   long newOid() {
     requireSharedCatalog();
-    if (SqlCatalog.isTemporary(++lastOid)) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("the catalog has no OID left");
+    if (UserType.isTypeOid(++lastOid)) throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("the catalog has no OID left");
     return lastOid;
   }
 
@@ -62,6 +65,14 @@ final class CatalogChange {
     if (!isTemporary(schema)) return newOid();
     while (true) {
       long oid = SqlCatalog.FIRST_TEMPORARY_OID + Math.floorMod(-newId(schema), SqlCatalog.FIRST_TEMPORARY_OID);
+      if (catalog().holder(oid) == null) return oid;
+    }
+  }
+
+  /** A type's OID is not used again soon, because drivers, prepared statements and temporary tables know the type by it. */
+  long newTypeOid(String schema) {
+    while (true) {
+      long oid = UserType.FIRST_OID + Math.floorMod(newId(schema), UserType.FIRST_OID);
       if (catalog().holder(oid) == null) return oid;
     }
   }
@@ -105,6 +116,9 @@ final class CatalogChange {
       String kind = object instanceof SequenceDefinition ? "sequence" : "table";
       traits = traits.withGrants(catalog().traits(DatabaseDefinition.ONLY.oid()).forNew(kind)
           .with(catalog().traits(schema(object.schema()).oid()).forNew(kind)));
+    } else if (object instanceof TypeDefinition) {
+      if (scope.transaction().clusterVersion() < StoredCatalog.TYPES_VERSION)
+        throw SqlError.unsupported("an enum type below cluster version " + StoredCatalog.TYPES_VERSION);
     } else if (!scope.rights().has(Privilege.CREATE, DatabaseDefinition.ONLY.oid())) {
       throw SqlState.INSUFFICIENT_PRIVILEGE.error("permission denied for database " + SessionSettings.DATABASE);
     }
@@ -122,6 +136,8 @@ final class CatalogChange {
     scope.check();
     beforeChange(object.oid());
     if (object.equals(catalog().object(object.oid())) && traits.equals(catalog().traits(object.oid()))) return;
+    boolean needsTypeName = object instanceof SequenceDefinition ? catalog().object(object.oid()) == null : object instanceof Relation;
+    if (needsTypeName && catalog().type(object.schema(), object.name()) != null) throw TypeStatements.duplicate(object.name());
     changed.add(object.oid());
     if (object instanceof TableDefinition) work(object.oid());
     scope.use(catalog().with(object, traits));

@@ -16,6 +16,7 @@ import io.vertikv.sql.schema.SequenceDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.schema.TypeDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.store.CatalogEntry;
 import io.vertikv.sql.store.IndexLayout;
@@ -23,6 +24,8 @@ import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.store.StoredCounters;
 import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.EnumLabels;
+import io.vertikv.sql.type.EnumValue;
 import io.vertikv.sql.type.PgType;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -36,6 +39,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** Format 2 of the catalog, which docs/internals/formats.md describes. */
@@ -60,9 +64,12 @@ final class CatalogCodec {
 
   static SqlCatalog read(StoredCatalog stored) {
     Map<CatalogObject, ObjectTraits> objects = new HashMap<>();
-    for (CatalogEntry entry : stored.entries()) {
-      Map.Entry<CatalogObject, ObjectTraits> read = read(entry);
+    Map<Long, TypeDefinition> types = new HashMap<>();
+    // Columns need their types, whose entries come last.
+    for (CatalogEntry entry : List.copyOf(stored.entries()).reversed()) {
+      Map.Entry<CatalogObject, ObjectTraits> read = read(entry, types::get);
       objects.put(read.getKey(), read.getValue());
+      if (read.getKey() instanceof TypeDefinition type) types.put(type.oid(), type);
     }
     return SqlCatalog.of(objects, stored);
   }
@@ -76,6 +83,8 @@ final class CatalogCodec {
     switch (object) {
       case DatabaseDefinition _, SchemaDefinition _ -> {}
       case ExtensionDefinition extension -> out.add(extension.version());
+      case TypeDefinition type -> out.list(type.labels().values(),
+          value -> out.add(value.oid(), value.label(), value.rank(), Float.floatToIntBits(value.sortOrder())));
       case SequenceDefinition(_, _, PgType type, StoredCounters.Counter counter, long table, int column) ->
         out.add(type.oid(), counter.start(), counter.step(), counter.min(), counter.max(), counter.cycles(),
             counter.block(), table, column);
@@ -92,12 +101,12 @@ final class CatalogCodec {
         object instanceof SequenceDefinition sequence ? sequence.counter().id() : 0,
         object instanceof TableDefinition table ? table.layout() : null);
     // An entry that cannot be read would stop SQL everywhere.
-    if (!read(entry).equals(Map.entry(object, traits)))
+    if (!read(entry, catalog::type).equals(Map.entry(object, traits)))
       throw new IllegalStateException(entry.place() + " is not read as it was written");
     return entry;
   }
 
-  private static Map.Entry<CatalogObject, ObjectTraits> read(CatalogEntry entry) {
+  private static Map.Entry<CatalogObject, ObjectTraits> read(CatalogEntry entry, LongFunction<TypeDefinition> types) {
     In in = new In(Tuple.unpack((Buffer) entry.definition()));
     String schema = entry.place().schema();
     String name = entry.place().name();
@@ -112,11 +121,13 @@ final class CatalogCodec {
           new StoredCounters.Counter(entry.id(), name, in.number(), in.number(), in.number(), in.number(), in.truth(),
               in.number()),
           in.number(), in.small());
-      case TABLE -> new TableDefinition(oid, schema, name, in.list(() -> column(in)),
+      case TYPE -> TypeDefinition.of(oid, schema, name, new EnumLabels(
+          in.list(() -> new EnumValue(in.number(), in.text(), in.text(), Float.intBitsToFloat(in.small())))));
+      case TABLE -> new TableDefinition(oid, schema, name, in.list(() -> column(in, types)),
           in.list(() -> new IndexDefinition(in.number(), in.text(), layout(entry.layout(), in.number()), in.truth(),
               in.text(), in.list(in::text))),
           in.list(() -> constraint(in)), entry.layout());
-      case VIEW -> new ViewDefinition(oid, schema, name, in.list(() -> column(in)), in.text(),
+      case VIEW -> new ViewDefinition(oid, schema, name, in.list(() -> column(in, types)), in.text(),
           in.list(() -> new ViewDefinition.Use(in.list(in::text), in.number(), in.map(in::small, in::text),
               new TreeSet<>(in.list(in::small)))));
       case INDEX, UNIQUE_CONSTRAINT, CONSTRAINT -> throw malformed();
@@ -145,8 +156,15 @@ final class CatalogCodec {
         column.options().onUpdate(), column.options().defaultOnNull(), column.options().invisible());
   }
 
-  private static ColumnDefinition column(In in) {
-    return new ColumnDefinition(in.small(), in.text(), ColumnType.ofOid(in.small()).withModifier(in.small()),
+  private static ColumnType type(In in, LongFunction<TypeDefinition> types) {
+    ColumnType type = ColumnType.ofOid(in.small()).withModifier(in.small());
+    if (type.user() == null) return type;
+    if (types.apply(type.user().oid()) instanceof TypeDefinition found) return type.withUser(found.type());
+    throw malformed();
+  }
+
+  private static ColumnDefinition column(In in, LongFunction<TypeDefinition> types) {
+    return new ColumnDefinition(in.small(), in.text(), type(in, types),
         in.truth(),
         ColumnDefinition.Generation.valueOf(in.text()), in.text(), in.number(),
         new ColumnDefinition.H2Options(in.text(), in.truth(), in.truth()));

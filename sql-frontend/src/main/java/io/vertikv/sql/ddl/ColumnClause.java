@@ -5,6 +5,7 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.runtime.UserTypes;
 import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.table.Sequences;
@@ -49,7 +50,7 @@ final class ColumnClause {
     String name = in.next(Keywords::isPlainName).text();
     PgType serial = SERIALS.containsKey(in.peek().text()) ? SERIALS.get(in.name()) : null;
     ColumnClause clause = new ColumnClause(elements,
-        elements.addColumn(name, serial == null ? TypeNames.read(in) : serial.single()));
+        elements.addColumn(name, serial == null ? UserTypes.resolved(elements.change().scope(), TypeNames.read(in)) : serial.single()));
     if (serial != null) clause.serial();
     while (!in.atEnd() && !in.has(",")) clause.option(in);
     if (clause.saysNull && clause.column.notNull())

@@ -4,6 +4,7 @@ import io.vertikv.sql.analysis.RowExpression;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.runtime.UserTypes;
 import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.IndexDefinition;
 import io.vertikv.sql.schema.Privilege;
@@ -30,7 +31,7 @@ final class ColumnRetyping {
     CatalogChange change = elements.change();
     TableDefinition table = elements.table();
     TableDefinition old = change.old().table(table.oid());
-    ColumnType type = TypeNames.read(in);
+    ColumnType type = UserTypes.resolved(change.scope(), TypeNames.read(in));
     StoredFields.requireStorable(type);
     ColumnClause.skipCollation(in);
     if (!CatalogChange.column(old, column.name()).type().equals(column.type()))

@@ -32,6 +32,7 @@ final class CommentStatement {
     }
     long oid = switch (kind) {
       case "table", "view", "sequence", "index" -> ObjectNames.find(change, kind, in.nameParts(), false);
+      case "type" -> TypeStatements.find(change, in).oid();
       case "schema" -> change.schema(in.name()).oid();
       case "extension" -> Extensions.find(change, in.name(), false).oid();
       case "constraint" -> constraint(change, in);

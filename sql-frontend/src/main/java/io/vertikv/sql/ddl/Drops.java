@@ -10,14 +10,19 @@ import io.vertikv.sql.schema.SequenceDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.schema.TypeDefinition;
+import io.vertikv.sql.schema.TypeMentions;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.table.ExistingRows;
 import io.vertikv.sql.text.TokenReader;
+import io.vertikv.sql.text.TypeNames;
+import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** Removes objects together with their parts. Other objects that depend on them go only with CASCADE. */
@@ -53,10 +58,12 @@ final class Drops {
   static void run(CatalogChange change, String kind, TokenReader in) {
     if (kind.equals("index")) in.skip("concurrently");
     boolean ifExists = in.skip("if", "exists");
-    List<List<String>> names = in.list(TokenReader::nameParts);
+    List<ColumnType> types = kind.equals("type") ? in.list(TypeNames::read) : List.of();
+    List<List<String>> names = types.isEmpty() ? in.list(TokenReader::nameParts) : List.of();
     ifExists |= in.skip("if", "exists");
     Drops drops = new Drops(change, in);
     for (List<String> name : names) drops.named.add(drops.find(kind, name, ifExists));
+    for (ColumnType type : types) drops.named.add(TypeStatements.toDrop(change, type, ifExists));
     for (long oid : new TreeSet<>(drops.named)) drops.object(oid);
   }
 
@@ -113,8 +120,9 @@ final class Drops {
     if (object instanceof Relation relation) {
       dependents(viewsOf(catalog(), oid, 0), dropped);
       for (TableDefinition table : catalog().all(TableDefinition.class, each -> !named.contains(each.oid())))
-        expressions(table, relation, dropped);
+        expressions(table, (text, type) -> StoredExpressions.usesRelation(change.scope(), table, text, type, relation), dropped);
     }
+    if (object instanceof TypeDefinition type) usesOf(type, dropped);
     if (object instanceof TableDefinition table) {
       ExistingRows.requireNoDeferredChecks(change.scope(), table, "DROP TABLE");
       foreignKeys(oid, _ -> true, dropped);
@@ -139,21 +147,38 @@ final class Drops {
     for (CatalogObject each : objects) object(each.oid());
   }
 
-  private void expressions(TableDefinition table, Relation used, String dropped) {
+  private void usesOf(TypeDefinition type, String dropped) {
+    for (TableDefinition table : catalog().all(TableDefinition.class, each -> !named.contains(each.oid()))) {
+      for (ColumnDefinition column : table.columns()) {
+        boolean depends = type.columnsOf(table).contains(column) || (column.isGenerated()
+            && TypeMentions.includes(column.expression(), type));
+        // A generated column may have gone with an earlier one.
+        if (!depends || change.table(table.oid()).positionOf(column.name()) < 0) continue;
+        allow(table, "column " + column.name() + " of ", dropped);
+        ExistingRows.requireNoDeferredChecks(change.scope(), table, "ALTER TABLE");
+        column(change.table(table.oid()), column);
+      }
+      expressions(change.table(table.oid()), (text, _) -> TypeMentions.includes(text, type), dropped);
+    }
+    dependents(viewsOf(catalog(), type.oid(), 0), dropped);
+  }
+
+  /** @param depends takes the text of an expression, which may be null, and its type */
+  private void expressions(TableDefinition table, BiPredicate<String, ColumnType> depends, String dropped) {
     for (ColumnDefinition column : table.columns()) {
-      if (!StoredExpressions.usesRelation(change.scope(), table, column.expression(), column.type(), used)) continue;
+      if (!depends.test(column.expression(), column.type())) continue;
       allow(table, "default value for column " + column.name() + " of ", dropped);
       change.put(change.table(table.oid()).with(column.withGeneration(ColumnDefinition.Generation.NONE, 0)));
     }
     for (ColumnDefinition column : change.table(table.oid()).columns()) {
-      if (!StoredExpressions.usesRelation(change.scope(), table, column.options().onUpdate(), column.type(), used))
+      if (!depends.test(column.options().onUpdate(), column.type()))
         continue;
       allow(table, "ON UPDATE for column " + column.name() + " of ", dropped);
       change.put(change.table(table.oid()).with(column.withOnUpdate(null)));
     }
     for (TableConstraint each : table.constraints()) {
       if (!(each instanceof TableConstraint.Check check)
-          || !StoredExpressions.usesRelation(change.scope(), table, check.expression(), PgType.BOOL.single(), used))
+          || !depends.test(check.expression(), PgType.BOOL.single()))
         continue;
       allow(table, "constraint " + check.name() + " on ", dropped);
       part(check.oid());

@@ -74,7 +74,7 @@ final class FirstFormatReader {
         case INDEX -> index(entry, in);
         case UNIQUE_CONSTRAINT, CONSTRAINT -> constraint(entry, in);
         case VIEW -> view(entry, in, parts[1]);
-        case EXTENSION, DATABASE -> throw in.unexpected();
+        case EXTENSION, DATABASE, TYPE -> throw in.unexpected();
       };
       objects.put(object instanceof TableDefinition ? CatalogCodec.place(object) : entry.place(), object);
       oid++;

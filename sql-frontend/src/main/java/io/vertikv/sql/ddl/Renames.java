@@ -9,6 +9,7 @@ import io.vertikv.sql.schema.SchemaDefinition;
 import io.vertikv.sql.schema.SequenceDefinition;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.schema.TypeDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.text.TokenReader;
 import java.util.ArrayList;
@@ -81,6 +82,10 @@ final class Renames {
     change.requireOwner(schema.oid());
     for (Relation relation : relations) change.requireOwner(relation.oid());
     move(change, relations, name, null);
+    for (TypeDefinition type : change.catalog().all(TypeDefinition.class, each -> each.schema().equals(schema.name()))) {
+      change.requireOwner(type.oid());
+      TypeStatements.replace(change, type.named(name, type.name()));
+    }
     change.put(new SchemaDefinition(schema.oid(), name));
     for (ExtensionDefinition each : change.catalog().all(ExtensionDefinition.class))
       if (each.schema().equals(schema.name()))

@@ -13,6 +13,7 @@ import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.store.StoredCatalog;
+import io.vertikv.sql.text.CaughtDefinition;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.text.TokenReader;
 import java.util.List;
@@ -24,17 +25,17 @@ public final class SchemaStatements {
   /** Every server keeps the catalog in its heap, so it may grow to this part of sql.memory, or to the next limit if that is more. */
   private static final int CATALOG_PART = 16;
   private static final long CATALOG_BYTES_MIN = 4 << 20;
-  private static final Set<String> KINDS = Set.of("table", "index", "view", "sequence", "schema", "extension");
+  private static final Set<String> KINDS = Set.of("table", "index", "view", "sequence", "schema", "extension", "type");
   private static final Set<String> OF_CODE_OR_FILES = Set.of("alias", "linked");
   /** Scripts drop these before they know whether there are any. */
-  private static final List<String> NEVER_THERE = List.of("type", "domain", "function", "procedure", "trigger",
+  private static final List<String> NEVER_THERE = List.of("domain", "function", "procedure", "trigger",
       "materialized view");
   private static final Set<String> MISSING_KINDS = Set.of("access", "aggregate", "all", "cast", "collation", "constant",
       "constraint", "conversion", "database", "default", "domain", "event", "foreign",
       "function", "group", "language", "large", "materialized", "operator", "owned", "policy",
       "procedural", "procedure", "publication", "recursive", "role",
       "routine", "rule", "server", "statistics", "subscription", "synonym", "system", "tablespace",
-      "text", "transform", "trigger", "trusted", "type", "user");
+      "text", "transform", "trigger", "trusted", "user");
 
   private SchemaStatements() {}
 
@@ -56,8 +57,8 @@ public final class SchemaStatements {
     scope.rights().requireAny();
     long bytesMax = Math.max(catalogBytesMax(scope.context()), scope.catalog().stored().bytes());
     CatalogChange change = new CatalogChange(scope, built);
-    String tag = new TokenReader(statement.tokens()).whole(in -> run(change, statements, in));
-    change.finish();
+    TokenReader in = new TokenReader(statement.tokens());
+    String tag = in.skip("do") ? runCaught(change, statements, CaughtDefinition.read(in)) : runWhole(change, statements, in);
     if (scope.catalog().stored().bytes() > bytesMax)
       throw SqlState.PROGRAM_LIMIT_EXCEEDED
           .error("the catalog would be larger than " + bytesMax + " bytes: see sql.memory");
@@ -67,6 +68,22 @@ public final class SchemaStatements {
   /** The limit of the shared catalog, and also of the definitions of one session's temporary objects. */
   public static long catalogBytesMax(SqlContext context) {
     return Math.max(CATALOG_BYTES_MIN, context.memoryBytes() / CATALOG_PART);
+  }
+
+  private static String runWhole(CatalogChange change, Statements statements, TokenReader in) {
+    String tag = in.whole(_ -> run(change, statements, in));
+    change.finish();
+    return tag;
+  }
+
+  private static String runCaught(CatalogChange change, Statements statements, CaughtDefinition block) {
+    try {
+      runWhole(change, statements, new TokenReader(block.statement()));
+    } catch (SqlError failure) {
+      if (!block.caught().contains(failure.state())) throw failure;
+      change.scope().use(change.old());
+    }
+    return "do";
   }
 
   private static String run(CatalogChange change, Statements statements, TokenReader in) {
@@ -86,6 +103,7 @@ public final class SchemaStatements {
       String kind = kind(verb, in);
       if (verb.equals("drop")) Drops.run(change, kind, in);
       else if (kind.equals("schema")) alterSchema(change, in);
+      else if (kind.equals("type")) TypeStatements.alter(change, in);
       else alter(change, kind, in);
       return verb + " " + kind;
     }
@@ -127,6 +145,7 @@ public final class SchemaStatements {
       case "sequence" -> SequenceStatements.create(change, in, persistence);
       case "schema" -> createSchema(change, in);
       case "extension" -> Extensions.create(change, in);
+      case "type" -> TypeStatements.create(change, in);
       default -> {
         return TableStatements.create(change, statements, in, persistence);
       }

@@ -25,7 +25,7 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Defaults, checks and generations. They are stored as text, in which each relation has its schema. */
+/** Defaults, checks and generations. They are stored as text, in which each relation and type has its schema. */
 final class StoredExpressions {
   private StoredExpressions() {}
 
@@ -63,8 +63,10 @@ final class StoredExpressions {
     if (column.isGenerated() && expression.volatility() != SqlFunction.Volatility.IMMUTABLE)
       throw SqlState.INVALID_OBJECT_DEFINITION.error("generation expression is not immutable");
     String text = text(scope.catalog(), table, expression);
+    boolean isNull = text.matches("NULL(::[a-z \\[\\]]++)?")
+        || (column.type().user() != null && text.equals("NULL::" + column.type().declaration()));
     return column.withExpression(
-        !column.isGenerated() && column.type().modifier() < 0 && text.matches("NULL(::[a-z \\[\\]]++)?") ? null : text);
+        !column.isGenerated() && column.type().modifier() < 0 && isNull ? null : text);
   }
 
   /** @param text may be null */

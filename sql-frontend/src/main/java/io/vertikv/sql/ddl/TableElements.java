@@ -86,6 +86,9 @@ final class TableElements {
   ColumnDefinition addColumn(String name, ColumnType type) {
     TableDefinition table = table();
     StoredFields.requireStorable(type);
+    // The column of a temporary table outlasts a type that another session drops.
+    if (type.user() != null && change.catalog().type(type.user().oid()) == null)
+      throw SqlState.UNDEFINED_OBJECT.error("type \"" + type.sqlName() + "\" does not exist");
     requireFreeColumn(table, name);
     List<Object> missing = new ArrayList<>(table.layout().missing());
     if (missing.size() > COLUMNS_MAX)

@@ -14,6 +14,7 @@ import io.vertikv.sql.schema.SequenceDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.schema.TypeDefinition;
 import io.vertikv.sql.store.StoredCounters;
 import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.table.StoredRow;
@@ -21,7 +22,11 @@ import io.vertikv.sql.table.TableLoad;
 import io.vertikv.sql.table.TableRows;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.EnumLabels;
+import io.vertikv.sql.type.EnumType;
+import io.vertikv.sql.type.EnumValue;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.TextForm;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +70,9 @@ public final class TableImport {
 
   /** Leaves the catalog to be stored in the target's scope. @param progress hears the number of rows so far */
   public Imported run(LongConsumer progress) {
-    TableDefinition bare = new TableDefinition(oid, name.schema(), name.name(), original.columns(), List.of(),
-        List.of(),
-        TableLayout.empty(0)).withColumns(original.columns(), original.layout().missing());
+    List<ColumnDefinition> columns = original.columns().stream().map(each -> each.withType(here(each.type()))).toList();
+    TableDefinition bare = new TableDefinition(oid, name.schema(), name.name(), columns, List.of(), List.of(),
+        TableLayout.empty(0)).withColumns(columns, original.layout().missing());
     if (replaced == null) create(bare, original.oid());
     else change.put(bare);
     source.catalog().sequencesOf(original.oid()).forEach(this::addOwnSequence);
@@ -92,16 +97,29 @@ public final class TableImport {
 
   /** With the owner and the privileges of an object of the source. A schema that was dropped comes back too. */
   private void create(CatalogObject object, long like) {
-    if (object instanceof Relation) {
+    if (!(object instanceof SchemaDefinition)) {
       SchemaDefinition schema = source.catalog().schema(object.schema());
       if (schema != null && !change.catalog().hasSchema(schema.name()))
         create(new SchemaDefinition(change.newOid(), schema.name()), schema.oid());
-      ObjectNames.claim(change, object.schema(), object.name(), false);
+      if (object instanceof TypeDefinition) TypeStatements.claim(change, object.schema(), object.name());
+      else ObjectNames.claim(change, object.schema(), object.name(), false);
     }
     change.create(object);
     ObjectTraits traits = source.catalog().traits(like);
     change.alterTraits(object.oid(),
         _ -> traits.withComment(like, null).withComment(object.oid(), traits.comments().get(like)));
+  }
+
+  private ColumnType here(ColumnType type) { return type.user() == null ? type : type.withUser(typeHere(type.user().oid())); }
+
+  /** An enum type is created if it is missing. One that exists stays as it is, because other tables may use it. */
+  private EnumType typeHere(long oidAtSource) {
+    TypeDefinition old = source.catalog().type(oidAtSource);
+    if (change.catalog().type(old.schema(), old.name()) == null) {
+      List<String> labels = old.labels().values().stream().map(EnumValue::label).toList();
+      create(TypeDefinition.of(change.newTypeOid(old.schema()), old.schema(), old.name(), EnumLabels.of(labels, change::newOid)), old.oid());
+    }
+    return change.catalog().type(old.schema(), old.name()).type();
   }
 
   /** A copy leaves the names of indexes and sequences to its original. */
@@ -164,7 +182,7 @@ public final class TableImport {
   }
 
   private void addColumn(ColumnDefinition old) {
-    ColumnDefinition column = old.withGeneration(old.generation(), old.isIdentity() ? oids.get(old.sequence()) : 0)
+    ColumnDefinition column = old.withType(here(old.type())).withGeneration(old.generation(), old.isIdentity() ? oids.get(old.sequence()) : 0)
         .withExpression(expression(old.expression(), old.type()))
         .withOnUpdate(expression(old.options().onUpdate(), old.type()));
     change.put(table().with(column));
@@ -174,10 +192,11 @@ public final class TableImport {
   private String expression(String text, ColumnType type) {
     RowExpression old = text == null ? null : StoredExpressions.analyse(source, original, text, type).orElse(null);
     if (old == null) return text;
+    for (ColumnType named : old.types()) typeHere(named.user().oid());
     String here = old.relations().isEmpty()
         ? text
         : old.text(StoredExpressions.columnNames(original), this::named, false);
-    RowExpression _ = RowExpression.of(change.scope(), table(), here, type);
+    RowExpression _ = RowExpression.of(change.scope(), table(), here, here(type));
     return here;
   }
 
@@ -245,7 +264,17 @@ public final class TableImport {
         () -> {
           progress.accept(count.getAndIncrement());
           StoredRow row = rows.get();
-          return row == null ? null : row.values();
+          return row == null ? null : withLabelsHere(row.values(), plain);
         });
+  }
+
+  /** Enum values are matched by their labels, because the type here may have other ranks. */
+  private Object[] withLabelsHere(Object[] values, List<ColumnDefinition> columns) {
+    for (int i = 0; i < values.length; i++) {
+      ColumnType type = columns.get(i).type();
+      if (type.user() != null && values[i] != null)
+        values[i] = TextForm.read(type, TextForm.write(type, values[i], source.zone()), source.zone());
+    }
+    return values;
   }
 }

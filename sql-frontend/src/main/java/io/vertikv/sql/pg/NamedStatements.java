@@ -134,6 +134,8 @@ final class NamedStatements {
   private StatementResult execute(PreparedQuery prepared, List<List<SqlToken>> arguments, boolean last) {
     if (!(prepared.statement instanceof SqlStatement.Data data))
       throw SqlError.unsupported("EXECUTE of this kind of statement");
+    // The arguments are cast by the names of their types, and an enum type may have been renamed.
+    if (prepared.parameterTypes().stream().anyMatch(type -> type.user() != null)) analyze(prepared);
     List<ColumnType> types = prepared.parameterTypes();
     if (!types.isEmpty() && arguments.size() != types.size())
       throw SqlState.SYNTAX_ERROR.error("wrong number of parameters for prepared statement");

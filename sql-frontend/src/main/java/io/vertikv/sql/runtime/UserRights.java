@@ -25,7 +25,7 @@ public record UserRights(SqlCatalog catalog, String user, boolean isAdministrato
     Boolean common = grants.of(ObjectGrants.PUBLIC, privilege);
     if (Boolean.TRUE.equals(common) || Boolean.TRUE.equals(own)) return true;
     if (own != null || (common != null && !isAdministrator && !owns(oid))) return false;
-    boolean isOpen = catalog.object(oid) == null
+    boolean isOpen = catalog.object(oid) == null || catalog.type(oid) != null
         || (privilege == Privilege.USAGE && oid == SchemaDefinition.PUBLIC.oid());
     if (isConfined && !isOpen && !owns(oid)) return false;
     // These would undo what else was revoked: they delete rows, show keys, or set a table's counter.

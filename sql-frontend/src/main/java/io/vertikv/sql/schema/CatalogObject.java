@@ -2,7 +2,7 @@ package io.vertikv.sql.schema;
 
 /** What the catalog stores under a key of its own. Indexes and constraints are parts of their tables. */
 public sealed interface CatalogObject permits DatabaseDefinition, SchemaDefinition, ExtensionDefinition,
-    SequenceDefinition, TableDefinition, ViewDefinition {
+    SequenceDefinition, TableDefinition, TypeDefinition, ViewDefinition {
   long oid();
 
   /** Of a schema, its own name. */
@@ -18,6 +18,7 @@ public sealed interface CatalogObject permits DatabaseDefinition, SchemaDefiniti
       case ExtensionDefinition _ -> "extension";
       case SequenceDefinition _ -> "sequence";
       case TableDefinition _ -> "table";
+      case TypeDefinition _ -> "type";
       case ViewDefinition _ -> "view";
     };
   }

@@ -1,6 +1,10 @@
 package io.vertikv.sql.schema;
 
 import io.vertikv.sql.store.StoredCatalog;
+import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.EnumLabels;
+import io.vertikv.sql.type.EnumValue;
+import io.vertikv.sql.type.UserType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** All objects of the database at one version. Any thread. A lookup gives null if there is no such object; lists are ordered by OID. */
 public final class SqlCatalog {
@@ -30,12 +35,14 @@ public final class SqlCatalog {
 
   private record Held(CatalogObject object, ObjectTraits traits) {}
 
-  private record Name(String schema, String name) {}
+  private record Name(String schema, String name, boolean ofType) {
+    Name(String schema, String name) { this(schema, name, false); }
+  }
 
   private final Map<Class<?>, ChunkedMap<Long, CatalogObject>> kinds;
-  /** A table is also here under the OIDs of its indexes and constraints. */
+  /** A table is also here under the OIDs of its indexes and constraints, and a type under those of its values. */
   private final ChunkedMap<Long, Held> objects;
-  /** Of relations and visible indexes; of schemas with null as the second part. */
+  /** Of relations, visible indexes and types; of schemas with null as the second part. */
   private final ChunkedMap<Name, Long> oids;
   /** The OIDs of foreign keys, by the referenced table. */
   private final ChunkedMap<Long, List<Long>> references;
@@ -105,6 +112,31 @@ public final class SqlCatalog {
     return object(oid) instanceof SequenceDefinition sequence ? sequence : null;
   }
 
+  public TypeDefinition type(String schema, String name) {
+    return type(oids.getOrDefault(new Name(schema, name, true), 0L));
+  }
+
+  public TypeDefinition type(long oid) { return object(oid) instanceof TypeDefinition type ? type : null; }
+
+  /** Whether a table or a view has this name, which no type can have then. */
+  public boolean hasRowType(String schema, String name) {
+    Relation relation = relation(schema, name);
+    return relation != null && !(relation instanceof SequenceDefinition);
+  }
+
+  /** The type with the name and the labels that it has in this catalog. A built-in or dropped type stays as it is. */
+  public ColumnType current(ColumnType type) {
+    return type.user() != null && type(type.user().oid()) instanceof TypeDefinition found ? type.withUser(found.type()) : type;
+  }
+
+  /** After the commit, from which on the enum values that the transaction has added can be used. */
+  public SqlCatalog committed() {
+    SqlCatalog committed = this;
+    for (TypeDefinition type : all(TypeDefinition.class, each -> !each.labels().areCommitted()))
+      committed = committed.with(type.withLabels(new EnumLabels(type.labels().values())), traits(type.oid()));
+    return committed;
+  }
+
   public CatalogObject object(long oid) {
     CatalogObject holder = holder(oid);
     return holder != null && holder.oid() == oid ? holder : null;
@@ -129,8 +161,8 @@ public final class SqlCatalog {
     return oids.getOrDefault(new Name(name == null ? schema : resolveSchema(schema), name), 0L);
   }
 
-  /** Of the permanent objects. */
-  public long lastOid() { return Collections.max(objects.keysOfLastChunkBefore(FIRST_TEMPORARY_OID)); }
+  /** Of the permanent objects other than types. */
+  public long lastOid() { return Collections.max(objects.keysOfLastChunkBefore(UserType.FIRST_OID)); }
 
   /** @param kind such as {@link Relation} or {@link SchemaDefinition} */
   public <T> List<T> all(Class<T> kind) {
@@ -174,7 +206,22 @@ public final class SqlCatalog {
   public SqlCatalog with(CatalogObject object, ObjectTraits traits) {
     SqlCatalog changed = without(object.oid());
     changed.enter(object, new Held(object, traits));
+    if (object instanceof TypeDefinition type)
+      for (Relation user : all(Relation.class, each -> !type.columnsOf(each).isEmpty()))
+        changed.enterWithCurrentTypes(object(user.oid()), traits(user.oid()));
     return changed;
+  }
+
+  /** The columns of a table or a view get the names and labels that their types have in this catalog. */
+  private void enterWithCurrentTypes(CatalogObject object, ObjectTraits traits) {
+    UnaryOperator<ColumnDefinition> renew = column -> column.withType(current(column.type()));
+    CatalogObject renewed = switch (object) {
+      case TableDefinition table -> table.withEachColumn(renew);
+      case ViewDefinition view -> new ViewDefinition(view.oid(), view.schema(), view.name(),
+          view.columns().stream().map(renew).toList(), view.query(), view.uses());
+      default -> object;
+    };
+    enter(renewed, new Held(renewed, traits));
   }
 
   public SqlCatalog without(long oid) {
@@ -186,7 +233,7 @@ public final class SqlCatalog {
   /** @param added objects with new OIDs @param traits by those OIDs */
   SqlCatalog withAll(List<CatalogObject> added, Map<Long, ObjectTraits> traits) {
     SqlCatalog changed = copy();
-    for (CatalogObject object : added) changed.enter(object, new Held(object, traits.get(object.oid())));
+    for (CatalogObject object : added) changed.enterWithCurrentTypes(object, traits.get(object.oid()));
     return changed;
   }
 
@@ -207,8 +254,12 @@ public final class SqlCatalog {
   /** @param held null removes the object */
   private void enter(CatalogObject object, Held held) {
     kinds.computeIfAbsent(object.getClass(), _ -> byOid()).put(object.oid(), held == null ? null : object);
-    enter(object.oid(),
-        object instanceof ExtensionDefinition || object instanceof DatabaseDefinition
+    if (object instanceof TypeDefinition type) {
+      enter(type.oid(), new Name(type.schema(), type.name(), true), held);
+      for (EnumValue value : type.labels().values()) enter(value.oid(), null, held);
+      return;
+    }
+    enter(object.oid(), object instanceof ExtensionDefinition || object instanceof DatabaseDefinition
             ? null
             : new Name(object.schema(), object instanceof Relation ? object.name() : null),
         held);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -112,6 +113,11 @@ public record TableDefinition(long oid, String schema, String name, List<ColumnD
     return new TableDefinition(oid, schema, name, columns, indexes,
         constraints.stream().filter(each -> each.oid() != part).toList(), layout)
         .withIndexes(indexes.stream().filter(each -> each.oid() != part).toList());
+  }
+
+  /** @param change keeps the column's number */
+  TableDefinition withEachColumn(UnaryOperator<ColumnDefinition> change) {
+    return new TableDefinition(oid, schema, name, columns.stream().map(change).toList(), indexes, constraints, layout);
   }
 
   /** @param missing as in {@link TableLayout} */

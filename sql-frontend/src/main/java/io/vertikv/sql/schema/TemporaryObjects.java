@@ -1,6 +1,7 @@
 package io.vertikv.sql.schema;
 
 import io.vertikv.sql.type.SqlValues;
+import io.vertikv.sql.type.UserType;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,10 +22,13 @@ public final class TemporaryObjects {
   private final Map<Long, ObjectTraits> traits = new HashMap<>();
   /** The permanent relations that the views use, as the catalog had them, by their OIDs. */
   private final Map<Long, Relation> used = new HashMap<>();
+  /** The enum types, by whose names and labels the expressions of the tables are written. */
+  private final List<TypeDefinition> types;
   private final Set<Long> lastingIds = new HashSet<>();
 
   private TemporaryObjects(SqlCatalog catalog) {
     objects = catalog.temporaryObjects();
+    types = objects.stream().anyMatch(TableDefinition.class::isInstance) ? catalog.all(TypeDefinition.class) : List.of();
     for (CatalogObject object : objects) {
       traits.put(object.oid(), catalog.traits(object.oid()));
       if (object instanceof SequenceDefinition sequence) lastingIds.add(sequence.counter().id());
@@ -56,10 +60,13 @@ public final class TemporaryObjects {
             && view.uses().stream().anyMatch(use -> broken.contains(use.oid()) || isBroken(use, shared)))
           broken.add(view.oid());
     }
-    return shared.withAll(objects.stream().filter(object -> !broken.contains(object.oid())).toList(), traits);
+    return shared.withAll(objects.stream().filter(object -> !broken.contains(object.oid()))
+        .map(object -> object instanceof TableDefinition table ? TypeMentions.renamed(table, types, shared) : object).toList(),
+        traits);
   }
 
   private boolean isBroken(ViewDefinition.Use use, SqlCatalog shared) {
+    if (UserType.isTypeOid(use.oid())) return shared.type(use.oid()) == null;
     Relation before = used.get(use.oid());
     if (before == null) return false;
     Relation after = shared.relation(use.oid());

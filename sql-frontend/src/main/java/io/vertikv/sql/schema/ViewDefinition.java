@@ -11,7 +11,7 @@ public record ViewDefinition(long oid, String schema, String name, List<ColumnDe
       Relation,
       CatalogObject {
   /**
-   * A relation that the query reads, or names in a literal.
+   * A relation that the query reads or names in a literal, or a type that it uses; docs/internals/formats.md has the forms of the latter.
    *
    * @param written the parts of its name in the query; for a literal, an empty part and its text
    * @param columns the names that its columns had, by their numbers

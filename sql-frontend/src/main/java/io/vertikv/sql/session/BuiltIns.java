@@ -1,6 +1,7 @@
 package io.vertikv.sql.session;
 
 import io.vertikv.sql.function.array.ArrayFunctions;
+import io.vertikv.sql.function.array.EnumFunctions;
 import io.vertikv.sql.function.json.JsonFunctions;
 import io.vertikv.sql.function.number.NumberFunctions;
 import io.vertikv.sql.function.text.TextFunctions;
@@ -25,6 +26,7 @@ public final class BuiltIns {
 
     JsonFunctions.register(table);
     ArrayFunctions.register(table);
+    EnumFunctions.register(table);
 
     Sequences.register(table);
 

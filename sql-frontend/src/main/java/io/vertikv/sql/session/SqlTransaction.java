@@ -277,7 +277,7 @@ final class SqlTransaction {
   SqlCatalog commit() {
     if (!store.deferred().isEmpty()) perform(ForeignKeys::checkDeferred);
     if (temporary.hasDefined() && catalog.hasTemporarySchema()) dropTemporary(TemporaryStatements::beforeCommit);
-    SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : catalog.withoutTemporary();
+    SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : catalog.withoutTemporary().committed();
     for (int follows = 0; follows < FOLLOWS_MAX; follows++) {
       try {
         store.commit();

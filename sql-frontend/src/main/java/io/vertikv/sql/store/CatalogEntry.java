@@ -12,10 +12,12 @@ import java.util.List;
 public final class CatalogEntry {
   private static final long FIRST_FORMAT = 1;
   private static final long FORMAT = 2;
+  /** Entries of types are those of format 2 under a higher number, by which older programs refuse the catalog. */
+  private static final long TYPE_FORMAT = 3;
 
   /** Only format 1 has entries for indexes and constraints. */
   public enum Kind {
-    SCHEMA(0), SEQUENCE(1), TABLE(2), INDEX(3), UNIQUE_CONSTRAINT(4), CONSTRAINT(5), VIEW(6), EXTENSION(7), DATABASE(8);
+    SCHEMA(0), SEQUENCE(1), TABLE(2), INDEX(3), UNIQUE_CONSTRAINT(4), CONSTRAINT(5), VIEW(6), EXTENSION(7), DATABASE(8), TYPE(9);
 
     private final int code;
 
@@ -81,14 +83,15 @@ public final class CatalogEntry {
   List<Long> ids() { return ids; }
 
   Buffer value() {
-    return Tuple.of(isOfFirstFormat() ? FIRST_FORMAT : FORMAT, definition, id, layout == null ? null : layout.pack())
+    long format = isOfFirstFormat() ? FIRST_FORMAT : place.kind == Kind.TYPE ? TYPE_FORMAT : FORMAT;
+    return Tuple.of(format, definition, id, layout == null ? null : layout.pack())
         .pack();
   }
 
   static CatalogEntry read(KeyValue stored) {
     Tuple key = Tuple.unpack(stored.key());
     Tuple value = Tuple.unpack(stored.value());
-    if (value.getLong(0) > FORMAT)
+    if (value.getLong(0) > TYPE_FORMAT)
       throw SqlError.unsupported("format " + value.getLong(0) + " of the catalog, which a newer program has written,");
     return new CatalogEntry(new Place(Kind.values()[(int) key.getLong(2)], key.getString(3), key.getString(4)),
         value.get(1),

@@ -10,6 +10,7 @@ import io.vertikv.sql.schema.SequenceDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.schema.TypeDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
@@ -36,13 +37,16 @@ final class DependencyRows {
           TableShapes.named(otherTable).oid(), other, type);
     }
 
-    /** The columns that an expression reads, and the relations that it names, such as the sequence of a default. */
+    /** The columns that an expression reads, and the relations and types that it names, such as the sequence of a default. */
     void needsNamed(TableDefinition owner, String expression, ColumnType type) {
       List<Integer> columns = ConstraintRows.usedColumns(rows.scope(), owner, expression, type);
       if (!columns.isEmpty()) needsColumns(owner.oid(), columns, NORMAL);
       for (long named : ObjectTexts.analyzed(() -> RowExpression.of(rows.scope(), owner, expression, type).relations(),
           Set.<Long>of()))
         needs(CLASS, named, NORMAL);
+      for (ColumnType named : ObjectTexts.analyzed(() -> RowExpression.of(rows.scope(), owner, expression, type).types(),
+          Set.<ColumnType>of()))
+        needs("pg_type", named.oid(), NORMAL);
     }
 
     /** Without columns, the whole relation. */
@@ -64,12 +68,21 @@ final class DependencyRows {
     for (ExtensionDefinition extension : catalog.all(ExtensionDefinition.class))
       new Dependent(rows, "pg_extension", extension.oid()).needs("pg_namespace",
           RelationNames.schemaOid(catalog, extension.schema()), NORMAL);
+    for (TypeDefinition type : catalog.all(TypeDefinition.class)) {
+      new Dependent(rows, "pg_type", type.oid()).needs("pg_namespace", RelationNames.schemaOid(catalog, type.schema()), NORMAL);
+      new Dependent(rows, "pg_type", DerivedOid.ARRAY_TYPE.of(type.oid())).needs("pg_type", type.oid(), INTERNAL);
+    }
     for (Relation relation : catalog.all(Relation.class)) {
       Dependent self = new Dependent(rows, CLASS, relation.oid());
       self.needs("pg_namespace", RelationNames.schemaOid(catalog, relation.schema()), NORMAL);
       if (relation instanceof SequenceDefinition sequence && sequence.table() != 0)
         self.needsColumns(sequence.table(), List.of(sequence.column()),
             isOfIdentity(catalog, sequence) ? INTERNAL : AUTOMATIC);
+      for (ColumnDefinition column : relation.columns()) {
+        if (column.type().user() == null) continue;
+        self.needs("pg_type", column.type().oid(), NORMAL);
+        rows.set("objsubid", column.number());
+      }
       if (relation instanceof TableDefinition table) ofTable(rows, table);
       if (relation instanceof ViewDefinition view) ofView(rows, view);
       long type = TypeRows.rowType(relation);
@@ -113,17 +126,19 @@ final class DependencyRows {
   private static void ofView(SystemRows rows, ViewDefinition view) {
     Dependent rule = new Dependent(rows, "pg_rewrite", DerivedOid.RULE.of(view.oid()));
     for (String type : List.of(INTERNAL, NORMAL)) rule.needs(CLASS, view.oid(), type);
-    usedColumns(view).forEach((relation, columns) -> rule.needsColumns(relation, columns, NORMAL));
+    view.uses().stream().map(ViewDefinition.Use::oid).distinct().filter(oid -> rows.catalog().type(oid) != null)
+        .forEach(oid -> rule.needs("pg_type", oid, NORMAL));
+    usedColumns(rows.catalog(), view).forEach((relation, columns) -> rule.needsColumns(relation, columns, NORMAL));
     for (TableDefinition table : ObjectTexts.analyzed(() -> ViewText.groupedByKey(rows.scope(), view),
         List.<TableDefinition>of()))
       rule.needs(CONSTRAINT, table.keyOf(table.primaryKey()).oid(), NORMAL);
   }
 
   /** Their numbers, by the OID of their relation. */
-  static Map<Long, Set<Integer>> usedColumns(ViewDefinition view) {
+  static Map<Long, Set<Integer>> usedColumns(SqlCatalog catalog, ViewDefinition view) {
     Map<Long, Set<Integer>> used = new TreeMap<>();
     for (ViewDefinition.Use use : view.uses())
-      if (use.oid() >= SqlCatalog.FIRST_OID) used.computeIfAbsent(use.oid(), _ -> new TreeSet<>()).addAll(use.used());
+      if (use.oid() >= SqlCatalog.FIRST_OID && catalog.type(use.oid()) == null) used.computeIfAbsent(use.oid(), _ -> new TreeSet<>()).addAll(use.used());
     return used;
   }
 }

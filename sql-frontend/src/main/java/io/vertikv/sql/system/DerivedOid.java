@@ -2,6 +2,7 @@ package io.vertikv.sql.system;
 
 /** The OIDs of what the catalog does not store. Each kind has a range of its own, above the stored OIDs and below 2^31. */
 enum DerivedOid {
+  // The range of arrays begins at UserType.ARRAY_OFFSET.
   ROW_TYPE(3), ARRAY_TYPE(4), RULE(5), DEFAULT(6), ROLE(7);
 
   private static final int RANGE_BITS = 28;

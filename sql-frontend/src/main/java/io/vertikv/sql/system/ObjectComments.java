@@ -46,6 +46,7 @@ final class ObjectComments {
   private static String listedIn(SqlCatalog catalog, long oid) {
     if (catalog.object(oid) instanceof SchemaDefinition) return "pg_namespace";
     if (catalog.object(oid) instanceof ExtensionDefinition) return "pg_extension";
+    if (catalog.type(oid) != null) return "pg_type";
     return RelationNames.withOid(catalog, oid) == null ? "pg_constraint" : "pg_class";
   }
 

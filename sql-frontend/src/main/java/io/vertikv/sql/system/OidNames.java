@@ -50,9 +50,7 @@ enum OidNames {
     for (OidNames kind : values()) kind.addCasts(table, kind.type.catalogName());
     table.add("pg_table_is_visible(oid) bool stable", call -> isVisible(call.scope(), call.integer(0)));
     table.add("pg_type_is_visible(oid) bool stable",
-        call -> TypeRows.isBuiltIn(call.integer(0))
-            ? (Object) true
-            : isVisible(call.scope(), TypeRows.relationOf(call.integer(0))));
+        call -> TypeRows.isVisible(call.scope(), call.integer(0)));
     table.add("pg_statistics_obj_is_visible(oid) bool stable", _ -> null);
     for (String fixed : List.of("pg_collation", "pg_opclass", "pg_opfamily", "pg_operator"))
       table.add(fixed + "_is_visible(oid) bool stable",

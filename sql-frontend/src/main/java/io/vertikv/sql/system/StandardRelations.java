@@ -5,6 +5,7 @@ import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SchemaDefinition;
 import io.vertikv.sql.schema.SequenceDefinition;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.schema.TypeDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.type.ColumnType;
@@ -56,7 +57,7 @@ final class StandardRelations {
 
   private static void viewUsage(SystemRows rows, boolean byColumn) {
     for (ViewDefinition view : shown(rows, ViewDefinition.class)) {
-      DependencyRows.usedColumns(view).forEach((oid, numbers) -> {
+      DependencyRows.usedColumns(rows.catalog(), view).forEach((oid, numbers) -> {
         Relation used = rows.catalog().relation(oid);
         if (used == null || !RelationNames.isTableOrView(used)) return;
         String names = "view_schema view_name table_schema table_name";
@@ -96,7 +97,9 @@ final class StandardRelations {
             relation.name(), column.name(), column.number(), column.number());
         rows.set("is_nullable is_updatable is_generated", !column.notNull(), relation instanceof TableDefinition,
             column.isGenerated() ? "ALWAYS" : "NEVER");
-        rows.set("udt_name", (type.array() ? "_" : "") + type.element().catalogName());
+        rows.set("udt_name", (type.array() ? "_" : "") + type.elementName());
+        if (type.user() != null && rows.catalog().type(type.user().oid()) instanceof TypeDefinition declared)
+          rows.set("udt_schema", declared.schema());
         type(rows, type);
         if (column.expression() != null)
           rows.set(column.isGenerated() ? "generation_expression" : "column_default",
@@ -111,7 +114,7 @@ final class StandardRelations {
   }
 
   private static void type(SystemRows rows, ColumnType type) {
-    rows.set("data_type", type.item() != null ? "ARRAY" : type.sqlName());
+    rows.set("data_type", type.item() != null ? "ARRAY" : type.user() != null ? "USER-DEFINED" : type.sqlName());
     TypeSize.set(rows, type);
   }
 }

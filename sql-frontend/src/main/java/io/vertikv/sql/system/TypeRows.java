@@ -1,20 +1,20 @@
 package io.vertikv.sql.system;
 
 import io.vertikv.sql.error.SqlError;
-import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.StatementScope;
+import io.vertikv.sql.runtime.UserTypes;
 import io.vertikv.sql.schema.Relation;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.text.SqlLexer;
-import io.vertikv.sql.text.SqlToken;
 import io.vertikv.sql.text.TokenReader;
 import io.vertikv.sql.text.TypeNames;
 import io.vertikv.sql.type.ByteText;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.NamedOid;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.UserType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** pg_type, and the names of types. Each of the user's tables and views has a type for its rows. */
 final class TypeRows {
   private static final TableShape SHAPE = TableShapes.named("pg_type");
-  private static final String FUNCTIONS = "typinput typoutput typreceive typsend";
+  static final String FUNCTIONS = "typinput typoutput typreceive typsend";
   /** The row of a type, by its own OID and by that of its array. */
   private static final Map<Long, Object[]> BUILT_IN = builtIn();
 
@@ -45,8 +45,10 @@ final class TypeRows {
 
   static boolean isBuiltIn(long oid) { return BUILT_IN.containsKey(oid); }
 
+  /** Of a type that a column can have. */
   static Storage storage(long oid) {
     Object[] row = BUILT_IN.get(oid);
+    if (row == null) return EnumRows.storage(oid);
     Object alignment = SHAPE.value(row, "typalign");
     Object collation = SHAPE.value(row, "typcollation");
     if (!row[0].equals(oid)) return new Storage(-1L, false, alignment.equals("d") ? "d" : "i", "x", collation);
@@ -62,7 +64,7 @@ final class TypeRows {
   }
 
   /** Of a row type or its array; else 0. */
-  static long relationOf(long type) {
+  private static long relationOf(long type) {
     return Math.max(DerivedOid.ROW_TYPE.source(type), DerivedOid.ARRAY_TYPE.source(type));
   }
 
@@ -75,6 +77,7 @@ final class TypeRows {
           SHAPE.value(element, "typmodin"), SHAPE.value(element, "typmodout"));
       if (oid == PgType.RECORD.arrayOid()) rows.set("typtype typcategory", "p", "P");
     }
+    EnumRows.types(rows);
     Object[] ofRecords = Stream.of(FUNCTIONS.split(" ", -1))
         .map(column -> SHAPE.value(BUILT_IN.get((long) PgType.RECORD.oid()), column)).toArray();
     for (Relation relation : rows.catalog().all(Relation.class)) {
@@ -90,7 +93,7 @@ final class TypeRows {
     }
   }
 
-  private static void array(SystemRows rows, long oid, Object element, Object elementName) {
+  static void array(SystemRows rows, long oid, Object element, Object elementName) {
     rows.add("oid typname typcategory typelem", oid, ByteText.name("_" + elementName), "A", element);
     rows.set(FUNCTIONS + " typanalyze typsubscript", new NamedOid(750, "array_in"), new NamedOid(751, "array_out"),
         new NamedOid(2400, "array_recv"),
@@ -103,6 +106,7 @@ final class TypeRows {
     Object[] row = BUILT_IN.get(oid);
     if (row == null) {
       if (oid < SqlCatalog.FIRST_OID) throw SqlError.unsupported("the type with OID " + oid);
+      if (EnumRows.withOid(scope.catalog(), oid) instanceof ColumnType type) return UserTypes.shown(scope, type);
       String name = RelationNames.shown(scope, relationOf(oid));
       return name == null || DerivedOid.ARRAY_TYPE.source(oid) == 0 ? name : name + "[]";
     }
@@ -119,19 +123,19 @@ final class TypeRows {
 
   /** 0 if there is none. */
   static long oid(StatementScope scope, String text) {
-    List<SqlToken> tokens = SqlLexer.tokens(text);
-    TokenReader in = new TokenReader(tokens);
-    try {
-      ColumnType type = TypeNames.read(in);
-      in.expectEnd();
-      return type.oid();
-    } catch (SqlError failure) {
-      if (failure.state() != SqlState.UNDEFINED_OBJECT) throw failure;
-      Relation relation = scope.relation(tokens.stream().filter(SqlToken::isName).map(SqlToken::text).toList());
-      if (rowType(relation) == 0) return 0;
-      return tokens.getLast().kind() == SqlToken.Kind.BRACKETS
-          ? DerivedOid.ARRAY_TYPE.of(relation.oid())
-          : rowType(relation);
-    }
+    ColumnType type = new TokenReader(SqlLexer.tokens(text)).whole(TypeNames::read);
+    if (!(type.user() instanceof UserType.Written(List<String> name))) return type.oid();
+    if (UserTypes.named(scope, name) != null) return UserTypes.resolved(scope, type).oid();
+    Relation relation = scope.relation(name);
+    if (rowType(relation) == 0) return 0;
+    return type.array() ? DerivedOid.ARRAY_TYPE.of(relation.oid()) : rowType(relation);
+  }
+
+  /** Null if there is no such type. */
+  static Boolean isVisible(StatementScope scope, long oid) {
+    if (isBuiltIn(oid)) return true;
+    if (EnumRows.withOid(scope.catalog(), oid) instanceof ColumnType type) return UserTypes.isVisible(scope, type.user());
+    Relation relation = RelationNames.withOid(scope.catalog(), relationOf(oid));
+    return relation == null ? null : RelationNames.isVisible(scope, relation);
   }
 }

@@ -9,6 +9,7 @@ import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.store.DetailedField;
 import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.EnumValue;
 import io.vertikv.sql.type.PaddedText;
 import io.vertikv.sql.type.PgInterval;
 import io.vertikv.sql.type.PgType;
@@ -40,7 +41,7 @@ public final class StoredFields {
   public static void requireStorable(ColumnType type) {
     switch (type.element()) {
       case BOOL, BYTEA, INT2, INT4, INT8, FLOAT4, FLOAT8, NUMERIC, TEXT, VARCHAR, BPCHAR, CHAR, NAME -> {}
-      case JSON, JSONB, DATE, TIME, TIMESTAMP, TIMESTAMPTZ, INTERVAL, UUID, OID -> {}
+      case JSON, JSONB, DATE, TIME, TIMESTAMP, TIMESTAMPTZ, INTERVAL, UUID, OID, ENUM -> {}
       default -> throw SqlError.unsupported("a column of type " + type.sqlName());
     }
   }
@@ -98,6 +99,7 @@ public final class StoredFields {
       case null -> null;
       case Long _, byte[] _ -> value;
       case String text -> whole(text);
+      case EnumValue label -> label.rank();
       case PaddedText padded -> whole(padded.trimmed());
       case Boolean truth -> Long.valueOf(truth ? 1 : 0);
       // The addition makes a negative zero positive.
@@ -152,6 +154,7 @@ public final class StoredFields {
             .repeat(Math.max(0, type.modifier() - ColumnType.MODIFIER_OFFSET - text.codePointCount(0, text.length()))));
       }
       case JSONB -> TextForm.read(type, (String) field, ZoneOffset.UTC);
+      case ENUM -> type.enumType().ranked((String) field);
       case UUID ->
         new UUID(ByteBuffer.wrap((byte[]) field).getLong(), ByteBuffer.wrap((byte[]) field).getLong(Long.BYTES));
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> time(type.element(), (Long) field);

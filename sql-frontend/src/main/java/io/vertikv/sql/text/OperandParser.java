@@ -14,11 +14,10 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads a literal, a name, a CASE or parentheses, with the casts, subscripts and fields that follow. */
 final class OperandParser {
-  private static final Pattern POPULATING = Pattern.compile("jsonb?_populate_record(set)?");
   private static final Set<String> IN_TYPE_NAMES = Set.of("with", "without", "time", "zone", "precision", "varying");
 
   private OperandParser() {}
@@ -147,9 +146,10 @@ final class OperandParser {
       if (in.skip("*")) return new SqlExpr.Star(parts);
       parts.add(in.name());
     }
-    // Their argument is cast to a table's type, which would be reported as missing.
-    if (in.peek().isGroup() && POPULATING.matcher(parts.getLast()).matches())
-      throw SqlError.unsupported(parts.getLast());
+    if (in.peek().isString()) {
+      String name = parts.stream().map(Tokens::quoted).collect(Collectors.joining("."));
+      return new SqlExpr.Cast(string(in.next().text()), TypeNames.read(new TokenReader(SqlLexer.tokens(name))));
+    }
     return in.peek().isGroup() ? CallParser.read(parts, isWord && parts.size() == 1, in) : new SqlExpr.Name(parts);
   }
 

@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 public final class SqlParser {
   private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "call",
       "shutdown", "checkpoint");
-  private static final Set<String> NOT_SUPPORTED = Set.of("do", "listen", "notify", "unlisten", "reindex", "cluster",
+  private static final Set<String> NOT_SUPPORTED = Set.of("listen", "notify", "unlisten", "reindex", "cluster",
       "refresh", "reassign", "import");
 
   private SqlParser() {}
@@ -23,7 +23,8 @@ public final class SqlParser {
     if (wrapped != null) return wrapped;
     List<SqlStatement> statements = new ArrayList<>();
     for (List<SqlToken> tokens : Tokens.split(all, ";"))
-      if (!tokens.isEmpty()) statements.add(statement(tokens));
+      if (!tokens.isEmpty())
+        statements.add(tokens.getFirst().is("do") ? CaughtDefinition.parse(tokens, hold) : statement(tokens));
     return statements.isEmpty() ? List.of(new SqlStatement.Empty()) : statements;
   }
 

@@ -4,11 +4,13 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.PgType;
+import io.vertikv.sql.type.UserType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads the names of types, with their modifiers. */
+/** Reads the names of types, with their modifiers. Any name that is not built in may be that of a {@link UserType}. */
 public final class TypeNames {
   private static final int PADDED_LENGTH_MAX = 65_535;
   private static final int VARCHAR_LENGTH_MAX = 1_000_000_000;
@@ -18,7 +20,9 @@ public final class TypeNames {
   private static final int ALL_INTERVAL_FIELDS = 0x7FFF << Short.SIZE;
   private static final Pattern MISSING = Pattern
       .compile("money|inet|cidr|macaddr8?|xml|bit|varbit|timetz|tsvector|tsquery|jsonpath|point|line"
-          + "|lseg|box|path|polygon|circle|\\w+range|reg[a-z]+|[xct]id8?|pg_\\w+|aclitem|refcursor");
+          + "|lseg|box|path|polygon|circle|(int[48]|num|ts|tstz|date)(multi)?range|reg(collation|config|dictionary|oper|operator)"
+          + "|[xct]id8?|pg_\\w+|aclitem|refcursor");
+  private static final Set<String> FIRST_WORDS = Set.of("national", "nchar", "dec", "java_object");
   static final Set<String> INTERVAL_FIELDS = Set.of("year", "month", "day", "hour", "minute", "second");
 
   private TypeNames() {}
@@ -27,10 +31,30 @@ public final class TypeNames {
     return token.isName() && (PgType.named(token.text()) != null || MISSING.matcher(token.text()).matches());
   }
 
+  /** Whether the name means a type of the system where it has no schema. */
+  public static boolean isBuiltIn(String name) {
+    TokenReader in = new TokenReader(List.of(SqlToken.of(SqlToken.Kind.WORD, name)));
+    return isBuiltIn(in) || name.matches("(small|big)?serial[248]?");
+  }
+
+  private static boolean isBuiltIn(TokenReader in) {
+    SqlToken first = in.peek();
+    if (!first.isName()) return true;
+    if (in.peek(1).is(".")) return false;
+    return begins(first) || first.isOneOf(FIRST_WORDS) || in.has("binary", "varying")
+        || (first.text().startsWith("_") && PgType.named(first.text().substring(1)) != null)
+        || H2Syntax.type(new TokenReader(List.of(first))) != null;
+  }
+
   public static ColumnType read(TokenReader in) {
+    List<String> parts = new ArrayList<>();
     if (in.peek(1).is(".") && in.peek().isName() && in.peek().text().equals("pg_catalog")) {
-      in.next();
+      parts.add(in.name());
       in.expect(".");
+    }
+    if (!isBuiltIn(in)) {
+      parts.addAll(in.nameParts());
+      return ofUser(parts, in);
     }
     // The catalog's names of arrays, such as _int4.
     if (in.peek().isName() && in.peek().text().startsWith("_") && PgType.named(in.peek().text().substring(1)) != null)
@@ -51,6 +75,18 @@ public final class TypeNames {
     ColumnType single = type.single();
     if (isFloat && sizes.size() == 1) single = sizes.getFirst() <= REAL_BITS ? PgType.FLOAT4.single() : single;
     else if (!sizes.isEmpty()) single = single.withModifier(modifier(type, sizes));
+    return withBrackets(single, in);
+  }
+
+  /** Reads what follows the name. No type of a user takes a modifier, but a missing type is reported first. */
+  private static ColumnType ofUser(List<String> name, TokenReader in) {
+    ColumnType single = ColumnType.of(new UserType.Written(List.copyOf(name)));
+    if (!in.peek().isGroup()) return withBrackets(single, in);
+    in.next();
+    return withBrackets(single.withModifier(0), in);
+  }
+
+  private static ColumnType withBrackets(ColumnType single, TokenReader in) {
     boolean array = in.skip("array");
     for (; in.peek().kind() == SqlToken.Kind.BRACKETS; in.next()) array = true;
     return array ? single.asArray() : single;
@@ -66,8 +102,7 @@ public final class TypeNames {
     PgType type = PgType.named(name);
     if (type != null && type.category() != 'P') return type;
     if (name.equals("java_object")) throw SqlError.forbidden("JAVA_OBJECT");
-    if (type != null || MISSING.matcher(name).matches()) throw SqlError.unsupported("the type " + name);
-    throw SqlState.UNDEFINED_OBJECT.error("type \"" + name + "\" does not exist");
+    throw SqlError.unsupported("the type " + name);
   }
 
   private static int size(TokenReader in) {

@@ -38,7 +38,7 @@ public final class BinaryForm {
     }
     List<?> elements = (List<?>) value;
     out.appendInt(elements.isEmpty() ? 0 : 1).appendInt(elements.stream().anyMatch(Objects::isNull) ? 1 : 0)
-        .appendInt(type.element().oid());
+        .appendInt(type.item().oid());
     if (!elements.isEmpty()) out.appendInt(elements.size()).appendInt(1);
     for (Object element : elements) writeWithLength(type.item(), element, out);
   }
@@ -74,7 +74,7 @@ public final class BinaryForm {
       case FLOAT4 -> out.appendFloat(((Double) value).floatValue());
       case FLOAT8 -> out.appendDouble((Double) value);
       case NUMERIC -> writeNumeric((BigDecimal) value, out);
-      case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID -> out.appendString(value.toString());
+      case TEXT, VARCHAR, BPCHAR, NAME, JSON, UNKNOWN, VOID, ENUM -> out.appendString(value.toString());
       case JSONB -> out.appendByte(JSONB_VERSION).appendString(value.toString());
       case RECORD -> writeRecord((RecordValue) value, out);
       case DATE -> out.appendInt(Times.days((LocalDate) value));
@@ -114,9 +114,10 @@ public final class BinaryForm {
   }
 
   public static Object read(ColumnType type, byte[] bytes) {
+    if (type.is(PgType.ENUM)) return type.enumType().read(TextForm.utf8(bytes));
     ByteBuffer in = ByteBuffer.wrap(bytes);
     try {
-      Object value = type.array() ? readArray(type.element(), in) : read(type.element(), in);
+      Object value = type.array() ? readArray(type.item(), in) : read(type.element(), in);
       if (in.hasRemaining()) throw new IllegalArgumentException();
       return value;
     } catch (BufferUnderflowException cut) {
@@ -128,7 +129,7 @@ public final class BinaryForm {
     }
   }
 
-  private static List<Object> readArray(PgType type, ByteBuffer in) {
+  private static List<Object> readArray(ColumnType type, ByteBuffer in) {
     int dimensions = in.getInt();
     if (dimensions < 0) throw new IllegalArgumentException();
     if (dimensions > 1) throw SqlError.unsupported("an array of several dimensions");
@@ -141,7 +142,7 @@ public final class BinaryForm {
     ListText.allow(Integer.toUnsignedLong(count));
     if (in.getInt() != 1 && count > 0) throw SqlError.unsupported("an array that does not count from 1");
     return ListText.collect(Stream.generate(in::getInt).limit(count)
-        .map(length -> length == -1 ? null : read(type.single(), take(in, length))));
+        .map(length -> length == -1 ? null : read(type, take(in, length))));
   }
 
   private static byte[] take(ByteBuffer in, int length) {

@@ -54,6 +54,8 @@ public enum PgType {
   /** A List of Long, as the next. */
   INT2VECTOR(22, 1006, -1, "int2vector"),
   OIDVECTOR(30, 1013, -1, "oidvector"),
+  /** {@link EnumValue}. It stands for all enum types, and a {@link ColumnType} says for which. */
+  ENUM(0, 0, 4, "enum"),
   /** {@link RecordValue}. */
   RECORD(2249, 2287, -1, "record"),
   /** The empty String. */
@@ -64,6 +66,7 @@ public enum PgType {
   ANY(2276, 0, 4, "\"any\""),
   ANYELEMENT(2283, 2277, 4, "anyelement"),
   ANYNONARRAY(2776, 0, 4, "anynonarray"),
+  ANYENUM(3500, 2277, 4, "anyenum"),
   ANYCOMPATIBLE(5077, 5078, 4, "anycompatible");
 
   private final int oid;
@@ -83,7 +86,8 @@ public enum PgType {
   /** Null if no type has this name in lower case. */
   public static PgType named(String name) {
     for (PgType type : values())
-      if (type.catalogName().equals(name) || type.sqlName.equals(name) || type.aliases.contains(name)) return type;
+      if (type != ENUM && (type.catalogName().equals(name) || type.sqlName.equals(name) || type.aliases.contains(name)))
+        return type;
     return null;
   }
 
@@ -98,9 +102,10 @@ public enum PgType {
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> 'D';
       case INTERVAL -> 'T';
       case INT2VECTOR, OIDVECTOR -> 'A';
+      case ENUM -> 'E';
       case CHAR -> 'Z';
       case UNKNOWN -> 'X';
-      case RECORD, VOID, ANY, ANYELEMENT, ANYNONARRAY, ANYCOMPATIBLE -> 'P';
+      case RECORD, VOID, ANY, ANYELEMENT, ANYNONARRAY, ANYENUM, ANYCOMPATIBLE -> 'P';
       default -> 'U';
     };
   }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * What the first analysis of a statement fixes for its later runs, as in PostgreSQL: the types of its parameters, the shape of its result,
@@ -83,6 +84,12 @@ public final class Preparation {
     analyzing = false;
   }
 
-  /** The catalog of the last analysis was confirmed. */
-  public void settle() { settled = description != null; }
+  /** The catalog of the last analysis was confirmed. A type of a user that was declared by its name is known by its OID from here on. */
+  public void settle() {
+    if (settled || description == null) return;
+    settled = true;
+    declared = IntStream.range(0, declared.size())
+        .mapToObj(i -> declared.get(i) == null || declared.get(i).user() == null ? declared.get(i) : description.parameters().get(i))
+        .toList();
+  }
 }

@@ -60,6 +60,7 @@ public final class SqlValues {
       case Number number -> Double.hashCode(number.doubleValue() + 0.0);
       case byte[] bytes -> Arrays.hashCode(bytes);
       case PaddedText text -> text.trimmed().hashCode();
+      case EnumValue label -> label.rank().hashCode();
       case OffsetDateTime time -> time.toInstant().hashCode();
       case PgInterval interval -> Objects.hash(interval.wholeDays(), interval.microsOfDay());
       case List<?> items -> Arrays.hashCode(items.stream().mapToInt(SqlValues::hash).toArray());

@@ -66,9 +66,11 @@ public final class TextForm {
 
   /** @param zone of a timestamp that names none */
   public static Object read(ColumnType type, String text, ZoneId zone) {
+    if (type.is(PgType.ENUM)) return type.enumType().read(text);
     if (!type.array()) return read(type.element(), text, zone);
+    ColumnType item = type.item();
     return ListText
-        .collect(ListText.items(text).stream().map(each -> each == null ? null : read(type.element(), each, zone)));
+        .collect(ListText.items(text).stream().map(each -> each == null ? null : read(item, each, zone)));
   }
 
   private static Object read(PgType type, String text, ZoneId zone) {

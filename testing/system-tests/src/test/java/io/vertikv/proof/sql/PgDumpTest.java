@@ -25,7 +25,7 @@ class PgDumpTest {
       String original = trip.run(Path.of("src/test/resources/sql/every-object.sql"),
           new PrintWriter(Writer.nullWriter()));
       for (String command : List.of("\\d", "\\di", "\\dn+", "\\dp", "\\d public.*", "\\d \"Sales\".*", "\\d+ users",
-          "\\d+ kinds")) {
+          "\\d+ kinds", "\\dT+", "\\dT+ \"Sales\".*")) {
         String[] arguments = {"--pset=tuples_only=off", "--command=" + command};
         assertEquals(trip.psql(original, arguments), trip.psql(trip.ours(), arguments), command);
       }

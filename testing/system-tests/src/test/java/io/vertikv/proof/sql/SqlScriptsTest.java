@@ -36,7 +36,7 @@ class SqlScriptsTest {
 
   static List<Path> scripts() {
     return Stream.of("catalog", "schema-tools", "rows", "json", "session", "types", "schema", "create", "alter", "transactions",
-        "changes", "constraints", "functions", "temporary").map(name -> FOLDER.resolve(name + ".txt")).toList();
+        "changes", "constraints", "functions", "temporary", "enums").map(name -> FOLDER.resolve(name + ".txt")).toList();
   }
 
   @BeforeAll

@@ -107,6 +107,28 @@ class TableRestoreTest {
   }
 
   @Test
+  void aTableBringsItsEnumTypesOrTakesThoseOfTheirNames() throws SQLException {
+    try (SqlNode node = new SqlNode()) {
+      Connection sql = node.connect();
+      run(sql, "create schema s", "create type s.mood as enum ('sad', 'happy')", "create type size as enum ('big')",
+          "alter type s.mood add value 'ok' before 'happy'", "comment on type size is 'c'",
+          "create table t (m s.mood primary key default 'ok', ms s.mood[], z text check (z::size = 'big'))",
+          "insert into t values ('happy', '{ok}'), ('sad', null)");
+      tool(node, "create").expect(0, "");
+      run(sql, "drop table t", "drop schema s cascade", "drop type size");
+      tool(node, "restore", "--table", "t").expect(0, "2 rows");
+      run(sql, "insert into t default values");
+      assertEquals("sad|null\nok|null\nhappy|{ok}", ask(sql, "select m, ms from t order by m"));
+      assertEquals("c", ask(sql, "select obj_description('size'::regtype)"));
+      run(sql, "drop table t", "drop type s.mood", "create type s.mood as enum ('happy', 'ok')");
+      tool(node, "restore", "--table", "t").expect(1, "invalid input value for enum mood: \"sad\"");
+      run(sql, "alter type s.mood add value 'sad'");
+      tool(node, "restore", "--table", "t").expect(0, "2 rows");
+      assertEquals("happy|{ok}\nsad|null", ask(sql, "select m, ms from t order by m"));
+    }
+  }
+
+  @Test
   void tablesOfTheFirstFormatComeBack() throws IOException, SQLException {
     String query = "select * from p left join c on c.p = p.id order by id";
     String rows;

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sql;
 
 import io.vertikv.sql.function.array.ArrayFunctions;
+import io.vertikv.sql.function.array.EnumFunctions;
 import io.vertikv.sql.function.json.JsonFunctions;
 import io.vertikv.sql.function.number.NumberFunctions;
 import io.vertikv.sql.function.text.TextFunctions;
@@ -34,6 +35,7 @@ final class DiffCalls {
     TimeFunctions.addTo(table);
     JsonFunctions.register(table);
     ArrayFunctions.register(table);
+    EnumFunctions.register(table);
   }
 
   void addRules() {
@@ -103,6 +105,7 @@ final class DiffCalls {
       case ANY, ANYNONARRAY -> "«T=type»«known @A»";
       case ANYELEMENT, ANYCOMPATIBLE ->
         (declared.array() ? "«T==_@E»" : "«T==@E»") + (index == 0 ? "«known @A»" : "«@A»");
+      case ANYENUM -> "«T==mood»" + (index == 0 ? "«known @A»" : "«@A»");
       case RECORD -> "row(«T=type»«exact», «T=type»«exact»)";
       default -> types.contains(type)
           ? "«T==" + type + (index == 0 && rules.get("ambiguous").contains(function.name()) ? "»«known @A»" : "»«@A»")

@@ -153,7 +153,7 @@ final class PgWire implements AutoCloseable {
     return line.toString();
   }
 
-  /** Its name and the OID of its type. Each server numbers the types of its tables' rows itself, so they all count as record. */
+  /** Its name and the OID of its type. Each server numbers its enum types and the types of its tables' rows itself, so they all count as record. */
   private static String column(ByteBuffer body) {
     String name = string(body);
     int type = body.position(body.position() + Integer.BYTES + Short.BYTES).getInt();
