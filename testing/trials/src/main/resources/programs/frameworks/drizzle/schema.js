@@ -4,6 +4,8 @@ import * as pg from 'drizzle-orm/pg-core';
 export const stock = pg.pgSchema('stock');
 export const tickets = pg.pgSequence('tickets', { startWith: 100, increment: 5, maxValue: 100000, cycle: true });
 
+export const cover = pg.pgEnum('cover', process.env.WIDE ? ['soft', 'spiral', 'hard'] : ['soft', 'hard']);
+
 export const authors = pg.pgTable('authors', {
   id: pg.serial().primaryKey(),
   name: pg.varchar({ length: 80 }).notNull().unique(),
@@ -20,6 +22,7 @@ export const books = pg.pgTable('books', {
   price: pg.numeric({ precision: 8, scale: 2 }).default('9.99'),
   gross: pg.numeric().generatedAlwaysAs(sql`price * 1.15`),
   pages: process.env.WIDE ? pg.integer().default(1) : pg.smallint().default(1),
+  cover: cover().default('soft'),
   weight: pg.real(),
   rating: pg.doublePrecision().default(2.5),
   opens: pg.time(),

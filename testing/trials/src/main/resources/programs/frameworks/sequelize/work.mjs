@@ -6,6 +6,7 @@ function connect(url) {
   const Book = db.define('Book', {
     title: DataTypes.TEXT, price: DataTypes.DECIMAL(10, 3), stock: { type: DataTypes.INTEGER, defaultValue: 0 },
     details: DataTypes.JSONB, loan: 'INTERVAL', languages: DataTypes.ARRAY(DataTypes.STRING),
+    cover: { type: DataTypes.ENUM('soft', 'spiral', 'hard'), defaultValue: 'soft' },
   }, { paranoid: true });
   Author.hasMany(Book);
   Book.belongsTo(Author);
@@ -15,7 +16,7 @@ function connect(url) {
 const nodes = [process.env.SECOND, process.env.THIRD].map(connect);
 const [{ db, Author, Book }, other] = nodes;
 const show = async (result) => console.log(JSON.stringify(await result, (key, value) => (/^id$|Id$|At$/.test(key) ? undefined : value)));
-const book = (title, n) => ({ title, price: 9.5 * n, loan: `${36 * n} hours`, details: { size: { pages: 100 * n } }, languages: ['en', 'fr'].slice(0, n) });
+const book = (title, n) => ({ title, cover: ['soft', 'spiral', 'hard'][n % 3], price: 9.5 * n, loan: `${36 * n} hours`, details: { size: { pages: 100 * n } }, languages: ['en', 'fr'].slice(0, n) });
 const titles = { attributes: ['title'], order: ['title'] };
 
 await Book.update({ stock: 2 }, { where: {}, paranoid: false });
@@ -27,7 +28,8 @@ await show(Author.findOrCreate({ where: { name: 'Alan' } }));
 await show(Author.findOrCreate({ where: { name: 'Ada', id: -1 } }).catch((error) => [error.name, error.fields]));
 await show(Author.findAndCountAll({ include: { model: Book, required: true }, distinct: true, order: ['name', [Book, 'title']], limit: 2 }));
 for (const where of [{ 'details.size.pages': { [Op.gt]: 100 } }, { details: { [Op.contains]: { size: { pages: 200 } } } },
-  { languages: { [Op.contains]: ['fr'] } }, { title: { [Op.iLike]: '%GIN%' } }, { loan: { [Op.lt]: '2 days' } }])
+  { languages: { [Op.contains]: ['fr'] } }, { title: { [Op.iLike]: '%GIN%' } }, { loan: { [Op.lt]: '2 days' } },
+  { cover: { [Op.between]: ['spiral', 'hard'] } }])
   await show(Book.findAll({ ...titles, where }));
 await show(Book.findAll({ attributes: [fn('avg', col('price')), fn('sum', col('loan'))], include: { model: Author, attributes: ['name'] },
   group: 'Author.id', order: [[Author, 'name']], raw: true }));

@@ -30,6 +30,7 @@ class Book(Base):
     price = mapped_column(sa.Numeric(10, 3) if SECOND_RELEASE else sa.Numeric(6, 2))
     stock = mapped_column(sa.BigInteger if SECOND_RELEASE else sa.Integer, server_default="0")
     state = mapped_column(sa.String(10), server_default="draft" if SECOND_RELEASE else "new")
+    cover = mapped_column(sa.Enum("soft", "hard", name="cover"), server_default="soft")
     details = mapped_column(JSONB, server_default="{}")
     languages = mapped_column(ARRAY(sa.Text))
     loan = mapped_column(sa.Interval)

@@ -14,7 +14,7 @@ engines = [engine("SECOND", "psycopg"), engine("THIRD", "psycopg2")]
 
 
 def book(title, n):
-    return Book(title=title, price=Decimal("9.50") * n, loan=timedelta(hours=36 * n), published=datetime(2024, n, 28),
+    return Book(title=title, cover=["soft", "hard"][n % 2], price=Decimal("9.50") * n, loan=timedelta(hours=36 * n), published=datetime(2024, n, 28),
                 languages=["en", "fr", "de"][:n], details={"pages": 100 * n, "formats": ["paper", title]})
 
 
@@ -43,7 +43,7 @@ for bind, load in zip(engines, [joinedload, selectinload]):
             print(author.name, [(b.title, b.price, b.stock, b.details, b.loan, b.languages) for b in author.books])
         for condition in [Book.details["pages"].as_integer() > 100, Book.details["formats"][1].astext == "Notes", Book.details.has_key("new"),
                           Book.details[("formats", 1)].astext.ilike("eng%"), Book.details.contains({"pages": 200}), Book.languages.overlap(["de"]),
-                          Book.author.has(name="Ada"), Book.loan > timedelta(days=2), sa.extract("month", Book.published + Book.loan) == 3]:
+                          Book.author.has(name="Ada"), Book.cover > "soft", Book.loan > timedelta(days=2), sa.extract("month", Book.published + Book.loan) == 3]:
             print(session.scalars(titles.where(condition)).all())
         totals = select(Book.author_id, func.avg(Book.price), func.sum(Book.loan), func.json_agg(aggregate_order_by(Book.title, Book.title))).group_by(Book.author_id).cte()
         print(session.execute(select(Author.name, *list(totals.c)[1:]).outerjoin(totals).order_by(Author.name)).all())

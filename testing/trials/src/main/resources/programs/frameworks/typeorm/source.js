@@ -19,6 +19,7 @@ const entities = [{
     title: { type: 'varchar', nullable: !secondRelease, default: 'Untitled' },
     price: { type: 'numeric', precision: secondRelease ? 10 : 6, scale: secondRelease ? 3 : 2 },
     stock: { type: 'int', default: secondRelease ? 1 : 0 },
+    cover: { type: 'enum', enum: secondRelease ? ['hard', 'spiral', 'soft'] : ['soft', 'hard'] },
     details: { type: 'jsonb', default: {} },
     languages: { type: 'text', array: true, default: [] },
     loan: { type: 'interval' },

@@ -4,7 +4,7 @@ import { connect } from './source.js';
 const nodes = await Promise.all([process.env.SECOND, process.env.THIRD].map((url) => connect(url).initialize()));
 const [db, other] = nodes.map((node) => node.manager);
 const show = async (result) => console.log(JSON.stringify(await result, (key, value) => (['id', 'joined'].includes(key) ? typeof value : value)));
-const book = (title, n) => ({ title, price: 9.5 * n, loan: `${36 * n} hours`, details: { pages: 100 * n }, languages: ['en', 'fr'].slice(0, n), tags: [{ slug: `t${n}` }] });
+const book = (title, n) => ({ title, cover: ['soft', 'hard'][n % 2], price: 9.5 * n, loan: `${36 * n} hours`, details: { pages: 100 * n }, languages: ['en', 'fr'].slice(0, n), tags: [{ slug: `t${n}` }] });
 const titles = { select: { title: true }, order: { title: 'ASC' } };
 const lock = { mode: 'pessimistic_write' };
 
@@ -12,7 +12,7 @@ await db.save('Author', [{ name: 'Ada', books: [book('Notes', 1), book('Engines'
 await other.upsert('Author', [{ name: 'Ada' }, { name: 'Alan' }], ['name']);
 await show(other.findAndCount('Book', { relations: { author: true, tags: true }, order: { title: 'ASC' }, skip: 1, take: 2 }));
 for (const where of [{ details: JsonContains({ pages: 200 }) }, { languages: ArrayContains(['fr']) }, { title: ILike('%GIN%') },
-  { loan: LessThan('2 days') }, { author: { name: Any(['Grace', 'Alan']) } }])
+  { loan: LessThan('2 days') }, { cover: LessThan('hard') }, { author: { name: Any(['Grace', 'Alan']) } }])
   await show(db.find('Book', { ...titles, where }));
 await show(db.createQueryBuilder('Author', 'a').leftJoin('a.books', 'b').select(['a.name', 'avg(b.price)', 'sum(b.loan)']).groupBy('a.id').orderBy('a.name').getRawMany());
 await db.transaction(async (outer) => {

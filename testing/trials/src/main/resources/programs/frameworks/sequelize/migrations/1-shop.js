@@ -10,6 +10,7 @@ exports.up = async (schema, types) => {
     stock: { type: types.INTEGER, defaultValue: 0 },
     details: { type: types.JSONB, defaultValue: {} },
     loan: 'INTERVAL',
+    cover: { type: types.ENUM('soft', 'hard'), defaultValue: 'soft' },
     ...times,
   });
   await schema.addIndex('Books', ['AuthorId', 'title'], { unique: true });
@@ -19,4 +20,5 @@ exports.up = async (schema, types) => {
 exports.down = async (schema) => {
   await schema.dropTable('Books');
   await schema.dropTable('Authors');
+  await schema.dropAllEnums();
 };
