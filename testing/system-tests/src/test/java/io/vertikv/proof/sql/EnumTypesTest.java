@@ -119,6 +119,15 @@ class EnumTypesTest {
   }
 
   @Test
+  void noTypeIsStoredWhileAnOlderNodeMayReadTheCatalog() throws SQLException {
+    try (SqlNode held = new SqlNode("cluster-version-max", "27")) {
+      Connection old = held.connect();
+      run(old, "create table t (a int)");
+      assertEquals("ERROR 0A000", ask(old, "create type mood as enum ('sad')"));
+    }
+  }
+
+  @Test
   void otherTypesAndBlocksAreRefused() {
     for (String missing : List.of("create type pair as (a int, b int)", "create type name as enum ()",
         "create type _mood as enum ()", "select null::t", "grant usage on type mood to public",
