@@ -12,8 +12,6 @@ import java.util.List;
 public final class CatalogEntry {
   private static final long FIRST_FORMAT = 1;
   private static final long FORMAT = 2;
-  /** Entries of types are those of format 2 under a higher number, by which older programs refuse the catalog. */
-  private static final long TYPE_FORMAT = 3;
 
   /** Only format 1 has entries for indexes and constraints. */
   public enum Kind {
@@ -83,15 +81,14 @@ public final class CatalogEntry {
   List<Long> ids() { return ids; }
 
   Buffer value() {
-    long format = isOfFirstFormat() ? FIRST_FORMAT : place.kind == Kind.TYPE ? TYPE_FORMAT : FORMAT;
-    return Tuple.of(format, definition, id, layout == null ? null : layout.pack())
+    return Tuple.of(isOfFirstFormat() ? FIRST_FORMAT : FORMAT, definition, id, layout == null ? null : layout.pack())
         .pack();
   }
 
   static CatalogEntry read(KeyValue stored) {
     Tuple key = Tuple.unpack(stored.key());
     Tuple value = Tuple.unpack(stored.value());
-    if (value.getLong(0) > TYPE_FORMAT)
+    if (value.getLong(0) > FORMAT)
       throw SqlError.unsupported("format " + value.getLong(0) + " of the catalog, which a newer program has written,");
     return new CatalogEntry(new Place(Kind.values()[(int) key.getLong(2)], key.getString(3), key.getString(4)),
         value.get(1),

@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All objects of the database, as they are stored. Either all entries have format 1, or none. Immutable. */
+/** All objects of the database, as they are stored. All entries have one format. Immutable. */
 public final class StoredCatalog {
   public static final StoredCatalog EMPTY = new StoredCatalog(new TreeMap<>(), false);
   /** The cluster version from which format 2 is written. */

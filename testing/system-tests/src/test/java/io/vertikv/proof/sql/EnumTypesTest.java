@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 import org.postgresql.util.PGobject;
@@ -119,8 +122,9 @@ class EnumTypesTest {
   }
 
   @Test
-  void noTypeIsStoredWhileAnOlderNodeMayReadTheCatalog() throws SQLException {
-    try (SqlNode held = new SqlNode("cluster-version-max", "27")) {
+  void noTypeIsStoredWhileAnOlderNodeMayReadTheCatalog(@TempDir Path folder) throws IOException, SQLException {
+    Files.writeString(folder.resolve("VERSION"), "vertikv data 27\n");
+    try (SqlNode held = new SqlNode("data", folder.toString(), "cluster-version-max", "27")) {
       Connection old = held.connect();
       run(old, "create table t (a int)");
       assertEquals("ERROR 0A000", ask(old, "create type mood as enum ('sad')"));
