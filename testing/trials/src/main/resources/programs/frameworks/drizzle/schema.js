@@ -3,8 +3,8 @@ import * as pg from 'drizzle-orm/pg-core';
 
 export const stock = pg.pgSchema('stock');
 export const tickets = pg.pgSequence('tickets', { startWith: 100, increment: 5, maxValue: 100000, cycle: true });
-
-export const cover = pg.pgEnum('cover', process.env.WIDE ? ['soft', 'spiral', 'hard'] : ['soft', 'hard']);
+export const binding = pg.pgEnum('binding', process.env.WIDE ? ['paper', 'leather', 'cloth'] : ['paper', 'cloth']);
+export const wear = stock.enum('wear', ['new', 'used']);
 
 export const authors = pg.pgTable('authors', {
   id: pg.serial().primaryKey(),
@@ -22,7 +22,6 @@ export const books = pg.pgTable('books', {
   price: pg.numeric({ precision: 8, scale: 2 }).default('9.99'),
   gross: pg.numeric().generatedAlwaysAs(sql`price * 1.15`),
   pages: process.env.WIDE ? pg.integer().default(1) : pg.smallint().default(1),
-  cover: cover().default('soft'),
   weight: pg.real(),
   rating: pg.doublePrecision().default(2.5),
   opens: pg.time(),
@@ -34,6 +33,8 @@ export const books = pg.pgTable('books', {
   details: pg.jsonb().default({ pages: 1 }),
   tags: pg.text().array().default(['new']),
   sizes: pg.integer().array(),
+  bound: binding().notNull().default('paper'),
+  offered: binding().array(),
   ...(process.env.WIDE && { copies: pg.integer().notNull().default(0) }),
 }, (table) => [
   pg.check('priced', sql`${table.price} >= 0`),
@@ -46,6 +47,7 @@ export const books = pg.pgTable('books', {
 export const shelves = stock.table('shelves', {
   room: pg.smallint().notNull(),
   place: pg.integer().notNull(),
+  wear: wear(),
   book: pg.bigint({ mode: 'number' }).references(() => books.id, { onDelete: 'set null' }),
 }, (table) => [pg.primaryKey({ columns: [table.room, table.place] })]);
 

@@ -14,12 +14,13 @@ databaseChangeLog:
               - column: { name: born, type: date, defaultValueDate: "1970-01-01" }
               - column: { name: active, type: boolean, defaultValueBoolean: true }
               - column: { name: token, type: uuid, defaultValueComputed: gen_random_uuid() }
+        - sql: create type binding as enum ('paper', 'cloth')
         - sql: >
             create table books (id bigserial primary key, author_id integer not null, title text not null default 'untitled',
             price numeric(8, 2) default 9.99 check (price >= 0), gross numeric generated always as (price * 1.15) stored,
             pages smallint default -1, weight real, rating float8, cover bytea, opens time(0), printed timestamp(3),
             added timestamptz default now(), notes json, tags text[], sizes integer[],
-            ticket integer default nextval('tickets'), unique (author_id, title))
+            ticket integer default nextval('tickets'), bound binding default 'paper', unique (author_id, title))
         - addForeignKeyConstraint:
             { constraintName: written_by, baseTableName: books, baseColumnNames: author_id, referencedTableName: authors,
               referencedColumnNames: id, onDelete: CASCADE, deferrable: true, initiallyDeferred: true }
