@@ -23,6 +23,8 @@ final class KeyLocks {
   private final TableLocks tables;
   /** The ids under which tables have their rows. */
   private final Set<Long> rowIds = new HashSet<>();
+  /** The ids of unfinished primary keys whose values are copies of rows. Every writer locks such a key, so it needs no mark. */
+  private final Set<Long> copyIds = new HashSet<>();
   private long waits;
 
   KeyLocks(StoreTransaction transaction) {
@@ -30,7 +32,10 @@ final class KeyLocks {
     tables = transaction.tables;
   }
 
-  void use(TableLayout table) { rowIds.add(table.rows().id()); }
+  void use(TableLayout table) {
+    rowIds.add(table.rows().id());
+    for (IndexLayout index : table.building()) if (index.kind() == IndexLayout.Kind.ROWS) copyIds.add(index.id());
+  }
 
   /** The locks are spare. False, and none is taken, if another transaction has one of them. */
   boolean tryTake(List<Buffer> keys, Strength strength, Purpose purpose) {
@@ -101,11 +106,13 @@ final class KeyLocks {
   private List<Buffer> marksOfEntries(List<Buffer> keys, List<Buffer> values) {
     List<Buffer> marks = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++)
-      if (values.get(i) != null && !isRow(keys.get(i))) marks.add(markOf(values.get(i)));
+      if (values.get(i) != null && !isRow(keys.get(i)) && !isCopy(keys.get(i))) marks.add(markOf(values.get(i)));
     return marks;
   }
 
   private boolean isRow(Buffer key) { return rowIds.contains(SqlKeys.idOf(key)); }
+
+  private boolean isCopy(Buffer key) { return !isRow(key) && copyIds.contains(SqlKeys.idOf(key)); }
 
   private List<Buffer> inHalves(List<Buffer> keys, UnaryOperator<List<Buffer>> reader, boolean inserts) {
     int half = keys.size() / 2;
@@ -118,7 +125,7 @@ final class KeyLocks {
   private List<Buffer> awaitWriter(Buffer key, UnaryOperator<List<Buffer>> reader) {
     List<Buffer> keys = List.of(key);
     List<Buffer> values = transaction.peek(keys);
-    while (values.getFirst() instanceof Buffer before) {
+    while (!isCopy(key) && values.getFirst() instanceof Buffer before) {
       Buffer rowKey = isRow(key) ? key : before;
       if (!tryTake(tableMarkOf(rowKey), Strength.UPDATE, Purpose.INSERT)) break;
       waitFor(List.of(markOf(rowKey)), Strength.SHARE, Purpose.INSERT);

@@ -120,5 +120,9 @@ final class OptimisticTransaction extends SerializableTransaction {
     tables.takeKeys(replaced, Strength.NO_KEY_UPDATE, TableLocks.Purpose.WRITE, true);
     tables.keepKeys(replaced, Strength.NO_KEY_UPDATE);
     super.commit();
+    if (pending.hasWrites() || view.snapshot != null || reads.size() == 0) return;
+    // Reads without a snapshot have not checked the catalog, and may have been of a table's former keys.
+    view.confirmed = false;
+    confirm();
   }
 }

@@ -89,6 +89,8 @@ sealed class SnapshotTransaction extends BufferedTransaction permits Serializabl
       if (!test.test(newer)) return false;
       unused = view.snapshot;
       view.snapshot = newer;
+      // The new snapshot has the late indexes, and the statement names the unfinished ones again.
+      if (snapshotTables != null) unfinished.clear();
       snapshotTables = null;
       return true;
     } finally {

@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,6 +107,21 @@ class SqlLockSafetyTest {
     for (KeyValue entry : older) node.store().put(entry.key(), entry.value());
     assertEquals("OK 1", ask(here, "update t set v = v + 1 where id = 1"));
     assertEquals("ERROR 40001", ask(here, "commit"));
+  }
+
+  /** LOCK TABLE holds back the last step of ALTER TABLE, so the key stays unfinished. */
+  @Test
+  void anUnfinishedPrimaryKeyRefusesADuplicate() throws Exception {
+    run(here, "create table other as select 1000000 id", "begin", "lock other in access share mode", "savepoint s");
+    FutureTask<String> change = SqlNode.inBackground(() -> ask(there, "alter table other add primary key (id)"));
+    String answer;
+    do {
+      answer = ask(here, "insert into other values (1000000)");
+      run(here, "rollback to s");
+    } while (answer.equals("OK 1") && !change.isDone());
+    run(here, "rollback");
+    assertEquals("OK 0", change.get());
+    assertEquals("ERROR 23505", answer);
   }
 
   @Test
