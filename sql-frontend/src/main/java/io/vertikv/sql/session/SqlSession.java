@@ -364,9 +364,10 @@ public final class SqlSession {
 
   private void commit() {
     SqlCatalog changed = current.commit();
+    SqlCatalog replaced = current.shared();
     closeTransaction();
     if (changed == null) return;
-    catalogs.committed(changed);
+    catalogs.committed(replaced, changed);
     clean(Set.of());
   }
 
