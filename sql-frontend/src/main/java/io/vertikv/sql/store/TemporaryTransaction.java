@@ -72,6 +72,10 @@ final class TemporaryTransaction extends StoreTransaction {
   @Override
   List<Buffer> read(List<Buffer> keys) { return keys.stream().map(rows::get).toList(); }
 
+  /** Only this transaction can have changed a row since a cursor has read the row. */
+  @Override
+  boolean hasWritten(Buffer key) { return true; }
+
   @Override
   Supplier<Scan.Page> page(Scan scan) {
     return () -> {
