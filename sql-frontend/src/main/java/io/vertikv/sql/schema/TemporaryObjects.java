@@ -1,5 +1,6 @@
 package io.vertikv.sql.schema;
 
+import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.UserType;
 import java.util.HashMap;
@@ -44,6 +45,12 @@ public final class TemporaryObjects {
   public static TemporaryObjects of(SqlCatalog catalog) { return new TemporaryObjects(catalog); }
 
   public boolean isEmpty() { return objects.isEmpty(); }
+
+  /** Whether one of the tables has its rows under the same keys. */
+  public boolean has(TableLayout layout) {
+    return objects.stream()
+        .anyMatch(object -> object instanceof TableDefinition table && table.layout().rows().id() == layout.rows().id());
+  }
 
   /** The ids of the keys and counters that outlast a commit. */
   public Set<Long> lastingIds() { return lastingIds; }

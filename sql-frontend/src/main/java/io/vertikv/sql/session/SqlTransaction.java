@@ -178,13 +178,17 @@ final class SqlTransaction {
     return statement(false, scope -> {
       store.beginQuery();
       CopyIn target = new CopyIn(scope, copy);
-      TableLayout layout = target.table().layout();
-      SqlCatalog before = savepoints.isEmpty() ? shared : savepoints.getLast().catalog;
-      boolean isNew = !before.stored().has(layout);
       return target.run(begin,
-          copy.where() == null ? _ -> true : Statements.condition(scope, target.table(), copy.where()), isNew,
-          !savepoints.isEmpty());
+          copy.where() == null ? _ -> true : Statements.condition(scope, target.table(), copy.where()),
+          isNew(target.table().layout()), !savepoints.isEmpty());
     });
+  }
+
+  /** Whether this transaction has made the table's keys, and after its last savepoint. */
+  private boolean isNew(TableLayout table) {
+    if (savepoints.isEmpty()) return table.isTemporary() ? !temporary.hasCommitted(table) : !shared.stored().has(table);
+    SqlCatalog before = savepoints.getLast().catalog;
+    return table.isTemporary() ? !TemporaryObjects.of(before).has(table) : !before.stored().has(table);
   }
 
   private void finishResults() { unread.forEach(StatementResult::readBeforeWrites); }
@@ -214,8 +218,11 @@ final class SqlTransaction {
   String defineTemporary(SqlStatement.Definition statement) {
     finishResults();
     temporary.beginDefinition();
-    Map.Entry<Optional<String>, SqlCatalog> done = statement(false, scope -> Map
-        .entry(Optional.ofNullable(TemporaryStatements.run(scope, engine.statements(), statement)), scope.catalog()));
+    Map.Entry<Optional<String>, SqlCatalog> done = statement(false, scope -> {
+      store.beginQuery();
+      String tag = TemporaryStatements.run(scope, engine.statements(), statement);
+      return Map.entry(Optional.ofNullable(tag), scope.catalog());
+    });
     temporary.count(catalog, done.getValue());
     catalog = done.getValue();
     return done.getKey().orElse(null);

@@ -6,6 +6,7 @@ import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.schema.SqlCatalog;
 import io.vertikv.sql.schema.TemporaryObjects;
+import io.vertikv.sql.store.TableLayout;
 import io.vertikv.sql.store.TemporaryCounters;
 import io.vertikv.sql.store.TemporaryRows;
 import java.lang.ref.WeakReference;
@@ -37,6 +38,9 @@ final class TemporarySchema {
 
   /** False as long as the session has never had a temporary object, also in its open transaction. */
   boolean isUsed() { return !committed.isEmpty() || definitions.held() > 0; }
+
+  /** Whether the table had these keys before the open transaction. */
+  boolean hasCommitted(TableLayout table) { return committed.has(table); }
 
   /** The catalog with which a transaction begins. */
   SqlCatalog over(SqlCatalog shared) {

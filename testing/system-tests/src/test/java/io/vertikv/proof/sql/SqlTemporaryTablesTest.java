@@ -3,6 +3,7 @@ package io.vertikv.proof.sql;
 import static io.vertikv.proof.sql.SqlNode.ask;
 import static io.vertikv.proof.sql.SqlNode.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.client.RawRange;
@@ -131,6 +132,26 @@ class SqlTemporaryTablesTest {
     assertEquals("1\ta\n2\tb\n3\tc\n", rows.toString());
     run(own, "rollback");
     assertEquals("1", ask(own, "select count(*) from t"));
+  }
+
+  @Test
+  void copyFreezeNeedsANewTable() throws SQLException, IOException {
+    run(own, "create temp table t (a int)");
+    CopyManager copy = own.unwrap(PGConnection.class).getCopyAPI();
+    String frozen = "copy t from stdin (freeze)";
+    assertEquals("55000",
+        assertThrows(SQLException.class, () -> copy.copyIn(frozen, new StringReader("1\n"))).getSQLState());
+    run(own, "begin", "truncate t");
+    assertEquals(1, copy.copyIn(frozen, new StringReader("1\n")));
+    run(own, "commit");
+  }
+
+  @Test
+  void aTemporaryDefinitionFixesTheSnapshot() throws SQLException {
+    run(own, "begin isolation level repeatable read", "create temp table t (a int)");
+    run(other, "insert into p values (3, 0)");
+    assertEquals("2", ask(own, "select count(*) from p"));
+    run(own, "commit");
   }
 
   @Test
