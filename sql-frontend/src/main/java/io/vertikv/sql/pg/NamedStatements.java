@@ -127,7 +127,7 @@ final class NamedStatements {
 
   private PreparedQuery kept(SqlStatement.Data query, Preparation preparation) {
     MemoryLease lease = memory.newLease();
-    lease.hold(query.heapBytes());
+    lease.hold(query.heapBytes() + preparation.heapBytes());
     return new PreparedQuery(query, preparation, lease);
   }
 

@@ -205,7 +205,7 @@ final class QueryProtocol {
       justParsed = prepared;
     }
     memory.current().close();
-    prepared.memory.hold(parsedBytes);
+    prepared.memory.hold(parsedBytes + preparation.heapBytes());
     statements.put(name, prepared);
     out.send('1');
   }

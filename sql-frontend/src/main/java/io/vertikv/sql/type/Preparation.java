@@ -18,6 +18,9 @@ public final class Preparation {
   /** By which literals are read. @param now null if no literal names the present time, as 'today' does */
   public record Moment(ZoneId zone, Instant now) {}
 
+  /** The heap that a column of the description takes, with its origin. */
+  private static final long COLUMN_BYTES = 64;
+
   private final boolean fixesColumns;
   private List<ColumnType> declared;
   /** Null before the first analysis. */
@@ -42,6 +45,11 @@ public final class Preparation {
 
   /** Of the last analysis that has succeeded; null if there is none. */
   public Description description() { return description; }
+
+  /** An estimate for the description, which a star makes far larger than the statement's text. */
+  public long heapBytes() {
+    return description == null || description.columns() == null ? 0 : COLUMN_BYTES * description.columns().size();
+  }
 
   public Moment moment() { return moment; }
 
