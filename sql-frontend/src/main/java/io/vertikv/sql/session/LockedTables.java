@@ -49,11 +49,11 @@ final class LockedTables {
         .toList();
   }
 
-  /** The tables of the newer catalog whose rows were copied to new keys. TRUNCATE gives a table new keys too, and changes nothing else. */
+  /** The tables of the newer catalog whose rows were copied to new keys, or have got a primary key. TRUNCATE gives a table new keys too, and changes nothing else. */
   static List<TableLayout> copied(SqlCatalog older, SqlCatalog newer) {
     return newer.all(TableDefinition.class, table -> older.table(table.oid()) instanceof TableDefinition before
-        && before.layout().rows().id() != table.layout().rows().id()
-        && !(before.columns().equals(table.columns()) && before.layout().rows().hasShapeOf(table.layout().rows())))
+        && (!before.layout().rows().hasShapeOf(table.layout().rows())
+            || (before.layout().rows().id() != table.layout().rows().id() && !before.columns().equals(table.columns()))))
         .stream().map(TableDefinition::layout).toList();
   }
 

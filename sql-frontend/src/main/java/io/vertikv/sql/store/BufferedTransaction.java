@@ -282,7 +282,7 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
 
   Future<Scan.Page> pageInSnapshot(Scan scan) { return snapshot().page(scan); }
 
-  /** Is told of each page of the snapshot that the statement uses. @param entries in ascending order */
+  /** Is told of each page that a query or the check of a key uses. @param entries in ascending order */
   void noteRange(RawRange range, List<KeyValue> entries) {}
 
   long countInSnapshot(RawRange range) { return await(snapshot().count(range)); }
@@ -310,7 +310,8 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
             ? new RawRange(page.rest().range().to(), range.to())
             : new RawRange(range.from(), page.rest().range().from());
       if (isChecked) pending.expect(range, page.entries(), exactly);
-      else if (!isPrivate) noteRange(range, scan.isBackwards() ? page.entries().reversed() : page.entries());
+      // A client that has caught the error of a foreign key knows of the rows, although its savepoint undoes the line above.
+      if (!isPrivate && !exactly) noteRange(range, scan.isBackwards() ? page.entries().reversed() : page.entries());
       return withWrites(page, pending.written(range), scan.isBackwards());
     };
   }

@@ -15,18 +15,22 @@ import java.util.stream.IntStream;
  */
 final class OptimisticTransaction extends SerializableTransaction {
   private static final int ABSENT_KEYS_MAX = 100;
+  private static final long REPEATED_BYTES_MAX = 1 << 20;
 
   /** The keys that were found absent without a snapshot. No lock keeps them so, and each further read includes them. */
   private final List<Buffer> absent = new ArrayList<>();
   private boolean hasReleasedLocks;
   /** A program that takes a lock expects to read what the last holder has written. */
   private boolean wantsNewerSnapshot;
+  /** A move to a newer snapshot has failed or costs too much, so none is tried after further locks. */
+  private boolean isStuck;
 
   OptimisticTransaction(SessionLocks locks, StoredCatalog catalog) { super(locks, catalog); }
 
   @Override
   public void beginQuery() {
-    if (wantsNewerSnapshot && view.snapshot != null) renewSnapshot();
+    if (wantsNewerSnapshot && view.snapshot != null && !isStuck)
+      isStuck = reads.bytesToRepeat() > REPEATED_BYTES_MAX || (!renewSnapshot() && view.openQueries == 0);
     wantsNewerSnapshot = false;
   }
 
@@ -56,10 +60,11 @@ final class OptimisticTransaction extends SerializableTransaction {
   @Override
   List<Buffer> newest(List<Buffer> keys) {
     if (view.snapshot == null && hasReleasedLocks) snapshot();
-    if (view.snapshot != null || absent.isEmpty()) return super.newest(keys);
+    if (view.snapshot != null) return super.newest(keys);
     List<Buffer> all = new ArrayList<>(keys);
     all.addAll(absent);
-    List<Buffer> values = super.newest(all);
+    // No snapshot ties these reads to the catalog.
+    List<Buffer> values = withoutVersion(await(versions.after(all, raw, catalog)));
     if (values.stream().skip(keys.size()).anyMatch(Objects::nonNull)) throw conflict();
     return values.subList(0, keys.size());
   }
@@ -120,9 +125,5 @@ final class OptimisticTransaction extends SerializableTransaction {
     tables.takeKeys(replaced, Strength.NO_KEY_UPDATE, TableLocks.Purpose.WRITE, true);
     tables.keepKeys(replaced, Strength.NO_KEY_UPDATE);
     super.commit();
-    if (pending.hasWrites() || view.snapshot != null || reads.size() == 0) return;
-    // Reads without a snapshot have not checked the catalog, and may have been of a table's former keys.
-    view.confirmed = false;
-    confirm();
   }
 }

@@ -73,6 +73,15 @@ final class ReadSet {
     };
   }
 
+  /** An estimate of what {@link #holds} reads. */
+  long bytesToRepeat() {
+    return reads.stream().mapToLong(read -> switch (read) {
+      case KeyRead key -> key.valueBytes;
+      case RangeRead range -> range.valueBytes;
+      case CountRead count -> count.count * ENTRY_BYTES;
+    }).sum();
+  }
+
   /** Whether all reads are of tables and indexes with these ids. */
   boolean areWithin(Set<Long> ids) {
     return reads.stream().allMatch(read -> ids.contains(SqlKeys.idOf(switch (read) {

@@ -115,6 +115,8 @@ final class RowLocker {
     for (long identity = oldIdentity;;) {
       Buffer record = transaction.peek(List.of(transaction.movedKey(key, identity))).getFirst();
       if (record == null) return null;
+      // All rows without a stamp have this identity, so the record may be that of an earlier row with the same key.
+      if (identity == 0) throw transaction.changed();
       Tuple target = Tuple.unpack(record);
       key = target.getBytes(0);
       identity = target.getLong(1);

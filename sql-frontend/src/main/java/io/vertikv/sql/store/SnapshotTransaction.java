@@ -107,9 +107,9 @@ sealed class SnapshotTransaction extends BufferedTransaction permits Serializabl
 
   /** A table that was created or truncated after the snapshot is empty, as in PostgreSQL. Its keys may be those of an unfinished load. */
   boolean isEmptyInSnapshot(Buffer key) {
-    if (snapshotTables == null || snapshotTables.has(SqlKeys.idOf(key))) return false;
+    if (snapshotTables == null) return false;
     if (snapshotTables.isCopied(SqlKeys.idOf(key))) throw changed();
-    return true;
+    return !snapshotTables.has(SqlKeys.idOf(key));
   }
 
   @Override

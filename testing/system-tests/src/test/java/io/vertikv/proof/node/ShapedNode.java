@@ -61,10 +61,10 @@ final class ShapedNode implements AutoCloseable {
     }
   }
 
-  /** The committed Raft entries of all regions. */
+  /** The Raft entries that all regions have committed for commands. */
   long dataEntries() throws IOException, InterruptedException {
     try (AdminPort admin = new AdminPort(node.adminPort(), Credentials.APP)) {
-      return (long) admin.figure("vertikv_raft_commit_index{group=\"data\"}");
+      return (long) admin.figure("vertikv_region_commit_seconds_count");
     }
   }
 

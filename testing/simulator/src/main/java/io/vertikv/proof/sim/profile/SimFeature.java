@@ -88,7 +88,7 @@ public enum SimFeature {
   /** Clients of etcd's keys, leases and watches. */
   ETCD(Kind.WORKLOAD, 20, FRONT_END),
   /** The run ends with SQL's transactions and changes of the schema, which have rare faults of their own. */
-  SQL(Kind.WORKLOAD, 3, FRONT_END, REGIONS),
+  SQL(Kind.WORKLOAD, 2, FRONT_END, REGIONS),
   /** The fence of a standby. It would stop all other workloads, so it runs alone, and only when it is asked for. */
   WRITE_FENCE(Kind.WORKLOAD, 0, FRONT_END),
   /** Large requests, one at a time, which must be answered at once. It runs without faults and other clients, and only when it is asked for. */

@@ -20,7 +20,7 @@ final class SqlProcess {
   final boolean readsCommitted;
   final SqlMemory memory = new SqlMemory(MEMORY_BYTES);
   final ProcessTransactions transactions;
-  final SqlLine line;
+  final SimSqlLine line;
   private final List<SessionThread> threads = new ArrayList<>();
   private final Queue<Runnable> heldBack = new ArrayDeque<>();
   private boolean isPaused;
@@ -33,7 +33,7 @@ final class SqlProcess {
     this.random = random;
     this.readsCommitted = readsCommitted;
     transactions = new ProcessTransactions(readsCommitted, memory, cluster.time()::nowNanos);
-    line = new SqlLine(this);
+    line = new SimSqlLine(this);
   }
 
   void add(SessionThread thread) { threads.add(thread); }

@@ -20,13 +20,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The way of a {@link SqlProcess} to the nodes. Each transaction and each other command gets a connection to any node that is up. */
-final class SqlLine implements RawLine {
+final class SimSqlLine implements RawLine {
   private final SqlProcess process;
   private final Set<Connection> open = new LinkedHashSet<>();
   private final List<Runnable> withheld = new ArrayList<>();
   private Predicate<List<String>> isCutOff = _ -> false;
 
-  SqlLine(SqlProcess process) { this.process = process; }
+  SimSqlLine(SqlProcess process) { this.process = process; }
 
   /** Such commands do not leave until {@link #reconnect}. */
   void cutOff(Predicate<List<String>> commands) { isCutOff = commands; }
@@ -54,7 +54,7 @@ final class SqlLine implements RawLine {
     return switch (reply) {
       case WireReply.Text(String text) -> new Reply.Text(Buffer.buffer(text.getBytes(StandardCharsets.ISO_8859_1)));
       case WireReply.Number(long number) -> new Reply.Int(number);
-      case WireReply.Items(List<WireReply> items) -> new Reply.Items(items.stream().map(SqlLine::converted).toList());
+      case WireReply.Items(List<WireReply> items) -> new Reply.Items(items.stream().map(SimSqlLine::converted).toList());
       case WireReply.Failure(String message) -> new Reply.Failure(VertikvException.of(message));
       case WireReply.Nil _ -> Reply.NIL;
     };
