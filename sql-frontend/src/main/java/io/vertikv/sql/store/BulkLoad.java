@@ -70,6 +70,7 @@ public final class BulkLoad implements AutoCloseable {
 
   /** The keys of a temporary table have an undo log, so they need no marks. */
   private void addToMemory(Object[] row) {
+    waits.check();
     for (IndexLayout index : indexes) {
       KeyValue entry = writer.entry(index, row);
       if (index.kind() != IndexLayout.Kind.PLAIN && owner.get(entry.key()) != null) throw duplicate.apply(index, row);
