@@ -156,7 +156,7 @@ public final class Statements {
     for (StatementAnalyzer.Right right : plan.analyzed.rights()) {
       if (!(right.relation() instanceof TableDefinition table)) continue;
       LockClaim.Mode changing = statement.changes() ? LockClaim.Mode.ROW_EXCLUSIVE : LockClaim.Mode.ROW_SHARE;
-      scope.transaction().tables().lockForStatement(table.layout(),
+      scope.transaction().lockForStatement(table.layout(),
           right.privilege() == Privilege.SELECT ? LockClaim.Mode.ACCESS_SHARE : changing);
     }
   }

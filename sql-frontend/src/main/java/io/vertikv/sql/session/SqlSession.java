@@ -183,7 +183,7 @@ public final class SqlSession {
         return work.apply(current);
       } catch (Restart restart) {
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
-        else if (restart.why() == Restart.Cause.MUST_WAIT) isolation = StoreTransaction.Isolation.SERIALIZABLE;
+        else if (restart.why() == Restart.Cause.MUST_WAIT) isolation = isolation(false);
         else isolation = StoreTransaction.Isolation.SNAPSHOT;
         closeTransaction();
         context.waits().check();

@@ -66,7 +66,8 @@ public final class StatementResult {
   }
 
   private Object[] read() {
-    if (lost) throw SqlState.INVALID_CURSOR_NAME.error("this portal has failed, or its transaction has ended");
+    if (lost && source != null) throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("this portal has failed");
+    if (lost) throw SqlState.INVALID_CURSOR_NAME.error("the transaction of this portal has ended");
     if (source == null) return null;
     // A failure leaves it lost, so that no row is skipped after a return to a savepoint.
     lost = true;

@@ -3,6 +3,7 @@ package io.vertikv.sql.store;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Scan;
+import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.storage.StorageTransaction;
 import io.vertikv.sql.type.RowLock;
@@ -80,6 +81,13 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   public void beginQuery() { runsQuery = true; }
+
+  /** At the levels with one snapshot, a statement must take that snapshot before it waits. Only a block does. */
+  @Override
+  public void lockForStatement(TableLayout table, LockClaim.Mode mode) {
+    if (!tables.lockForStatement(table, mode, !runsQuery || defines || !locks.levelsCount()))
+      throw new Restart(Restart.Cause.MUST_WAIT);
+  }
 
   @Override
   public void beforeWait() {

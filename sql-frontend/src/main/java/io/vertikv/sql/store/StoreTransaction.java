@@ -120,6 +120,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     if (defines) tables.lockIfLevelsCount(table, LockClaim.Mode.EXCLUSIVE);
   }
 
+  /** Before a statement reads or changes the table. @param mode a weak one */
+  public void lockForStatement(TableLayout table, LockClaim.Mode mode) { tables.lockForStatement(table, mode, true); }
+
   public boolean hasUsed(TableLayout table) { return tables.hasUsed(table); }
 
   /** True the first time for each counter. */

@@ -78,10 +78,11 @@ public final class TableLocks {
    * open writers must not hold more than ACCESS SHARE.
    *
    * @param mode a weak one
+   * @return false if it would have to wait and may not
    */
-  public void lockForStatement(TableLayout table, Mode mode) {
-    if (table.isTemporary() || !areSpread()) return;
-    keepOnTable(table.rows().id(), locks.levelsCount() ? mode : Mode.ACCESS_SHARE, true);
+  boolean lockForStatement(TableLayout table, Mode mode, boolean mayWait) {
+    if (table.isTemporary() || !areSpread()) return true;
+    return keepOnTable(table.rows().id(), locks.levelsCount() ? mode : Mode.ACCESS_SHARE, mayWait);
   }
 
   /** Changes of the schema take turns, because each replaces the catalog's version. */

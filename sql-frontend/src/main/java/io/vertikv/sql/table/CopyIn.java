@@ -69,7 +69,7 @@ public final class CopyIn {
    */
   public long run(IntFunction<Supplier<byte[]>> begin, Predicate<Object[]> wanted, boolean isNew,
       boolean hasSavepoints) {
-    scope.transaction().tables().lockForStatement(table.layout(), LockClaim.Mode.ROW_EXCLUSIVE);
+    scope.transaction().lockForStatement(table.layout(), LockClaim.Mode.ROW_EXCLUSIVE);
     boolean inBulk = isNew && !hasSavepoints && !scope.transaction().hasUsed(table.layout())
         && table.foreignKeys().isEmpty();
     scope.transaction().serving(table.layout()).forbidRestart(table.layout());

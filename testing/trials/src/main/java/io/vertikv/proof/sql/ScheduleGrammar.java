@@ -99,7 +99,7 @@ final class ScheduleGrammar {
       alter table t add column w int default 7
       alter table keyless add column w int
       alter table t add check (v < 300)
-      create index on t (v)
+      create index on t (id, v)
       truncate keyless
       truncate t, child""");
 
