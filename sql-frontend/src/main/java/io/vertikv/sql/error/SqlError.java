@@ -45,6 +45,14 @@ public final class SqlError extends RuntimeException {
         .error(what + " is not allowed: no statement runs code or uses files on the server");
   }
 
+  public static SqlError canceledByUser() {
+    return SqlState.QUERY_CANCELED.error("canceling statement due to user request");
+  }
+
+  public static SqlError endedByAdministrator() {
+    return SqlState.ADMIN_SHUTDOWN.error("terminating connection due to administrator command");
+  }
+
   public SqlState state() { return state; }
 
   /** Nothing was done, and the same may succeed in a new transaction. */

@@ -8,6 +8,7 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.login.ClusterAccess.SessionClient;
 import io.vertikv.sql.runtime.SqlRole;
 import io.vertikv.sql.runtime.SqlRoles;
+import io.vertikv.sql.runtime.SqlSignals;
 import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.Waits;
 import io.vertx.core.Future;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Passes a client's proof to a node, and then knows its user. For the connection's thread. */
-public final class ClusterLogin implements SqlRoles {
+public final class ClusterLogin implements SqlRoles, SqlSignals {
   private static final String DEFAULT_USER = "default";
   private static final int TOKEN_BYTES = 16;
 
@@ -158,6 +159,12 @@ public final class ClusterLogin implements SqlRoles {
       roles = List.of(current());
     }
     return roles;
+  }
+
+  @Override
+  public Outcome send(Verb verb, int processId) {
+    if (listed.processId() == 0) return Outcome.UNSUPPORTED;
+    return Outcome.valueOf(waits.await(listed.signal(verb.name(), processId)));
   }
 
   public void close() {

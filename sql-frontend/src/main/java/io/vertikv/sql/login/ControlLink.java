@@ -73,12 +73,13 @@ final class ControlLink {
   }
 
   private static SqlError refusal(String text) {
-    return switch (VertikvException.of(text).kind()) {
+    VertikvException failure = VertikvException.of(text);
+    return switch (failure.kind()) {
       case LOGIN_REFUSED -> SqlState.INVALID_PASSWORD.error(text);
       case NO_PERMISSION, PROTECTED_MODE -> SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error(text);
       case USER_CONNECTIONS -> SqlState.TOO_MANY_CONNECTIONS.error(text);
       case UNKNOWN_COMMAND -> SqlError.unsupported("SCRAM with a node of an older release");
-      default -> unavailable(text);
+      default -> new SqlError(SqlState.CANNOT_CONNECT_NOW, unavailable(text).getMessage(), failure);
     };
   }
 

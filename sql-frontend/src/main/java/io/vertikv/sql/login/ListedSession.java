@@ -1,6 +1,8 @@
 package io.vertikv.sql.login;
 
 import io.vertikv.client.ClientOptions;
+import io.vertikv.client.FailureCode;
+import io.vertikv.client.VertikvException;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.login.ClusterAccess.SessionClient;
@@ -9,7 +11,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 
 /**
  * A session as the cluster knows it: one connection to one node stands for it in CLIENT LIST, and hears of CLIENT KILL and of changes
@@ -26,17 +27,29 @@ public final class ListedSession {
   /** @param clearText the client may be asked for its password */
   public record Applicant(String user, String peerAddress, String localAddress, boolean isRemote, boolean clearText) {}
 
+  /** The session's connection with its client. Its methods are called on the loop. */
+  public interface Client {
+    /** What the client must give in a CancelRequest. */
+    int secret();
+
+    void cancel();
+
+    void dismiss(SqlError why);
+  }
+
   private final Context loop;
   private final ClusterAccess cluster;
   private final AtomicInteger preferred;
   private final Applicant applicant;
-  private final Consumer<SqlError> end;
+  private final Client client;
   private volatile ControlLink link;
   private volatile int node;
   private volatile String rights = "ordinary";
   private volatile String token;
   private volatile boolean limited;
   private volatile boolean standby;
+  /** 0 if the session has begun at a node of an older release. */
+  private volatile int processId;
   private volatile Future<?> turn = Future.succeededFuture();
   /** Null until it is open. */
   private volatile String proof;
@@ -46,14 +59,14 @@ public final class ListedSession {
   private Future<?> busy = Future.succeededFuture();
   private boolean closed;
 
-  /** @param preferred the node that has last answered any session @param end is called on the loop */
+  /** @param preferred the node that has last answered any session */
   public ListedSession(Context loop, ClusterAccess cluster, AtomicInteger preferred, Applicant applicant,
-      Consumer<SqlError> end) {
+      Client client) {
     this.loop = loop;
     this.cluster = cluster;
     this.preferred = preferred;
     this.applicant = applicant;
-    this.end = end;
+    this.client = client;
   }
 
   Applicant applicant() { return applicant; }
@@ -91,13 +104,40 @@ public final class ListedSession {
 
   /** After the login. True if the nodes take a ticket in place of the password. */
   Future<Boolean> open(String chosenToken, String provenBy) {
+    boolean needsListing = proof == null || processId != 0;
     return requireSql().compose(_ -> ask(COMMAND, "OPEN", chosenToken)).map(reply -> {
       rights = reply.split(" ", -1)[0];
       limited = reply.contains(" limited");
       token = chosenToken;
       proof = provenBy;
       return reply.endsWith(" tickets");
-    }).compose(takesTickets -> watchRole().map(takesTickets));
+    }).compose(takesTickets -> Future.all(watchRole(), needsListing ? listProcess() : Future.succeededFuture())
+        .map(takesTickets));
+  }
+
+  /** Gets a process id at the login, and names that id after a move. A node of an older release answers with a syntax error. */
+  private Future<?> listProcess() {
+    return ask(COMMAND, "PROCESS", Integer.toString(processId), Integer.toString(client.secret()))
+        .andThen((id, _) -> {
+          if (id != null) processId = Integer.parseInt(id);
+        }).recover(refusal -> refusal.getCause() instanceof VertikvException cause && cause.code() == FailureCode.ERROR
+            ? Future.succeededFuture()
+            : Future.failedFuture(refusal));
+  }
+
+  /** After the login: an id that is unique in the cluster, or 0 if the node is of an older release. */
+  public int processId() {
+    return processId;
+  }
+
+  /** Waits for the earlier steps, because a node takes a signal only as the one open step of a connection. */
+  Future<String> signal(String verb, int target) {
+    Promise<String> outcome = Promise.promise();
+    loop.runOnContext(_ -> {
+      busy = Future.join(busy, turn).transform(_ -> ask(COMMAND, "SIGNAL", verb, Integer.toString(target)))
+          .onComplete(outcome);
+    });
+    return outcome.future();
   }
 
   /** A node of an older release refuses the step, and counts as a primary. */
@@ -117,8 +157,8 @@ public final class ListedSession {
   }
 
   private void hear(String news) {
-    if (news.equals("ended"))
-      end.accept(SqlState.ADMIN_SHUTDOWN.error("terminating connection due to administrator command"));
+    if (news.equals("ended")) client.dismiss(SqlError.endedByAdministrator());
+    else if (news.equals("cancel")) client.cancel();
     else if (news.equals("standby") || news.equals("primary")) standby = news.equals("standby");
     else rights = news;
   }
@@ -163,7 +203,7 @@ public final class ListedSession {
   private void notMoved(Throwable failure) {
     link.close();
     if (is(failure, SqlState.INVALID_PASSWORD) || is(failure, SqlState.INVALID_AUTHORIZATION_SPECIFICATION))
-      end.accept(
+      client.dismiss(
           SqlState.ADMIN_SHUTDOWN.error("terminating connection: its node is lost, and its login is no longer valid"));
   }
 

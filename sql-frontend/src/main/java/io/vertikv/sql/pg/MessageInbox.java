@@ -31,6 +31,8 @@ final class MessageInbox {
   private int reserved;
   private boolean paused;
   private SqlError end;
+  /** Guarded by this. */
+  private boolean woken;
   private volatile int bytesMax = FIRST_BYTES_MAX;
   /** Of the thread. */
   private PgMessage inUse;
@@ -108,13 +110,30 @@ final class MessageInbox {
 
   /** Waits for the next message and leaves it there. Null if there will be none. */
   synchronized PgMessage peek() {
+    await(false);
+    return waiting.peek();
+  }
+
+  /** Any thread. Ends the present or the next {@link #awaitWake}. */
+  synchronized void wake() {
+    woken = true;
+    notifyAll();
+  }
+
+  /** Waits for {@link #wake}. False if a message or the end has come. */
+  synchronized boolean awaitWake() {
+    await(true);
+    woken = false;
+    return waiting.isEmpty() && end == null;
+  }
+
+  private synchronized void await(boolean untilWoken) {
     try {
-      while (waiting.isEmpty() && end == null) wait();
+      while (waiting.isEmpty() && end == null && !(untilWoken && woken)) wait();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       end(SqlState.ADMIN_SHUTDOWN.error("the thread of the connection was interrupted"));
     }
-    return waiting.peek();
   }
 
   /** @throws ConnectionEnded if there will be none */

@@ -5,6 +5,7 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.memory.RunningWork;
+import io.vertikv.sql.notify.Notification;
 import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.type.BinaryForm;
 import io.vertikv.sql.type.ColumnType;
@@ -161,6 +162,10 @@ final class MessageOutbox {
       else body.appendString(TextForm.write(columns.get(i).type(), row[i], style));
       body.setInt(start - Integer.BYTES, body.length() - start);
     }
+  }
+
+  void notification(int processId, Notification notification) {
+    send('A', body -> string(string(body.appendInt(processId), notification.channel()), notification.payload()));
   }
 
   /** @param tag null for an empty query */

@@ -123,6 +123,7 @@ final class NamedStatements {
     session.run(new SqlStatement.DiscardSequences(), BoundParameters.NONE, true);
     session.settings().reset();
     session.unlockAll();
+    session.channels().unlisten(null);
   }
 
   private PreparedQuery kept(SqlStatement.Data query, Preparation preparation) {

@@ -6,6 +6,10 @@ import io.vertikv.sql.login.ClusterLogin;
 import io.vertikv.sql.login.ListedSession;
 import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.memory.RunningWork;
+import io.vertikv.sql.notify.NotificationClient;
+import io.vertikv.sql.notify.NotificationLink;
+import io.vertikv.sql.notify.RawNotificationLog;
+import io.vertikv.sql.notify.SessionChannels;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.SqlNotices;
 import io.vertikv.sql.session.SqlSession;
@@ -27,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One client, from its first byte to the end of its thread. */
-final class PgConnection {
+final class PgConnection implements ListedSession.Client, NotificationClient {
   private static final Logger LOG = LoggerFactory.getLogger(PgConnection.class);
   private static final int CANCEL_REQUEST = 80_877_102;
   private static final int TLS_REQUEST = 80_877_103;
@@ -46,6 +50,8 @@ final class PgConnection {
   private final ConnectionMemory memory;
   private final int secret;
   private final Promise<Void> ended = Promise.promise();
+  /** 0 until the client has logged in. */
+  private volatile int processId;
   private long loginTimer;
   private boolean askedForTls;
   private boolean refused;
@@ -105,9 +111,10 @@ final class PgConnection {
   private boolean opens(PgMessage message) {
     int code = message.integer();
     if (code == CANCEL_REQUEST) {
-      server.cancel(message.integer(), message.integer());
+      // A client waits for the end of this connection before it sends its next statement.
+      server.cancel(message.integer(), message.integer()).onComplete(_ -> socket.close());
       refused = true;
-      socket.close();
+      end(SqlState.CONNECTION_FAILURE.error("nothing follows a CancelRequest"));
     } else if (code == TLS_REQUEST && !askedForTls && shared.options().tls() != null) {
       socket.upgradeToSsl(shared.options().tls().get(), Buffer.buffer("S"))
           .onFailure(failure -> LOG.debug("a SQL client has failed the handshake of TLS", failure));
@@ -158,7 +165,7 @@ final class PgConnection {
     ListedSession listed = new ListedSession(loop, shared.cluster(), shared.preferredNode(),
         new ListedSession.Applicant(login.user(), peer, address(socket.localAddress()),
             !isLocal(socket.remoteAddress()), shared.options().clearText()),
-        this::end);
+        this);
     ClusterLogin user = new ClusterLogin(listed, waits);
     long listing = loop.owner().setPeriodic(LISTING_MILLIS, _ -> loop.runOnContext(_ -> listed.tick()));
     SqlSession session = null;
@@ -171,10 +178,14 @@ final class PgConnection {
       settings.followRole(listed::isAtStandby);
       user.name(settings.get("application_name"));
       loop.owner().cancelTimer(loginTimer);
-      out.send('K', body -> body.appendInt(id).appendInt(secret));
-      SqlContext context = new SqlContext(login.user(), id, settings, shared.counters().through(storage, waits),
+      processId = listed.processId() == 0 ? id : listed.processId();
+      out.send('K', body -> body.appendInt(processId).appendInt(secret));
+      NotificationLink link = new NotificationLink(server.notifications(),
+          new NotificationLink.Sender(login.user(), processId, shared.random().nextLong()),
+          new RawNotificationLog(storage), this, waits);
+      SqlContext context = new SqlContext(login.user(), processId, settings, shared.counters().through(storage, waits),
           waits, memory, new LinkedHashMap<>(), InstantSource.system(), shared.random(), user,
-          new SqlNotices(settings, out::notice));
+          new SqlNotices(settings, out::notice), new SessionChannels(link, memory), user);
       session = new SqlSession(context, storage, shared.catalogs(), shared.transactions(),
           context.notices()::warning);
       serve(session, new StatementMeter(shared.monitor(), context, user, peer));
@@ -200,8 +211,17 @@ final class PgConnection {
     }
   }
 
-  /** On the loop. */
-  void cancel(int givenSecret) {
-    if (givenSecret == secret) watched.stop(SqlState.QUERY_CANCELED.error("canceling statement due to user request"));
-  }
+  boolean hasKey(int givenId, int givenSecret) { return givenId != 0 && givenId == processId && givenSecret == secret; }
+
+  @Override
+  public int secret() { return secret; }
+
+  @Override
+  public void cancel() { watched.stop(SqlError.canceledByUser()); }
+
+  @Override
+  public void wake() { in.wake(); }
+
+  @Override
+  public void dismiss(SqlError why) { end(why); }
 }

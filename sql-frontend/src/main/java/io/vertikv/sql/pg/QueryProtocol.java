@@ -123,8 +123,13 @@ final class QueryProtocol {
         !isIdle);
     session.settings()
         .report((name, value) -> out.send('S', body -> MessageOutbox.string(MessageOutbox.string(body, name), value)));
+    if (isIdle) session.channels().deliver(out::notification);
     out.send('Z', body -> body.appendByte((byte) session.status().code()));
     out.flush();
+    while (isIdle && !session.channels().names().isEmpty() && in.awaitWake()) {
+      session.channels().deliver(out::notification);
+      out.flush();
+    }
   }
 
   private void handle(PgMessage message) {

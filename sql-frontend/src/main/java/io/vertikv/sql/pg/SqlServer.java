@@ -2,8 +2,10 @@ package io.vertikv.sql.pg;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.login.CancelRelay;
 import io.vertikv.sql.login.ClusterAccess;
 import io.vertikv.sql.memory.SqlMemory;
+import io.vertikv.sql.notify.NotificationHub;
 import io.vertikv.sql.session.CatalogCache;
 import io.vertikv.sql.store.ProcessTransactions;
 import io.vertikv.sql.store.StoredCounters;
@@ -27,6 +29,8 @@ public final class SqlServer extends VerticleBase {
   private static final long STACK_BYTES = 4 << 20;
   /** Large messages may take this part of the memory limit while they arrive, on top of it. */
   private static final int MESSAGES_PART = 3;
+  /** The process ids that nodes give out are greater. */
+  private static final int OWN_IDS_MAX = 1_000_000;
 
   /** What the connections share. */
   record Shared(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random,
@@ -34,9 +38,11 @@ public final class SqlServer extends VerticleBase {
       StoredCounters counters, Semaphore messageBudget, SqlMemory memory, AtomicInteger preferredNode) {}
 
   private final Shared shared;
-  /** Those that have a thread, by the number that clients know them by. */
+  /** Those that have a thread, by a number of this server. It is their process id at a node of an older release. */
   private final Map<Integer, PgConnection> connections = new ConcurrentHashMap<>();
   private StatementWatch watch;
+  private CancelRelay cancels;
+  private NotificationHub notifications;
   private NetServer server;
   private int lastId;
   private boolean stopping;
@@ -54,6 +60,8 @@ public final class SqlServer extends VerticleBase {
   @Override
   public Future<?> start() {
     watch = new StatementWatch(vertx, shared.options);
+    cancels = new CancelRelay(context, shared.cluster, shared.preferredNode);
+    notifications = new NotificationHub(context, shared.options.memoryBytes());
     server = vertx
         .createNetServer(new NetServerOptions().setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true));
     return server.connectHandler(socket -> new PgConnection(this, shared, context, socket).begin())
@@ -74,7 +82,7 @@ public final class SqlServer extends VerticleBase {
     if (connections.size() >= shared.options.connectionsMax())
       throw SqlState.TOO_MANY_CONNECTIONS.error("sorry, too many clients already (sql.connections-max)");
     do
-      lastId = lastId % Integer.MAX_VALUE + 1;
+      lastId = lastId % Math.max(OWN_IDS_MAX, shared.options.connectionsMax()) + 1;
     while (connections.containsKey(lastId));
     int id = lastId;
     connections.put(id, connection);
@@ -82,16 +90,23 @@ public final class SqlServer extends VerticleBase {
         .onComplete(_ -> connections.remove(id));
   }
 
-  void cancel(int id, int secret) {
-    PgConnection connection = connections.get(id);
-    if (connection != null) connection.cancel(secret);
+  /** Completes when the session has the request, if that is possible. */
+  Future<Void> cancel(int processId, int secret) {
+    for (PgConnection connection : connections.values()) {
+      if (!connection.hasKey(processId, secret)) continue;
+      connection.cancel();
+      return Future.succeededFuture();
+    }
+    return cancels.pass(processId, secret);
   }
+
+  NotificationHub notifications() { return notifications; }
 
   /** Commits that are under way finish; all other statements are stopped. */
   @Override
   public Future<?> stop() {
     stopping = true;
-    SqlError why = SqlState.ADMIN_SHUTDOWN.error("terminating connection due to administrator command");
+    SqlError why = SqlError.endedByAdministrator();
     return Future.join(List.copyOf(connections.values()).stream().map(connection -> connection.end(why)).toList())
         .eventually(server::close);
   }

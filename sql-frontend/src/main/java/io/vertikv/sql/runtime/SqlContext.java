@@ -1,6 +1,7 @@
 package io.vertikv.sql.runtime;
 
 import io.vertikv.sql.memory.ConnectionMemory;
+import io.vertikv.sql.notify.SessionChannels;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoredCounters;
 import io.vertikv.sql.store.Waits;
@@ -16,7 +17,7 @@ import java.util.random.RandomGenerator;
 public record SqlContext(String user, int processId, SessionSettings settings, StoredCounters.Access counters,
     Waits waits,
     ConnectionMemory memory, LinkedHashMap<Long, Long> currentValues, InstantSource clock, RandomGenerator random,
-    SqlRoles roles, SqlNotices notices) {
+    SqlRoles roles, SqlNotices notices, SessionChannels channels, SqlSignals signals) {
   /** What the connection may take. */
   public long memoryBytes() { return memory.limit(); }
 }

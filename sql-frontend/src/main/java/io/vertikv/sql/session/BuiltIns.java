@@ -35,6 +35,8 @@ public final class BuiltIns {
     SystemTables.register(table);
 
     SessionFunctions.addTo(table);
+    SignalFunctions.addTo(table);
+    ChannelStatements.addTo(table);
     H2Functions.addTo(table);
     return table;
   }

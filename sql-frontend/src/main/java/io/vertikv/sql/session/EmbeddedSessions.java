@@ -1,6 +1,7 @@
 package io.vertikv.sql.session;
 
 import io.vertikv.sql.memory.ConnectionMemory;
+import io.vertikv.sql.notify.SessionChannels;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.SqlNotices;
 import io.vertikv.sql.runtime.SqlRole;
@@ -33,7 +34,8 @@ public final class EmbeddedSessions {
         Map.of("session_authorization", ROLE.name(), "default_transaction_isolation", defaultLevel));
     SqlNotices notices = new SqlNotices(settings, (_, notice) -> warnings.accept(notice.getMessage()));
     SqlContext context = new SqlContext(ROLE.name(), 0, settings, new StoredCounters(random).through(storage, waits),
-        waits, memory, new LinkedHashMap<>(), clock, random, new OnlyRole(ROLE, List.of(ROLE)), notices);
+        waits, memory, new LinkedHashMap<>(), clock, random, new OnlyRole(ROLE, List.of(ROLE)), notices,
+        new SessionChannels(null, memory), null);
     return new SqlSession(context, storage, new CatalogCache(), transactions, notices::warning);
   }
 }

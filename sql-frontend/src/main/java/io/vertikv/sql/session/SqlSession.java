@@ -5,6 +5,7 @@ import io.vertikv.sql.ddl.SchemaStatements;
 import io.vertikv.sql.ddl.TemporaryStatements;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.notify.SessionChannels;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.SqlCatalog;
@@ -83,6 +84,8 @@ public final class SqlSession {
   public boolean holdsLocks() { return locks.areHeldByTransaction(); }
 
   public SessionSettings settings() { return context.settings(); }
+
+  public SessionChannels channels() { return context.channels(); }
 
   public Description describe(SqlStatement statement, Preparation preparation) {
     if (statement instanceof SqlStatement.Show show) return new Description(List.of(), show(show).columns());
@@ -172,7 +175,9 @@ public final class SqlSession {
     StoreTransaction.Isolation isolation = wanted;
     RetryPauses pauses = new RetryPauses(context.waits(), context.random());
     long heldBytes = context.memory().current().held();
+    int channelSteps = context.channels().mark();
     for (SqlCatalog outdated = null;; locks.retry()) {
+      context.channels().returnTo(channelSteps);
       context.memory().current().resize(heldBytes);
       try {
         SqlCatalog catalog = outdated == null ? catalogs.newest(this::load) : catalogs.reload(outdated, this::load);
@@ -305,6 +310,8 @@ public final class SqlSession {
         context.currentValues().clear();
         yield "DISCARD SEQUENCES";
       }
+      case SqlStatement.OfChannel channel -> ChannelStatements.run(channel, context, locks::clusterVersion,
+          () -> perform(null, scope -> scope.rights().requireAny()));
       case SqlStatement.Maintenance(String tag) -> {
         if (tag.equals("VACUUM")) vacuum();
         yield tag;
@@ -359,6 +366,10 @@ public final class SqlSession {
   public void sync() {
     if (status != Status.IDLE) return;
     if (current != null) commit();
+    else {
+      context.channels().prepare(null);
+      context.channels().commit();
+    }
     settings().endTransaction(true);
   }
 
@@ -366,6 +377,7 @@ public final class SqlSession {
     SqlCatalog changed = current.commit();
     SqlCatalog replaced = current.shared();
     closeTransaction();
+    context.channels().commit();
     if (changed == null) return;
     catalogs.committed(replaced, changed);
     clean(Set.of());
@@ -375,6 +387,7 @@ public final class SqlSession {
   public void fail() {
     if (current != null && !(status != Status.IDLE && current.hasSavepoints())) closeTransaction();
     if (current != null) current.unlockSinceSavepoint();
+    else context.channels().endTransaction();
     if (status == Status.IDLE) settings().endTransaction(false);
     else status = Status.FAILED;
   }
@@ -404,6 +417,7 @@ public final class SqlSession {
   /** Rolls back what has not been committed, and releases all locks. */
   public void close() {
     closeTransaction();
+    context.channels().close();
     locks.close();
   }
 

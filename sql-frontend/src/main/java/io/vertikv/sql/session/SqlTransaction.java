@@ -43,7 +43,7 @@ final class SqlTransaction {
   private static final int FOLLOWS_MAX = 10;
 
   private record Savepoint(String name, SqlCatalog catalog, SessionSettings.Saved settings,
-      StoreTransaction.Point point, int temporaryMark) {}
+      StoreTransaction.Point point, int temporaryMark, int channelSteps) {}
 
   private final SqlContext context;
   private final UnaryOperator<SqlCatalog> reload;
@@ -80,6 +80,7 @@ final class SqlTransaction {
   <T> T statement(boolean changesSchema, Function<StatementScope, T> work) {
     long heldBytes = context.memory().current().held();
     int temporaryMark = temporary.rows().mark();
+    int channelSteps = context.channels().mark();
     for (StoreTransaction.Point before = store.point();; context.waits().check()) {
       try {
         store.beginStatement(changesSchema);
@@ -92,6 +93,7 @@ final class SqlTransaction {
         if (restart.why() != Restart.Cause.CATALOG_CHANGED) context.waits().retried();
         store.undo(before);
         temporary.rows().returnTo(temporaryMark);
+        context.channels().returnTo(channelSteps);
         store.locks().retry();
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) followCatalog();
       } finally {
@@ -129,7 +131,8 @@ final class SqlTransaction {
     Map<SqlCatalog, SqlCatalog> followed = new IdentityHashMap<>();
     UnaryOperator<SqlCatalog> follow = old -> followed.computeIfAbsent(old, _ -> TemporaryObjects.of(old).over(newer));
     savepoints.replaceAll(
-        each -> new Savepoint(each.name, follow.apply(each.catalog), each.settings, each.point, each.temporaryMark));
+        each -> new Savepoint(each.name, follow.apply(each.catalog), each.settings, each.point, each.temporaryMark,
+            each.channelSteps));
     if (!store.isBehindCatalog()) ofSnapshot = shared;
     store.follow(newer.stored(), LockedTables.copied(shared, newer));
     shared = newer;
@@ -247,7 +250,7 @@ final class SqlTransaction {
     if (savepoints.size() == SAVEPOINTS_MAX)
       throw SqlState.PROGRAM_LIMIT_EXCEEDED.error("a transaction may have " + SAVEPOINTS_MAX + " savepoints");
     savepoints.add(new Savepoint(name, catalog, context.settings().save(), store.savepoint(savepoints.size()),
-        temporary.rows().mark()));
+        temporary.rows().mark(), context.channels().mark()));
     restartsStatements = true;
   }
 
@@ -273,6 +276,7 @@ final class SqlTransaction {
     if (catalog != savepoints.get(number).catalog) unread.forEach(StatementResult::close);
     catalog = savepoints.get(number).catalog;
     context.settings().restore(savepoints.get(number).settings);
+    context.channels().returnTo(savepoints.get(number).channelSteps);
   }
 
   private int find(String name) {
@@ -284,6 +288,7 @@ final class SqlTransaction {
   SqlCatalog commit() {
     if (!store.deferred().isEmpty()) perform(ForeignKeys::checkDeferred);
     if (temporary.hasDefined() && catalog.hasTemporarySchema()) dropTemporary(TemporaryStatements::beforeCommit);
+    context.channels().prepare(store.otherWrites());
     SqlCatalog changed = catalog.stored().isSameAs(shared.stored()) ? null : catalog.withoutTemporary().committed();
     for (int follows = 0; follows < FOLLOWS_MAX; follows++) {
       try {

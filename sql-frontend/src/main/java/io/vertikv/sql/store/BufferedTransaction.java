@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -426,6 +427,12 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
     super.undo(point);
     pending.returnTo(point.writes());
     view.cache.clear();
+  }
+
+  /** A transaction that has only read stays one, so that its commit cannot conflict. */
+  @Override
+  public BiConsumer<Buffer, Buffer> otherWrites() {
+    return pending.hasWrites() || locks.areHeldByTransaction() ? super.otherWrites() : null;
   }
 
   @Override

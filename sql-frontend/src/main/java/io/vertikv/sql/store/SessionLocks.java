@@ -65,6 +65,8 @@ public final class SessionLocks {
 
   Waits waits() { return waits; }
 
+  public int clusterVersion() { return shared.clusterVersion(raw, waits); }
+
   public boolean exist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LOCKS_VERSION; }
 
   /** True if the cluster has leases on the schema, and keeps the locks on rows in their regions. */

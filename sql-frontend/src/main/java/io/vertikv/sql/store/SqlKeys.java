@@ -24,6 +24,7 @@ import java.util.List;
  * ("sql", "build", id)                    a lease, while a session builds this index or loads this table
  * ("sql", "garbage", id)                  the keys of this id are still to be deleted
  * ("sql", "moved", id, hash, identity)    for a day, the new key and identity of a row whose primary key was changed
+ * ("sql", "notify", ...)                  notifications, see {@code NotificationKeys}
  * ("sql", id, column, ...)                a row or an index entry, see {@link IndexLayout}
  * </pre>
  *

@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -347,6 +348,11 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** @param value null deletes the key */
   abstract void put(Buffer key, Buffer value);
+
+  /** Takes keys that belong to no table, and writes them with the commit. Null if they must be written after it. */
+  public BiConsumer<Buffer, Buffer> otherWrites() {
+    return isolation() == Isolation.ONE_READ || isolation() == Isolation.SNAPSHOT ? null : this::put;
+  }
 
   // ---- savepoints and the end
 

@@ -77,7 +77,7 @@ public final class Waits {
   }
 
   /** For a commit, whose outcome the client must learn. */
-  <T> T awaitToTheEnd(Future<T> future) {
+  public <T> T awaitToTheEnd(Future<T> future) {
     return await(future, false);
   }
 

@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 public final class SqlParser {
   private static final Set<String> OF_CODE_OR_FILES = Set.of("runscript", "script", "backup", "load", "call",
       "shutdown", "checkpoint");
-  private static final Set<String> NOT_SUPPORTED = Set.of("listen", "notify", "unlisten", "reindex", "cluster",
+  private static final Set<String> NOT_SUPPORTED = Set.of("reindex", "cluster",
       "refresh", "reassign", "import");
 
   private SqlParser() {}
@@ -65,6 +65,7 @@ public final class SqlParser {
         yield new SqlStatement.Deallocate(in.skip("all") ? null : in.name(), false);
       }
       case "discard" -> discard(in);
+      case "listen", "unlisten", "notify" -> ofChannel(verb, in);
       case "prepare" -> CursorStatements.prepare(in);
       case "execute" -> CursorStatements.execute(in);
       case "declare" -> CursorStatements.declare(in);
@@ -81,6 +82,13 @@ public final class SqlParser {
     if (in.skip("plans")) return new SqlStatement.Maintenance("DISCARD PLANS");
     in.expect("all");
     return new SqlStatement.Deallocate(null, true);
+  }
+
+  private static SqlStatement ofChannel(String verb, TokenReader in) {
+    String channel = verb.equals("unlisten") && in.skip("*") ? null : in.next(Keywords::isPlainName).text();
+    String payload = verb.equals("notify") && in.skip(",") ? in.next(SqlToken::isString).text() : "";
+    return new SqlStatement.OfChannel(SqlStatement.OfChannel.Verb.valueOf(verb.toUpperCase(Locale.ROOT)), channel,
+        payload);
   }
 
   private static SqlError refusal(String verb) {

@@ -36,6 +36,11 @@ public sealed interface SqlStatement {
 
   record Show(String name) implements SqlStatement {}
 
+  /** @param channel null: all, for UNLISTEN @param payload empty unless NOTIFY gives one */
+  record OfChannel(Verb verb, String channel, String payload) implements SqlStatement {
+    public enum Verb { LISTEN, UNLISTEN, NOTIFY }
+  }
+
   /** @param name of a prepared statement; null: all @param discards the settings are reset too */
   record Deallocate(String name, boolean discards) implements OfName {}
 

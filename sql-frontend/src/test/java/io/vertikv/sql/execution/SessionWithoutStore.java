@@ -3,6 +3,7 @@ package io.vertikv.sql.execution;
 import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.memory.SqlMemory;
+import io.vertikv.sql.notify.SessionChannels;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.SqlCatalog;
@@ -34,7 +35,7 @@ final class SessionWithoutStore {
   private final ConnectionMemory memory = new ConnectionMemory(new SqlMemory(1 << 28), 1 << 26);
   private final SessionSettings settings = new SessionSettings(Map.of(), Map.of());
   private final SqlContext context = new SqlContext("default", 1, settings, null, new Waits(null), memory,
-      new LinkedHashMap<>(), this::readClock, new SplittableRandom(1), null, null);
+      new LinkedHashMap<>(), this::readClock, new SplittableRandom(1), null, null, new SessionChannels(null, memory), null);
   private long clockMillis;
 
   /** The clock advances with each reading, so that the start of a transaction differs from any later time. */

@@ -65,6 +65,8 @@ public enum RequestKind {
   JOB_WORK(62),
   /** A leader's request that a follower load its region's rows, because the follower is about to be given the leadership. */
   PRELOAD(70),
+  /** That a session of SQL shall cancel its statement, or end. */
+  SQL_SIGNALS(85),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

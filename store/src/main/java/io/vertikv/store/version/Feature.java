@@ -98,6 +98,8 @@ public enum Feature {
   LASTING_CLOSURES(26),
   /** A leader asks the target of a planned transfer to load the region's rows first. */
   PRELOADED_TRANSFERS(27),
+  /** A store passes the requests that cancel or end a session of SQL to the other stores. */
+  SQL_SIGNALS(28),
   /** SQL servers hold leases on the schema, and lock rows in the rows' regions. */
   SQL_LEASES(28);
 

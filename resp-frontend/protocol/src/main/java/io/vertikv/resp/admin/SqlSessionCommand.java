@@ -30,7 +30,7 @@ final class SqlSessionCommand implements SessionCommand {
   private static final int ARGUMENT_BYTES_MAX = 16 << 10;
   private static final Pattern WORD = Pattern.compile("[!-~]{0,128}");
   private static final RespReply LIMITED = RespReply.simple("LIMITED");
-  private static final CommandError OUT_OF_ORDER = new CommandError("ERR this step of SQL.SESSION is not due");
+  static final CommandError OUT_OF_ORDER = new CommandError("ERR this step of SQL.SESSION is not due");
 
   private final RandomGenerator random;
   /** Null until it is needed. */
@@ -44,6 +44,9 @@ final class SqlSessionCommand implements SessionCommand {
     if (args.is(1, "START") && args.count() == 6) return start(session, args);
     if (args.is(1, "ROLES") && args.count() == 2) return roles(session);
     if (args.is(1, "TURN") && args.count() == 5) return turn(session, args);
+    if (args.is(1, "PROCESS") && args.count() == 4) return SqlSignalSteps.process(session, args);
+    if (args.is(1, "SIGNAL") && args.count() == 4) return SqlSignalSteps.signal(session, args);
+    if (args.is(1, "CANCEL") && args.count() == 3) return SqlSignalSteps.cancel(session, args);
     if (args.count() != 3) throw CommandError.SYNTAX;
     SqlClient client = session.login().sql();
     if (client == null) throw OUT_OF_ORDER;

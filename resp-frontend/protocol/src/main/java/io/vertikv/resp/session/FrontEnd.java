@@ -26,6 +26,7 @@ import io.vertikv.resp.session.stats.ScriptReport;
 import io.vertikv.resp.session.stats.SlowLog;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.session.stats.Statistics;
+import io.vertikv.resp.signal.SqlProcesses;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.table.BoundCommands;
 import io.vertikv.resp.trace.TraceSink;
@@ -57,6 +58,7 @@ public final class FrontEnd {
   private final Access access;
   private final FrontPorts ports;
   private Optional<ClusterLeases> clusterLeases = Optional.empty();
+  private Optional<SqlProcesses> sqlProcesses = Optional.empty();
   /** By {@link BoundCommand#index}; null for a data command. */
   private final SessionCommand[] code;
   private final Function<FrontLoop, Dispatch> dispatch;
@@ -155,6 +157,14 @@ public final class FrontEnd {
   /** Empty at a node without a placement group, as in tests: the regions keep their own leases there. */
   public Optional<ClusterLeases> clusterLeases() {
     return clusterLeases;
+  }
+
+  /** Before the start. */
+  public void listSqlProcessesIn(SqlProcesses processes) { sqlProcesses = Optional.of(processes); }
+
+  /** Empty at a front end without a node, as in tests. */
+  public Optional<SqlProcesses> sqlProcesses() {
+    return sqlProcesses;
   }
 
   /** What the node knows of the regions. */

@@ -5,12 +5,14 @@ import io.vertikv.resp.acl.ScramExchange;
 import io.vertikv.resp.acl.ScramKeys;
 import io.vertikv.resp.acl.SqlTickets;
 import io.vertikv.resp.acl.User;
+import io.vertikv.resp.signal.CancelKey;
+import io.vertikv.resp.signal.SqlProcesses;
 import io.vertikv.store.bytes.Bytes;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The client of a SQL server that a session stands for, in CLIENT LIST and towards changes of its user. On the session's loop. */
-public final class SqlClient {
+public final class SqlClient implements SqlProcesses.Target {
   private final Session session;
   private final Access access;
   private final String name;
@@ -21,7 +23,9 @@ public final class SqlClient {
   private boolean proven;
   /** Null unless it is open. */
   private String token;
-  private String rights;
+  private volatile String rights;
+  /** Null unless the session has a process id. */
+  private Runnable unlist;
 
   /** @param name of the user that it claims to be */
   public SqlClient(Session session, String name, String peerAddress, String localAddress) {
@@ -85,6 +89,37 @@ public final class SqlClient {
     return session.frontLoop().roleWatch().add(roleListener);
   }
 
+  /** Lets requests for the key's process id find the session. @param listed runs later, on the session's loop */
+  public void listIn(SqlProcesses processes, CancelKey key, Runnable listed) {
+    unlist();
+    if (isOpen()) unlist = processes.add(key, this, () -> session.loop().execute(listed));
+    else session.loop().execute(listed);
+  }
+
+  private void unlist() {
+    if (unlist != null) unlist.run();
+    unlist = null;
+  }
+
+  @Override
+  public String user() { return name; }
+
+  @Override
+  public boolean isAdministrator() { return rights.equals("administrator"); }
+
+  @Override
+  public void cancel() { sendFromAnyThread("cancel"); }
+
+  /** The session stays listed until the SQL server has released its locks and closed the connection. */
+  @Override
+  public void terminate() { sendFromAnyThread("ended"); }
+
+  private void sendFromAnyThread(String news) {
+    session.loop().execute(() -> {
+      if (isOpen()) send(news);
+    });
+  }
+
   void follow(User user) { tell(rights(access, user)); }
 
   /** Tells the SQL server that the session is over. After any other loss of the connection, that server goes on at another node. */
@@ -104,6 +139,7 @@ public final class SqlClient {
   void close() {
     if (isOpen()) access.sqlTickets().remove(token);
     session.frontLoop().roleWatch().remove(roleListener);
+    unlist();
     token = null;
   }
 }

@@ -6,6 +6,7 @@ import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.loop.Loop;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
 /** Ids for peers that operators add by hand, from wherever ids are given out: one is fetched when it is first asked for. Any thread. */
@@ -35,9 +36,15 @@ final class NewPeerIds implements GroupMembers.PeerIds {
   private void fetch() {
     if (fetching) return;
     fetching = true;
-    ids.allocate(new RequestKey(random.nextLong(), random.nextLong()), loop.nanoTime() + PATIENCE_NANOS, outcome -> {
+    allocate(id -> {
       fetching = false;
-      if (outcome instanceof IdOutcome.Allocated(long id)) next.set(id);
+      if (id != 0) next.set(id);
     });
+  }
+
+  /** On the loop. @param taker gets 0 if there is no id in time */
+  void allocate(LongConsumer taker) {
+    ids.allocate(new RequestKey(random.nextLong(), random.nextLong()), loop.nanoTime() + PATIENCE_NANOS,
+        outcome -> taker.accept(outcome instanceof IdOutcome.Allocated(long id) ? id : 0));
   }
 }

@@ -172,7 +172,8 @@ public final class NodeCore {
   /** Builds the front end from its features. Once, before the start; may block. */
   public FrontEnd openFrontEnd(List<NodeFeature> features) {
     CoreConfig.Front config = ports.config().frontEnd().orElseThrow();
-    frontEnd = new NodeFrontEnd(store, routing, config, features, timelines(config), damagedTables::awaitsEngine);
+    frontEnd = new NodeFrontEnd(store, routing, config, features, timelines(config), damagedTables::awaitsEngine,
+        peer == null ? taker -> taker.accept(0) : peer::newId);
     if (leases != null) frontEnd.frontEnd().keepLeasesIn(leases.client());
     return frontEnd.frontEnd();
   }

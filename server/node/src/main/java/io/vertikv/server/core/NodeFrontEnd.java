@@ -20,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** The front end without its sockets: the command table, the features, and the expiry and eviction of keys in the regions that are led here. */
 final class NodeFrontEnd implements StoreReplicas.Listener {
@@ -39,7 +41,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
    * @param engineWanted eviction must release its snapshots, so that a damaged table can be discarded
    */
   NodeFrontEnd(SharedStore store, StoreRouting routing, CoreConfig.Front config, List<NodeFeature> features,
-      Timelines timelines, BooleanSupplier engineWanted) {
+      Timelines timelines, BooleanSupplier engineWanted, Consumer<LongConsumer> clusterIds) {
     NodePorts ports = store.ports();
     this.features = features;
     this.routing = routing;
@@ -68,7 +70,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
         links.home(),
         links.background(links.home()), links::transport, routing.home(), routing::others, links::canAsk,
         probe.changes(store.host().changes()),
-        ports.storage().clientWorkers().scripts());
+        ports.storage().clientWorkers().scripts(), clusterIds);
     for (NodeFeature feature : features) {
       feature.attach(frontEnd, host);
       feature.handlers().forEach(store::handle);

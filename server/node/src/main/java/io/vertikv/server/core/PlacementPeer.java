@@ -167,6 +167,9 @@ public final class PlacementPeer {
 
   public IdClient ids() { return ids; }
 
+  /** @param taker gets 0 if the group gives no id in time */
+  void newId(LongConsumer taker) { peerIds.allocate(taker); }
+
   LeaderSighting sighting() { return sighting; }
 
   /** Creates the source of timestamps for a loop. */

@@ -9,7 +9,9 @@ import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionGateway;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
@@ -22,10 +24,11 @@ import java.util.function.Supplier;
  * @param regions the home loop's router
  * @param others the ids of all other stores
  * @param changes the committed writes of this store's regions
+ * @param clusterIds on the home loop, gives a new id of the placement group later, or 0 if that group does not answer
  */
 public record FeatureHost(StoreIdentity identity, boolean isAlone, ClusterVersion version, Loop loop, Loop background,
     Function<Loop, Transport> transports, RegionGateway regions, Supplier<List<Long>> others, LongPredicate reaches,
-    CommittedChanges changes, Executor scriptWorkers) {
+    CommittedChanges changes, Executor scriptWorkers, Consumer<LongConsumer> clusterIds) {
 
   Transport transport() { return transports.apply(loop); }
 

@@ -18,7 +18,7 @@ public final class NodeFeatures {
   public static List<NodeFeature> all(NodeFeature administration, UsersFeature users, ConfigFeature config,
       Scripts scripts, NodeFeature jobs) {
     return List.of(new Data(), administration, users, config, new PubSubFeature(), new KeyspaceEventsFeature(),
-        new ScriptsFeature(scripts), new TrackingFeature(), new ClientPauseFeature(), jobs);
+        new ScriptsFeature(scripts), new TrackingFeature(), new ClientPauseFeature(), new SqlSignalsFeature(), jobs);
   }
 
   /** Connections, transactions and the data types. */

@@ -345,7 +345,7 @@ class StandbyTest {
   private static void assertRefusesWrites(int port) throws SQLException {
     sql(port, "begin; select * from t; commit");
     for (String write : List.of("insert into t (s) values ('x')", "insert into t values (-1)", "update t set s = 'x'",
-        "truncate t", "create table u (n int)"))
+        "truncate t", "create table u (n int)", "listen news", "notify news", "select pg_notify('news', '')"))
       assertEquals("25006", assertThrows(SQLException.class, () -> sql(port, write)).getSQLState(), write);
   }
 

@@ -75,7 +75,7 @@ class SqlScriptsTest {
     Connection sql = node.connect();
     SqlNode.run(sql, "create table t (a int primary key, b text)", "insert into t (a) values (1)");
     for (String missing : List.of("create index on t (a) where a > 0",
-        "listen news", "select json_populate_record(null::t, '{}')",
+        "select json_populate_record(null::t, '{}')",
         "set datestyle = 'ISO, DMY'; select '1/2/2003'::date", "create index on t (lower(b))",
         "create index on t using gin (b)", "create index on t (a) include (b)",
         "alter table t add unique (b) deferrable", "create view v as select date 'today'"))

@@ -35,6 +35,7 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
       new LibraryProgram("psql", "psql.sh", List.of("sh"), List.of(), List.of()),
       node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"), framework("django", PIP_MANIFESTS, PIP),
       framework("rails", List.of(), List.of()), framework("sqlalchemy", PIP_MANIFESTS, PIP),
+      framework("asyncpg-listen", PIP_MANIFESTS, PIP),
       framework("flyway", MAVEN_MANIFESTS, MAVEN), framework("sequelize", NPM_MANIFESTS, NPM),
       framework("typeorm", NPM_MANIFESTS, NPM), framework("knex", NPM_MANIFESTS, NPM),
       framework("pgx", GO_MANIFESTS, GO), framework("asyncpg", PIP_MANIFESTS, PIP),

@@ -25,7 +25,7 @@ public final class ProgramsCommand extends TrialCommand {
   @Option(names = "--only", paramLabel = "NAME", split = ",",
       description = "Some of: bullmq, sidekiq, django-channels, redisson, rate-limiter-flexible, node-redis-filters, "
           + "node-redis-json, psql, pg, hibernate, django, rails, sqlalchemy, flyway, sequelize, typeorm, knex, "
-          + "pgx, asyncpg, jooq, liquibase, drizzle. Default: all.")
+          + "pgx, asyncpg, asyncpg-listen, jooq, liquibase, drizzle. Default: all.")
   private List<String> only;
 
   @Option(names = "--redis", paramLabel = "HOST:PORT",

@@ -80,6 +80,8 @@ final class ExpiringKeys extends ClientGroup {
       // A pause stops the removal of keys on all nodes, and must not keep a key visible after its deadline.
       if (random.nextInt(ASKS_PER_PAUSE) == 0)
         commands.addFirst(List.of("CLIENT", "PAUSE", "" + random.nextInt(PAUSE_MILLIS_MAX), "WRITE"));
+      // The stores pass a CancelRequest of SQL to each other, which must not disturb the commands behind it.
+      if (random.nextInt(ASKS_PER_PAUSE) == 0) commands.addFirst(List.of("SQL.SESSION", "CANCEL", "0".repeat(16)));
       repliesAwaited = commands.size();
       send(commands);
     }

@@ -1,0 +1,113 @@
+package io.vertikv.sql.notify;
+
+import io.vertikv.sql.error.SqlState;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The notifications that the listeners of one server have yet to send to their clients. A batch counts once, however many queues have it.
+ * When all of them exceed the limit, the listener with the longest queue is ended. Any thread.
+ */
+final class ListenerQueues {
+  /** Of a batch's place in a queue. */
+  private static final int PLACE_BYTES = 8;
+
+  private static final class Held {
+    final NotificationBatch batch;
+    final long bytes;
+    int queues;
+
+    Held(NotificationBatch batch) {
+      this.batch = batch;
+      bytes = batch.heapBytes();
+    }
+  }
+
+  /** The queue of one session. Once it is closed it stays empty, so a client gets nothing that follows a lost notification. */
+  final class Listener {
+    private final NotificationClient client;
+    private final Deque<Held> queue = new ArrayDeque<>();
+    private volatile Set<String> channels = Set.of();
+    private long queuedBytes;
+
+    private Listener(NotificationClient client) { this.client = client; }
+
+    void listenTo(Set<String> wanted) { channels = wanted; }
+
+    private boolean wants(Set<String> offered) { return offered.stream().anyMatch(channels::contains); }
+
+    int size() {
+      synchronized (ListenerQueues.this) {
+        return queue.size();
+      }
+    }
+
+    /** Null if the queue is empty. */
+    NotificationBatch poll() {
+      synchronized (ListenerQueues.this) {
+        Held held = queue.poll();
+        if (held == null) return null;
+        queuedBytes -= held.bytes;
+        bytes -= PLACE_BYTES + (--held.queues == 0 ? held.bytes : 0);
+        return held.batch;
+      }
+    }
+
+    /** False if it was closed before. */
+    boolean close() {
+      synchronized (ListenerQueues.this) {
+        while (!queue.isEmpty()) poll();
+        return open.remove(this);
+      }
+    }
+
+    /** On the server's loop. */
+    void end(String why) {
+      if (close())
+        client.dismiss(SqlState.CONNECTION_FAILURE.error("terminating connection because notifications may be lost: " + why));
+    }
+  }
+
+  private final long bytesMax;
+  private final Set<Listener> open = new LinkedHashSet<>();
+  private long bytes;
+
+  ListenerQueues(long bytesMax) { this.bytesMax = bytesMax; }
+
+  synchronized Listener open(NotificationClient client) {
+    Listener listener = new Listener(client);
+    open.add(listener);
+    return listener;
+  }
+
+  /** On the server's loop. Queues the batch for those of the listeners that want any of its channels. */
+  void offer(NotificationBatch batch, Collection<Listener> listeners) {
+    Set<String> channels = batch.notifications().stream().map(Notification::channel).collect(Collectors.toSet());
+    List<Listener> wanting = listeners.stream().filter(listener -> listener.wants(channels)).toList();
+    if (wanting.isEmpty()) return;
+    add(new Held(batch), wanting);
+    for (Listener longest; (longest = longestIfFull()) != null;)
+      longest.end("the session has not taken them, and the server keeps at most " + bytesMax + " bytes of them");
+    wanting.forEach(listener -> listener.client.wake());
+  }
+
+  private synchronized void add(Held held, List<Listener> listeners) {
+    for (Listener listener : listeners) {
+      if (!open.contains(listener)) continue;
+      listener.queue.add(held);
+      listener.queuedBytes += held.bytes;
+      bytes += PLACE_BYTES + (held.queues++ == 0 ? held.bytes : 0);
+    }
+  }
+
+  private synchronized Listener longestIfFull() {
+    return bytes <= bytesMax ? null : Collections.max(open, Comparator.comparingLong(each -> each.queuedBytes));
+  }
+}
