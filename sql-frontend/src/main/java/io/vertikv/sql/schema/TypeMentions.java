@@ -3,6 +3,7 @@ package io.vertikv.sql.schema;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.EnumType;
 import io.vertikv.sql.type.EnumValue;
+import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.TextForm;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -56,9 +57,13 @@ public final class TypeMentions {
     String cast = "::" + type.withUser(renamed).declaration();
     String literal = mention.group("literal");
     if (literal == null) return cast;
-    Object value = TextForm.read(type, literal.substring(1, literal.length() - 1).replace("''", "'"), ZoneOffset.UTC);
-    UnaryOperator<Object> relabel = each -> each instanceof EnumValue label ? renamed.ranked(label.rank()) : null;
+    // It must not fail: a temporary table may name a label of a dropped type, whose name another type has taken.
+    UnaryOperator<Object> relabel = each -> each instanceof String label
+        && old.labels().named(label) instanceof EnumValue before
+        && renamed.labels().ranked(before.rank()) instanceof EnumValue after ? after.label() : each;
+    ColumnType texts = type.array() ? PgType.TEXT.single().asArray() : PgType.TEXT.single();
+    Object value = TextForm.read(texts, literal.substring(1, literal.length() - 1).replace("''", "'"), ZoneOffset.UTC);
     Object relabelled = value instanceof List<?> items ? items.stream().map(relabel).toList() : relabel.apply(value);
-    return "'" + TextForm.write(type, relabelled, ZoneOffset.UTC).replace("'", "''") + "'" + cast;
+    return "'" + TextForm.write(texts, relabelled, ZoneOffset.UTC).replace("'", "''") + "'" + cast;
   }
 }

@@ -66,7 +66,7 @@ public final class EnumLabels {
   /** Null if there is none, as for the next. */
   public EnumValue named(String label) { return byLabel.get(label); }
 
-  EnumValue ranked(String rank) { return byRank.get(rank); }
+  public EnumValue ranked(String rank) { return byRank.get(rank); }
 
   public int positionOf(EnumValue value) { return Collections.binarySearch(values, value); }
 

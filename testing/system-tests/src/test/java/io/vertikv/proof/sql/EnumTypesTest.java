@@ -101,6 +101,11 @@ class EnumTypesTest {
     assertEquals(rows, ask(sql, "select * from own order by m"));
     assertEquals("ERROR 42P01", ask(sql, "table glad"));
     assertEquals("ERROR 42704", ask(sql, "create table kept as table own"));
+    run(sql, "create temp table later (m mood default 'x')");
+    run(other, "drop type mood", "create type mood as enum ('w')");
+    assertEquals("0", ask(sql, "select count(*) from later"));
+    run(other, "create table unrelated (a int)");
+    assertEquals("OK 0", ask(sql, "drop table later"));
   }
 
   @Test
