@@ -22,6 +22,7 @@ async def statements(first, second):
     await second.execute("create table notes (id int primary key, body text); insert into notes values (1, 'a')")
     print("created", await first.fetch(query, 1))
     prepared = await first.prepare(query)
+    print("prepared", await prepared.fetch(1))
     await second.execute("alter table notes add stars int default 5")
     print("prepared again by the cache", await first.fetch(query, 1))
     try:

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.client.bus.Request;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -85,6 +86,22 @@ class SqlBatchesTest {
     }
     Arrays.sort(taken);
     return taken[taken.length / 2];
+  }
+
+  @Test
+  void parseAndBindAddNoRequests(SqlNode node) throws SQLException {
+    Connection simple = node.connect("&preferQueryMode=simple");
+    Connection extended = node.connect("&prepareThreshold=0");
+    run(simple, "create table t (a int primary key)", "insert into t values (1)");
+    List<Long> taken = new ArrayList<>();
+    for (Connection sql : List.of(simple, extended)) {
+      assertEquals("1", ask(sql, "select a from t where a = 1"));
+      long before = requests(node);
+      for (int i = 0; i < 20; i++) assertEquals("1", ask(sql, "select a from t where a = 1"));
+      // A few requests of the background do not change the quotient.
+      taken.add((requests(node) - before) / 20);
+    }
+    assertEquals(List.of(1L, 1L), taken);
   }
 
   @Test
