@@ -126,8 +126,9 @@ final class StatementRun implements BlockHost {
         rowCount(block.arrangement().limit(), Long.MAX_VALUE, SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE),
         Long.MAX_VALUE - offset);
     if (limit == 0) return () -> null;
-    if (offset == 0 || !Inputs.of(block.outputs()).isVolatile()) return block(block, offset, limit, wanted);
-    // PostgreSQL computes the rows before the offset too, which shows in a call of nextval.
+    if (offset == 0 || block.outputs().stream().allMatch(output -> output.bare() instanceof Term.Variable))
+      return block(block, offset, limit, wanted);
+    // PostgreSQL computes the rows before the offset too, which shows in errors and in calls of nextval.
     long[] computed = {0};
     return filtered(block(block, 0, offset + limit, wanted), _ -> computed[0]++ >= offset);
   }

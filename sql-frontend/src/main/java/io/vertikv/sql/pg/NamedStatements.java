@@ -52,8 +52,9 @@ final class NamedStatements {
     return switch (prepared.statement) {
       case SqlStatement.Execute execute -> statements.get(execute.name()).columns();
       case SqlStatement.Fetch fetch when !fetch.moves() -> {
-        StatementResult result = portals.get(fetch.name()).result;
-        yield result == null ? null : result.columns();
+        Portal portal = portals.get(fetch.name());
+        if (portal.result != null) yield portal.result.columns();
+        yield portal.prepared.preparation.isSettled() ? portal.prepared.columns() : null;
       }
       case SqlStatement.Show show -> session.describe(show, prepared.preparation).columns();
       default -> prepared.columns();
@@ -100,7 +101,7 @@ final class NamedStatements {
       }
       case SqlStatement.Execute execute -> execute(statements.get(execute.name()), execute.arguments(), last);
       case SqlStatement.Declare declare -> declare(declare, parameters, last);
-      case SqlStatement.Fetch fetch -> portals.get(fetch.name()).fetch(fetch);
+      case SqlStatement.Fetch fetch -> started(portals.get(fetch.name())).fetch(fetch);
       case SqlStatement.CloseCursor(String name) -> {
         if (name == null) portals.removeIf(portal -> portal.serial > 0);
         else portals.removeExisting(name);
@@ -113,6 +114,15 @@ final class NamedStatements {
         yield new StatementResult(discards ? "DISCARD ALL" : name == null ? "DEALLOCATE ALL" : "DEALLOCATE");
       }
     };
+  }
+
+  /** FETCH and MOVE also work on a portal that was only bound. asyncpg's cursors skip rows in this way. */
+  private Portal started(Portal portal) {
+    if (portal.result == null && portal.prepared.statement instanceof SqlStatement.Data query) {
+      portal.result = memory.within(portal.memory, () -> session.run(query, portal, false));
+      if (portal.result.columns() != null) portal.formats.requireFor(portal.result.columns().size());
+    }
+    return portal;
   }
 
   private void discard() {

@@ -25,6 +25,8 @@ import java.util.Map;
  * &gt; QUERY &lt;&lt; DATA       the data of COPY FROM: 0x and hex digits, or text with %0A for any byte
  * &gt;&gt; MESSAGE; MESSAGE   followed by Sync: Parse NAME QUERY, Bind NAME VALUES, Describe NAME, DescribePortal, Execute; "-" is no name
  * </pre>
+ *
+ * Bind makes the portal without a name. The message "Open PORTAL NAME" binds a named one.
  */
 final class ProtocolScript implements AutoCloseable {
   private static final int FIRST_OID_OF_USERS = 16_384;
@@ -75,6 +77,7 @@ final class ProtocolScript implements AutoCloseable {
       case "Describe" -> wire.send('D', Buffer.buffer("S" + name));
       case "DescribePortal" -> wire.send('D', Buffer.buffer("P\0"));
       case "Execute" -> wire.send('E', Buffer.buffer("\0").appendInt(0));
+      case "Open" -> wire.send('B', Buffer.buffer(name + words[2] + "\0").appendBytes(new byte[3 * Short.BYTES]));
       case "Bind" -> {
         List<String> values = words.length < 3 ? List.of() : List.of(words[2].split(" "));
         Buffer body = Buffer.buffer("\0" + name + "\0\0").appendShort((short) values.size());
@@ -111,7 +114,11 @@ final class ProtocolScript implements AutoCloseable {
         copiesBinary = body.get() == 1;
         yield (copiesBinary ? "binary" : "text") + " formats " + PgWire.fields(body, each -> "" + each.getShort());
       }
-      case 'd' -> "data " + (copiesBinary ? HexFormat.of().formatHex(body.array()) : escaped(body.array()));
+      case 'd' -> {
+        byte[] data = new byte[body.remaining()];
+        body.get(data);
+        yield "data " + (copiesBinary ? HexFormat.of().formatHex(data) : escaped(data));
+      }
       case 'c' -> "done";
       default -> "message " + kind;
     };
