@@ -115,17 +115,21 @@ public final class ListedSession {
         .map(takesTickets));
   }
 
-  /** Gets a process id at the login, and names that id after a move. A node of an older release answers with a syntax error. */
+  /**
+   * Gets a process id at the login, and names that id after a move. A node of an older release answers with a syntax error. The login goes
+   * on without an id then, and also if the placement group does not answer.
+   */
   private Future<?> listProcess() {
     return ask(COMMAND, "PROCESS", Integer.toString(processId), Integer.toString(client.secret()))
         .andThen((id, _) -> {
           if (id != null) processId = Integer.parseInt(id);
-        }).recover(refusal -> refusal.getCause() instanceof VertikvException cause && cause.code() == FailureCode.ERROR
-            ? Future.succeededFuture()
-            : Future.failedFuture(refusal));
+        }).recover(refusal -> refusal.getCause() instanceof VertikvException cause
+            && (cause.code() == FailureCode.ERROR || (processId == 0 && cause.code() == FailureCode.TRY_AGAIN))
+                ? Future.succeededFuture()
+                : Future.failedFuture(refusal));
   }
 
-  /** After the login: an id that is unique in the cluster, or 0 if the node is of an older release. */
+  /** After the login: an id that is unique in the cluster, or 0 if the node has given none. */
   public int processId() {
     return processId;
   }

@@ -6,8 +6,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -56,6 +58,7 @@ final class ListenerQueues {
         if (held == null) return null;
         queuedBytes -= held.bytes;
         bytes -= PLACE_BYTES + (--held.queues == 0 ? held.bytes : 0);
+        if (held.queues == 0) queued.remove(held.batch);
         return held.batch;
       }
     }
@@ -77,6 +80,8 @@ final class ListenerQueues {
 
   private final long bytesMax;
   private final Set<Listener> open = new LinkedHashSet<>();
+  /** Each user reads its own copy of a batch, and the queues keep only the first. */
+  private final Map<NotificationBatch, Held> queued = new HashMap<>();
   private long bytes;
 
   ListenerQueues(long bytesMax) { this.bytesMax = bytesMax; }
@@ -92,15 +97,17 @@ final class ListenerQueues {
     Set<String> channels = batch.notifications().stream().map(Notification::channel).collect(Collectors.toSet());
     List<Listener> wanting = listeners.stream().filter(listener -> listener.wants(channels)).toList();
     if (wanting.isEmpty()) return;
-    add(new Held(batch), wanting);
+    add(batch, wanting);
     for (Listener longest; (longest = longestIfFull()) != null;)
       longest.end("the session has not taken them, and the server keeps at most " + bytesMax + " bytes of them");
     wanting.forEach(listener -> listener.client.wake());
   }
 
-  private synchronized void add(Held held, List<Listener> listeners) {
+  private synchronized void add(NotificationBatch batch, List<Listener> listeners) {
+    Held held = null;
     for (Listener listener : listeners) {
       if (!open.contains(listener)) continue;
+      if (held == null) held = queued.computeIfAbsent(batch, Held::new);
       listener.queue.add(held);
       listener.queuedBytes += held.bytes;
       bytes += PLACE_BYTES + (held.queues++ == 0 ? held.bytes : 0);

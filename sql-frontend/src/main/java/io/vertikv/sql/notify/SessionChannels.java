@@ -110,11 +110,15 @@ public final class SessionChannels {
     return after;
   }
 
-  /** After {@link #prepare} and the commit of the transaction. It can fail only if that transaction has written nothing. */
+  /** After {@link #prepare} and the commit in the cluster. It stores the notifications of a transaction that has written nothing. */
+  public void submit() {
+    if (!raised.isEmpty() && !areInTransaction) link.submit(raised);
+  }
+
+  /** After {@link #submit}. It cannot fail. */
   public void commit() {
     if (steps.isEmpty()) return;
     boolean notifies = !raised.isEmpty();
-    if (notifies && !areInTransaction) link.submit(raised);
     channels = prepared;
     endTransaction();
     if (notifies) link.publish();

@@ -368,6 +368,7 @@ public final class SqlSession {
     if (current != null) commit();
     else {
       context.channels().prepare(null);
+      context.channels().submit();
       context.channels().commit();
     }
     settings().endTransaction(true);

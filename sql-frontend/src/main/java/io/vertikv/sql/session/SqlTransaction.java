@@ -293,6 +293,7 @@ final class SqlTransaction {
     for (int follows = 0; follows < FOLLOWS_MAX; follows++) {
       try {
         store.commit();
+        context.channels().submit();
         temporary.commit(catalog);
         return changed;
       } catch (Restart outdated) {

@@ -30,6 +30,7 @@ final class SqlSignalSteps {
     SqlClient client = openClient(session);
     int given = integer(args, 2);
     int secret = integer(args, 3);
+    if (!client.asksForFirstId()) throw SqlSessionCommand.OUT_OF_ORDER;
     ReplyPromise answer = session.later();
     IntConsumer list = id -> {
       if (id == 0) answer.reply(NO_ID);

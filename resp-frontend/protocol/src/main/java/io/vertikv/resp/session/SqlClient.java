@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 /** The client of a SQL server that a session stands for, in CLIENT LIST and towards changes of its user. On the session's loop. */
 public final class SqlClient implements SqlProcesses.Target {
   private final Session session;
+  private boolean hasAskedForId;
   private final Access access;
   private final String name;
   private final String peerAddress;
@@ -47,6 +48,13 @@ public final class SqlClient implements SqlProcesses.Target {
   String peerAddress() { return peerAddress; }
 
   String localAddress() { return localAddress; }
+
+  /** True only once, so that no connection uses up the cluster's process ids. */
+  public boolean asksForFirstId() {
+    boolean isFirst = !hasAskedForId;
+    hasAskedForId = true;
+    return isFirst;
+  }
 
   public boolean isOpen() { return token != null; }
 

@@ -85,13 +85,15 @@ public final class SqlProcesses implements RequestDispatcher.RequestHandler {
   private void askAll(SignalWire.Request request, Consumer<UserSignal.Outcome> done) {
     UserSignal.Outcome here = apply(request);
     List<Long> others = ports.others.get();
-    if (here == UserSignal.Outcome.DONE || others.isEmpty()) done.accept(here);
+    if (others.isEmpty()) done.accept(here);
     else if (!ports.othersUnderstand.getAsBoolean()) done.accept(here.or(UserSignal.Outcome.UNSUPPORTED));
     else {
+      // A user may claim an id here to shield a session elsewhere, so a success here does not spare the requests.
       Answers answers = new Answers(others.size(), here, done);
       byte[] payload = SignalWire.encode(request);
       for (long store : others) ports.transport.request(store, payload, ports.home.nanoTime() + ANSWER_NANOS, answers);
       ports.transport.flush();
+      if (here == UserSignal.Outcome.DONE) done.accept(here);
     }
   }
 
