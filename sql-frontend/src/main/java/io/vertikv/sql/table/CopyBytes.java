@@ -2,6 +2,8 @@ package io.vertikv.sql.table;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.memory.RunningWork;
+import java.util.Arrays;
 import java.util.function.Supplier;
 
 /** The data of COPY FROM as one stream. A client may cut it into messages anywhere. */
@@ -33,6 +35,21 @@ final class CopyBytes {
     int next = peek();
     if (next >= 0) at++;
     return next;
+  }
+
+  /**
+   * Passes a line of the text format and its LF, and returns the line. Null, and nothing is passed, unless the line lies in one message
+   * and has no backslash and no CR.
+   */
+  byte[] nextPlainLine() {
+    if (peek() < 0) return null;
+    int end = at;
+    while (end < piece.length && piece[end] != '\n' && piece[end] != '\r' && piece[end] != '\\') end++;
+    if (end == piece.length || piece[end] != '\n') return null;
+    RunningWork.scratch(ROW_COPIES * (end - at));
+    byte[] line = Arrays.copyOfRange(piece, at, end);
+    at = end + 1;
+    return line;
   }
 
   /** Null if the data ends before so many bytes. */

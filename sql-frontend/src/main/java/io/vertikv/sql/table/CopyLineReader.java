@@ -31,6 +31,8 @@ final class CopyLineReader {
   String next() {
     if (ended) return null;
     number++;
+    byte[] plain = !format.isCsv() && "\n".equals(lineEnd) ? bytes.nextPlainLine() : null;
+    if (plain != null) return CopyEncodings.decode(plain, format.encoding());
     // Each character stands for a byte.
     StringBuilder line = new StringBuilder();
     ended = !(format.isCsv() ? readCsv(line) : readText(line));
