@@ -7,11 +7,17 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/** Cuts what a socket receives into messages on its event loop, and hands them to the connection's thread. */
+/**
+ * Cuts what a socket receives into messages on its event loop, and hands them to the connection's thread. The thread is woken once for
+ * each read of the socket, and outside of the monitor, for which it would otherwise wait at once.
+ */
 final class MessageInbox {
   static final int MESSAGE_BYTES_MAX = 16 << 20;
   /** Until the client has logged in. */
@@ -25,14 +31,17 @@ final class MessageInbox {
   private final Context loop;
   private final Semaphore budget;
   private final Predicate<PgMessage> opens;
-  /** Guarded by this, as the next four. */
+  /** Guarded by this, as the next three. */
   private final Deque<PgMessage> waiting = new ArrayDeque<>();
   private int waitingBytes;
   private int reserved;
   private boolean paused;
-  private SqlError end;
   /** Guarded by this. */
   private boolean woken;
+  /** Written under the monitor. */
+  private volatile SqlError end;
+  /** Null until the thread has waited. */
+  private volatile Thread thread;
   private volatile int bytesMax = FIRST_BYTES_MAX;
   /** Of the thread. */
   private PgMessage inUse;
@@ -40,6 +49,8 @@ final class MessageInbox {
   private final ByteBuffer header = ByteBuffer.allocate(1 + Integer.BYTES).put((byte) PgMessage.STARTUP);
   private ByteBuffer body;
   private boolean started;
+  /** The messages of the present read. */
+  private final List<PgMessage> arrived = new ArrayList<>();
 
   /**
    * @param budget in bytes
@@ -54,7 +65,18 @@ final class MessageInbox {
 
   /** On the loop. @throws SqlError if the bytes are no messages; the rest of the stream is then of no use */
   void received(Buffer bytes) {
-    for (int at = 0; at < bytes.length() && !hasEnded();) {
+    try {
+      cut(bytes);
+    } finally {
+      if (!arrived.isEmpty()) {
+        handOver();
+        LockSupport.unpark(thread);
+      }
+    }
+  }
+
+  private void cut(Buffer bytes) {
+    for (int at = 0; at < bytes.length() && end == null;) {
       ByteBuffer target = body == null ? header : body;
       int count = Math.min(target.remaining(), bytes.length() - at);
       bytes.getBytes(at, at + count, target.array(), target.arrayOffset() + target.position());
@@ -66,23 +88,24 @@ final class MessageInbox {
     }
   }
 
-  private synchronized boolean hasEnded() { return end != null; }
-
-  private synchronized int admit(char type, int length) {
+  private int admit(char type, int length) {
     if (started && TYPES.indexOf(type) < 0) throw PgMessage.violation("invalid frontend message type " + (type & 0xFF));
     int size = length - Integer.BYTES;
     if (length < Integer.BYTES) throw PgMessage.violation("invalid message length");
     if (size > bytesMax) throw PgMessage.violation("a message of " + size + " bytes is longer than " + bytesMax);
-    if (size <= WAITING_BYTES_MAX) return size;
+    if (size > WAITING_BYTES_MAX) reserve(size);
+    return size;
+  }
+
+  private synchronized void reserve(int size) {
     if (!budget.tryAcquire(size)) throw SqlState.OUT_OF_MEMORY.error("too many large messages at once (sql.memory)");
     reserved += size;
-    return size;
   }
 
   private void complete(boolean isLast) {
     PgMessage message = new PgMessage((char) header.get(0), body.array());
     body = null;
-    if (started) add(message);
+    if (started) arrived.add(message);
     // What follows a request for TLS unencrypted could be anybody's.
     else if (!isLast && message.size() == Integer.BYTES)
       throw PgMessage.violation("received unencrypted data after SSL request");
@@ -90,14 +113,14 @@ final class MessageInbox {
     header.position(started ? 0 : 1);
   }
 
-  private synchronized void add(PgMessage message) {
-    waiting.add(message);
-    waitingBytes += message.size() + OVERHEAD_BYTES;
+  private synchronized void handOver() {
+    waiting.addAll(arrived);
+    for (PgMessage message : arrived) waitingBytes += message.size() + OVERHEAD_BYTES;
+    arrived.clear();
     if (waitingBytes > WAITING_BYTES_MAX && !paused) {
       paused = true;
       socket.pause();
     }
-    notifyAll();
   }
 
   void loggedIn() { bytesMax = MESSAGE_BYTES_MAX; }
@@ -105,45 +128,50 @@ final class MessageInbox {
   /** Any thread. Messages that wait are still handed over. */
   synchronized void end(SqlError why) {
     if (end == null) end = why;
-    notifyAll();
+    LockSupport.unpark(thread);
   }
 
   /** Waits for the next message and leaves it there. Null if there will be none. */
-  synchronized PgMessage peek() {
-    await(false);
-    return waiting.peek();
-  }
+  PgMessage peek() { return await(false); }
 
   /** Any thread. Ends the present or the next {@link #awaitWake}. */
   synchronized void wake() {
     woken = true;
-    notifyAll();
+    LockSupport.unpark(thread);
   }
 
   /** Waits for {@link #wake}. False if a message or the end has come. */
-  synchronized boolean awaitWake() {
-    await(true);
-    woken = false;
-    return waiting.isEmpty() && end == null;
-  }
+  boolean awaitWake() { return await(true) == null && end == null; }
 
-  private synchronized void await(boolean untilWoken) {
-    try {
-      while (waiting.isEmpty() && end == null && !(untilWoken && woken)) wait();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      end(SqlState.ADMIN_SHUTDOWN.error("the thread of the connection was interrupted"));
+  /** Returns the next message, or null if there is none. */
+  private PgMessage await(boolean untilWoken) {
+    if (thread == null) thread = Thread.currentThread();
+    while (true) {
+      synchronized (this) {
+        if (!waiting.isEmpty() || end != null || (untilWoken && woken)) {
+          if (untilWoken) woken = false;
+          return waiting.peek();
+        }
+      }
+      LockSupport.park();
+      if (thread.isInterrupted()) end(SqlState.ADMIN_SHUTDOWN.error("the thread of the connection was interrupted"));
     }
   }
 
   /** @throws ConnectionEnded if there will be none */
-  synchronized PgMessage take() {
-    if (inUse != null && inUse.size() > WAITING_BYTES_MAX) {
-      reserved -= inUse.size();
-      budget.release(inUse.size());
-    }
+  PgMessage take() {
+    if (inUse != null && inUse.size() > WAITING_BYTES_MAX) giveBack(inUse.size());
     inUse = null;
     if (peek() == null) throw new ConnectionEnded(end);
+    return removeFirst();
+  }
+
+  private synchronized void giveBack(int size) {
+    reserved -= size;
+    budget.release(size);
+  }
+
+  private synchronized PgMessage removeFirst() {
     inUse = waiting.remove();
     waitingBytes -= inUse.size() + OVERHEAD_BYTES;
     if (paused && waitingBytes <= WAITING_BYTES_MAX / 2) {
@@ -154,8 +182,5 @@ final class MessageInbox {
   }
 
   /** After {@link #end}, when nothing is taken any more. */
-  synchronized void release() {
-    budget.release(reserved);
-    reserved = 0;
-  }
+  synchronized void release() { giveBack(reserved); }
 }
