@@ -2,30 +2,35 @@ package io.vertikv.sql.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.sql.error.SqlError;
-import io.vertikv.sql.text.SqlParser;
-import io.vertikv.sql.text.SqlStatement;
-import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.pg.MapServer;
+import java.sql.Connection;
+import java.sql.ParameterMetaData;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
-/** Queries that need no store, from their text to their rows. The answers are those of PostgreSQL 15. */
+/** Queries that use no table, from their text to their rows. The answers are those of PostgreSQL 15. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StatementsTest {
   private static final String TABLE = "with t(id, boss, total) as (values (1, null, 10.50), (2, 1, 0.05), (3, 1, 100), (4, 3, null)) ";
 
-  private final SessionWithoutStore session = new SessionWithoutStore();
+  @AutoClose
+  private final MapServer server = new MapServer(false);
+  @AutoClose
+  private final Connection sql = server.connect("&prepareThreshold=1&binaryTransfer=false");
 
-  private static SqlStatement.Data parsed(String query) {
-    return (SqlStatement.Data) SqlParser.parse(TABLE + query, _ -> {}).getFirst();
-  }
+  StatementsTest() throws SQLException {}
 
   private String ask(String query, Object... parameters) {
-    try {
-      return session.run(parsed(query), parameters).rows().stream().map(row -> String.join(" ", row))
-          .collect(Collectors.joining("; "));
-    } catch (SqlError failure) {
-      return failure.state().code();
+    try (PreparedStatement statement = sql.prepareStatement(TABLE + query)) {
+      for (int i = 0; i < parameters.length; i++) statement.setObject(i + 1, parameters[i]);
+      return String.join("; ", MapServer.lines(statement.executeQuery(), " "));
+    } catch (SQLException failure) {
+      return failure.getSQLState();
     }
   }
 
@@ -81,7 +86,7 @@ class StatementsTest {
   @Test
   void mistakesHaveTheirStates() {
     assertEquals("0A000", ask("select extract(hour from date 'infinity')"));
-    assertEquals("42883", ask("select array[1] || $1::text", "{2}"));
+    assertEquals("42883", ask("select array[1] || ?::text", "{2}"));
     assertEquals("42803", ask("select id from t group by boss"));
     assertEquals("42702", ask("select id from t a, t b"));
     assertEquals("21000", ask("select (select id from t)"));
@@ -109,14 +114,17 @@ class StatementsTest {
 
   @Test
   void aKeptPlanForgetsTheValuesOfItsLastRun() {
-    String query = "select count(*) from t a join t b on a.boss = b.id where b.id in (select $1 + 0)";
+    String query = "select count(*) from t a join t b on a.boss = b.id where b.id in (select ? + 0)";
     assertEquals(List.of("2", "0", "1"), List.of(ask(query, 1L), ask(query, 2L), ask(query, 3L)));
   }
 
   @Test
-  void parametersTakeTheirTypesFromTheirPlaces() {
-    SqlStatement.Data query = parsed("select total * $1, $2 from t where id = any($3) limit $4");
-    assertEquals(List.of("numeric", "text", "integer[]", "bigint"),
-        session.describe(query).parameters().stream().map(ColumnType::sqlName).toList());
+  void parametersTakeTheirTypesFromTheirPlaces() throws SQLException {
+    try (PreparedStatement query = sql.prepareStatement(TABLE + "select total * ?, ? from t where id = any(?) limit ?")) {
+      ParameterMetaData parameters = query.getParameterMetaData();
+      List<String> types = new ArrayList<>();
+      for (int i = 1; i <= parameters.getParameterCount(); i++) types.add(parameters.getParameterTypeName(i));
+      assertEquals(List.of("numeric", "text", "_int4", "int8"), types);
+    }
   }
 }

@@ -24,27 +24,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Statements with what PostgreSQL 15 answers. {@code -Dsql.record=JDBC_URL} empties the schema public of that PostgreSQL, and writes its
- * answers into the files, also into those that {@code ExpressionScriptsTest} plays without a node.
+ * Statements with what PostgreSQL 15 answers. {@code RecordedScriptsTest} of the module sql-frontend plays all scripts on a map, and this
+ * test plays on a node those that depend most on the store. {@code -Dsql.record=JDBC_URL} empties the schema public of that PostgreSQL,
+ * and writes its answers into all scripts.
  */
 @Timeout(120)
 @ExtendWith(SqlNodeExtension.class)
 class SqlScriptsTest {
-  private static final Path FOLDER = Path.of("src/test/resources/sql");
-  /** The module sql-frontend plays these scripts. It has no JDBC driver with which to record them. */
-  private static final Path FOLDER_WITHOUT_TABLES = Path.of("../../sql-frontend/src/test/resources/scripts");
+  private static final Path FOLDER = Path.of("../../sql-frontend/src/test/resources/scripts");
 
   static List<Path> scripts() {
-    return Stream.of("catalog", "schema-tools", "rows", "json", "session", "types", "schema", "create", "alter", "transactions",
-        "changes", "constraints", "functions", "temporary", "enums").map(name -> FOLDER.resolve(name + ".txt")).toList();
+    return Stream.of("rows", "alter", "transactions").map(name -> FOLDER.resolve(name + ".txt")).toList();
   }
 
   @BeforeAll
   static void recordIfAsked() throws IOException, SQLException {
     String postgres = System.getProperty("sql.record");
     if (postgres == null) return;
-    try (Stream<Path> withoutTables = Files.list(FOLDER_WITHOUT_TABLES)) {
-      for (Path file : Stream.concat(scripts().stream(), withoutTables).toList()) {
+    try (Stream<Path> all = Files.list(FOLDER)) {
+      for (Path file : all.toList()) {
         try (Connection connection = DriverManager.getConnection(postgres + "&preferQueryMode=simple")) {
           SqlNode.run(connection, "drop schema public cascade", "create schema public");
           Files.write(file, play(Files.readAllLines(file), connection));
@@ -62,12 +60,6 @@ class SqlScriptsTest {
     assertEquals("", IntStream.range(0, wanted.length).filter(i -> !wanted[i].equals(played[i]))
         .mapToObj(i -> "\n" + wanted[i] + "\nand here:" + played[i].replaceFirst(".*", ""))
         .collect(Collectors.joining()));
-  }
-
-  @Test
-  void temporaryTablesAnswerAlikeAtReadCommitted(@SqlNodeExtension.Settings({"sql-read-committed", "true"}) SqlNode node)
-      throws IOException, SQLException {
-    answersAreThoseOfPostgresql(FOLDER.resolve("temporary.txt"), node);
   }
 
   @Test

@@ -1,0 +1,81 @@
+package io.vertikv.sql.storage;
+
+import io.vertikv.client.KeyValue;
+import io.vertikv.client.RawMode;
+import io.vertikv.client.RawRange;
+import io.vertikv.client.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * A cluster of one region in a map, for all sessions of a test. Each commit replaces the map, so a snapshot is a reference to an old one.
+ * Keys do not expire, because no test lasts as long as the shortest time to live of SQL.
+ */
+public final class MapStorage extends MapReader implements Storage {
+  private static final int CLUSTER_VERSION = 28;
+
+  private final MapLocks locks;
+  private volatile NavigableMap<Buffer, Buffer> stored = new TreeMap<>(ORDER);
+
+  public MapStorage(Vertx vertx) { locks = new MapLocks(vertx.getOrCreateContext()); }
+
+  @Override
+  <T> T read(Function<NavigableMap<Buffer, Buffer>, T> read) { return read.apply(stored); }
+
+  NavigableMap<Buffer, Buffer> snapshot() { return stored; }
+
+  /** Makes the change at one moment. It is dropped if it returns false. */
+  synchronized boolean change(Predicate<NavigableMap<Buffer, Buffer>> change) {
+    NavigableMap<Buffer, Buffer> next = new TreeMap<>(stored);
+    boolean applies = change.test(next);
+    if (applies) stored = next;
+    return applies;
+  }
+
+  private Future<Void> write(Consumer<NavigableMap<Buffer, Buffer>> write) {
+    change(next -> {
+      write.accept(next);
+      return true;
+    });
+    return Future.succeededFuture();
+  }
+
+  @Override
+  public Future<Void> put(Buffer key, Buffer value) { return putAll(List.of(new KeyValue(key, value))); }
+
+  @Override
+  public Future<Void> put(Buffer key, Buffer value, long ttlMillis) { return put(key, value); }
+
+  @Override
+  public Future<Void> putAll(List<KeyValue> entries) {
+    return write(next -> entries.forEach(entry -> next.put(entry.key().copy(), entry.value().copy())));
+  }
+
+  @Override
+  public Future<Void> deleteAll(List<Buffer> keys) { return write(next -> keys.forEach(next::remove)); }
+
+  @Override
+  public Future<Void> deleteRange(RawRange range) { return write(next -> within(next, range).clear()); }
+
+  @Override
+  public Future<Boolean> compareAndSet(Buffer key, Buffer expected, Buffer value) {
+    return Future.succeededFuture(change(next -> Objects.equals(next.put(key.copy(), value.copy()), expected)));
+  }
+
+  @Override
+  public StorageTransaction begin(RawMode mode) { return new MapTransaction(this, mode); }
+
+  @Override
+  public Future<Reply> lockRequest(List<String> arguments) { return locks.ask(arguments); }
+
+  @Override
+  public Future<Integer> clusterVersion() { return Future.succeededFuture(CLUSTER_VERSION); }
+}
