@@ -38,7 +38,7 @@ final class OwnNodeAccess implements ClusterAccess {
     this.random = random;
   }
 
-  private final class SessionWire implements NodeWire, InProcessConnection.Owner {
+  private static final class SessionWire implements NodeWire, InProcessConnection.Owner {
     private final InProcessConnection connection = new InProcessConnection(InProcessConnection.Kind.SQL, null, true,
         REPLY_BYTES_MAX, this);
     private final FrontLoop loop;
