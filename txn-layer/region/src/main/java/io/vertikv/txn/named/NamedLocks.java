@@ -85,16 +85,17 @@ public final class NamedLocks<P> {
   /** The table for the rows of one region. @param quota of all regions of the store */
   public static <P> NamedLocks<P> ofRows(LockQuota quota) { return new NamedLocks<>(true, quota); }
 
-  /** Begins a leader's term. Rows may have been locked in another region even before the first term of this one. */
-  public void begin(long newTerm, long nowNanos) {
-    term = newTerm;
-    isFirst = !ofRows && term <= 1;
+  /** Begins a leader's term. @param hasSplit the region may have its keys from another one, where rows were locked */
+  public void begin(long newTerm, boolean hasSplit, long nowNanos) {
     beginAgain(nowNanos);
+    term = newTerm;
+    isFirst = term <= 1 && !(ofRows && hasSplit);
   }
 
   /** The region has got keys whose locks it does not know, so all owners must reclaim theirs. */
   public void beginAgain(long nowNanos) {
     clear();
+    isFirst = false;
     beganNanos = nowNanos;
   }
 

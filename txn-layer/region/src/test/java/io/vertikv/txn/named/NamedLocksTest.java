@@ -26,7 +26,7 @@ class NamedLocksTest {
   private long nanos;
 
   private static NamedLocks<Long> begun(NamedLocks<Long> table, long term) {
-    table.begin(term, 0);
+    table.begin(term, true, 0);
     return table;
   }
 
@@ -89,7 +89,7 @@ class NamedLocksTest {
 
   @Test
   void aNewLeaderGivesLocksBackUntilItsFirstGrant() {
-    locks.begin(2, 0);
+    locks.begin(2, false, 0);
     assertEquals(Status.AGAIN, ask(1, Verb.TRY, ALONE));
     assertEquals(Status.GRANTED, ask(2, Verb.RECLAIM, SHARED));
     nanos = NamedLocks.GRACE_NANOS;
@@ -120,7 +120,7 @@ class NamedLocksTest {
 
   @Test
   void aNewLeaderWaitsForTheLeasesOfTheOneBefore() {
-    locks.begin(2, 0);
+    locks.begin(2, false, 0);
     nanos = NamedLocks.LEASE_NANOS - 1;
     assertEquals(Status.AGAIN, ask(1, Verb.WAIT, ENDS_LEASES));
     nanos++;

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.lock;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.WatchedRange;
@@ -703,8 +704,9 @@ public final class LockTable implements Participant {
 
   /** Leaders may change faster than a silent coordinator is noticed: what is found has been silent since its transaction began. */
   public void restore(List<Found> found, long term, long nanos, long clockMillis) {
-    named.begin(term, nanos);
-    sqlRows.begin(term, nanos);
+    boolean hasSplit = rangeVersion() > RegionEpoch.FIRST.version();
+    named.begin(term, hasSplit, nanos);
+    sqlRows.begin(term, hasSplit, nanos);
     nowNanos = nanos;
     eraEnded = false;
     eraBeganNanos = nanos;
