@@ -80,7 +80,8 @@ final class CallAnalyzer {
       return Applied.special(name, PgType.REGTYPE.single(), false, arguments,
           call -> new NamedOid(type.oid(), UserTypes.shown(call.scope(), type)));
     }
-    if (arguments.size() == 1 && analyzer.scope.engine().functions().named(name).isEmpty() && !MissingFunctions.includes(name)
+    if (arguments.size() == 1 && analyzer.scope.engine().functions().named(name).isEmpty()
+        && !MissingFunctions.includes(name)
         && coercions.types.called(name) instanceof ColumnType user && (arguments.getFirst().type().isSameAs(user)
             || "SX".indexOf(Coercions.category(arguments.getFirst().type())) >= 0))
       return coercions.explicit(arguments.getFirst(), user);

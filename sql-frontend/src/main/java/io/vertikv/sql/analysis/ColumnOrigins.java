@@ -40,7 +40,8 @@ final class ColumnOrigins {
 
   List<ResultColumn> columnsOf(RowSource rows) {
     return rows.columns().stream().map(
-        column -> new ResultColumn(column.name(), column.type(), origins.getOrDefault(column, ResultColumn.Origin.NONE)))
+        column -> new ResultColumn(column.name(), column.type(),
+            origins.getOrDefault(column, ResultColumn.Origin.NONE)))
         .toList();
   }
 }

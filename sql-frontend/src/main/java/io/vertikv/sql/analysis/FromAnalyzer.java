@@ -113,7 +113,8 @@ final class FromAnalyzer {
    * A plain subquery or view that is locked becomes part of the outer join, as in PostgreSQL. So only the rows that the outer query returns
    * are locked. Any other one locks the rows that are read from it.
    */
-  private Part subquery(RowSource source, String name, QuerySyntax.Alias alias, List<Labelled> columns, Relation relation,
+  private Part subquery(RowSource source, String name, QuerySyntax.Alias alias, List<Labelled> columns,
+      Relation relation,
       QuerySyntax query) {
     if (isOptional || !(query instanceof QuerySyntax.Select) || !(source instanceof SelectBlock block)
         || block.lockedSource() == null || Inputs.of(block.outputs()).isVolatile())
@@ -123,7 +124,8 @@ final class FromAnalyzer {
         ? new Labelled(column.name(),
             analyzer.origins.passed(column.term(), block.outputs().get(block.columns().indexOf(column.term()))))
         : column).toList();
-    Range range = new Range(alias == null ? name : alias.name(), alias == null ? terms : renamed(terms, alias), null, relation);
+    Range range = new Range(alias == null ? name : alias.name(), alias == null ? terms : renamed(terms, alias), null,
+        relation);
     return new Part(block.lockedSource().input().input(), List.of(range), range.columns());
   }
 

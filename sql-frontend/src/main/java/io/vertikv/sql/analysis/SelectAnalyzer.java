@@ -66,7 +66,8 @@ final class SelectAnalyzer {
     qualify = stages.ofGroup(qualify);
     JoinedRows rows = stages.rows(where, having, needed.and(qualify.inputs()).and(Inputs.of(arrangement.keys())));
     if (select.qualify() != null) rows = rows.filtered(qualify);
-    List<Term.Variable> columns = targets.stream().map(target -> analyzer.output(target.name(), target.term())).toList();
+    List<Term.Variable> columns = targets.stream().map(target -> analyzer.output(target.name(), target.term()))
+        .toList();
     if (stages.hasSets() && select.distinct() != null && !select.distinct().isEmpty())
       throw SqlError.unsupported("DISTINCT ON with a function that returns a set");
     boolean isCostly = needed.isVolatile() || ((needed.hasSubquery() || stages.hasSets()) && arrangement.isLimited());
@@ -115,7 +116,8 @@ final class SelectAnalyzer {
     rows.variablesOf(Inputs.of(later)).forEach(column -> passed.put(column, column));
     requireLockable();
     if (!locked.isEmpty())
-      for (Term.Variable column : QueryStages.both(rows.rechecked(locked), rows.variablesOf(Inputs.of(arrangement.keys()))))
+      for (Term.Variable column : QueryStages.both(rows.rechecked(locked),
+          rows.variablesOf(Inputs.of(arrangement.keys()))))
         passed.put(column, column);
     locked.forEach(table -> passed.put(table.handle(), table.handle()));
     // With a limit the engine's sort is not stable, and would mix the values of a set.

@@ -159,7 +159,9 @@ public final class StatementAnalyzer {
   }
 
   /** A column of a query's result, with the origin of its output. */
-  Term.Variable output(String name, Term term) { return origins.passed(term, variable(name, term.type())); }
+  Term.Variable output(String name, Term term) {
+    return origins.passed(term, variable(name, term.type()));
+  }
 
   /** The column in which a block passes the term on. Subqueries find a variable only under its own slot. */
   Term.Variable columnFor(Term term) {

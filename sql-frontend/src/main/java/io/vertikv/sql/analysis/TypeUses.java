@@ -71,7 +71,8 @@ final class TypeUses {
     NamedOid found = cast.apply(name);
     if (UserType.isTypeOid(found.oid()) || UserType.isTypeOid(found.oid() - UserType.ARRAY_OFFSET)) {
       ColumnType type = ColumnType.ofOid((int) found.oid());
-      if (scope.catalog().type(type.user().oid()) != null) note(key, type, type.array() ? Set.of(type.oid()) : Set.of());
+      if (scope.catalog().type(type.user().oid()) != null)
+        note(key, type, type.array() ? Set.of(type.oid()) : Set.of());
     }
     return found;
   }
@@ -84,7 +85,9 @@ final class TypeUses {
   }
 
   /** What a view's literal means, whose label may have been renamed; null for any other term. */
-  Term constantOf(Term written) { return constants.get(written); }
+  Term constantOf(Term written) {
+    return constants.get(written);
+  }
 
   private List<Object> values(String text, ColumnType type) {
     List<?> labels = (List<?>) TextForm.read(PgType.TEXT.single().asArray(), text, null);

@@ -136,8 +136,11 @@ final class CatalogChange {
     scope.check();
     beforeChange(object.oid());
     if (object.equals(catalog().object(object.oid())) && traits.equals(catalog().traits(object.oid()))) return;
-    boolean needsTypeName = object instanceof SequenceDefinition ? catalog().object(object.oid()) == null : object instanceof Relation;
-    if (needsTypeName && catalog().type(object.schema(), object.name()) != null) throw TypeStatements.duplicate(object.name());
+    boolean needsTypeName = object instanceof SequenceDefinition
+        ? catalog().object(object.oid()) == null
+        : object instanceof Relation;
+    if (needsTypeName && catalog().type(object.schema(), object.name()) != null)
+      throw TypeStatements.duplicate(object.name());
     changed.add(object.oid());
     if (object instanceof TableDefinition) work(object.oid());
     scope.use(catalog().with(object, traits));

@@ -50,7 +50,8 @@ final class ColumnClause {
     String name = in.next(Keywords::isPlainName).text();
     PgType serial = SERIALS.containsKey(in.peek().text()) ? SERIALS.get(in.name()) : null;
     ColumnClause clause = new ColumnClause(elements,
-        elements.addColumn(name, serial == null ? UserTypes.resolved(elements.change().scope(), TypeNames.read(in)) : serial.single()));
+        elements.addColumn(name,
+            serial == null ? UserTypes.resolved(elements.change().scope(), TypeNames.read(in)) : serial.single()));
     if (serial != null) clause.serial();
     while (!in.atEnd() && !in.has(",")) clause.option(in);
     if (clause.saysNull && clause.column.notNull())

@@ -120,7 +120,8 @@ final class Drops {
     if (object instanceof Relation relation) {
       dependents(viewsOf(catalog(), oid, 0), dropped);
       for (TableDefinition table : catalog().all(TableDefinition.class, each -> !named.contains(each.oid())))
-        expressions(table, (text, type) -> StoredExpressions.usesRelation(change.scope(), table, text, type, relation), dropped);
+        expressions(table, (text, type) -> StoredExpressions.usesRelation(change.scope(), table, text, type, relation),
+            dropped);
     }
     if (object instanceof TypeDefinition type) usesOf(type, dropped);
     if (object instanceof TableDefinition table) {

@@ -85,7 +85,8 @@ record ForeignKeyClause(List<String> columns, List<String> parent, List<String> 
     if (own.stream().anyMatch(number -> table.column(number).isGenerated())
         && (sets(actions.onDelete) || sets(actions.onUpdate) || actions.onUpdate == TableConstraint.Action.CASCADE))
       throw SqlState.SYNTAX_ERROR.error("invalid action for foreign key constraint containing generated column");
-    TableConstraint.ForeignKey key = new TableConstraint.ForeignKey(change.newOid(table.schema()), name, own, target.oid(), theirs,
+    TableConstraint.ForeignKey key = new TableConstraint.ForeignKey(change.newOid(table.schema()), name, own,
+        target.oid(), theirs,
         index.oid(), actions.onDelete, actions.onUpdate, timing, validated);
     requireComparable(change.scope(), table, key);
     return key;

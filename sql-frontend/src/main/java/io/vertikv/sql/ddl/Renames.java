@@ -82,7 +82,8 @@ final class Renames {
     change.requireOwner(schema.oid());
     for (Relation relation : relations) change.requireOwner(relation.oid());
     move(change, relations, name, null);
-    for (TypeDefinition type : change.catalog().all(TypeDefinition.class, each -> each.schema().equals(schema.name()))) {
+    for (TypeDefinition type : change.catalog().all(TypeDefinition.class,
+        each -> each.schema().equals(schema.name()))) {
       change.requireOwner(type.oid());
       TypeStatements.replace(change, type.named(name, type.name()));
     }

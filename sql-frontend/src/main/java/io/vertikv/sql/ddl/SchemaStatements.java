@@ -58,7 +58,9 @@ public final class SchemaStatements {
     long bytesMax = Math.max(catalogBytesMax(scope.context()), scope.catalog().stored().bytes());
     CatalogChange change = new CatalogChange(scope, built);
     TokenReader in = new TokenReader(statement.tokens());
-    String tag = in.skip("do") ? runCaught(change, statements, CaughtDefinition.read(in)) : runWhole(change, statements, in);
+    String tag = in.skip("do")
+        ? runCaught(change, statements, CaughtDefinition.read(in))
+        : runWhole(change, statements, in);
     if (scope.catalog().stored().bytes() > bytesMax)
       throw SqlState.PROGRAM_LIMIT_EXCEEDED
           .error("the catalog would be larger than " + bytesMax + " bytes: see sql.memory");

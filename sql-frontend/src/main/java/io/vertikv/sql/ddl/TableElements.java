@@ -156,7 +156,8 @@ final class TableElements {
 
   void addCheck(String name, RowExpression condition, boolean validated) {
     List<String> used = condition.columns().stream().map(position -> table().columns().get(position).name()).toList();
-    add(new TableConstraint.Check(change.newOid(table().schema()), nameOf(name, used.size() == 1 ? used : List.of(), "check"),
+    add(new TableConstraint.Check(change.newOid(table().schema()),
+        nameOf(name, used.size() == 1 ? used : List.of(), "check"),
         StoredExpressions.text(change.catalog(), table(), condition), validated));
   }
 
@@ -213,7 +214,8 @@ final class TableElements {
     if (change.catalog().oidOf(table.schema(), index.name()) != index.oid())
       ObjectNames.claim(change, table.schema(), index.name(), false);
     change.put(table.with(index)
-        .with(new TableConstraint.Key(change.newOid(table.schema()), freeConstraint(table, index.name()), index.oid())));
+        .with(
+            new TableConstraint.Key(change.newOid(table.schema()), freeConstraint(table, index.name()), index.oid())));
   }
 
   private void adopt(String name, long indexOid, IndexLayout.Kind kind) {

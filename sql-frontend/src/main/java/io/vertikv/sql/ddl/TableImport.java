@@ -110,14 +110,17 @@ public final class TableImport {
         _ -> traits.withComment(like, null).withComment(object.oid(), traits.comments().get(like)));
   }
 
-  private ColumnType here(ColumnType type) { return type.user() == null ? type : type.withUser(typeHere(type.user().oid())); }
+  private ColumnType here(ColumnType type) {
+    return type.user() == null ? type : type.withUser(typeHere(type.user().oid()));
+  }
 
   /** An enum type is created if it is missing. One that exists stays as it is, because other tables may use it. */
   private EnumType typeHere(long oidAtSource) {
     TypeDefinition old = source.catalog().type(oidAtSource);
     if (change.catalog().type(old.schema(), old.name()) == null) {
       List<String> labels = old.labels().values().stream().map(EnumValue::label).toList();
-      create(TypeDefinition.of(change.newTypeOid(old.schema()), old.schema(), old.name(), EnumLabels.of(labels, change::newOid)), old.oid());
+      create(TypeDefinition.of(change.newTypeOid(old.schema()), old.schema(), old.name(),
+          EnumLabels.of(labels, change::newOid)), old.oid());
     }
     return change.catalog().type(old.schema(), old.name()).type();
   }
@@ -182,7 +185,8 @@ public final class TableImport {
   }
 
   private void addColumn(ColumnDefinition old) {
-    ColumnDefinition column = old.withType(here(old.type())).withGeneration(old.generation(), old.isIdentity() ? oids.get(old.sequence()) : 0)
+    ColumnDefinition column = old.withType(here(old.type()))
+        .withGeneration(old.generation(), old.isIdentity() ? oids.get(old.sequence()) : 0)
         .withExpression(expression(old.expression(), old.type()))
         .withOnUpdate(expression(old.options().onUpdate(), old.type()));
     change.put(table().with(column));

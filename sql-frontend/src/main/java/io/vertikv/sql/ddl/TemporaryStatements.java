@@ -33,7 +33,8 @@ public final class TemporaryStatements {
   /** Whether the statement may create a session's first temporary object. */
   public static boolean mayCreate(SqlStatement.Definition statement, List<String> searchPath) {
     return searchPath.contains(SchemaDefinition.TEMPORARY_ALIAS) || statement.tokens().stream().anyMatch(token -> token
-        .is("temp") || token.is("temporary") || (token.isName() && token.text().equals(SchemaDefinition.TEMPORARY_ALIAS)));
+        .is("temp") || token.is("temporary")
+        || (token.isName() && token.text().equals(SchemaDefinition.TEMPORARY_ALIAS)));
   }
 
   /** As {@link SchemaStatements#run}. Returns null if the statement changes a permanent object; it has done nothing then. */
@@ -50,7 +51,9 @@ public final class TemporaryStatements {
   }
 
   /** DISCARD TEMP. The temporary schema stays. */
-  public static void discard(StatementScope scope) { drop(scope, _ -> true); }
+  public static void discard(StatementScope scope) {
+    drop(scope, _ -> true);
+  }
 
   /** Checks the tables with ON COMMIT DELETE ROWS, and drops those with ON COMMIT DROP. */
   public static void beforeCommit(StatementScope scope) {

@@ -27,7 +27,8 @@ final class TypeStatements {
     in.expectEnd();
     String schema = ObjectNames.schemaFor(change, name);
     claim(change, schema, name.getLast());
-    change.create(TypeDefinition.of(change.newTypeOid(schema), schema, name.getLast(), EnumLabels.of(labels, change::newOid)));
+    change.create(
+        TypeDefinition.of(change.newTypeOid(schema), schema, name.getLast(), EnumLabels.of(labels, change::newOid)));
   }
 
   private static String label(TokenReader in) { return in.next(SqlToken::isString).text(); }
@@ -37,7 +38,8 @@ final class TypeStatements {
     SqlCatalog catalog = change.catalog();
     if (catalog.type(schema, name) != null || catalog.hasRowType(schema, name)) throw duplicate(name);
     if (TypeNames.isBuiltIn(name)) throw SqlError.unsupported("a type with the name of the built-in type " + name);
-    if (catalog.type(schema, "_" + name) != null || (name.startsWith("_") && catalog.type(schema, name.substring(1)) != null))
+    if (catalog.type(schema, "_" + name) != null
+        || (name.startsWith("_") && catalog.type(schema, name.substring(1)) != null))
       throw SqlError.unsupported("a type with the name of another type's array");
   }
 
@@ -58,7 +60,8 @@ final class TypeStatements {
     try {
       type = UserTypes.resolved(change.scope(), written);
     } catch (SqlError failure) {
-      if (failure.state() != SqlState.UNDEFINED_OBJECT && failure.state() != SqlState.INVALID_SCHEMA_NAME) throw failure;
+      if (failure.state() != SqlState.UNDEFINED_OBJECT && failure.state() != SqlState.INVALID_SCHEMA_NAME)
+        throw failure;
       change.failUnless(ifExists, failure.state(), failure.getMessage());
       return 0;
     }

@@ -85,7 +85,9 @@ final class ChangeRun {
     if (action.kind() == ChangePlan.Kind.INSERT) return new Decision(input, values, null, null);
     StoredRow old = (StoredRow) terms.value(plan.target().handle());
     if (values != null) changes.completeUpdate(plan.target().table(), values, old.values(), action.assigned());
-    return isRepeated(plan, old) ? null : new Decision(input, values, old, changes.prepare(plan.target().table(), old, values));
+    return isRepeated(plan, old)
+        ? null
+        : new Decision(input, values, old, changes.prepare(plan.target().table(), old, values));
   }
 
   private boolean isRepeated(ChangePlan plan, StoredRow old) {
@@ -118,7 +120,8 @@ final class ChangeRun {
     while (!rest.isEmpty()) {
       List<Decision> due = rest.stream().map(batch::get).toList();
       List<StoredRow> newest = run.rowsOf(plan.target()).lockSome(due.stream().map(Decision::old).toList(), due.stream()
-          .map(each -> layout.changesKey(each.change) ? RowLock.Strength.UPDATE : RowLock.Strength.NO_KEY_UPDATE).toList());
+          .map(each -> layout.changesKey(each.change) ? RowLock.Strength.UPDATE : RowLock.Strength.NO_KEY_UPDATE)
+          .toList());
       List<Integer> decidedAgain = new ArrayList<>();
       for (int i = 0; i < newest.size(); i++) {
         if (newest.get(i) != null && newest.get(i).isVersion(due.get(i).old)) continue;

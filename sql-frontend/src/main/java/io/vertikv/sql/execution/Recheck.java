@@ -31,11 +31,15 @@ final class Recheck {
     for (Joined each : block.input().sources()) {
       // The row of a lateral query or of a nested join was selected by a value that has changed.
       if (each.source().inputs().usesAny(changed)
-          || (!(each.source() instanceof RowSource.Stored) && changed.stream().anyMatch(each.source().columns()::contains)))
+          || (!(each.source() instanceof RowSource.Stored)
+              && changed.stream().anyMatch(each.source().columns()::contains)))
         throw run.scope.transaction().changed();
       if (each.on() == null || each.present() == null) continue;
-      Term present = each.source() instanceof RowSource.Stored table && tables.contains(table) ? table.handle() : each.present();
-      if (terms.value(present) == null || !each.on().stream().allMatch(terms::holds)) terms.bind(each.variables(), null);
+      Term present = each.source() instanceof RowSource.Stored table && tables.contains(table)
+          ? table.handle()
+          : each.present();
+      if (terms.value(present) == null || !each.on().stream().allMatch(terms::holds))
+        terms.bind(each.variables(), null);
     }
     return block.input().where().stream().allMatch(terms::holds) ? terms.values(block.outputs()) : null;
   }
@@ -45,7 +49,8 @@ final class Recheck {
     List<Term.Variable> changed = new ArrayList<>();
     if (terms.value(table.handle()) instanceof StoredRow old)
       for (int i = 0; i < old.values().length; i++)
-        if (newest == null || !Objects.deepEquals(old.values()[i], newest.values()[i])) changed.add(table.columns().get(i));
+        if (newest == null || !Objects.deepEquals(old.values()[i], newest.values()[i]))
+          changed.add(table.columns().get(i));
     terms.bind(table.columns(), newest == null ? null : newest.values());
     terms.bind(List.of(table.handle()), new Object[]{newest});
     return changed;

@@ -99,7 +99,8 @@ public final class Statements {
     }
     MemoryLease memory = scope.context().memory().current();
     long before = memory.held();
-    StatementPlan plan = new StatementPlan(session, StatementAnalyzer.analyze(scope, statement, key.declared, key.moment),
+    StatementPlan plan = new StatementPlan(session,
+        StatementAnalyzer.analyze(scope, statement, key.declared, key.moment),
         statement.verb().equals("EXPLAIN"));
     plan.heapBytes = memory.held() - before + 2L * key.text.length();
     return plan;
@@ -184,7 +185,8 @@ public final class Statements {
   public static Predicate<Object[]> condition(StatementScope scope, TableDefinition table, SqlExpr condition) {
     RowExpression expression = RowExpression.of(scope, table, condition, PgType.BOOL.single());
     if (expression.columns().stream().anyMatch(position -> table.columns().get(position).isGenerated()))
-      throw SqlState.INVALID_COLUMN_REFERENCE.error("generated columns are not supported in COPY FROM WHERE conditions");
+      throw SqlState.INVALID_COLUMN_REFERENCE
+          .error("generated columns are not supported in COPY FROM WHERE conditions");
     Function<Object[], Object> value = evaluator(scope, expression);
     return row -> Boolean.TRUE.equals(value.apply(row));
   }

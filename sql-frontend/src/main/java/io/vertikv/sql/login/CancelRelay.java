@@ -35,7 +35,8 @@ public final class CancelRelay {
 
   /** Completes when the nodes have the request, and fails if it was dropped or no node has taken it. */
   public Future<Void> pass(int processId, int secret) {
-    if (waiting.size() == WAITING_MAX || !waiting.add((long) processId << Integer.SIZE | Integer.toUnsignedLong(secret)))
+    if (waiting.size() == WAITING_MAX
+        || !waiting.add((long) processId << Integer.SIZE | Integer.toUnsignedLong(secret)))
       return Future.failedFuture("the request is dropped, because too many wait or the same one does");
     Future<Void> sent = next.future();
     if (!sends) sendWaiting();
@@ -56,6 +57,7 @@ public final class CancelRelay {
     return ControlLink.open(loop, cluster, node, _ -> {})
         .compose(link -> link.ask(ANSWER_MILLIS, ListedSession.COMMAND, "CANCEL", keys).andThen(_ -> link.close()))
         .<Void>mapEmpty()
-        .recover(failure -> left > 1 ? send(keys, (node + 1) % cluster.nodes(), left - 1) : Future.failedFuture(failure));
+        .recover(
+            failure -> left > 1 ? send(keys, (node + 1) % cluster.nodes(), left - 1) : Future.failedFuture(failure));
   }
 }

@@ -74,7 +74,8 @@ final class ListenerQueues {
     /** On the server's loop. */
     void end(String why) {
       if (close())
-        client.dismiss(SqlState.CONNECTION_FAILURE.error("terminating connection because notifications may be lost: " + why));
+        client.dismiss(
+            SqlState.CONNECTION_FAILURE.error("terminating connection because notifications may be lost: " + why));
     }
   }
 

@@ -62,7 +62,9 @@ final class NotificationFeed {
   }
 
   /** Succeeds when all that was in the log at the call has been offered to the listeners. */
-  Future<Void> catchUp() { return reads.join(this::readToEnd); }
+  Future<Void> catchUp() {
+    return reads.join(this::readToEnd);
+  }
 
   private Future<Void> readToEnd() {
     if (isEmpty()) return Future.succeededFuture();

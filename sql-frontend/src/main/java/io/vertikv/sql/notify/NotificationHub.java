@@ -31,7 +31,9 @@ public final class NotificationHub {
   }
 
   /** So the notifications of one transaction never fill the queues alone. */
-  long transactionBytesMax() { return queuedBytesMax / 2; }
+  long transactionBytesMax() {
+    return queuedBytesMax / 2;
+  }
 
   /** The listener wants no channel yet. */
   ListenerQueues.Listener join(String user, NotificationLog log, NotificationClient client) {
@@ -60,7 +62,9 @@ public final class NotificationHub {
   }
 
   /** See {@link NotificationFeed#catchUp}. */
-  Future<Void> catchUp(String user) { return onLoop(() -> catchUpOnLoop(user)); }
+  Future<Void> catchUp(String user) {
+    return onLoop(() -> catchUpOnLoop(user));
+  }
 
   private Future<Void> catchUpOnLoop(String user) {
     return feeds.containsKey(user) ? feeds.get(user).catchUp() : Future.succeededFuture();

@@ -35,7 +35,8 @@ public final class NotificationLink {
   private long firstSlot;
   private boolean awaitsCommit;
 
-  public NotificationLink(NotificationHub hub, Sender sender, NotificationLog log, NotificationClient client, Waits waits) {
+  public NotificationLink(NotificationHub hub, Sender sender, NotificationLog log, NotificationClient client,
+      Waits waits) {
     this.hub = hub;
     this.sender = sender;
     this.log = log;
@@ -86,7 +87,9 @@ public final class NotificationLink {
   }
 
   /** Commits the notifications of a transaction that has no other writes. */
-  void submit(Collection<Notification> notifications) { waits.awaitToTheEnd(log.submit(entries(notifications))); }
+  void submit(Collection<Notification> notifications) {
+    waits.awaitToTheEnd(log.submit(entries(notifications)));
+  }
 
   /** After the commit, which is why it never fails. The wait keeps a sender from filling the outbox. */
   void publish() {
@@ -95,7 +98,8 @@ public final class NotificationLink {
       waits.await(hub.publish(sender.user, log));
       nextSlot = firstSlot;
     } catch (SqlError failure) {
-      LOG.debug("committed notifications stay in the outbox until a listener or another sender publishes them", failure);
+      LOG.debug("committed notifications stay in the outbox until a listener or another sender publishes them",
+          failure);
     }
   }
 }

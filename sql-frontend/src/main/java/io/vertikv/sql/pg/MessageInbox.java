@@ -132,7 +132,9 @@ final class MessageInbox {
   }
 
   /** Waits for the next message and leaves it there. Null if there will be none. */
-  PgMessage peek() { return await(false); }
+  PgMessage peek() {
+    return await(false);
+  }
 
   /** Any thread. Ends the present or the next {@link #awaitWake}. */
   synchronized void wake() {
@@ -141,7 +143,9 @@ final class MessageInbox {
   }
 
   /** Waits for {@link #wake}. False if a message or the end has come. */
-  boolean awaitWake() { return await(true) == null && end == null; }
+  boolean awaitWake() {
+    return await(true) == null && end == null;
+  }
 
   /** Returns the next message, or null if there is none. */
   private PgMessage await(boolean untilWoken) {

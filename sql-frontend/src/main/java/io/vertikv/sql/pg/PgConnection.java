@@ -15,7 +15,7 @@ import io.vertikv.sql.runtime.SqlNotices;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.storage.Storage;
-import io.vertikv.sql.store.Scheduler;
+import io.vertikv.sql.store.ThreadScheduler;
 import io.vertikv.sql.store.Waits;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -64,7 +64,7 @@ final class PgConnection implements ListedSession.Client, NotificationClient {
     this.shared = shared;
     this.loop = loop;
     this.socket = socket;
-    waits = new Waits(Scheduler.of(loop.owner()));
+    waits = new Waits(ThreadScheduler.of(loop.owner()));
     memory = new ConnectionMemory(shared.memory(), shared.options().memoryBytes());
     in = new MessageInbox(socket, loop, shared.messageBudget(), this::opens);
     out = new MessageOutbox(socket, waits, memory);

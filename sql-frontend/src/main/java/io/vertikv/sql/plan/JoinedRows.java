@@ -54,7 +54,8 @@ public record JoinedRows(List<Joined> sources, List<Term> where) {
   public List<Term.Variable> rechecked(List<RowSource.Stored> tables) {
     Inputs needed = Inputs.of(where);
     for (Joined each : sources)
-      if (each.on() != null && each.present() != null) needed = needed.and(Inputs.of(each.on())).and(each.present().inputs());
+      if (each.on() != null && each.present() != null)
+        needed = needed.and(Inputs.of(each.on())).and(each.present().inputs());
     for (RowSource.Stored table : tables) needed = needed.without(table.columns());
     return variablesOf(needed);
   }

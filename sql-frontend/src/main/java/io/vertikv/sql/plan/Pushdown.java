@@ -76,7 +76,8 @@ public final class Pushdown {
   private static boolean isVolatile(RowSource source) {
     if (source instanceof RowSource.Locked locked) return locked.input().inputs().isVolatile();
     if (source instanceof SelectBlock block && block.lockedSource() != null)
-      return isVolatile(block.lockedSource()) || Inputs.of(block.outputs()).and(Inputs.of(block.input().where())).isVolatile();
+      return isVolatile(block.lockedSource())
+          || Inputs.of(block.outputs()).and(Inputs.of(block.input().where())).isVolatile();
     return source.inputs().isVolatile();
   }
 

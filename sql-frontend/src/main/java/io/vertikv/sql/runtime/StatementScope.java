@@ -60,7 +60,9 @@ public final class StatementScope {
   public void use(SqlCatalog changed) { catalog = changed; }
 
   /** @param older the catalog of the transaction's snapshot */
-  public void listInSystemTables(Supplier<SqlCatalog> older) { listed = older; }
+  public void listInSystemTables(Supplier<SqlCatalog> older) {
+    listed = older;
+  }
 
   /** As in PostgreSQL, the system tables show the transaction's snapshot, although names are resolved in the newest catalog. */
   public StatementScope ofSystemTables() {

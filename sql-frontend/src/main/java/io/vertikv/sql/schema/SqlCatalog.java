@@ -80,7 +80,9 @@ public final class SqlCatalog {
   public static boolean isTemporary(long oid) { return oid >= FIRST_TEMPORARY_OID && oid < 2 * FIRST_TEMPORARY_OID; }
 
   /** Only the catalog that one session sees has it, from that session's first temporary object on. */
-  public boolean hasTemporarySchema() { return holder(SchemaDefinition.TEMPORARY.oid()) != null; }
+  public boolean hasTemporarySchema() {
+    return holder(SchemaDefinition.TEMPORARY.oid()) != null;
+  }
 
   /** The temporary schema and all objects in it. */
   public List<CatalogObject> temporaryObjects() {
@@ -126,7 +128,9 @@ public final class SqlCatalog {
 
   /** The type with the name and the labels that it has in this catalog. A built-in or dropped type stays as it is. */
   public ColumnType current(ColumnType type) {
-    return type.user() != null && type(type.user().oid()) instanceof TypeDefinition found ? type.withUser(found.type()) : type;
+    return type.user() != null && type(type.user().oid()) instanceof TypeDefinition found
+        ? type.withUser(found.type())
+        : type;
   }
 
   /** After the commit, from which on the enum values that the transaction has added can be used. */
@@ -162,7 +166,9 @@ public final class SqlCatalog {
   }
 
   /** Of the permanent objects other than types. */
-  public long lastOid() { return Collections.max(objects.keysOfLastChunkBefore(UserType.FIRST_OID)); }
+  public long lastOid() {
+    return Collections.max(objects.keysOfLastChunkBefore(UserType.FIRST_OID));
+  }
 
   /** @param kind such as {@link Relation} or {@link SchemaDefinition} */
   public <T> List<T> all(Class<T> kind) {
@@ -260,8 +266,8 @@ public final class SqlCatalog {
       return;
     }
     enter(object.oid(), object instanceof ExtensionDefinition || object instanceof DatabaseDefinition
-            ? null
-            : new Name(object.schema(), object instanceof Relation ? object.name() : null),
+        ? null
+        : new Name(object.schema(), object instanceof Relation ? object.name() : null),
         held);
     if (!(object instanceof TableDefinition table)) return;
     for (IndexDefinition index : table.indexes())

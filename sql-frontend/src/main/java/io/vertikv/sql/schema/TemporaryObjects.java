@@ -29,7 +29,9 @@ public final class TemporaryObjects {
 
   private TemporaryObjects(SqlCatalog catalog) {
     objects = catalog.temporaryObjects();
-    types = objects.stream().anyMatch(TableDefinition.class::isInstance) ? catalog.all(TypeDefinition.class) : List.of();
+    types = objects.stream().anyMatch(TableDefinition.class::isInstance)
+        ? catalog.all(TypeDefinition.class)
+        : List.of();
     for (CatalogObject object : objects) {
       traits.put(object.oid(), catalog.traits(object.oid()));
       if (object instanceof SequenceDefinition sequence) lastingIds.add(sequence.counter().id());
@@ -49,7 +51,8 @@ public final class TemporaryObjects {
   /** Whether one of the tables has its rows under the same keys. */
   public boolean has(TableLayout layout) {
     return objects.stream()
-        .anyMatch(object -> object instanceof TableDefinition table && table.layout().rows().id() == layout.rows().id());
+        .anyMatch(
+            object -> object instanceof TableDefinition table && table.layout().rows().id() == layout.rows().id());
   }
 
   /** The ids of the keys and counters that outlast a commit. */
@@ -68,7 +71,8 @@ public final class TemporaryObjects {
           broken.add(view.oid());
     }
     return shared.withAll(objects.stream().filter(object -> !broken.contains(object.oid()))
-        .map(object -> object instanceof TableDefinition table ? TypeMentions.renamed(table, types, shared) : object).toList(),
+        .map(object -> object instanceof TableDefinition table ? TypeMentions.renamed(table, types, shared) : object)
+        .toList(),
         traits);
   }
 
@@ -114,10 +118,13 @@ public final class TemporaryObjects {
     if (!(object instanceof TableDefinition table)) return bytes;
     for (IndexDefinition index : table.indexes()) bytes += partBytes(index.name());
     for (TableConstraint constraint : table.constraints())
-      bytes += partBytes(constraint.name(), constraint instanceof TableConstraint.Check check ? check.expression() : "");
+      bytes += partBytes(constraint.name(),
+          constraint instanceof TableConstraint.Check check ? check.expression() : "");
     return bytes + SqlValues.bytes(table.layout().missing());
   }
 
   /** @param texts may be null */
-  private static long partBytes(Object... texts) { return PART_BYTES + SqlValues.bytes(texts); }
+  private static long partBytes(Object... texts) {
+    return PART_BYTES + SqlValues.bytes(texts);
+  }
 }

@@ -9,7 +9,8 @@ import java.util.List;
 public record TypeDefinition(String schema, EnumType type) implements CatalogObject {
   public static TypeDefinition of(long oid, String schema, String name, EnumLabels labels) {
     String quoted = Keywords.quotedIfNeeded(name);
-    return new TypeDefinition(schema, new EnumType(oid, name, quoted, Keywords.quotedIfNeeded(schema) + "." + quoted, labels));
+    return new TypeDefinition(schema,
+        new EnumType(oid, name, quoted, Keywords.quotedIfNeeded(schema) + "." + quoted, labels));
   }
 
   @Override

@@ -39,16 +39,19 @@ public final class TypeMentions {
   /** @param before the types as the expressions name them @param after has them under the same OIDs, unless they were dropped */
   public static TableDefinition renamed(TableDefinition table, List<TypeDefinition> before, SqlCatalog after) {
     Map<String, TypeDefinition> byName = new HashMap<>();
-    for (TypeDefinition type : before) if (after.type(type.oid()) != null) byName.put(type.type().qualifiedName(), type);
+    for (TypeDefinition type : before)
+      if (after.type(type.oid()) != null) byName.put(type.type().qualifiedName(), type);
     UnaryOperator<String> rename = text -> text == null ? null : PART.matcher(text).replaceAll(part -> {
       TypeDefinition old = byName.get(part.group("type"));
-      return Matcher.quoteReplacement(old == null ? part.group() : renamed(part, old.type(), after.type(old.oid()).type()));
+      return Matcher
+          .quoteReplacement(old == null ? part.group() : renamed(part, old.type(), after.type(old.oid()).type()));
     });
     TableDefinition changed = table.withEachColumn(column -> column.withExpression(rename.apply(column.expression()))
         .withOnUpdate(rename.apply(column.options().onUpdate())));
     for (TableConstraint.Check check : table.constraints(TableConstraint.Check.class))
       changed = changed
-          .with(new TableConstraint.Check(check.oid(), check.name(), rename.apply(check.expression()), check.validated()));
+          .with(new TableConstraint.Check(check.oid(), check.name(), rename.apply(check.expression()),
+              check.validated()));
     return changed;
   }
 

@@ -20,7 +20,8 @@ final class ChannelStatements {
       SqlContext context = call.scope().context();
       requireUsable("NOTIFY", context, call.scope().transaction().clusterVersion());
       call.scope().rights().requireAny();
-      context.channels().raise(Objects.requireNonNullElse(call.text(0), ""), Objects.requireNonNullElse(call.text(1), ""));
+      context.channels().raise(Objects.requireNonNullElse(call.text(0), ""),
+          Objects.requireNonNullElse(call.text(1), ""));
       return "";
     });
     table.addSet("pg_listening_channels() text stable", call -> call.scope().context().channels().names().iterator());
@@ -53,6 +54,7 @@ final class ChannelStatements {
   private static void requireUsable(String verb, SqlContext context, int clusterVersion) {
     if (context.settings().isAtStandby())
       throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot execute " + verb + " during recovery");
-    if (clusterVersion < CLUSTER_VERSION) throw SqlError.unsupported(verb + " below cluster version " + CLUSTER_VERSION);
+    if (clusterVersion < CLUSTER_VERSION)
+      throw SqlError.unsupported(verb + " below cluster version " + CLUSTER_VERSION);
   }
 }

@@ -53,7 +53,8 @@ final class LockedTables {
   static List<TableLayout> copied(SqlCatalog older, SqlCatalog newer) {
     return newer.all(TableDefinition.class, table -> older.table(table.oid()) instanceof TableDefinition before
         && (!before.layout().rows().hasShapeOf(table.layout().rows())
-            || (before.layout().rows().id() != table.layout().rows().id() && !before.columns().equals(table.columns()))))
+            || (before.layout().rows().id() != table.layout().rows().id()
+                && !before.columns().equals(table.columns()))))
         .stream().map(TableDefinition::layout).toList();
   }
 

@@ -166,7 +166,8 @@ final class SqlTransaction {
       StatementResult rows = new StatementResult(statement.verb(),
           engine.statements().run(scope, statement, parameters), context.memory().current());
       if (!statement.changes() && !statement.locks()) rows.readAhead();
-      else if (statement.changes() || alone || !parameters.fetchesInParts() || !store.restartsStatements()) rows.readAll();
+      else if (statement.changes() || alone || !parameters.fetchesInParts() || !store.restartsStatements())
+        rows.readAll();
       if (!rows.isComplete()) rows.goOnLater(store);
       return rows;
     });

@@ -12,7 +12,7 @@ import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.storage.ClientStorage;
 import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.ProcessTransactions;
-import io.vertikv.sql.store.Scheduler;
+import io.vertikv.sql.store.ThreadScheduler;
 import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.text.Keywords;
@@ -50,7 +50,7 @@ public final class TableTransfer implements AutoCloseable {
     this.vertx = vertx;
     SqlMemory shared = new SqlMemory(Runtime.getRuntime().maxMemory() / HEAP_PARTS);
     memory = new ConnectionMemory(shared, shared.limit());
-    Function<Storage, SqlSession> open = raw -> EmbeddedSessions.open(raw, new Waits(Scheduler.of(vertx)),
+    Function<Storage, SqlSession> open = raw -> EmbeddedSessions.open(raw, new Waits(ThreadScheduler.of(vertx)),
         new ProcessTransactions(true, shared, nanos), memory, "serializable", clock, random, warnings);
     source = open.apply(new ClientStorage(from));
     target = open.apply(new ClientStorage(to));

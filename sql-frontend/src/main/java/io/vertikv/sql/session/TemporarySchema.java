@@ -37,10 +37,14 @@ final class TemporarySchema {
   TemporaryRows rows() { return rows; }
 
   /** False as long as the session has never had a temporary object, also in its open transaction. */
-  boolean isUsed() { return !committed.isEmpty() || definitions.held() > 0; }
+  boolean isUsed() {
+    return !committed.isEmpty() || definitions.held() > 0;
+  }
 
   /** Whether the table had these keys before the open transaction. */
-  boolean hasCommitted(TableLayout table) { return committed.has(table); }
+  boolean hasCommitted(TableLayout table) {
+    return committed.has(table);
+  }
 
   /** The catalog with which a transaction begins. */
   SqlCatalog over(SqlCatalog shared) {

@@ -295,7 +295,9 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
   boolean hasWritten(Buffer key) { return pending.written(key) != null; }
 
   /** Reads keys for the check of a foreign key. The commit checks only that a parent exists, so its other columns may change. */
-  List<Buffer> parents(List<Buffer> keys) { return peek(keys); }
+  List<Buffer> parents(List<Buffer> keys) {
+    return peek(keys);
+  }
 
   @Override
   Supplier<Scan.Page> page(Scan scan) {
@@ -347,11 +349,14 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
   /** It does not wait, because the statement must not wait for a row that its snapshot does not select. */
   @Override
   void lockEarly(List<Buffer> keys, RowLock lock) {
-    if (view.grants < 0) view.metLock = !keyLocks.tryTake(writes ? keyLocks.withMarks(keys) : keys, lock.strength(), purpose());
+    if (view.grants < 0)
+      view.metLock = !keyLocks.tryTake(writes ? keyLocks.withMarks(keys) : keys, lock.strength(), purpose());
   }
 
   /** Whether the statement's only read has followed a failed try of the same locks, so that a second try would be in vain. */
-  boolean hasJustMetLock() { return view.metLock && view.snapshot == null && view.grants == locks.grants(); }
+  boolean hasJustMetLock() {
+    return view.metLock && view.snapshot == null && view.grants == locks.grants();
+  }
 
   /** Of keys that are locked. What was read after the last grant need not be read again. */
   List<Buffer> current(List<Buffer> keys, boolean anyValue) {
@@ -442,7 +447,9 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
   }
 
   /** Whether the commit may go on, as far as the level protects reads. */
-  boolean readsHold(StorageReader committing) { return true; }
+  boolean readsHold(StorageReader committing) {
+    return true;
+  }
 
   @Override
   public void keepAlive() { snapshots.forEach(snapshot -> snapshot.get(SqlKeys.UNUSED)); }

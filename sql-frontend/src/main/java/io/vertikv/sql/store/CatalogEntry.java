@@ -15,7 +15,8 @@ public final class CatalogEntry {
 
   /** Only format 1 has entries for indexes and constraints. */
   public enum Kind {
-    SCHEMA(0), SEQUENCE(1), TABLE(2), INDEX(3), UNIQUE_CONSTRAINT(4), CONSTRAINT(5), VIEW(6), EXTENSION(7), DATABASE(8), TYPE(9);
+    SCHEMA(0), SEQUENCE(1), TABLE(2), INDEX(3), UNIQUE_CONSTRAINT(4), CONSTRAINT(5), VIEW(6), EXTENSION(7), DATABASE(8),
+    TYPE(9);
 
     private final int code;
 

@@ -46,10 +46,14 @@ final class CatalogVersion {
   }
 
   /** It asks the catalog's region even under a lease. */
-  Future<Buffer> stored() { return locks.raw().get(SqlKeys.VERSION).onSuccess(lease::saw); }
+  Future<Buffer> stored() {
+    return locks.raw().get(SqlKeys.VERSION).onSuccess(lease::saw);
+  }
 
   /** As {@link #stored}. A serializable transaction then depends on the version. */
-  Future<Buffer> storedIn(StorageTransaction open) { return open.get(SqlKeys.VERSION).onSuccess(lease::saw); }
+  Future<Buffer> storedIn(StorageTransaction open) {
+    return open.get(SqlKeys.VERSION).onSuccess(lease::saw);
+  }
 
   /** Takes the snapshot, which has not been used yet, and gives its version. */
   Future<Buffer> ofSnapshot(StorageTransaction snapshot, StoredCatalog catalog) {
@@ -94,7 +98,8 @@ final class CatalogVersion {
       isSettled = true;
       return true;
     } catch (SqlError failure) {
-      isSettled = failure.state() != SqlState.STATEMENT_COMPLETION_UNKNOWN && failure.state() != SqlState.CONNECTION_FAILURE;
+      isSettled = failure.state() != SqlState.STATEMENT_COMPLETION_UNKNOWN
+          && failure.state() != SqlState.CONNECTION_FAILURE;
       throw failure;
     } finally {
       grant.endCommit(isSettled);

@@ -58,9 +58,13 @@ final class KeyLocks {
   }
 
   /** No row has this key, because a row's key does not end in a null. */
-  private static Buffer markOf(Buffer rowKey) { return rowKey.copy().appendByte((byte) 0); }
+  private static Buffer markOf(Buffer rowKey) {
+    return rowKey.copy().appendByte((byte) 0);
+  }
 
-  private static List<Buffer> tableMarkOf(Buffer rowKey) { return List.of(SqlKeys.entry(SqlKeys.idOf(rowKey), List.of())); }
+  private static List<Buffer> tableMarkOf(Buffer rowKey) {
+    return List.of(SqlKeys.entry(SqlKeys.idOf(rowKey), List.of()));
+  }
 
   private boolean marksTable(List<Buffer> rowKeys) {
     return rowKeys.size() > MARKS_AT_ONCE_MAX || transaction.locks.count() > LOCKS_WITH_MARKS_MAX;

@@ -94,7 +94,8 @@ final class OptimisticTransaction extends SerializableTransaction {
     if (checks) return keep(keys, peek(keys), strength);
     List<Buffer> seen = strength == Strength.KEY_SHARE ? parents(keys) : getAll(keys);
     // The program may know of a parent that is newer than the snapshot.
-    List<Buffer> missing = IntStream.range(0, keys.size()).filter(i -> seen.get(i) == null).mapToObj(keys::get).toList();
+    List<Buffer> missing = IntStream.range(0, keys.size()).filter(i -> seen.get(i) == null).mapToObj(keys::get)
+        .toList();
     if (peek(missing).stream().anyMatch(Objects::nonNull)) throw changed();
     return keep(keys, seen, strength);
   }

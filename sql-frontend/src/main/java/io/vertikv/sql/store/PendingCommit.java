@@ -126,7 +126,9 @@ final class PendingCommit {
   void close() { free(heldBytes); }
 
   /** The stored value that the commit requires of the key; null if it requires none. */
-  KeyValue expected(Buffer key) { return values.get(key); }
+  KeyValue expected(Buffer key) {
+    return values.get(key);
+  }
 
   /** The keys that exist and will be changed. */
   List<Buffer> replaced() {

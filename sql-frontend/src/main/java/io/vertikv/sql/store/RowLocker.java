@@ -37,7 +37,8 @@ final class RowLocker {
     for (Object[] row = seen; row != null;) {
       List<Buffer> key = List.of(layout.keyOf(row));
       List<Buffer> names = writes ? keyLocks.withMarks(key) : key;
-      if (lock.waiting() == RowLock.Waiting.WAIT && transaction.hasJustMetLock()) keyLocks.waitFor(names, strength, purpose);
+      if (lock.waiting() == RowLock.Waiting.WAIT && transaction.hasJustMetLock())
+        keyLocks.waitFor(names, strength, purpose);
       else if (!keyLocks.tryTake(names, strength, purpose)) {
         // The lock may belong to a later row with the same key.
         row = successor(row, transaction.peek(key).getFirst(), strength);
@@ -67,7 +68,8 @@ final class RowLocker {
     List<Buffer> keys = rows.size() == 1 ? List.of() : rows.stream().map(layout::keyOf).toList();
     while (keys.size() > 1 && !tryAll(keys, strengths, writes)) keys = keys.subList(0, keys.size() / 2);
     if (keys.size() <= 1)
-      return Collections.singletonList(lock(rows.getFirst(), new RowLock(strengths.getFirst(), RowLock.Waiting.WAIT), writes));
+      return Collections
+          .singletonList(lock(rows.getFirst(), new RowLock(strengths.getFirst(), RowLock.Waiting.WAIT), writes));
     List<Buffer> stored = transaction.current(keys, false);
     List<Object[]> locked = new ArrayList<>();
     Map<Strength, List<Buffer>> unchanged = new EnumMap<>(Strength.class);
@@ -89,7 +91,8 @@ final class RowLocker {
 
   private boolean tryAll(List<Buffer> keys, List<Strength> strengths, boolean writes) {
     Map<Strength, List<Buffer>> groups = new EnumMap<>(Strength.class);
-    for (int i = 0; i < keys.size(); i++) groups.computeIfAbsent(strengths.get(i), _ -> new ArrayList<>()).add(keys.get(i));
+    for (int i = 0; i < keys.size(); i++)
+      groups.computeIfAbsent(strengths.get(i), _ -> new ArrayList<>()).add(keys.get(i));
     return groups.entrySet().stream().allMatch(group -> keyLocks
         .tryTake(writes ? keyLocks.withMarks(group.getValue()) : group.getValue(), group.getKey(), Purpose.WRITE));
   }
@@ -122,7 +125,8 @@ final class RowLocker {
       identity = target.getLong(1);
       if (transaction.hasWritten(key)) return null;
       Buffer stored = transaction.peek(List.of(key)).getFirst();
-      if (stored != null && RowStamp.identityOf(layout, layout.decode(stored)) == identity) return layout.decode(stored);
+      if (stored != null && RowStamp.identityOf(layout, layout.decode(stored)) == identity)
+        return layout.decode(stored);
     }
   }
 
@@ -138,7 +142,8 @@ final class RowLocker {
         .map(layout::decode).toList();
     Map<Buffer, Buffer> kept = new HashMap<>();
     for (int done = 0; done < rows.size();) {
-      for (Object[] row : lockSome(rows.subList(done, rows.size()), Collections.nCopies(rows.size(), Strength.KEY_SHARE))) {
+      for (Object[] row : lockSome(rows.subList(done, rows.size()),
+          Collections.nCopies(rows.size(), Strength.KEY_SHARE))) {
         done++;
         if (row != null) kept.put(index.prefix(index.valuesOf(row)), layout.keyOf(row));
       }

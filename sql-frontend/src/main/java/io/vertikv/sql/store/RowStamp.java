@@ -26,7 +26,9 @@ final class RowStamp {
   static long identityOf(TableLayout table, Object[] row) { return of(table, row) >>> IDENTITY_SHIFT; }
 
   /** The stamp for rows that take a key. Rows with different keys may share it. */
-  static long fresh(RandomGenerator random) { return random.nextLong(1, IDENTITIES) << IDENTITY_SHIFT; }
+  static long fresh(RandomGenerator random) {
+    return random.nextLong(1, IDENTITIES) << IDENTITY_SHIFT;
+  }
 
   /** Whether no update between the two versions of a row conflicts with FOR KEY SHARE. */
   static boolean haveSameKeys(TableLayout table, Object[] row, Object[] newer) {

@@ -64,10 +64,14 @@ final class SchemaLease {
     boolean isValid() { return tenure.grant == this && tenure.isConfirmed(); }
 
     /** Returns the commit's deadline in the cluster's time, or 0 if the grant has ended. Unless it has, {@link #endCommit} must follow. */
-    long beginCommit() { return tenure.beginCommit(this); }
+    long beginCommit() {
+      return tenure.beginCommit(this);
+    }
 
     /** @param isSettled false if the commit may still take effect */
-    void endCommit(boolean isSettled) { tenure.endCommit(isSettled); }
+    void endCommit(boolean isSettled) {
+      tenure.endCommit(isSettled);
+    }
   }
 
   private final LongSupplier nanos;
@@ -109,10 +113,14 @@ final class SchemaLease {
   }
 
   /** Under the monitor. */
-  boolean isUsable() { return current != null && current.state == State.HELD && current.isConfirmed(); }
+  boolean isUsable() {
+    return current != null && current.state == State.HELD && current.isConfirmed();
+  }
 
   /** Under the monitor, while sessions have locks in the process. It completes when the leader has answered a renewal. */
-  Future<Void> nextAnswer() { return current.nextAnswer.future(); }
+  Future<Void> nextAnswer() {
+    return current.nextAnswer.future();
+  }
 
   /** Asks for the lease, unless that is under way or has just been refused. It never fails. @param id random */
   synchronized Future<Void> acquire(LocalTableLocks session, long id) {
@@ -215,9 +223,10 @@ final class SchemaLease {
         nextAnswer = Promise.promise();
         if (outcome.succeeded()) answered(outcome.result());
         else if (state == State.ASKED) refused();
-        else later(() -> {
-          if (renewal == renewals && state == State.HELD) renew();
-        });
+        else
+          later(() -> {
+            if (renewal == renewals && state == State.HELD) renew();
+          });
         answered.handle(outcome.mapEmpty());
       });
     }

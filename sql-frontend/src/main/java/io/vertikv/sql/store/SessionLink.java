@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /** How the locks of one session reach the cluster. */
-record SessionLink(Storage storage, Scheduler scheduler, LongSupplier nanos) implements LockLink {
+record SessionLink(Storage storage, ThreadScheduler scheduler, LongSupplier nanos) implements LockLink {
   @Override
   public Future<Reply> ask(List<String> arguments) { return storage.lockRequest(arguments); }
 

@@ -70,7 +70,9 @@ public final class SessionLocks {
   public boolean exist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LOCKS_VERSION; }
 
   /** True if the cluster has leases on the schema, and keeps the locks on rows in their regions. */
-  boolean leasesExist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LEASES_VERSION; }
+  boolean leasesExist() {
+    return shared.clusterVersion(raw, waits) >= ProcessTransactions.LEASES_VERSION;
+  }
 
   /** As {@link #leasesExist}, but it does not rely on an earlier answer that says no. */
   public boolean leasesExistByNow() {
@@ -109,7 +111,8 @@ public final class SessionLocks {
   /** Those of the session are left out: a program may hold them for as long as it runs. So are those that any query has on its tables. */
   public boolean areHeldByTransaction() {
     for (Set<LockClaim> claims : List.of(spare, ofTransaction))
-      for (LockClaim claim : claims) if (claim.key() != null || claim.mode() != LockClaim.Mode.ACCESS_SHARE) return true;
+      for (LockClaim claim : claims)
+        if (claim.key() != null || claim.mode() != LockClaim.Mode.ACCESS_SHARE) return true;
     return false;
   }
 
@@ -153,7 +156,9 @@ public final class SessionLocks {
   }
 
   /** @throws SqlError if another session may have had one of the locks since it was granted */
-  public void confirm() { if (count() > 0) places.confirm(); }
+  public void confirm() {
+    if (count() > 0) places.confirm();
+  }
 
   public void keepForTransaction(LockClaim claim) {
     spare.remove(claim);

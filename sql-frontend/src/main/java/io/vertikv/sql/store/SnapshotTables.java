@@ -11,7 +11,9 @@ final class SnapshotTables {
   private final Set<Long> copied = new HashSet<>();
 
   /** @param catalog at the time of the snapshot */
-  SnapshotTables(StoredCatalog catalog) { readable = catalog.readableIds(); }
+  SnapshotTables(StoredCatalog catalog) {
+    readable = catalog.readableIds();
+  }
 
   boolean has(long id) { return readable.contains(id); }
 
@@ -30,5 +32,7 @@ final class SnapshotTables {
   }
 
   /** Whether the snapshot has the table's rows under other keys, and in another form. */
-  boolean isCopied(long id) { return copied.contains(id); }
+  boolean isCopied(long id) {
+    return copied.contains(id);
+  }
 }

@@ -62,7 +62,8 @@ sealed class SnapshotTransaction extends BufferedTransaction permits Serializabl
 
   @Override
   boolean isLate(IndexLayout index) {
-    return snapshotTables != null && snapshotTables.isLate(index.id()) && !isPrivate(SqlKeys.entries(index.id()).from());
+    return snapshotTables != null && snapshotTables.isLate(index.id())
+        && !isPrivate(SqlKeys.entries(index.id()).from());
   }
 
   // ---- reads
@@ -78,7 +79,9 @@ sealed class SnapshotTransaction extends BufferedTransaction permits Serializabl
   }
 
   /** Whether what the transaction has read without a snapshot is the same in its first snapshot. */
-  boolean mayBeginAt(StorageReader snapshot) { return true; }
+  boolean mayBeginAt(StorageReader snapshot) {
+    return true;
+  }
 
   /** Takes a new snapshot for the whole transaction, if that passes the test. */
   boolean openSnapshot(Predicate<StorageReader> test) {

@@ -89,7 +89,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     if (isolation == Isolation.REPEATABLE_READ) return new SnapshotTransaction(locks, catalog);
     // Before a cluster has named locks, only a transaction at a node can lock rows.
     if (isolation != Isolation.SERIALIZABLE || !locks.exist()) return new NodeTransaction(locks, catalog, isolation);
-    return locks.levelsCount() ? new SerializableTransaction(locks, catalog) : new OptimisticTransaction(locks, catalog);
+    return locks.levelsCount()
+        ? new SerializableTransaction(locks, catalog)
+        : new OptimisticTransaction(locks, catalog);
   }
 
   Storage raw() { return raw; }
@@ -107,7 +109,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   public TableLocks tables() { return tables; }
 
   /** Before a temporary table is used. The caller commits or undoes the changes of these rows. */
-  public void serveTemporary(TemporaryRows rows) { temporaryRows = rows; }
+  public void serveTemporary(TemporaryRows rows) {
+    temporaryRows = rows;
+  }
 
   /** The transaction that has the table's keys: this one, unless the table is temporary. */
   public StoreTransaction serving(TableLayout table) {
@@ -122,7 +126,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   }
 
   /** Before a statement reads or changes the table. @param mode a weak one */
-  public void lockForStatement(TableLayout table, LockClaim.Mode mode) { tables.lockForStatement(table, mode, true); }
+  public void lockForStatement(TableLayout table, LockClaim.Mode mode) {
+    tables.lockForStatement(table, mode, true);
+  }
 
   public boolean hasUsed(TableLayout table) { return tables.hasUsed(table); }
 
@@ -141,7 +147,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   public abstract void beginStatement(boolean changesSchema);
 
   /** Whether a {@link Restart} concerns only the present statement, also if that is the first one. */
-  public boolean restartsStatements() { return false; }
+  public boolean restartsStatements() {
+    return false;
+  }
 
   /** Before a statement that fixes the snapshot of a whole transaction in PostgreSQL. SET, SAVEPOINT and LOCK TABLE do not. */
   public void beginQuery() {}
@@ -218,16 +226,24 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   }
 
   /** Null unless the process has a lease on the transaction's catalog. */
-  SchemaLease.Grant grant() { return locks.shared().lease().grantFor(catalog); }
+  SchemaLease.Grant grant() {
+    return locks.shared().lease().grantFor(catalog);
+  }
 
   /** Whether the transaction reads a snapshot that is older than its catalog. */
-  public boolean isBehindCatalog() { return false; }
+  public boolean isBehindCatalog() {
+    return false;
+  }
 
   /** Whether the index was made after the transaction's snapshot, which has the table. */
-  boolean isLate(IndexLayout index) { return false; }
+  boolean isLate(IndexLayout index) {
+    return false;
+  }
 
   /** Whether rows may get a {@link RowStamp}. Programs of earlier releases would not keep stamps, and cannot use such a catalog. */
-  boolean hasStamps() { return catalog.admitsLeases(); }
+  boolean hasStamps() {
+    return catalog.admitsLeases();
+  }
 
   /** The key that tells where the row has gone, if its primary key was changed. */
   Buffer movedKey(Buffer rowKey, long identity) {
@@ -310,10 +326,14 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   abstract List<Buffer> read(List<Buffer> keys);
 
   /** Reads the newest values, on which nothing of the transaction rests. They decide which lock it waits for. */
-  List<Buffer> peek(List<Buffer> keys) { return waits.await(raw.getAll(keys)); }
+  List<Buffer> peek(List<Buffer> keys) {
+    return waits.await(raw.getAll(keys));
+  }
 
   /** Whether the transaction keeps a write of the key for its commit. */
-  boolean hasWritten(Buffer key) { return false; }
+  boolean hasWritten(Buffer key) {
+    return false;
+  }
 
   /** Sends the request. The result waits for its answer. */
   abstract Supplier<Scan.Page> page(Scan scan);
@@ -323,10 +343,14 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   // ---- locks and writes
 
   /** Whether a statement locks its rows one after the other with a {@link RowLocker}, and not only when it writes them. */
-  public boolean locksRowByRow() { return false; }
+  public boolean locksRowByRow() {
+    return false;
+  }
 
   /** Why the statement locks the rows that it reads. */
-  TableLocks.Purpose purpose() { return writes ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT; }
+  TableLocks.Purpose purpose() {
+    return writes ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT;
+  }
 
   /** Before rows are read that the statement will probably lock. */
   abstract void lockEarly(List<Buffer> keys, RowLock lock);
@@ -341,7 +365,9 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   abstract List<Buffer> lockNew(List<Buffer> keys);
 
   /** As {@link #lockNew}, for ON CONFLICT. @param locksPresent the keys are of rows, which will be locked if they exist */
-  List<Buffer> lockArbiters(List<Buffer> keys, boolean locksPresent) { return lockNew(keys); }
+  List<Buffer> lockArbiters(List<Buffer> keys, boolean locksPresent) {
+    return lockNew(keys);
+  }
 
   /** Fails or begins the statement again if the transaction's only snapshot has other versions of the rows than the newest. */
   void requireInSnapshot(List<Buffer> rowKeys) {}

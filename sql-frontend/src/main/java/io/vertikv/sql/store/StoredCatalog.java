@@ -69,10 +69,14 @@ public final class StoredCatalog {
   }
 
   /** True if no program of an earlier release can use it. Such a program would change the schema without waiting for leases. */
-  boolean admitsLeases() { return admitsLeases; }
+  boolean admitsLeases() {
+    return admitsLeases;
+  }
 
   /** The same entries, which are not of format 1, for programs from cluster version 28 on. */
-  public StoredCatalog admittingLeases() { return admitsLeases ? this : new StoredCatalog(entries, true); }
+  public StoredCatalog admittingLeases() {
+    return admitsLeases ? this : new StoredCatalog(entries, true);
+  }
 
   public static StoredCatalog load(Storage raw, Waits waits) {
     StorageTransaction snapshot = raw.begin(RawMode.READ_ONLY);

@@ -52,7 +52,8 @@ public record TableLayout(IndexLayout rows, List<IndexLayout> indexes, List<Inde
   /** Whether the change of an existing row takes a unique key from it, and so conflicts with FOR KEY SHARE. */
   public boolean changesKey(RowChange change) {
     if (change.after() == null || !rows.keepsValues(change)) return true;
-    for (IndexLayout index : indexes) if (index.kind() != IndexLayout.Kind.PLAIN && !index.keepsValues(change)) return true;
+    for (IndexLayout index : indexes)
+      if (index.kind() != IndexLayout.Kind.PLAIN && !index.keepsValues(change)) return true;
     return false;
   }
 

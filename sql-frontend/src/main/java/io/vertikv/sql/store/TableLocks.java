@@ -101,7 +101,9 @@ public final class TableLocks {
   }
 
   /** For a change of the schema that excludes the table's readers too. */
-  public void lockAgainstReaders(TableLayout table) { lockIfLevelsCount(table, Mode.ACCESS_EXCLUSIVE); }
+  public void lockAgainstReaders(TableLayout table) {
+    lockIfLevelsCount(table, Mode.ACCESS_EXCLUSIVE);
+  }
 
   private boolean keepOnTable(long table, Mode mode, boolean mayWait) {
     LockClaim claim = onRows(table, mode);

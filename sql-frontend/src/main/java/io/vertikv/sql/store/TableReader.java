@@ -109,7 +109,8 @@ public final class TableReader {
   public Supplier<Boolean> keep(IndexLayout index, List<List<Object>> keys) {
     return flat(inBatches(keys, some -> transaction.locksRowByRow()
         ? locker().keepParents(index, prefixes(index, some))
-        : transaction.lockForWrite(prefixes(index, some), RowLock.Strength.KEY_SHARE).stream().map(Objects::nonNull).toList()));
+        : transaction.lockForWrite(prefixes(index, some), RowLock.Strength.KEY_SHARE).stream().map(Objects::nonNull)
+            .toList()));
   }
 
   /** As {@link #keep}, for a change of the schema, which needs no locks. */

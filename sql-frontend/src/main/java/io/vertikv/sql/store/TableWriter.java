@@ -54,7 +54,8 @@ public final class TableWriter {
         if (stampsAll && !layout.rows().parts().isEmpty()) RowStamp.set(layout, change.after(), fresh);
       } else if (layout.rows().keepsValues(change)) {
         long stamp = RowStamp.of(layout, change.before());
-        if (stampsAll || stamp != 0) RowStamp.set(layout, change.after(), RowStamp.afterUpdate(stamp, isOfKeys(change)));
+        if (stampsAll || stamp != 0)
+          RowStamp.set(layout, change.after(), RowStamp.afterUpdate(stamp, isOfKeys(change)));
       } else {
         RowStamp.set(layout, change.after(), fresh);
         transaction.put(transaction.movedKey(rowKey(change.before()), RowStamp.identityOf(layout, change.before())),
@@ -65,7 +66,8 @@ public final class TableWriter {
 
   private boolean isOfKeys(RowChange change) {
     return layout.changesKey(change)
-        || (transaction.hasLockedForUpdate && transaction.tables.holds(rowKey(change.before()), RowLock.Strength.UPDATE));
+        || (transaction.hasLockedForUpdate
+            && transaction.tables.holds(rowKey(change.before()), RowLock.Strength.UPDATE));
   }
 
   private void removeSome(Iterator<RowChange> rest) {

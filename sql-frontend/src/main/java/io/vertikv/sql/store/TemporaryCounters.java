@@ -13,10 +13,14 @@ public final class TemporaryCounters {
   private long lastId;
 
   /** Whether the keys or the counter with this id are in a session's memory. Stored ids are positive. */
-  public static boolean isTemporary(long id) { return id < 0; }
+  public static boolean isTemporary(long id) {
+    return id < 0;
+  }
 
   /** For the keys of a temporary table or index, or for a counter. The session never gets an id twice. */
-  public long newId() { return --lastId; }
+  public long newId() {
+    return --lastId;
+  }
 
   CounterState state(Counter counter) {
     return states.getOrDefault(counter.id(), new CounterState(counter.start(), false));

@@ -93,7 +93,9 @@ public final class TemporaryRows {
   }
 
   /** A state for {@link #returnTo}. It is 0 while the transaction has not written. */
-  public int mark() { return log.size(); }
+  public int mark() {
+    return log.size();
+  }
 
   public void returnTo(int mark) {
     while (log.size() > mark) {

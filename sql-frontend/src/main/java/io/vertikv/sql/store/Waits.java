@@ -8,16 +8,16 @@ import io.vertx.core.Promise;
 
 /** Where the thread of a connection waits, and how other threads stop its statement. */
 public final class Waits {
-  private final Scheduler scheduler;
+  private final ThreadScheduler scheduler;
   private volatile Thread waiter;
   private volatile SqlError stop;
   private boolean forGood;
   private int retries;
   private volatile Runnable onStop = () -> {};
 
-  public Waits(Scheduler scheduler) { this.scheduler = scheduler; }
+  public Waits(ThreadScheduler scheduler) { this.scheduler = scheduler; }
 
-  Scheduler scheduler() { return scheduler; }
+  ThreadScheduler scheduler() { return scheduler; }
 
   /** Any thread. The first reason counts, until {@link #resume}. */
   public void stop(SqlError why) {

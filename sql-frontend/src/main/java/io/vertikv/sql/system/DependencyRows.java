@@ -44,7 +44,8 @@ final class DependencyRows {
       for (long named : ObjectTexts.analyzed(() -> RowExpression.of(rows.scope(), owner, expression, type).relations(),
           Set.<Long>of()))
         needs(CLASS, named, NORMAL);
-      for (ColumnType named : ObjectTexts.analyzed(() -> RowExpression.of(rows.scope(), owner, expression, type).types(),
+      for (ColumnType named : ObjectTexts.analyzed(
+          () -> RowExpression.of(rows.scope(), owner, expression, type).types(),
           Set.<ColumnType>of()))
         needs("pg_type", named.oid(), NORMAL);
     }
@@ -69,7 +70,8 @@ final class DependencyRows {
       new Dependent(rows, "pg_extension", extension.oid()).needs("pg_namespace",
           RelationNames.schemaOid(catalog, extension.schema()), NORMAL);
     for (TypeDefinition type : catalog.all(TypeDefinition.class)) {
-      new Dependent(rows, "pg_type", type.oid()).needs("pg_namespace", RelationNames.schemaOid(catalog, type.schema()), NORMAL);
+      new Dependent(rows, "pg_type", type.oid()).needs("pg_namespace", RelationNames.schemaOid(catalog, type.schema()),
+          NORMAL);
       new Dependent(rows, "pg_type", DerivedOid.ARRAY_TYPE.of(type.oid())).needs("pg_type", type.oid(), INTERNAL);
     }
     for (Relation relation : catalog.all(Relation.class)) {
@@ -138,7 +140,8 @@ final class DependencyRows {
   static Map<Long, Set<Integer>> usedColumns(SqlCatalog catalog, ViewDefinition view) {
     Map<Long, Set<Integer>> used = new TreeMap<>();
     for (ViewDefinition.Use use : view.uses())
-      if (use.oid() >= SqlCatalog.FIRST_OID && catalog.type(use.oid()) == null) used.computeIfAbsent(use.oid(), _ -> new TreeSet<>()).addAll(use.used());
+      if (use.oid() >= SqlCatalog.FIRST_OID && catalog.type(use.oid()) == null)
+        used.computeIfAbsent(use.oid(), _ -> new TreeSet<>()).addAll(use.used());
     return used;
   }
 }

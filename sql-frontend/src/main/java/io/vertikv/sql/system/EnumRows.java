@@ -20,7 +20,8 @@ final class EnumRows {
   private static void labels(SystemRows rows) {
     for (TypeDefinition type : rows.catalog().all(TypeDefinition.class))
       for (EnumValue value : type.labels().values().stream().sorted(Comparator.comparingLong(EnumValue::oid)).toList())
-        rows.add("oid enumtypid enumsortorder enumlabel", value.oid(), type.oid(), (double) value.sortOrder(), value.label());
+        rows.add("oid enumtypid enumsortorder enumlabel", value.oid(), type.oid(), (double) value.sortOrder(),
+            value.label());
   }
 
   static void types(SystemRows rows) {

@@ -37,7 +37,8 @@ public final class SystemTables {
 
   private static Map<String, SystemTable> tables() {
     Map<String, Consumer<SystemRows>> sources = new HashMap<>();
-    List.of(RelationRows.sources(), ConstraintRows.sources(), DependencyRows.sources(), TypeRows.sources(), EnumRows.sources(),
+    List.of(RelationRows.sources(), ConstraintRows.sources(), DependencyRows.sources(), TypeRows.sources(),
+        EnumRows.sources(),
         FunctionRows.sources(), RoleRows.sources(), ExtensionRows.sources(), RelationSizes.sources(),
         ObjectComments.sources(), AccessLists.sources(), SessionFacts.sources(), StandardRelations.sources(),
         StandardConstraints.sources()).forEach(sources::putAll);

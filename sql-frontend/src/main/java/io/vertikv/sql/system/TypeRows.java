@@ -134,7 +134,8 @@ final class TypeRows {
   /** Null if there is no such type. */
   static Boolean isVisible(StatementScope scope, long oid) {
     if (isBuiltIn(oid)) return true;
-    if (EnumRows.withOid(scope.catalog(), oid) instanceof ColumnType type) return UserTypes.isVisible(scope, type.user());
+    if (EnumRows.withOid(scope.catalog(), oid) instanceof ColumnType type)
+      return UserTypes.isVisible(scope, type.user());
     Relation relation = RelationNames.withOid(scope.catalog(), relationOf(oid));
     return relation == null ? null : RelationNames.isVisible(scope, relation);
   }

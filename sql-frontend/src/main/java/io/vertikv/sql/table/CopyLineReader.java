@@ -39,7 +39,9 @@ final class CopyLineReader {
     if (ended) bytes.skip(Long.MAX_VALUE);
     if (number == 1 && format.encoding().equals(UTF_8) && line.indexOf(BYTE_ORDER_MARK) == 0)
       line.delete(0, BYTE_ORDER_MARK.length());
-    return ended && line.isEmpty() ? null : CopyEncodings.decode(line.toString().getBytes(ISO_8859_1), format.encoding());
+    return ended && line.isEmpty()
+        ? null
+        : CopyEncodings.decode(line.toString().getBytes(ISO_8859_1), format.encoding());
   }
 
   /** False if the data has ended. In the text format, the end marker may also follow the fields of the last line. */

@@ -21,7 +21,9 @@ public record StoredRow(Object[] values, Object[] fields) implements Sized {
   }
 
   /** Whether a lock has found the row that was read unchanged. */
-  public boolean isVersion(StoredRow read) { return fields == read.fields; }
+  public boolean isVersion(StoredRow read) {
+    return fields == read.fields;
+  }
 
   List<Object> at(List<Integer> positions) {
     List<Object> some = new ArrayList<>(positions.size());

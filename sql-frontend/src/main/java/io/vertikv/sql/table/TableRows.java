@@ -86,7 +86,9 @@ public final class TableRows {
   public long count() { return reader.count(); }
 
   /** Returns the row's newest version; null if the row is gone or is to be skipped. */
-  public StoredRow lock(StoredRow row, RowLock lock) { return newest(row, reader.lock(row.fields(), lock)); }
+  public StoredRow lock(StoredRow row, RowLock lock) {
+    return newest(row, reader.lock(row.fields(), lock));
+  }
 
   /** As {@link #lock}, for one or more of the first rows that are about to be changed. */
   public List<StoredRow> lockSome(List<StoredRow> rows, List<RowLock.Strength> strengths) {

@@ -37,7 +37,8 @@ public record CaughtDefinition(List<SqlToken> statement, Set<SqlState> caught) {
     } catch (SqlError failure) {
       if (failure.state() != SqlState.SYNTAX_ERROR) throw failure;
       throw new SqlError(SqlState.FEATURE_NOT_SUPPORTED,
-          "DO is not supported, except around one CREATE TYPE, ALTER TYPE or ALTER TABLE whose duplicate it ignores", failure);
+          "DO is not supported, except around one CREATE TYPE, ALTER TYPE or ALTER TABLE whose duplicate it ignores",
+          failure);
     }
   }
 
@@ -56,7 +57,8 @@ public record CaughtDefinition(List<SqlToken> statement, Set<SqlState> caught) {
     Set<SqlState> caught = new HashSet<>();
     do {
       in.expect("when");
-      do caught.add(CONDITIONS.get(in.next(word -> word.isOneOf(CONDITIONS.keySet())).text()));
+      do
+        caught.add(CONDITIONS.get(in.next(word -> word.isOneOf(CONDITIONS.keySet())).text()));
       while (in.skip("or"));
       in.expect("then");
       in.skip("null", ";");

@@ -19,8 +19,9 @@ public final class CopyEncodings {
   private static final List<Integer> LATIN_PARTS = List.of(1, 2, 3, 4, 9, 10, 13, 14, 15, 16);
   private static final Map<String, String> JAVA_NAMES = Map.of("utf8", "UTF-8", "unicode", "UTF-8", "sqlascii", "UTF-8",
       "koi8", "KOI8-R", "koi8r", "KOI8-R", "koi8u", "KOI8-U", "win866", "IBM866", "win874", "x-windows-874");
-  private static final Pattern OTHERS = Pattern.compile("abc|alt|big5|euc(cn|jis2004|jp|kr|tw)|gb18030|gbk|johab|mskanji"
-      + "|muleinternal|s(hift)?jis(2004)?|tcvn(5712)?|uhc|vscii|win|win(dows)?(866|874|93[26]|949|950)");
+  private static final Pattern OTHERS = Pattern
+      .compile("abc|alt|big5|euc(cn|jis2004|jp|kr|tw)|gb18030|gbk|johab|mskanji"
+          + "|muleinternal|s(hift)?jis(2004)?|tcvn(5712)?|uhc|vscii|win|win(dows)?(866|874|93[26]|949|950)");
 
   private CopyEncodings() {}
 

@@ -20,7 +20,9 @@ public record CopyFormat(Kind kind, Header header, char delimiter, String nullTe
   public record Forced(boolean quotesAll, List<String> quoted, List<String> notNull, List<String> toNull) {}
 
   /** With these bytes the binary format begins. */
-  public static byte[] signature() { return "PGCOPY\n\377\r\n\0".getBytes(ISO_8859_1); }
+  public static byte[] signature() {
+    return "PGCOPY\n\377\r\n\0".getBytes(ISO_8859_1);
+  }
 
   public boolean isCsv() { return kind == Kind.CSV; }
 

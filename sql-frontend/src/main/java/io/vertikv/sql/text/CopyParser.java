@@ -37,7 +37,8 @@ final class CopyParser {
     if (table == null) return new SqlStatement.Copy(DataStatements.parse(inner), null, List.of(), format, null);
     SqlStatement.Data rows = copiesIn
         ? null
-        : DataStatements.parse(Tokens.template("select $1 from $2", inner == null ? Tokens.template("*") : inner, table));
+        : DataStatements
+            .parse(Tokens.template("select $1 from $2", inner == null ? Tokens.template("*") : inner, table));
     return new SqlStatement.Copy(rows, new TokenReader(table).nameParts(), inner == null ? List.of() : columns(inner),
         format, where);
   }

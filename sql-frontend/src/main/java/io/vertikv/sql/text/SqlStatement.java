@@ -73,7 +73,8 @@ public sealed interface SqlStatement {
    * @param where selects the rows that are copied in; may be null
    */
   record Copy(Data rows, List<String> table, List<String> columns, CopyFormat format, SqlExpr where)
-      implements SqlStatement {}
+      implements
+        SqlStatement {}
 
   /** An INSERT of one row whose last result column gets the detail of a duplicate key, in place of the error. */
   record CaughtInsert(Data insert) implements SqlStatement {}

@@ -54,13 +54,16 @@ public record ColumnType(PgType element, boolean array, int modifier, List<Resul
   /** Apart from the modifier and the fields. */
   public boolean isSameAs(ColumnType other) {
     if (element != other.element || array != other.array) return false;
-    return user instanceof EnumType && other.user instanceof EnumType ? user.oid() == other.user.oid() : Objects.equals(user, other.user);
+    return user instanceof EnumType && other.user instanceof EnumType
+        ? user.oid() == other.user.oid()
+        : Objects.equals(user, other.user);
   }
 
   /** An enum type stays the same type when its name or its labels change. */
   @Override
   public boolean equals(Object other) {
-    return other instanceof ColumnType that && isSameAs(that) && modifier == that.modifier && fields.equals(that.fields);
+    return other instanceof ColumnType that && isSameAs(that) && modifier == that.modifier
+        && fields.equals(that.fields);
   }
 
   @Override
@@ -99,7 +102,9 @@ public record ColumnType(PgType element, boolean array, int modifier, List<Resul
   }
 
   /** As pg_type names the element. */
-  public String elementName() { return user == null ? element.catalogName() : user.name(); }
+  public String elementName() {
+    return user == null ? element.catalogName() : user.name();
+  }
 
   public int length() { return array ? -1 : element.length(); }
 

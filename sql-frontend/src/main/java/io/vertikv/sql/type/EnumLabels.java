@@ -48,7 +48,8 @@ public final class EnumLabels {
     List<EnumValue> values = new ArrayList<>();
     for (String label : labels) {
       char[] rank = new char[digits];
-      for (int i = digits - 1, rest = values.size(); i >= 0; i--, rest /= base) rank[i] = (char) (ZERO + 1 + rest % base);
+      for (int i = digits - 1, rest = values.size(); i >= 0; i--, rest /= base)
+        rank[i] = (char) (ZERO + 1 + rest % base);
       values.add(new EnumValue(oids.getAsLong(), valid(label), new String(rank), values.size() + 1));
     }
     return new EnumLabels(values);
@@ -56,7 +57,8 @@ public final class EnumLabels {
 
   /** @throws SqlError if the label is too long */
   public static String valid(String label) {
-    if (label.length() <= LABEL_BYTES_MAX && label.getBytes(StandardCharsets.UTF_8).length <= LABEL_BYTES_MAX) return label;
+    if (label.length() <= LABEL_BYTES_MAX && label.getBytes(StandardCharsets.UTF_8).length <= LABEL_BYTES_MAX)
+      return label;
     throw SqlState.INVALID_NAME
         .error("invalid enum label \"" + label + "\"\nLabels must be " + LABEL_BYTES_MAX + " bytes or less.");
   }

@@ -9,12 +9,14 @@ import io.vertikv.sql.error.SqlState;
  * @param qualifiedName the same with its schema
  */
 public record EnumType(long oid, String name, String sqlName, String qualifiedName, EnumLabels labels)
-    implements UserType {
+    implements
+      UserType {
   /** @throws SqlError if the type has no such label, or the label may not be used yet */
   public EnumValue read(String label) {
     EnumValue value = labels.named(label);
     if (value == null)
-      throw SqlState.INVALID_TEXT_REPRESENTATION.error("invalid input value for enum " + sqlName + ": \"" + label + "\"");
+      throw SqlState.INVALID_TEXT_REPRESENTATION
+          .error("invalid input value for enum " + sqlName + ": \"" + label + "\"");
     return usable(value);
   }
 

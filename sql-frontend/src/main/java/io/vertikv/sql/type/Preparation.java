@@ -44,7 +44,9 @@ public final class Preparation {
   public List<ColumnType> declared() { return declared; }
 
   /** Of the last analysis that has succeeded; null if there is none. */
-  public Description description() { return description; }
+  public Description description() {
+    return description;
+  }
 
   /** An estimate for the description, which a star makes far larger than the statement's text. */
   public long heapBytes() {
@@ -97,7 +99,9 @@ public final class Preparation {
     if (settled || description == null) return;
     settled = true;
     declared = IntStream.range(0, declared.size())
-        .mapToObj(i -> declared.get(i) == null || declared.get(i).user() == null ? declared.get(i) : description.parameters().get(i))
+        .mapToObj(i -> declared.get(i) == null || declared.get(i).user() == null
+            ? declared.get(i)
+            : description.parameters().get(i))
         .toList();
   }
 }

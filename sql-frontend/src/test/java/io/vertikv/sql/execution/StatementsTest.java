@@ -120,7 +120,8 @@ class StatementsTest {
 
   @Test
   void parametersTakeTheirTypesFromTheirPlaces() throws SQLException {
-    try (PreparedStatement query = sql.prepareStatement(TABLE + "select total * ?, ? from t where id = any(?) limit ?")) {
+    try (PreparedStatement query = sql
+        .prepareStatement(TABLE + "select total * ?, ? from t where id = any(?) limit ?")) {
       ParameterMetaData parameters = query.getParameterMetaData();
       List<String> types = new ArrayList<>();
       for (int i = 1; i <= parameters.getParameterCount(); i++) types.add(parameters.getParameterTypeName(i));

@@ -37,7 +37,8 @@ class CancelRelayTest {
   void aFloodOpensOneConnectionAndKeepsABoundedNumberOfRequests() {
     // The loop is needed only once the node answers.
     CancelRelay relay = new CancelRelay(null, new SilentNode(), new AtomicInteger());
-    long kept = IntStream.range(0, 10_000).mapToObj(secret -> relay.pass(1, secret)).filter(sent -> !sent.failed()).count();
+    long kept = IntStream.range(0, 10_000).mapToObj(secret -> relay.pass(1, secret)).filter(sent -> !sent.failed())
+        .count();
     assertEquals(1 + CancelRelay.WAITING_MAX, kept);
     assertEquals(1, connections.get());
   }

@@ -38,7 +38,8 @@ public final class MapServer implements AutoCloseable {
 
   /** @param options of the URL, each after an ampersand */
   public Connection connect(String options) throws SQLException {
-    return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + server.port() + "/vertikv?user=default" + options);
+    return DriverManager
+        .getConnection("jdbc:postgresql://127.0.0.1:" + server.port() + "/vertikv?user=default" + options);
   }
 
   /** The rest of the rows, each with the separator between its values. NULL is "null". */

@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /** The lock tables of a {@link MapStorage}'s region, which are a real leader's. Any thread may ask; all else runs on one event loop. */
 final class MapLocks {
   private static final long TICK_MILLIS = 50;
-  /** Longer than a new table grants nothing. */
-  private static final long LEADER_AGE_NANOS = 60_000_000_000L;
   private static final long RANGE_VERSION = 1;
   private static final int NAME_DIGITS = 16;
   /** A request for rows has the version of the region's range here. */
@@ -34,7 +32,7 @@ final class MapLocks {
 
   MapLocks(Context loop) {
     this.loop = loop;
-    for (NamedLocks<Runnable> table : List.of(ofCluster, ofRows)) table.begin(1, System.nanoTime() - LEADER_AGE_NANOS);
+    for (NamedLocks<Runnable> table : List.of(ofCluster, ofRows)) table.begin(1, false, System.nanoTime());
   }
 
   /** @param words of SQL.LOGIN LOCKS */

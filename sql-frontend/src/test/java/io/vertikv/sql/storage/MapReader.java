@@ -32,7 +32,8 @@ abstract class MapReader implements StorageReader {
 
   static NavigableMap<Buffer, Buffer> within(NavigableMap<Buffer, Buffer> all, RawRange range) {
     if (range.to().length() == 0) return all.tailMap(range.from(), true);
-    return all.subMap(range.from(), true, ORDER.compare(range.from(), range.to()) < 0 ? range.to() : range.from(), false);
+    return all.subMap(range.from(), true, ORDER.compare(range.from(), range.to()) < 0 ? range.to() : range.from(),
+        false);
   }
 
   private static Stream<KeyValue> entries(NavigableMap<Buffer, Buffer> all, Scan scan) {

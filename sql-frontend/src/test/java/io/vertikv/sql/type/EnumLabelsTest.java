@@ -32,5 +32,7 @@ class EnumLabelsTest {
     }
   }
 
-  private static List<String> ranks(EnumLabels labels) { return labels.values().stream().map(EnumValue::rank).toList(); }
+  private static List<String> ranks(EnumLabels labels) {
+    return labels.values().stream().map(EnumValue::rank).toList();
+  }
 }

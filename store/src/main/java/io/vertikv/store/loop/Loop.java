@@ -38,5 +38,7 @@ public interface Loop {
   default void executeAfterIo(Runnable task) { execute(task); }
 
   /** As {@link #execute}, but a loop that sleeps may leave the task until something else wakes it. */
-  default void executeWhenAwake(Runnable task) { execute(task); }
+  default void executeWhenAwake(Runnable task) {
+    execute(task);
+  }
 }

@@ -34,7 +34,9 @@ public final class LockChannel implements Locks {
   private boolean closed;
 
   /** @param id see {@link LockOwner#id} */
-  public LockChannel(LockLink link, long id) { this(link, new LockOwner(id), new Object(), reply -> {}); }
+  public LockChannel(LockLink link, long id) {
+    this(link, new LockOwner(id), new Object(), reply -> {});
+  }
 
   /**
    * @param monitor guards this channel. A caller with a monitor of its own passes that, so that no two are taken in different orders
@@ -53,7 +55,9 @@ public final class LockChannel implements Locks {
   }
 
   /** See {@link LockOwner#lease}. */
-  public Future<LockOwner.Result> lease(LockClaim claim) { return ask(() -> owner.lease(claim)); }
+  public Future<LockOwner.Result> lease(LockClaim claim) {
+    return ask(() -> owner.lease(claim));
+  }
 
   private Future<LockOwner.Result> ask(Runnable wish) {
     synchronized (monitor) {
@@ -112,10 +116,14 @@ public final class LockChannel implements Locks {
   }
 
   /** Under the monitor. The locks come from that channel, and are given up when its own are. */
-  void inheritLimit(LockChannel from) { ticksLeft = from.ticksLeft; }
+  void inheritLimit(LockChannel from) {
+    ticksLeft = from.ticksLeft;
+  }
 
   /** Under the monitor. False if it holds nothing, has nothing to send, and has no loss to report. */
-  boolean isInUse() { return lost || owner.hasWork() || !owner.held().isEmpty(); }
+  boolean isInUse() {
+    return lost || owner.hasWork() || !owner.held().isEmpty();
+  }
 
   /** Under the monitor, after the owner has been changed from outside. */
   void sendNext() {
@@ -156,7 +164,8 @@ public final class LockChannel implements Locks {
       inFlight--;
       if (owner.awaits(sent)) observer.accept(reply);
       if (!owner.awaits(sent)) return;
-      LockOwner.Result result = owner.answered(sent, reply.get(0).text(), reply.get(1).integer(), reply.get(2).integer(),
+      LockOwner.Result result = owner.answered(sent, reply.get(0).text(), reply.get(1).integer(),
+          reply.get(2).integer(),
           link.nanoTime());
       lost |= result == LockOwner.Result.LOST;
       // The next request may replace it, and whoever waits for it may make that request.

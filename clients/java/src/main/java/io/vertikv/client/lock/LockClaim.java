@@ -19,7 +19,9 @@ public record LockClaim(long name, Mode mode, Buffer key) {
     Mode(int code) { this.code = code; }
 
     /** True if it conflicts with a lock that a query or a change of rows takes on its table. */
-    public boolean isStrong() { return code >= SHARE.code; }
+    public boolean isStrong() {
+      return code >= SHARE.code;
+    }
   }
 
   public LockClaim(long name, Mode mode) { this(name, mode, null); }

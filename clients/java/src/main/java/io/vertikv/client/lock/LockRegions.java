@@ -23,7 +23,9 @@ public final class LockRegions {
     }
 
     /** For a key whose region is not known. No region has that version, so the answer tells the range. */
-    static Region unknownAt(byte[] key) { return new Region(key, Arrays.copyOf(key, key.length + 1), -1); }
+    static Region unknownAt(byte[] key) {
+      return new Region(key, Arrays.copyOf(key, key.length + 1), -1);
+    }
 
     boolean contains(byte[] key) {
       return Arrays.compareUnsigned(start, key) <= 0 && Arrays.compareUnsigned(key, end) < 0;

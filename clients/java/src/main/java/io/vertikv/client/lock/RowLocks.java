@@ -168,7 +168,8 @@ public final class RowLocks implements Locks {
   private void observe(Part part, List<Reply> reply) {
     List<Reply> details = reply.subList(DETAILS, reply.size());
     if (Status.MOVED.is(reply))
-      moved(part, new Region(details.get(1).bytes().getBytes(), details.get(2).bytes().getBytes(), details.get(0).integer()));
+      moved(part,
+          new Region(details.get(1).bytes().getBytes(), details.get(2).bytes().getBytes(), details.get(0).integer()));
     else if (!details.isEmpty() && taking != null && taking.asked == part) report(taking, details);
   }
 
@@ -177,7 +178,8 @@ public final class RowLocks implements Locks {
     byRegion.remove(part.region, part);
     part.region = regions.learn(region);
     byRegion.putIfAbsent(part.region, part);
-    List<LockClaim> beyond = part.owner.held().stream().filter(claim -> !region.contains(claim.key().getBytes())).toList();
+    List<LockClaim> beyond = part.owner.held().stream().filter(claim -> !region.contains(claim.key().getBytes()))
+        .toList();
     if (!beyond.isEmpty()) reclaimElsewhere(beyond, part);
     Taking call = taking != null && taking.asked == part ? taking : null;
     part.owner.moved(beyond, call != null);
@@ -257,7 +259,8 @@ public final class RowLocks implements Locks {
           .map(part -> part.channel.confirm()).toList();
       List<Part> asked = List.copyOf(inUse);
       return Future.all(results).compose(all -> {
-        if (results.stream().anyMatch(result -> result.result() != Result.GRANTED)) return Future.succeededFuture(Result.LOST);
+        if (results.stream().anyMatch(result -> result.result() != Result.GRANTED))
+          return Future.succeededFuture(Result.LOST);
         synchronized (monitor) {
           return Set.copyOf(asked).containsAll(inUse) ? Future.succeededFuture(Result.GRANTED) : confirm();
         }
@@ -269,7 +272,9 @@ public final class RowLocks implements Locks {
   public void forgetLoss() { each(LockChannel::forgetLoss); }
 
   /** See {@link LockChannel#giveUpAfter}. */
-  public void giveUpAfter(long millis) { each(channel -> channel.giveUpAfter(millis)); }
+  public void giveUpAfter(long millis) {
+    each(channel -> channel.giveUpAfter(millis));
+  }
 
   /** What is still held ends with its lease. */
   public void close() { each(LockChannel::close); }

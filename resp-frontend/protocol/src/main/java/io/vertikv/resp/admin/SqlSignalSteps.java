@@ -34,8 +34,9 @@ final class SqlSignalSteps {
     ReplyPromise answer = session.later();
     IntConsumer list = id -> {
       if (id == 0) answer.reply(NO_ID);
-      else client.listIn(processes, new CancelKey(id, secret),
-          () -> answer.reply(RespReply.simple(Integer.toString(id))));
+      else
+        client.listIn(processes, new CancelKey(id, secret),
+            () -> answer.reply(RespReply.simple(Integer.toString(id))));
     };
     if (given != 0) list.accept(given);
     else processes.newId(id -> session.loop().execute(() -> list.accept(id)));

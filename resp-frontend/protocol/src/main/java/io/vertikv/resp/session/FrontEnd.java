@@ -160,7 +160,9 @@ public final class FrontEnd {
   }
 
   /** Before the start. */
-  public void listSqlProcessesIn(SqlProcesses processes) { sqlProcesses = Optional.of(processes); }
+  public void listSqlProcessesIn(SqlProcesses processes) {
+    sqlProcesses = Optional.of(processes);
+  }
 
   /** Empty at a front end without a node, as in tests. */
   public Optional<SqlProcesses> sqlProcesses() {

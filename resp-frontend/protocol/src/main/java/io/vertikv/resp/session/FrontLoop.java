@@ -239,7 +239,9 @@ public final class FrontLoop {
   public boolean readNow(DirectRead read) { return gateway.readNow(read); }
 
   /** See {@link RegionGateway#readerForThread}. Any thread. */
-  public Predicate<DirectRead> readerForThread(RandomGenerator random) { return gateway.readerForThread(random); }
+  public Predicate<DirectRead> readerForThread(RandomGenerator random) {
+    return gateway.readerForThread(random);
+  }
 
   /** See {@link RegionGateway#runInBatch}. */
   public void runInBatch(List<? extends RegionOperation> operations, Consumer<BitSet> then,

@@ -23,7 +23,9 @@ final class ProcessIds {
   private boolean fetching;
 
   /** @param clusterIds gives a new id of the placement group later, or 0 if that group does not answer */
-  ProcessIds(Consumer<LongConsumer> clusterIds) { this.clusterIds = clusterIds; }
+  ProcessIds(Consumer<LongConsumer> clusterIds) {
+    this.clusterIds = clusterIds;
+  }
 
   /** @param taker gets 0 if there is no id */
   void take(IntConsumer taker) {

@@ -59,7 +59,9 @@ public final class SqlProcesses implements RequestDispatcher.RequestHandler {
   }
 
   /** @param taker gets 0 if the placement group does not answer */
-  public void newId(IntConsumer taker) { ports.home.execute(() -> ids.take(taker)); }
+  public void newId(IntConsumer taker) {
+    ports.home.execute(() -> ids.take(taker));
+  }
 
   /** Returns what removes the session again. @param added runs when requests find the session */
   public Runnable add(CancelKey key, Target target, Runnable added) {
@@ -76,7 +78,9 @@ public final class SqlProcesses implements RequestDispatcher.RequestHandler {
   }
 
   /** Cancels the statements of the sessions that have these keys. The caller does not learn whether there are any. */
-  public void cancel(List<CancelKey> keys, Runnable done) { ports.home.execute(() -> rounds.add(keys, done)); }
+  public void cancel(List<CancelKey> keys, Runnable done) {
+    ports.home.execute(() -> rounds.add(keys, done));
+  }
 
   public void signal(UserSignal signal, Consumer<UserSignal.Outcome> done) {
     ports.home.execute(() -> askAll(new SignalWire.Signal(signal), done));

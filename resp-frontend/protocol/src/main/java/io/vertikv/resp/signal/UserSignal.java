@@ -3,7 +3,9 @@ package io.vertikv.resp.signal;
 /** A request of a user who has logged in, for the session with a process id. */
 public record UserSignal(Verb verb, int process, String user, boolean byAdministrator) {
   /** The ordinals are sent between stores. PROBE only asks whether the session exists. */
-  public enum Verb { PROBE, CANCEL, TERMINATE }
+  public enum Verb {
+    PROBE, CANCEL, TERMINATE
+  }
 
   /** The ordinals are sent between stores. Of several outcomes, the greatest counts. */
   public enum Outcome {

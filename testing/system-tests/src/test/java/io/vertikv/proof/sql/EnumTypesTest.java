@@ -116,7 +116,8 @@ class EnumTypesTest {
     run(sql, "create schema hidden", "create type hidden.level as enum ('low')",
         "alter table t add l hidden.level default 'low' check (l = 'low')", "grant select, insert on t to clerk");
     assertEquals("sad|low", ask(clerk, "insert into t values ('sad'::mood) returning m, l"));
-    for (String refused : List.of("select 'low'::hidden.level", "alter type mood add value 'x'", "drop type mood cascade",
+    for (String refused : List.of("select 'low'::hidden.level", "alter type mood add value 'x'",
+        "drop type mood cascade",
         "alter type mood rename to x", "comment on type mood is 'x'", "create type own as enum ()"))
       assertEquals("ERROR 42501", ask(clerk, refused), refused);
     run(sql, "grant create on schema public to clerk", "alter type mood owner to clerk");

@@ -137,7 +137,9 @@ final class ProtocolScript implements AutoCloseable {
     int type = body.getInt();
     body.position(body.position() + Long.BYTES);
     return name + ":" + (type >= FIRST_OID_OF_USERS ? PgType.RECORD.oid() : type)
-        + (table == 0 && number == 0 ? "" : "=" + SqlNode.ask(catalog, "select " + table + "::regclass") + "." + number);
+        + (table == 0 && number == 0
+            ? ""
+            : "=" + SqlNode.ask(catalog, "select " + table + "::regclass") + "." + number);
   }
 
   /** Drivers look at the routine only to recognize a statement that must be prepared again. */

@@ -75,7 +75,8 @@ class SqlFormatTest {
   @Test
   void enumTypesAreWrittenAsPinned(SqlNode node) throws IOException, SQLException {
     run(node.connect(), "create type mood as enum ('sad', 'ok')", "alter type mood add value 'meh' before 'ok'",
-        "create table t (m mood primary key default 'meh', ms mood[])", "insert into t values ('ok', '{meh,null}'), ('sad', null)",
+        "create table t (m mood primary key default 'meh', ms mood[])",
+        "insert into t values ('ok', '{meh,null}'), ('sad', null)",
         "create view v as select m, '{ok}'::_mood as ms from t where m > 'sad'::mood",
         "alter type mood rename value 'sad' to 'low'", "alter type mood rename to feeling");
     assertPinned("format-3-enums", node);
@@ -84,7 +85,8 @@ class SqlFormatTest {
   @Test
   void storedEnumTypesAreReadAndWrittenOn(SqlNode node) throws IOException, SQLException {
     Connection sql = open(node, "format-3-enums");
-    run(sql, "insert into t default values", "alter type feeling add value 'fair' after 'meh'", "insert into t values ('fair')");
+    run(sql, "insert into t default values", "alter type feeling add value 'fair' after 'meh'",
+        "insert into t values ('fair')");
     assertEquals("low|null\nmeh|null\nfair|null\nok|{meh,NULL}", ask(sql, "select * from t order by m"));
     assertEquals("meh|{ok}", ask(sql, "select * from v order by m limit 1"));
   }

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Interleaved transactions. A line of a case names a session, its statement, and after an arrow the answer, which otherwise is any but an
  * error. A, B and C begin in a transaction, and X outside. Slashes separate the answers of the three levels. PostgreSQL 15's answer is in
- * parentheses where it differs: {@code -Dsql.postgres=JDBC_URL} checks those, and drops the tables of {@link Schedule} there.
+ * parentheses where it differs: {@code -Dsql.postgres=JDBC_URL} checks those, and drops the tables of {@link SessionSchedule} there.
  */
 @Tag("slow")
 @Timeout(120)
 class SqlIsolationTest {
   private static final String POSTGRES = System.getProperty("sql.postgres");
-  private static final List<String> LEVELS = Schedule.LEVELS;
+  private static final List<String> LEVELS = SessionSchedule.LEVELS;
   /** The time for a statement to reach its lock. */
   private static final int WAIT_MILLIS = 250;
 
@@ -46,7 +46,7 @@ class SqlIsolationTest {
       playAll(node, "rechecks", 0);
     }
     try (SqlNode node = new SqlNode()) {
-      playAll(node, "only-serializable", LEVELS.indexOf(Schedule.SERIALIZABLE));
+      playAll(node, "only-serializable", LEVELS.indexOf(SessionSchedule.SERIALIZABLE));
     }
     assertEquals("", String.join("\n", differences));
   }
@@ -58,7 +58,8 @@ class SqlIsolationTest {
           Connection b = connect(node, level);
           Connection c = connect(node, level);
           Connection x = connect(node, level)) {
-        run(x, String.join(";", Schedule.DROP_TABLES, Schedule.CREATE_TABLES, Schedule.FILL_TABLES));
+        run(x,
+            String.join(";", SessionSchedule.DROP_TABLES, SessionSchedule.CREATE_TABLES, SessionSchedule.FILL_TABLES));
         for (Connection each : List.of(a, b, c)) run(each, "begin");
         play(text.lines().toList(), Map.of('A', a, 'B', b, 'C', c, 'X', x), level);
       }

@@ -102,7 +102,8 @@ class SqlLockSafetyTest {
 
   @Test
   void aStatementDoesNotRepeatForEverIfItsLockWasIgnored() throws SQLException {
-    List<KeyValue> older = node.store().scan(Scan.of(new RawRange(Tuple.of("sql", 0).pack(), Tuple.of("sql").packEnd())));
+    List<KeyValue> older = node.store()
+        .scan(Scan.of(new RawRange(Tuple.of("sql", 0).pack(), Tuple.of("sql").packEnd())));
     run(here, "update t set v = 5", "set statement_timeout = '10s'", "begin", "select * from t for update");
     for (KeyValue entry : older) node.store().put(entry.key(), entry.value());
     assertEquals("OK 1", ask(here, "update t set v = v + 1 where id = 1"));

@@ -131,7 +131,8 @@ class SqlNotifyClusterTest {
       int sender = i;
       senders.add(inBackground(() -> {
         for (int n = 0, left = ROWS; left > 0; n++, left -= killed.getCount() == 0 ? 1 : 0) {
-          ask(sql, "insert into t values (%d, %d) returning pg_notify('rows', sender || '|' || n)".formatted(sender, n));
+          ask(sql,
+              "insert into t values (%d, %d) returning pg_notify('rows', sender || '|' || n)".formatted(sender, n));
           if (sender == 0) begun.countDown();
         }
         return null;

@@ -49,12 +49,15 @@ class SqlNotifyTest {
     sender = node.connect();
   }
 
-  private Connection separate() throws SQLException { return SqlNode.connect(node.startServer(new SecureRandom()), ""); }
+  private Connection separate() throws SQLException {
+    return SqlNode.connect(node.startServer(new SecureRandom()), "");
+  }
 
   /** A last notification shows that no other is under way. */
   private void assertHears(Connection listener, String... expected) throws SQLException {
     run(sender, "notify a, 'last'");
-    assertEquals(Stream.concat(Stream.of(expected), Stream.of("a:last")).toList(), heard(listener, expected.length + 1));
+    assertEquals(Stream.concat(Stream.of(expected), Stream.of("a:last")).toList(),
+        heard(listener, expected.length + 1));
   }
 
   @Test
@@ -80,7 +83,8 @@ class SqlNotifyTest {
       run(sender, "commit", "notify a, 'twice'", "notify a, 'twice'");
       assertHears(listener, "a:twice", "a:twice");
       run(sender, "select pg_notify('a', g || repeat('x', 4000)) from generate_series(1, 200) g");
-      assertEquals(IntStream.rangeClosed(1, 200).mapToObj(i -> "a:" + i + "x".repeat(4000)).toList(), heard(listener, 200));
+      assertEquals(IntStream.rangeClosed(1, 200).mapToObj(i -> "a:" + i + "x".repeat(4000)).toList(),
+          heard(listener, 200));
     }
   }
 
@@ -140,7 +144,8 @@ class SqlNotifyTest {
   void namesAndPayloadsHavePostgresLimits() throws SQLException {
     for (String refused : List.of("null, 'x'", "'', 'x'", "repeat('a', 64), ''", "'a', repeat('é', 4000)"))
       assertEquals("ERROR 22023", ask(sender, "select pg_notify(" + refused + ")"), refused);
-    for (String malformed : List.of("listen a.b", "listen user", "listen *", "notify a, 1", "notify a, null", "unlisten"))
+    for (String malformed : List.of("listen a.b", "listen user", "listen *", "notify a, 1", "notify a, null",
+        "unlisten"))
       assertEquals("ERROR 42601", ask(sender, malformed), malformed);
     run(sender, "listen " + "é".repeat(40), "select pg_notify(repeat('é', 31), repeat('x', 7999))");
     assertEquals(List.of("é".repeat(31) + ":" + "x".repeat(7_999)), heard(sender, 0));
@@ -176,7 +181,8 @@ class SqlNotifyTest {
       left.put(Tuple.packed("sql", "notify", "outbox", 7L, slot), Tuple.packed(1L, 42L, slot, "a", "n" + slot));
     node.store().putAll(left);
     assertEquals(IntStream.range(0, 300).mapToObj(i -> "a:n" + i).toList(), heard(listener, 300));
-    assertEquals(Tuple.packed(1L, 42L, 299L, "a", "n299"), node.store().get(Tuple.packed("sql", "notify", "log", 299L)));
+    assertEquals(Tuple.packed(1L, 42L, 299L, "a", "n299"),
+        node.store().get(Tuple.packed("sql", "notify", "log", 299L)));
     node.store().put(Tuple.packed("sql", "notify", "end"), Tuple.packed(301L));
     SQLException end = awaitEnd(listener);
     assertEquals("08006", end.getSQLState());

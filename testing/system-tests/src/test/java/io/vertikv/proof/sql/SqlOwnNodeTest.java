@@ -90,7 +90,8 @@ class SqlOwnNodeTest {
   @Test
   void sqlDoesNotClaimTheEventBus() throws SQLException {
     int port = SqlNode.freePort();
-    Vertikv second = Vertikv.start(node.node().vertx(), VertikvOptions.defaults().with("sql-port", Integer.toString(port)))
+    Vertikv second = Vertikv
+        .start(node.node().vertx(), VertikvOptions.defaults().with("sql-port", Integer.toString(port)))
         .await();
     try (second; Connection other = SqlNode.connect(port, "")) {
       assertEquals("ERROR 42P01", ask(other, READ));

@@ -52,7 +52,8 @@ class SqlProtocolTest {
     String postgres = System.getProperty("sql.record");
     if (postgres == null) return;
     try (Stream<Path> files = Files.list(FOLDER); Connection catalog = DriverManager.getConnection(postgres)) {
-      URI server = URI.create(postgres.replaceFirst("jdbc:postgresql://", "postgresql://" + catalog.getMetaData().getUserName() + "@"));
+      URI server = URI.create(
+          postgres.replaceFirst("jdbc:postgresql://", "postgresql://" + catalog.getMetaData().getUserName() + "@"));
       for (Path file : files.toList()) {
         SqlNode.run(catalog, "drop schema public cascade", "create schema public");
         try (ProtocolScript script = new ProtocolScript(server, catalog, WHOLE)) {
@@ -86,9 +87,11 @@ class SqlProtocolTest {
     try (ProtocolScript other = script(node.startServer(new SplittableRandom(1)), WHOLE)) {
       other.exchange("> create table t (a int); insert into t values (1)");
       SqlNode.run(sql, "alter table t add b int default 2");
-      assertEquals(List.of("parsed", "bound", "'1' '2'", "SELECT 1"), other.exchange(">> Parse - table t; Bind -; Execute"));
+      assertEquals(List.of("parsed", "bound", "'1' '2'", "SELECT 1"),
+          other.exchange(">> Parse - table t; Bind -; Execute"));
       SqlNode.run(sql, "alter table t drop a");
-      assertEquals(List.of("parsed", "bound", "'2'", "SELECT 1"), other.exchange(">> Parse s table t; Bind s; Execute"));
+      assertEquals(List.of("parsed", "bound", "'2'", "SELECT 1"),
+          other.exchange(">> Parse s table t; Bind s; Execute"));
       SqlNode.run(sql, "drop table t");
       assertEquals(List.of("ERROR 42P01"), other.exchange(">> Parse - table t; Bind -; Execute"));
     }
@@ -102,7 +105,8 @@ class SqlProtocolTest {
           "(a, b) from stdin binary << %s 0002 00000001 00 01000000", "54000",
           "(l) from stdin binary << %s 0001 00000014 00000001 00000000 00000017 00100001 00000001", "54000",
           "(l) from stdin binary << %s 0001 0000000c 00000002 00000000 00000017", "0A000",
-          "(n) from stdin binary << %s 0001 00000008 0000 0000 c000 0000", "0A000", "to stdout encoding 'SJIS'", "0A000");
+          "(n) from stdin binary << %s 0001 00000008 0000 0000 c000 0000", "0A000", "to stdout encoding 'SJIS'",
+          "0A000");
       for (Map.Entry<String, String> each : states.entrySet())
         assertEquals("ERROR " + each.getValue(),
             script.exchange("> copy t " + each.getKey().replace("%s", BINARY_HEADER)).getLast(), each.getKey());

@@ -82,7 +82,8 @@ class SqlRestoreTest {
   @Test
   void aFullBackupEndsWhileATableIsTruncatedAllTheTime() throws Exception {
     run(one, "create table small (n int)", "create table total (n int)", "insert into total values (0)",
-        "insert into small select 0 from generate_series(1, 10)", "insert into t (n) select g from generate_series(1, 5000) g");
+        "insert into small select 0 from generate_series(1, 10)",
+        "insert into t (n) select g from generate_series(1, 5000) g");
     AtomicBoolean ends = new AtomicBoolean();
     FutureTask<Void> truncating = SqlNode.inBackground(() -> {
       for (int round = 1; !ends.get(); round++)

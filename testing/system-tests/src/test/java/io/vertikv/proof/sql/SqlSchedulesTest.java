@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.proof.sql.Schedule.Event;
+import io.vertikv.proof.sql.SessionSchedule.Event;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,7 +26,8 @@ class SqlSchedulesTest {
   void generatedSchedulesGetNoOtherAnswer() {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);
-    int code = new CommandLine(new SqlSchedulesCommand()).setOut(out).setErr(out).execute("--schedules", "150", "--lanes",
+    int code = new CommandLine(new SqlSchedulesCommand()).setOut(out).setErr(out).execute("--schedules", "150",
+        "--lanes",
         "8", "--shrink", "0");
     String report = "replay with: bin/vertikv trial sql-schedules --schedules 150\n" + said;
     assertEquals(0, code, report);
@@ -59,7 +60,7 @@ class SqlSchedulesTest {
   }
 
   private static boolean explains(SchedulePlayer player, String events) throws IOException {
-    player.prepare(new Schedule("", Schedule.SERIALIZABLE, List.of()));
+    player.prepare(new SessionSchedule("", SessionSchedule.SERIALIZABLE, List.of()));
     return SerialReplay.explains(player.session('X'), events.lines().map(line -> line.split(" -> ", -1))
         .map(sides -> new Event(sides[0].charAt(0), sides[0].substring(2), sides[1])).toList());
   }

@@ -45,7 +45,8 @@ class SqlTemporaryTablesTest {
   void theClusterAndOtherSessionsSeeNothing() throws SQLException {
     List<?> before = node.store().scan(Scan.of(RawRange.all()));
     run(own, "create temp table t (id serial primary key, b text)", "create index on t (b)",
-        "insert into t (b) select repeat('x', 100) from generate_series(1, 1000)", "alter table t alter b type char(100)");
+        "insert into t (b) select repeat('x', 100) from generate_series(1, 1000)",
+        "alter table t alter b type char(100)");
     assertEquals(before, node.store().scan(Scan.of(RawRange.all())));
     // This commit hands its catalog to the other sessions.
     run(own, "create table q (a int)");
@@ -124,7 +125,8 @@ class SqlTemporaryTablesTest {
 
   @Test
   void copyLoadsAndReadsInAReadOnlyTransaction() throws SQLException, IOException {
-    run(own, "create temp table t (id serial primary key, b text)", "insert into t (b) values ('a')", "begin read only");
+    run(own, "create temp table t (id serial primary key, b text)", "insert into t (b) values ('a')",
+        "begin read only");
     CopyManager copy = own.unwrap(PGConnection.class).getCopyAPI();
     assertEquals(2, copy.copyIn("copy t (b) from stdin", new StringReader("b\nc\n")));
     StringWriter rows = new StringWriter();

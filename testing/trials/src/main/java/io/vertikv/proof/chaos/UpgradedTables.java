@@ -81,11 +81,13 @@ final class UpgradedTables implements AutoCloseable {
 
   /** @param expected the first value or the SQLSTATE; empty: the statement has no rows */
   private static void expect(Connection connection, String sql, String expected) {
-    try (Statement statement = connection.createStatement(); ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null) {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null) {
       String answer = rows != null && rows.next() ? rows.getString(1) : "";
       if (!answer.equals(expected)) throw new ChaosFailed(sql + " gives '" + answer + "', not '" + expected + "'");
     } catch (SQLException failure) {
-      if (!expected.equals(failure.getSQLState())) throw new ChaosFailed(sql + " fails: " + failure.getMessage(), failure);
+      if (!expected.equals(failure.getSQLState()))
+        throw new ChaosFailed(sql + " fails: " + failure.getMessage(), failure);
     }
   }
 

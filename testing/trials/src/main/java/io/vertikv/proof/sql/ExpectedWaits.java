@@ -1,7 +1,7 @@
 package io.vertikv.proof.sql;
 
-import io.vertikv.proof.sql.Schedule.Event;
-import io.vertikv.proof.sql.Schedule.Step;
+import io.vertikv.proof.sql.SessionSchedule.Event;
+import io.vertikv.proof.sql.SessionSchedule.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,8 @@ import java.util.Set;
  * @param expected PostgreSQL's events, which count for as long as VertiKV's are the same
  * @param waitMillis for a statement to reach its lock
  */
-record ExpectedWaits(SchedulePlayer player, List<Event> expected, long waitMillis) implements SchedulePlayer.WaitDetector {
+record ExpectedWaits(SchedulePlayer player, List<Event> expected,
+    long waitMillis) implements SchedulePlayer.WaitDetector {
 
   private static final long ANSWER_MILLIS = 2_000;
   /** A statement of which nothing is expected gets more time, because most statements do not wait. */

@@ -1,7 +1,7 @@
 package io.vertikv.proof.sql;
 
-import io.vertikv.proof.sql.Schedule.Event;
-import io.vertikv.proof.sql.Schedule.Step;
+import io.vertikv.proof.sql.SessionSchedule.Event;
+import io.vertikv.proof.sql.SessionSchedule.Step;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Collections;
@@ -38,7 +38,7 @@ final class PostgresWaits implements SchedulePlayer.WaitDetector, AutoCloseable 
   PostgresWaits(URI url, int lane, SchedulePlayer player) throws IOException {
     this.player = player;
     monitor = new ScheduleSession(url, lane);
-    for (char name : Schedule.SESSIONS) processes.put(name, player.session(name).ask("select pg_backend_pid()"));
+    for (char name : SessionSchedule.SESSIONS) processes.put(name, player.session(name).ask("select pg_backend_pid()"));
   }
 
   private List<String> blockers(char name) throws IOException {

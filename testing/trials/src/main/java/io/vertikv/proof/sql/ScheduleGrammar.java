@@ -1,6 +1,6 @@
 package io.vertikv.proof.sql;
 
-import io.vertikv.proof.sql.Schedule.Step;
+import io.vertikv.proof.sql.SessionSchedule.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -36,25 +36,27 @@ final class ScheduleGrammar {
       delete from t where $R
       delete from t where $R and $P returning id, v
       with gone as (delete from t where id = $K returning v) select sum(v), (select count(*) from t) from gone""");
-  private static final List<String> UPSERTS = lines("""
-      insert into t values ($K, $V) on conflict do nothing
-      insert into t values ($K, $V) on conflict (id) do update set v = t.v + excluded.v returning v
-      insert into t values ($K, $V) on conflict (id) do update set v = excluded.v where t.$P
-      merge into t using (values ($K)) s (id) on t.id = s.id when matched then update set v = v + 100 when not matched then insert values (s.id, $V)
-      merge into t using (values ($K)) s (id) on t.id = s.id when matched and $P then delete when matched then update set v = $V
-      merge into t using (values ($K)) s (id) on t.id = s.id and $P when matched then update set v = v + 100 when not matched then insert values (s.id + 2, $V)""");
-  private static final List<String> ROW_LOCKS = lines("""
-      select id, v from t where id = $K $L
-      select id, v from t where $P order by id $L
-      select id, v + 1 from t order by id limit 1 $L
-      select id, v from t order by v desc, id limit 2 $L
-      select id, v from positive where id = $K $L
-      select id, v from positive order by id limit 1 $L
-      select id, v from sorted where id = $K $L
-      select * from (select id, v * 2 w from t) s where w > 200 order by id limit 1 $L
-      select t.id, t.v, k.v from t join keyless k on k.v = t.v order by t.id, k.id for update of t
-      select t.id, t.v, k.v from t left join keyless k on k.v = t.v order by t.id, k.id for update of t
-      update t set v = v + 100 where id = (select id from t where $P order by id limit 1 for update skip locked) returning id, v""");
+  private static final List<String> UPSERTS = lines(
+      """
+          insert into t values ($K, $V) on conflict do nothing
+          insert into t values ($K, $V) on conflict (id) do update set v = t.v + excluded.v returning v
+          insert into t values ($K, $V) on conflict (id) do update set v = excluded.v where t.$P
+          merge into t using (values ($K)) s (id) on t.id = s.id when matched then update set v = v + 100 when not matched then insert values (s.id, $V)
+          merge into t using (values ($K)) s (id) on t.id = s.id when matched and $P then delete when matched then update set v = $V
+          merge into t using (values ($K)) s (id) on t.id = s.id and $P when matched then update set v = v + 100 when not matched then insert values (s.id + 2, $V)""");
+  private static final List<String> ROW_LOCKS = lines(
+      """
+          select id, v from t where id = $K $L
+          select id, v from t where $P order by id $L
+          select id, v + 1 from t order by id limit 1 $L
+          select id, v from t order by v desc, id limit 2 $L
+          select id, v from positive where id = $K $L
+          select id, v from positive order by id limit 1 $L
+          select id, v from sorted where id = $K $L
+          select * from (select id, v * 2 w from t) s where w > 200 order by id limit 1 $L
+          select t.id, t.v, k.v from t join keyless k on k.v = t.v order by t.id, k.id for update of t
+          select t.id, t.v, k.v from t left join keyless k on k.v = t.v order by t.id, k.id for update of t
+          update t set v = v + 100 where id = (select id from t where $P order by id limit 1 for update skip locked) returning id, v""");
   private static final List<String> FOREIGN_KEYS = lines("""
       insert into child values ($K, $K)
       insert into child values ($K, $K)
@@ -111,19 +113,22 @@ final class ScheduleGrammar {
   private static List<String> lines(String text) { return text.lines().toList(); }
 
   /** A schedule depends only on the seed and its number. */
-  static Schedule generate(long seed, int number, String level) {
-    ScheduleGrammar grammar = new ScheduleGrammar(new Random(new Random(seed).nextLong() + number * 0x9E3779B97F4A7C15L));
-    return new Schedule("Schedule " + number + " of seed " + seed + ", " + level, level, grammar.steps());
+  static SessionSchedule generate(long seed, int number, String level) {
+    ScheduleGrammar grammar = new ScheduleGrammar(
+        new Random(new Random(seed).nextLong() + number * 0x9E3779B97F4A7C15L));
+    return new SessionSchedule("Schedule " + number + " of seed " + seed + ", " + level, level, grammar.steps());
   }
 
   private List<Step> steps() {
     List<List<String>> kinds = pick(List.of(List.of(READS, WRITES, WRITES), List.of(READS, WRITES, UPSERTS, UPSERTS),
         List.of(WRITES, ROW_LOCKS), List.of(WRITES, ROW_LOCKS, UPSERTS, FOREIGN_KEYS, FOREIGN_KEYS),
-        List.of(UNIQUE_KEYS), List.of(READS, WRITES, KEYLESS, KEYLESS), List.of(READS, WRITES, ROW_LOCKS, OTHER_LOCKS)));
+        List.of(UNIQUE_KEYS), List.of(READS, WRITES, KEYLESS, KEYLESS),
+        List.of(READS, WRITES, ROW_LOCKS, OTHER_LOCKS)));
     if (random.nextBoolean()) steps.add(new Step('X', "insert into t values (3, 300)"));
     List<List<Step>> sessions = new ArrayList<>();
     for (char session : pick(List.of("AB", "AB", "AX", "ABX", "ABX", "ABC")).toCharArray())
-      sessions.add(new ArrayList<>(statements(session, kinds).stream().map(sql -> new Step(session, filled(sql))).toList()));
+      sessions.add(
+          new ArrayList<>(statements(session, kinds).stream().map(sql -> new Step(session, filled(sql))).toList()));
     if (random.nextInt(SCHEMA_CHANGE_ONE_IN) == 0) {
       sessions.getLast().addFirst(new Step(sessions.getLast().getFirst().session(), pick(SCHEMA_CHANGES)));
       List<Step> reader = sessions.getFirst();
@@ -142,7 +147,8 @@ final class ScheduleGrammar {
     if (session == 'X') return statements;
     if (kinds.contains(WRITES) && random.nextInt(5) == 0)
       insert(statements, "declare c cursor for " + pick(CURSORS), "fetch 1 from c", "fetch 2 from c");
-    if (random.nextInt(5) == 0) insert(statements, "savepoint s", random.nextInt(4) == 0 ? "release s" : "rollback to s");
+    if (random.nextInt(5) == 0)
+      insert(statements, "savepoint s", random.nextInt(4) == 0 ? "release s" : "rollback to s");
     if (kinds.contains(READS) && random.nextInt(12) == 0)
       statements = new ArrayList<>(List.of("set transaction read only", pick(READS), pick(READS)));
     statements.add(random.nextInt(6) == 0 ? "rollback" : "commit");

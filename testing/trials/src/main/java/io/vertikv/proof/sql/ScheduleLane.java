@@ -1,7 +1,7 @@
 package io.vertikv.proof.sql;
 
-import io.vertikv.proof.sql.Schedule.Event;
-import io.vertikv.proof.sql.Schedule.Step;
+import io.vertikv.proof.sql.SessionSchedule.Event;
+import io.vertikv.proof.sql.SessionSchedule.Step;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class ScheduleLane implements AutoCloseable {
     Verdict(String text) { this.text = text; }
   }
 
-  record Comparison(Schedule schedule, Verdict verdict, List<Event> theirs, List<Event> ours) {
+  record Comparison(SessionSchedule schedule, Verdict verdict, List<Event> theirs, List<Event> ours) {
 
     /** The position of the first event that differs. */
     int divergence() {
@@ -65,7 +65,7 @@ final class ScheduleLane implements AutoCloseable {
     vertikv = new SchedulePlayer(ourUrl, lane, List.of());
   }
 
-  Comparison compare(Schedule schedule) throws IOException, InterruptedException {
+  Comparison compare(SessionSchedule schedule) throws IOException, InterruptedException {
     Comparison quick = compare(schedule, QUICK_WAIT_MILLIS);
     if (quick.verdict != Verdict.DIFFERENT) return quick;
     for (int i = 0; i < 2; i++) {
@@ -75,7 +75,7 @@ final class ScheduleLane implements AutoCloseable {
     return new Comparison(quick.schedule, Verdict.SAME_WHEN_SLOW, quick.theirs, quick.ours);
   }
 
-  private Comparison compare(Schedule schedule, long waitMillis) throws IOException, InterruptedException {
+  private Comparison compare(SessionSchedule schedule, long waitMillis) throws IOException, InterruptedException {
     List<Event> theirs;
     postgres.session('X').takeRetries();
     try {
@@ -84,7 +84,8 @@ final class ScheduleLane implements AutoCloseable {
       int position = schedule.steps().indexOf(race.step);
       return compare(schedule.without(position), waitMillis);
     }
-    List<Event> ours = vertikv.play(schedule, new ExpectedWaits(vertikv, comparesWaits ? theirs : List.of(), waitMillis));
+    List<Event> ours = vertikv.play(schedule,
+        new ExpectedWaits(vertikv, comparesWaits ? theirs : List.of(), waitMillis));
     Comparison different = new Comparison(schedule, Verdict.DIFFERENT, theirs, ours);
     Verdict same = postgres.session('X').takeRetries() == 0 ? Verdict.SAME : Verdict.SAME_WITH_RETRY;
     Verdict verdict = theirs.equals(ours) ? same : judge(different);
@@ -102,12 +103,12 @@ final class ScheduleLane implements AutoCloseable {
     for (Event event : different.theirs.subList(0, at))
       if (!event.resumes()) steps.add(new Step(event.session(), event.sql()));
     steps.add(new Step(session, KEYS_TWICE));
-    return postgres.play(new Schedule("", different.schedule.level(), steps), postgresWaits)
+    return postgres.play(new SessionSchedule("", different.schedule.level(), steps), postgresWaits)
         .contains(new Event(session, KEYS_TWICE, "t"));
   }
 
   private Verdict judge(Comparison different) throws IOException {
-    if (!different.schedule.level().equals(Schedule.SERIALIZABLE)) return Verdict.DIFFERENT;
+    if (!different.schedule.level().equals(SessionSchedule.SERIALIZABLE)) return Verdict.DIFFERENT;
     if (comparesWaits && !hasAbort(different.theirs, different.divergence())
         && !hasAbort(different.ours, different.divergence()))
       return Verdict.DIFFERENT;

@@ -1,8 +1,8 @@
 package io.vertikv.proof.sql;
 
 import io.vertikv.proof.run.TrialFailed;
-import io.vertikv.proof.sql.Schedule.Event;
-import io.vertikv.proof.sql.Schedule.Step;
+import io.vertikv.proof.sql.SessionSchedule.Event;
+import io.vertikv.proof.sql.SessionSchedule.Step;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -26,7 +26,9 @@ final class SchedulePlayer implements AutoCloseable {
     Map<Character, String> resumed(List<Event> before, Set<Character> waiting) throws IOException, InterruptedException;
 
     /** Whether the player must do what VertiKV does itself: repeat a statement outside a transaction after a conflict. */
-    default boolean repeatsSingleStatements() { return false; }
+    default boolean repeatsSingleStatements() {
+      return false;
+    }
   }
 
   private static final long RESET_MILLIS_MAX = 60_000;
@@ -37,7 +39,7 @@ final class SchedulePlayer implements AutoCloseable {
 
   /** @param settings statements for each connection */
   SchedulePlayer(URI url, int lane, List<String> settings) throws IOException {
-    for (char name : Schedule.SESSIONS) {
+    for (char name : SessionSchedule.SESSIONS) {
       sessions.put(name, new ScheduleSession(url, lane));
       for (String each : settings) session(name).run(each);
     }
@@ -48,26 +50,27 @@ final class SchedulePlayer implements AutoCloseable {
   ScheduleSession session(char name) { return sessions.get(name); }
 
   private void createTables() throws IOException {
-    session('X').run(Schedule.DROP_TABLES + ";" + Schedule.CREATE_TABLES);
+    session('X').run(SessionSchedule.DROP_TABLES + ";" + SessionSchedule.CREATE_TABLES);
   }
 
   /** Gives the tables their first rows, and the sessions the schedule's level. */
-  void prepare(Schedule schedule) throws IOException {
+  void prepare(SessionSchedule schedule) throws IOException {
     if (!schedule.level().equals(level))
       for (ScheduleSession each : sessions.values())
         each.run("set default_transaction_isolation = '" + schedule.level() + "'");
     level = schedule.level();
     if (hasOtherTables) createTables();
     hasOtherTables = schedule.changesSchema();
-    session('X').run(Schedule.TABLES.stream().map(table -> "delete from " + table + ";").collect(Collectors.joining())
-        + Schedule.FILL_TABLES);
+    session('X')
+        .run(SessionSchedule.TABLES.stream().map(table -> "delete from " + table + ";").collect(Collectors.joining())
+            + SessionSchedule.FILL_TABLES);
   }
 
   /** Returns what has happened. The last events show the tables, unless a session waits to the end. */
-  List<Event> play(Schedule schedule, WaitDetector detector) throws IOException, InterruptedException {
+  List<Event> play(SessionSchedule schedule, WaitDetector detector) throws IOException, InterruptedException {
     prepare(schedule);
     List<Step> steps = new ArrayList<>(schedule.steps());
-    for (char name : Schedule.SESSIONS) {
+    for (char name : SessionSchedule.SESSIONS) {
       List<String> own = schedule.steps().stream().filter(step -> step.session() == name).map(Step::sql).toList();
       if (name != 'X' && !own.isEmpty()) {
         session(name).run("begin");
@@ -83,7 +86,7 @@ final class SchedulePlayer implements AutoCloseable {
     } finally {
       if (!hasEnded) reset();
     }
-    for (String table : hasEnded ? Schedule.TABLES : List.<String>of()) {
+    for (String table : hasEnded ? SessionSchedule.TABLES : List.<String>of()) {
       String query = "select * from " + table + " order by id";
       boolean mayHaveChanged = steps.stream()
           .anyMatch(step -> step.sql().matches(".*\\b(" + table.replace("owned", "owned|coded") + ")\\b.*"));
@@ -117,7 +120,8 @@ final class SchedulePlayer implements AutoCloseable {
   private void reset() throws InterruptedException {
     sessions.values().forEach(ScheduleSession::sendReset);
     for (ScheduleSession each : sessions.values())
-      if (each.answer(RESET_MILLIS_MAX) == null) throw new TrialFailed("a session waits after all others have rolled back");
+      if (each.answer(RESET_MILLIS_MAX) == null)
+        throw new TrialFailed("a session waits after all others have rolled back");
   }
 
   @Override

@@ -35,7 +35,8 @@ final class ScheduleSession implements AutoCloseable {
     PgWire.Response response = wire.ask(sql.replaceAll("(advisory\\w+\\()(?=\\d)", "$1" + lane + ", "));
     if (response.state() != null) return "ERROR " + response.state();
     List<String> lines = response.lines();
-    if (lines.size() == 1) return "OK " + (lines.getFirst().matches(".* \\d+") ? lines.getFirst().replaceAll(".* ", "") : "0");
+    if (lines.size() == 1)
+      return "OK " + (lines.getFirst().matches(".* \\d+") ? lines.getFirst().replaceAll(".* ", "") : "0");
     return lines.subList(1, lines.size() - 1).stream().map(row -> row.replace(' ', '|').replace("'", ""))
         .collect(Collectors.joining(","));
   }

@@ -1,6 +1,6 @@
 package io.vertikv.proof.sql;
 
-import io.vertikv.proof.sql.Schedule.Event;
+import io.vertikv.proof.sql.SessionSchedule.Event;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +74,8 @@ final class SerialReplay {
   /** What depends on the locks of other sessions cannot be repeated alone. */
   private boolean repeats(Event statement, Replayed transaction) throws IOException {
     String sql = statement.sql();
-    if (sql.matches("commit|rollback|select pg_(try_)?advisory[^,]*|lock table .*") && !statement.answer().startsWith("ERROR")
+    if (sql.matches("commit|rollback|select pg_(try_)?advisory[^,]*|lock table .*")
+        && !statement.answer().startsWith("ERROR")
         || sql.equals("commit"))
       return true;
     if (statement.answer().matches(CONFLICT + "|ERROR 25P01")) return postgres.ask("select 1 / 0").startsWith("ERROR");

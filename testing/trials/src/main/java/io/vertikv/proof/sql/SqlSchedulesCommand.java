@@ -97,28 +97,31 @@ public final class SqlSchedulesCommand extends TrialCommand {
     }
   }
 
-  private Schedule schedule(int number) {
-    Schedule whole = ScheduleGrammar.generate(seed, number,
-        onlySerializable ? Schedule.SERIALIZABLE : Schedule.LEVELS.get(number % Schedule.LEVELS.size()));
+  private SessionSchedule schedule(int number) {
+    SessionSchedule whole = ScheduleGrammar.generate(seed, number,
+        onlySerializable
+            ? SessionSchedule.SERIALIZABLE
+            : SessionSchedule.LEVELS.get(number % SessionSchedule.LEVELS.size()));
     return without == null
         ? whole
-        : new Schedule(whole.name(), whole.level(),
+        : new SessionSchedule(whole.name(), whole.level(),
             whole.steps().stream().filter(step -> !step.sql().matches(".*(" + without + ").*")).toList());
   }
 
   /** Changes of the schema wait for each other in all of VertiKV, so their schedules come last and share one lane. */
   private List<Comparison> compareAll() throws InterruptedException {
-    List<Schedule> schedules = IntStream.range(first, first + count).mapToObj(this::schedule).toList();
+    List<SessionSchedule> schedules = IntStream.range(first, first + count).mapToObj(this::schedule).toList();
     List<Comparison> all = new ArrayList<>(
         inLanes(lanes, schedules.stream().filter(each -> !each.changesSchema()).toList(), ScheduleLane::compare));
     List<Comparison> toShrink = all.stream().filter(each -> each.verdict() == Verdict.DIFFERENT).limit(shrunk).toList();
     all.removeAll(toShrink);
     all.addAll(inLanes(lanes, toShrink, ScheduleLane::shrink));
     int[] shrinksLeft = {shrunk - toShrink.size()};
-    all.addAll(inLanes(lanes.subList(0, 1), schedules.stream().filter(Schedule::changesSchema).toList(), (lane, each) -> {
-      Comparison found = lane.compare(each);
-      return found.verdict() == Verdict.DIFFERENT && shrinksLeft[0]-- > 0 ? lane.shrink(found) : found;
-    }));
+    all.addAll(inLanes(lanes.subList(0, 1), schedules.stream().filter(SessionSchedule::changesSchema).toList(),
+        (lane, each) -> {
+          Comparison found = lane.compare(each);
+          return found.verdict() == Verdict.DIFFERENT && shrinksLeft[0]-- > 0 ? lane.shrink(found) : found;
+        }));
     return all;
   }
 
@@ -152,7 +155,8 @@ public final class SqlSchedulesCommand extends TrialCommand {
       if (each.verdict() == Verdict.DIFFERENT || showsAllowed) out.println("\n" + each.text());
     }
     out.println(all.size() + " schedules, in " + all.stream()
-        .filter(each -> each.theirs().stream().anyMatch(Schedule.Event::waits)).count() + " of which a session waits");
+        .filter(each -> each.theirs().stream().anyMatch(SessionSchedule.Event::waits)).count()
+        + " of which a session waits");
     for (Verdict verdict : Verdict.values())
       out.println(verdict.text + ": " + all.stream().filter(each -> each.verdict() == verdict).count());
     return all.stream().noneMatch(each -> each.verdict() == Verdict.DIFFERENT);

@@ -26,11 +26,14 @@ public final class SqlRange {
   }
 
   /** The key with the catalog's version, which every user of SQL must be able to read. */
-  public static byte[] versionKey() { return VERSION.clone(); }
+  public static byte[] versionKey() {
+    return VERSION.clone();
+  }
 
   /** True for the keys that DROP and TRUNCATE must set before they can delete rows. */
   public static boolean isOfSchema(byte[] key) {
-    return Arrays.equals(key, VERSION) || Arrays.equals(key, CHANGING) || Arrays.equals(key, ID_COUNTER) || CATALOG.contains(key)
+    return Arrays.equals(key, VERSION) || Arrays.equals(key, CHANGING) || Arrays.equals(key, ID_COUNTER)
+        || CATALOG.contains(key)
         || GARBAGE.contains(key);
   }
 

@@ -67,7 +67,9 @@ public final class NamedLockStep extends Action {
   public long millis() { return millis; }
 
   /** The number of the region's shared settings, or {@link #FENCED}. A restore and a change of the cluster's role raise it. */
-  public long settings() { return settings; }
+  public long settings() {
+    return settings;
+  }
 
   /** Null unless the status is MOVED. */
   public Bounds bounds() { return bounds; }

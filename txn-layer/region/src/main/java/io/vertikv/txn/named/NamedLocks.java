@@ -80,10 +80,14 @@ public final class NamedLocks<P> {
   }
 
   /** The table for the locks on tables, the advisory locks and the leases on the schema. */
-  public static <P> NamedLocks<P> ofCluster() { return new NamedLocks<>(false, new LockQuota(RESERVED_ENTRIES)); }
+  public static <P> NamedLocks<P> ofCluster() {
+    return new NamedLocks<>(false, new LockQuota(RESERVED_ENTRIES));
+  }
 
   /** The table for the rows of one region. @param quota of all regions of the store */
-  public static <P> NamedLocks<P> ofRows(LockQuota quota) { return new NamedLocks<>(true, quota); }
+  public static <P> NamedLocks<P> ofRows(LockQuota quota) {
+    return new NamedLocks<>(true, quota);
+  }
 
   /** Begins a leader's term. @param hasSplit the region may have its keys from another one, where rows were locked */
   public void begin(long newTerm, boolean hasSplit, long nowNanos) {
@@ -190,7 +194,8 @@ public final class NamedLocks<P> {
       }
       if (!blockers(owner, lock, true).isEmpty()) {
         enqueue(owner, lock, nowNanos);
-        if (!blockers(owner, lock, false).isEmpty()) return isDeadlocked(owner, nowNanos) ? Status.DEADLOCK : Status.AGAIN;
+        if (!blockers(owner, lock, false).isEmpty())
+          return isDeadlocked(owner, nowNanos) ? Status.DEADLOCK : Status.AGAIN;
         // A cycle that only the order of this queue closes is opened by passing the queue.
         if (!waitsForItself(owner.session, this::allBlockers)) return Status.AGAIN;
       }
@@ -222,7 +227,8 @@ public final class NamedLocks<P> {
     if (holds || !queued || (ofRows && !found.isEmpty())) return found;
     for (Owner ahead : queues.getOrDefault(lock.name(), List.of())) {
       if (ahead.session == owner.session) break;
-      if (!lock.excludes(ahead.awaited.mode()) || (ofRows && !blockers(ahead, ahead.awaited, false).isEmpty())) continue;
+      if (!lock.excludes(ahead.awaited.mode()) || (ofRows && !blockers(ahead, ahead.awaited, false).isEmpty()))
+        continue;
       found.add(ahead.session);
       if (ofRows) break;
     }
@@ -269,7 +275,8 @@ public final class NamedLocks<P> {
   private static boolean waitsForItself(long session, LongFunction<List<Long>> blockers) {
     Set<Long> reached = new HashSet<>();
     Deque<Long> open = new ArrayDeque<>(List.of(session));
-    for (Long next; (next = open.poll()) != null;) for (Long blocker : blockers.apply(next)) if (reached.add(blocker)) open.add(blocker);
+    for (Long next; (next = open.poll()) != null;)
+      for (Long blocker : blockers.apply(next)) if (reached.add(blocker)) open.add(blocker);
     return reached.contains(session);
   }
 

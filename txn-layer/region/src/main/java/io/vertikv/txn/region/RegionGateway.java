@@ -30,7 +30,9 @@ public interface RegionGateway {
   default boolean readNow(DirectRead read) { return false; }
 
   /** Makes a {@link #readNow} for one thread that is no loop. Any thread. @param random belongs to that thread */
-  default Predicate<DirectRead> readerForThread(RandomGenerator random) { return _ -> false; }
+  default Predicate<DirectRead> readerForThread(RandomGenerator random) {
+    return _ -> false;
+  }
 
   /**
    * Runs operations of one kind with one request for each store, and gives them their outcomes through their {@link RegionOperation#codec}.

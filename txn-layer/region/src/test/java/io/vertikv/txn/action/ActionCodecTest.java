@@ -115,10 +115,12 @@ class ActionCodecTest {
     byte[] prewrite = hex("0e 01 0000000000000003" + watchedHex + ID_HEX + "0000000000000000 11 6b" + ID_HEX
         + "02 01 70 00 01 01 6b 01 00 0000000000000000 00 00 00 01 0000000000000005");
     assertArrayEquals(prewrite, written(
-        Prewrite.of(new Prewrite.Open(true, 3, watched, 0), ID, key, PREPARED, List.of(new Prewrite.Expected(true, 5)))));
+        Prewrite.of(new Prewrite.Open(true, 3, watched, 0), ID, key, PREPARED,
+            List.of(new Prewrite.Expected(true, 5)))));
     byte[] withDeadline = hex("15 0000000000000009" + HexFormat.of().formatHex(prewrite, 1, prewrite.length));
     assertArrayEquals(withDeadline, written(
-        Prewrite.of(new Prewrite.Open(true, 3, watched, 9), ID, key, PREPARED, List.of(new Prewrite.Expected(true, 5)))));
+        Prewrite.of(new Prewrite.Open(true, 3, watched, 9), ID, key, PREPARED,
+            List.of(new Prewrite.Expected(true, 5)))));
     for (byte[] each : List.of(check, prewrite, withDeadline)) assertArrayEquals(each, written(read(each)));
     assertThrows(MalformedBytes.class, () -> read(hex("0d 00")));
     assertThrows(MalformedBytes.class, () -> read(hex("0c 0000000000000005 01 61 01 7a 01 00 01 6d")));

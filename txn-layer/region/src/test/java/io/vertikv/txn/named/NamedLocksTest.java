@@ -179,7 +179,8 @@ class NamedLocksTest {
   @Test
   void theTableIsLimited() {
     assertEquals(Status.FULL, ask(1, Verb.WAIT,
-        IntStream.range(0, 2 * LockQuota.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0)).toArray(NamedLock[]::new)));
+        IntStream.range(0, 2 * LockQuota.ENTRIES_MAX).mapToObj(name -> new NamedLock(name, 0))
+            .toArray(NamedLock[]::new)));
     ask(1, Verb.KEEP);
     assertEquals(Status.GRANTED, ask(2, Verb.TRY, ALONE));
   }

@@ -16,7 +16,9 @@ public interface Connection {
   void send(ByteBuf bytes);
 
   /** Takes each reply as a value, with about the length that it has in RESP. Null: replies are encoded, and go to {@link #send}. */
-  default ObjLongConsumer<RespReply> replyReceiver() { return null; }
+  default ObjLongConsumer<RespReply> replyReceiver() {
+    return null;
+  }
 
   void flush();
 

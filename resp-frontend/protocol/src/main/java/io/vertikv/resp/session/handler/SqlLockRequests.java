@@ -54,7 +54,9 @@ final class SqlLockRequests {
     if (ofRows) require(session, request.verb() == NamedLockRequest.Verb.KEEP ? "RAW.MGET" : "RAW.LOCK");
     else if (request.verb() != NamedLockRequest.Verb.KEEP)
       require(session, request.locks().stream().allMatch(NamedLock::isForReaders) ? "RAW.MGET" : "RAW.LOCK");
-    NamedLockStep step = ofRows ? new NamedLockStep(request, place(args, 8), args.integer(7)) : new NamedLockStep(request);
+    NamedLockStep step = ofRows
+        ? new NamedLockStep(request, place(args, 8), args.integer(7))
+        : new NamedLockStep(request);
     if (step.isExtended() && !session.frontEnd().supports(Feature.SQL_LEASES)) throw TOO_EARLY;
     ReplyPromise answer = session.later();
     session.frontLoop().submitStep(new ActionOperation(step,
@@ -68,7 +70,8 @@ final class SqlLockRequests {
         RespReply.integer(response.lease()), RespReply.integer(response.term())));
     if (step.bounds() != null) {
       KeyRange range = SqlRange.keysOf(step.bounds().range());
-      items.addAll(List.of(RespReply.integer(step.bounds().version()), RespReply.bulk(range.start()), RespReply.bulk(range.end())));
+      items.addAll(List.of(RespReply.integer(step.bounds().version()), RespReply.bulk(range.start()),
+          RespReply.bulk(range.end())));
     } else if (request.verb() == NamedLockRequest.Verb.LEASE) {
       items.addAll(List.of(RespReply.integer(step.millis()), RespReply.integer(step.settings())));
     } else for (long blocker : response.blockers()) items.add(RespReply.integer(blocker));

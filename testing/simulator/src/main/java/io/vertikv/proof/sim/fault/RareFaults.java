@@ -24,7 +24,8 @@ public final class RareFaults {
 
   private Optional<SimReplica> leaderOf(byte[] key) {
     cluster.look();
-    return cluster.replicas().stream().filter(each -> each.group().leads() && each.executor().region().range().contains(key))
+    return cluster.replicas().stream()
+        .filter(each -> each.group().leads() && each.executor().region().range().contains(key))
         .findFirst();
   }
 

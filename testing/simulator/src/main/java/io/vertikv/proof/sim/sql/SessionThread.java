@@ -2,12 +2,12 @@ package io.vertikv.proof.sim.sql;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
-import io.vertikv.sql.store.Scheduler;
+import io.vertikv.sql.store.ThreadScheduler;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** The thread of one SQL session. It runs only while the simulator's thread waits for it, so a seed decides everything. */
-final class SessionThread implements Scheduler {
+final class SessionThread implements ThreadScheduler {
   /** Unwinds the thread of a killed process. */
   private static final class Killed extends Error {
     private static final long serialVersionUID = 1;
@@ -20,7 +20,7 @@ final class SessionThread implements Scheduler {
   private boolean isKilled;
   private Throwable failure;
 
-  SessionThread(SqlProcess process, Consumer<Scheduler> work) {
+  SessionThread(SqlProcess process, Consumer<ThreadScheduler> work) {
     this.process = process;
     process.add(this);
     Thread.ofVirtual().start(() -> {

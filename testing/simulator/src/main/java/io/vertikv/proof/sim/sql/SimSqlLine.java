@@ -29,7 +29,9 @@ final class SimSqlLine implements RawLine {
   SimSqlLine(SqlProcess process) { this.process = process; }
 
   /** Such commands do not leave until {@link #reconnect}. */
-  void cutOff(Predicate<List<String>> commands) { isCutOff = commands; }
+  void cutOff(Predicate<List<String>> commands) {
+    isCutOff = commands;
+  }
 
   void reconnect() {
     isCutOff = _ -> false;
@@ -54,7 +56,8 @@ final class SimSqlLine implements RawLine {
     return switch (reply) {
       case WireReply.Text(String text) -> new Reply.Text(Buffer.buffer(text.getBytes(StandardCharsets.ISO_8859_1)));
       case WireReply.Number(long number) -> new Reply.Int(number);
-      case WireReply.Items(List<WireReply> items) -> new Reply.Items(items.stream().map(SimSqlLine::converted).toList());
+      case WireReply.Items(List<WireReply> items) ->
+        new Reply.Items(items.stream().map(SimSqlLine::converted).toList());
       case WireReply.Failure(String message) -> new Reply.Failure(VertikvException.of(message));
       case WireReply.Nil _ -> Reply.NIL;
     };

@@ -9,7 +9,7 @@ import io.vertikv.sql.session.EmbeddedSessions;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.session.StatementResult;
 import io.vertikv.sql.storage.ClientStorage;
-import io.vertikv.sql.store.Scheduler;
+import io.vertikv.sql.store.ThreadScheduler;
 import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.text.SqlParser;
 import io.vertikv.sql.type.BoundParameters;
@@ -29,7 +29,7 @@ final class SimSqlSession {
   private final ConnectionMemory memory;
   private final SqlSession session;
 
-  SimSqlSession(SqlProcess process, Scheduler scheduler) {
+  SimSqlSession(SqlProcess process, ThreadScheduler scheduler) {
     this.process = process;
     waits = new Waits(scheduler);
     memory = new ConnectionMemory(process.memory, process.memory.limit());

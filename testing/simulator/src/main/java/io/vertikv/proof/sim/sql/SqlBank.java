@@ -63,7 +63,8 @@ final class SqlBank {
       boolean isExpected = NOTHING_DONE.contains(failure.state())
           || failure.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
           || failure.state() == SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE;
-      if (!isExpected) throw new SimViolation("SQL has failed with " + failure.state() + ": " + failure.getMessage(), failure);
+      if (!isExpected)
+        throw new SimViolation("SQL has failed with " + failure.state() + ": " + failure.getMessage(), failure);
       return false;
     }
   }
@@ -118,9 +119,11 @@ final class SqlBank {
     String totals = sql.run("select count(*), sum(balance) from accounts where balance > -1000000").getFirst();
     SimViolation.check(totals.equals(ACCOUNTS + "|" + ACCOUNTS * BALANCE), "the accounts have %s", totals);
     int known = acknowledged.size();
-    String[] counts = sql.run("select (select count(id) from notes where v < 0), count(*), count(distinct n) from notes")
+    String[] counts = sql
+        .run("select (select count(id) from notes where v < 0), count(*), count(distinct n) from notes")
         .getFirst().split("\\|", -1);
-    SimViolation.check(counts[0].equals(counts[1]) && counts[1].equals(counts[2]) && Integer.parseInt(counts[1]) >= known,
+    SimViolation.check(
+        counts[0].equals(counts[1]) && counts[1].equals(counts[2]) && Integer.parseInt(counts[1]) >= known,
         "of %s acknowledged notes, the index, the table and the sequence have %s", known, List.of(counts));
   }
 

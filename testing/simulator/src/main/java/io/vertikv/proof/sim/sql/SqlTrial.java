@@ -28,7 +28,8 @@ public final class SqlTrial {
   private static final int SESSIONS = 2;
   /** Tables and indexes get their ids from 1 on, and new ones with each change. */
   private static final int IDS = 6;
-  private static final String OF_CATALOG = new String(Tuple.of("sql").toByteArray(), StandardCharsets.ISO_8859_1) + "\2";
+  private static final String OF_CATALOG = new String(Tuple.of("sql").toByteArray(), StandardCharsets.ISO_8859_1)
+      + "\2";
 
   private final SimCluster cluster;
   private final Runnable step;
@@ -61,7 +62,9 @@ public final class SqlTrial {
     }
   }
 
-  private static byte[] place(long id, long key) { return OrderedKeys.RAW.place(Tuple.of("sql", id, key).toByteArray()); }
+  private static byte[] place(long id, long key) {
+    return OrderedKeys.RAW.place(Tuple.of("sql", id, key).toByteArray());
+  }
 
   private SqlProcess newProcess(boolean readsCommitted) {
     processes.add(new SqlProcess(cluster, random, readsCommitted));
@@ -112,7 +115,8 @@ public final class SqlTrial {
     });
     int before = bank.acknowledged();
     for (; now() - from < CUT_OFF_NANOS - SECOND / 2; sql.sleep(250)) bank.note(sql);
-    SimViolation.check(!needed[0], "an insert has waited for the catalog's region, after %s others", bank.acknowledged() - before);
+    SimViolation.check(!needed[0], "an insert has waited for the catalog's region, after %s others",
+        bank.acknowledged() - before);
     sql.process.line.reconnect();
   }
 
@@ -163,7 +167,8 @@ public final class SqlTrial {
         working.set(number, startWorking(number));
       }
       case 4 -> faults.strike(new byte[0]);
-      default -> faults.strike(place(random.nextBoolean() ? 1 : 1 + random.nextInt(IDS), random.nextInt(SqlBank.ACCOUNTS)));
+      default ->
+        faults.strike(place(random.nextBoolean() ? 1 : 1 + random.nextInt(IDS), random.nextInt(SqlBank.ACCOUNTS)));
     }
   }
 }

@@ -40,7 +40,9 @@ public final class GatheredClock {
   public long deadlineMillis() { return deadlineMillis; }
 
   /** See {@link io.vertikv.txn.region.OpenTransaction#commitBefore}. */
-  public void commitBefore(long millis) { deadlineMillis = millis; }
+  public void commitBefore(long millis) {
+    deadlineMillis = millis;
+  }
 
   void readAsOf(long ts, long millis) {
     asOf = ts;

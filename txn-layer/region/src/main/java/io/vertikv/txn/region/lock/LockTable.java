@@ -287,7 +287,9 @@ public final class LockTable implements Participant {
   }
 
   /** SQL's locks on rows stop no operation, so they do not count for {@link #isIdle}. They only need time to pass. */
-  public boolean hasSqlRows() { return !sqlRows.isEmpty(); }
+  public boolean hasSqlRows() {
+    return !sqlRows.isEmpty();
+  }
 
   // ---- as a participant
 

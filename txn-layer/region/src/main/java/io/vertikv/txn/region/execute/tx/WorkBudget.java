@@ -32,7 +32,9 @@ public final class WorkBudget {
   public long writeBytesMax() { return Math.max(WRITE_BYTES_MIN, bytesMax / 10 * 7); }
 
   /** SQL's locks on rows have a limit of their own, so that they take no room from commands. */
-  LockQuota rowLocks() { return rowLocks; }
+  LockQuota rowLocks() {
+    return rowLocks;
+  }
 
   public long usedBytes() { return used.get(); }
 

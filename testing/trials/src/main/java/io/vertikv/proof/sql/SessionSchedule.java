@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Statements of several sessions, in the order in which they are sent. A, B and C begin in a transaction, and X outside. */
-record Schedule(String name, String level, List<Step> steps) {
+record SessionSchedule(String name, String level, List<Step> steps) {
 
   static final String SERIALIZABLE = "serializable";
   static final List<String> LEVELS = List.of("read committed", "repeatable read", SERIALIZABLE);
@@ -46,9 +46,9 @@ record Schedule(String name, String level, List<Step> steps) {
 
   boolean changesSchema() { return steps.stream().anyMatch(step -> step.sql.matches("(alter|truncate|create) .*")); }
 
-  Schedule without(int position) {
+  SessionSchedule without(int position) {
     List<Step> rest = new ArrayList<>(steps);
     rest.remove(position);
-    return new Schedule(name, level, rest);
+    return new SessionSchedule(name, level, rest);
   }
 }

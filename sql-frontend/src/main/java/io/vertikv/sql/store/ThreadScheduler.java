@@ -4,7 +4,7 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.locks.LockSupport;
 
 /** Timers, and the way in which a connection's thread waits. The simulator has its own, which runs one thread at a time in virtual time. */
-public interface Scheduler {
+public interface ThreadScheduler {
   /** Any thread. Returns what cancels the timer. */
   Runnable after(long millis, Runnable task);
 
@@ -14,8 +14,8 @@ public interface Scheduler {
   /** As {@link LockSupport#unpark}. */
   void unpark(Thread thread);
 
-  static Scheduler of(Vertx vertx) {
-    return new Scheduler() {
+  static ThreadScheduler of(Vertx vertx) {
+    return new ThreadScheduler() {
       @Override
       public Runnable after(long millis, Runnable task) {
         long timer = vertx.setTimer(millis, _ -> task.run());
