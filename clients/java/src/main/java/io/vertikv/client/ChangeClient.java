@@ -84,5 +84,5 @@ public final class ChangeClient {
     return ask(words.toArray(new String[0]));
   }
 
-  private Future<Reply> ask(String... words) { return line.ask(Command.words(words), Line.Effect.ANY); }
+  private Future<Reply> ask(String... words) { return line.ask(Command.words(words), RawLine.Effect.ANY); }
 }

@@ -51,7 +51,7 @@ final class Conversation {
   }
 
   private final RawLine line;
-  private final Line.Link link;
+  private final RawLine.Link link;
   /** Any error reply fails the transaction. */
   private final boolean strict;
   private final Deque<Asked> waiting = new ArrayDeque<>();
@@ -131,7 +131,7 @@ final class Conversation {
     }
     if (!needsNoCommit && onlyWrite == null) return end("COMMIT").mapEmpty();
     discard(ENDED);
-    return needsNoCommit ? Future.succeededFuture() : line.ask(onlyWrite.command(), Line.Effect.WRITE).mapEmpty();
+    return needsNoCommit ? Future.succeededFuture() : line.ask(onlyWrite.command(), RawLine.Effect.WRITE).mapEmpty();
   }
 
   /** Drops what has not been sent. Waits for the node only if the transaction may hold locks. */

@@ -24,7 +24,7 @@ public final class RawClient extends RawReader {
   }
 
   @Override
-  Future<Reply> read(List<Buffer> command, Line.Effect effect, boolean atomic) { return line.ask(command, effect); }
+  Future<Reply> read(List<Buffer> command, RawLine.Effect effect, boolean atomic) { return line.ask(command, effect); }
 
   public Future<Void> put(Buffer key, Buffer value) {
     return ask("RAW.SET", key, value).mapEmpty();
@@ -38,7 +38,7 @@ public final class RawClient extends RawReader {
   /** All of them at once, or none. */
   public Future<Void> putAll(Map<Buffer, Buffer> entries) {
     if (entries.isEmpty()) return Future.succeededFuture();
-    return line.ask(Command.putAll(entries), Line.Effect.WRITE).mapEmpty();
+    return line.ask(Command.putAll(entries), RawLine.Effect.WRITE).mapEmpty();
   }
 
   /** As {@link #putAll(Map)}. Of entries with one key, the last counts. */
@@ -49,7 +49,7 @@ public final class RawClient extends RawReader {
       command.add(entry.key());
       command.add(entry.value());
     }
-    return line.ask(command, Line.Effect.WRITE).mapEmpty();
+    return line.ask(command, RawLine.Effect.WRITE).mapEmpty();
   }
 
   /** True when there was one. */
@@ -114,10 +114,10 @@ public final class RawClient extends RawReader {
   /** Internal: a form of SQL.LOGIN, by which the SQL layer takes its locks. It may wait. */
   public Future<Reply> sqlLogin(List<String> arguments) {
     return line.ask(Command.of("SQL.LOGIN", arguments.stream().map(Buffer::buffer).toArray(Buffer[]::new)),
-        Line.Effect.ANY);
+        RawLine.Effect.ANY);
   }
 
   private Future<Reply> ask(String command, Buffer... arguments) {
-    return line.ask(Command.of(command, arguments), Line.Effect.WRITE);
+    return line.ask(Command.of(command, arguments), RawLine.Effect.WRITE);
   }
 }

@@ -20,17 +20,17 @@ public abstract sealed class RawReader permits RawClient, RawTransaction {
   RawReader(Vertx vertx) { this.vertx = vertx; }
 
   /** @param atomic the command reads one key */
-  abstract Future<Reply> read(List<Buffer> command, Line.Effect effect, boolean atomic);
+  abstract Future<Reply> read(List<Buffer> command, RawLine.Effect effect, boolean atomic);
 
   /** Null when there is none. */
   public Future<Buffer> get(Buffer key) {
-    return read(Command.of("RAW.GET", key), Line.Effect.READ, true).map(Reply::bytes);
+    return read(Command.of("RAW.GET", key), RawLine.Effect.READ, true).map(Reply::bytes);
   }
 
   /** In the order of the keys, null where there is none. */
   public Future<List<Buffer>> getAll(List<Buffer> keys) {
     if (keys.isEmpty()) return Future.succeededFuture(List.of());
-    return read(Command.of("RAW.MGET", keys.toArray(Buffer[]::new)), Line.Effect.READ, keys.size() == 1)
+    return read(Command.of("RAW.MGET", keys.toArray(Buffer[]::new)), RawLine.Effect.READ, keys.size() == 1)
         .map(RawReader::values);
   }
 
@@ -38,7 +38,7 @@ public abstract sealed class RawReader permits RawClient, RawTransaction {
 
   /** How long the key has left; -1: for ever, -2: there is none. */
   public Future<Long> ttlMillis(Buffer key) {
-    return read(Command.of("RAW.PTTL", key), Line.Effect.READ, true).map(Reply::integer);
+    return read(Command.of("RAW.PTTL", key), RawLine.Effect.READ, true).map(Reply::integer);
   }
 
   /** The first entries of the range, at most so many. */
@@ -95,7 +95,7 @@ public abstract sealed class RawReader permits RawClient, RawTransaction {
     return repeat(range, rest -> {
       List<Buffer> command = Command.of("RAW.AGGREGATE", rest.from(), rest.to());
       command.addAll(words);
-      return read(Command.where(command, filter), Line.Effect.SCAN, false).map(page -> {
+      return read(Command.where(command, filter), RawLine.Effect.SCAN, false).map(page -> {
         for (int i = 0; i < sums.size(); i++) sums.get(i).merge(item(page.items().get(i + 1)));
         return rest.after(page.items().get(0));
       });
@@ -110,7 +110,7 @@ public abstract sealed class RawReader permits RawClient, RawTransaction {
   public Future<Checksum> checksum(RawRange range) {
     Checksum[] sum = {new Checksum(0, 0, 0)};
     return repeat(range,
-        rest -> read(Command.of("RAW.CHECKSUM", rest.from(), rest.to()), Line.Effect.SCAN, false).map(page -> {
+        rest -> read(Command.of("RAW.CHECKSUM", rest.from(), rest.to()), RawLine.Effect.SCAN, false).map(page -> {
           List<Reply> items = page.items();
           sum[0] = sum[0].plus(new Checksum(items.get(1).integer(), items.get(2).integer(), items.get(3).integer()));
           return rest.after(items.get(0));

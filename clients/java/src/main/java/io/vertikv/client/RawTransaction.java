@@ -31,7 +31,7 @@ public final class RawTransaction extends RawReader {
   }
 
   @Override
-  Future<Reply> read(List<Buffer> command, Line.Effect effect, boolean atomic) {
+  Future<Reply> read(List<Buffer> command, RawLine.Effect effect, boolean atomic) {
     return conversation.ask(Command.copy(command), atomic ? Conversation.Use.ATOMIC_READ : Conversation.Use.READ);
   }
 

@@ -72,7 +72,7 @@ public final class Scan {
 
   boolean wantsNothing() { return limit == 0; }
 
-  Line.Effect effect() { return backwards ? Line.Effect.BACKWARD_SCAN : Line.Effect.SCAN; }
+  RawLine.Effect effect() { return backwards ? RawLine.Effect.BACKWARD_SCAN : RawLine.Effect.SCAN; }
 
   List<Buffer> command() {
     List<Buffer> command = Command.of("RAW.SCAN", range.from(), range.to(), Buffer.buffer("COUNT"),

@@ -56,7 +56,7 @@ public final class VertikvClient {
   /** The same with arguments of any bytes. */
   public Future<Reply> command(List<Buffer> words) {
     if (words.isEmpty()) throw new IllegalArgumentException("a command needs a name");
-    return line.ask(words, Line.Effect.ANY);
+    return line.ask(words, RawLine.Effect.ANY);
   }
 
   /**
