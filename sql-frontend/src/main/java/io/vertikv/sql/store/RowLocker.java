@@ -86,7 +86,7 @@ final class RowLocker {
       if (row != null && row != rows.get(i) && !hasKey(row, keys.get(i)))
         locked.set(i, lock(row, new RowLock(strengths.get(i), RowLock.Waiting.WAIT), false));
     }
-    return locked;
+    return Collections.unmodifiableList(locked);
   }
 
   private boolean tryAll(List<Buffer> keys, List<Strength> strengths, boolean writes) {
