@@ -60,7 +60,7 @@ public final class TypeMentions {
     String cast = "::" + type.withUser(renamed).declaration();
     String literal = mention.group("literal");
     if (literal == null) return cast;
-    // It must not fail: a temporary table may name a label of a dropped type, whose name another type has taken.
+    // Renaming must not fail: a temporary table may name a label of a dropped type, whose name another type has taken.
     UnaryOperator<Object> relabel = each -> each instanceof String label
         && old.labels().named(label) instanceof EnumValue before
         && renamed.labels().ranked(before.rank()) instanceof EnumValue after ? after.label() : each;

@@ -45,7 +45,7 @@ final class CatalogVersion {
     return isLeased(catalog) ? Future.succeededFuture(catalog.version()) : stored();
   }
 
-  /** It asks the catalog's region even under a lease. */
+  /** The version as the catalog's region has it, even under a lease. */
   Future<Buffer> stored() {
     return locks.raw().get(SqlKeys.VERSION).onSuccess(lease::saw);
   }

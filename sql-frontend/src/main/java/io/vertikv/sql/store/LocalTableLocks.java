@@ -65,7 +65,7 @@ final class LocalTableLocks implements Locks {
 
   boolean hasLocal() { return !local.isEmpty(); }
 
-  /** It never fails. @param covered whether the lease is still held for certain */
+  /** Moves the local locks to the first region. The future never fails. @param covered whether the lease is still held for certain */
   Future<Void> transfer(BooleanSupplier covered) {
     transferred.addAll(local);
     local.clear();

@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lease of one process on the schema. While the process has it, nobody changes the catalog or holds a strong lock on a table. So
+ * The lease of one process on the schema. While the process has it, no session changes the catalog or holds a strong lock on a table. So
  * transactions need not read the catalog's version, and keep their weak locks on tables in the process. The lease is a shared named
  * lock, which is returned as soon as another session wants it. Without it, transactions are as correct, but ask the first region for
  * their table locks and read the version. Any thread; its monitor also guards the {@link LocalTableLocks}.
  */
 final class SchemaLease {
-  /** Whoever changes the catalog or takes a strong lock on a table holds this lock. Its holders exclude only the leases. */
+  /** A session holds this lock while it changes the catalog or has a strong lock on a table. The lock excludes only the leases. */
   static final LockClaim ENDING = new LockClaim(0, LockClaim.Mode.ROW_EXCLUSIVE);
 
   private static final Logger LOG = LoggerFactory.getLogger(SchemaLease.class);

@@ -108,7 +108,7 @@ public final class SessionLocks {
 
   int count() { return spare.size() + ofTransaction.size() + ofSession.size(); }
 
-  /** Those of the session are left out: a program may hold them for as long as it runs. So are those that any query has on its tables. */
+  /** A query's locks on its tables do not count, nor do the session's locks, which a program may hold for as long as it runs. */
   public boolean areHeldByTransaction() {
     for (Set<LockClaim> claims : List.of(spare, ofTransaction))
       for (LockClaim claim : claims)

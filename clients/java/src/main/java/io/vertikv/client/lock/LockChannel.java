@@ -168,7 +168,7 @@ public final class LockChannel implements Locks {
           reply.get(2).integer(),
           link.nanoTime());
       lost |= result == LockOwner.Result.LOST;
-      // The next request may replace it, and whoever waits for it may make that request.
+      // The next request replaces the promise, and a callback below may make that request.
       Promise<LockOwner.Result> asked = taking;
       if (!owner.hasWork()) releasing.tryComplete();
       // After TAKEN, only a late copy can have left a lock, which the next request or renewal releases.

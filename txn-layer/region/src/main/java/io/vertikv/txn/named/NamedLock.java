@@ -8,7 +8,7 @@ package io.vertikv.txn.named;
  */
 public record NamedLock(long name, int mode) {
   public static final int MODES = 8;
-  /** What a SQL process holds while it has a lease on the schema. Whoever takes this name in a conflicting mode ends all such leases. */
+  /** What a SQL process holds while it has a lease on the schema. A conflicting mode of this name ends all such leases. */
   static final NamedLock SCHEMA_LEASE = new NamedLock(0, 4);
   /** For each mode, a bit for each mode that it excludes. */
   private static final int[] EXCLUDED = {0x80, 0xC0, 0xF0, 0xF8, 0xEC, 0xFC, 0xFE, 0xFF};
