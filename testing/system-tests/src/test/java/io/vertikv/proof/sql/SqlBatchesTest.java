@@ -5,13 +5,11 @@ import static io.vertikv.proof.sql.SqlNode.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.client.bus.Request;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,37 +53,39 @@ class SqlBatchesTest {
       run(sql, "create table shop (id int primary key); insert into shop select generate_series(0, 999);"
           + "create table item (id serial primary key, code int unique, shop int references shop, n int default 0)",
           "set default_transaction_isolation = '" + level + "'");
-      AtomicInteger trips = new AtomicInteger();
-      node.node().vertx().eventBus().addOutboundInterceptor(delivery -> {
-        if (delivery.body() instanceof Request) trips.incrementAndGet();
-        delivery.next();
-      });
+      // Every read then goes through a session, which counts it.
+      node.store().command("CONFIG", "SET", "slowlog-log-slower-than", "0");
       int first = 0;
       for (String clause : List.of("", "on conflict do nothing", "on conflict (code) do update set n = item.n + 1")) {
         // The second time, all rows conflict.
         for (int time = 0; time < (clause.isEmpty() ? 1 : 2); time++) {
-          int one = roundTrips(sql, trips, first, 1, clause);
+          int one = roundTrips(sql, node, first, 1, clause);
           assertTrue(one > 0);
-          assertEquals(one, roundTrips(sql, trips, first + 100, 10, clause), clause);
+          assertEquals(one, roundTrips(sql, node, first + 100, 10, clause), clause);
         }
         first += 200;
       }
     }
   }
 
-  /** The median of several inserts, because some reserve the sequence's next block. */
-  private static int roundTrips(Connection sql, AtomicInteger trips, int first, int rows, String clause)
+  /** The least of several inserts, because a new block of the sequence and a renewal of the lease add requests to some. */
+  private static int roundTrips(Connection sql, SqlNode node, int first, int rows, String clause)
       throws SQLException {
     int[] taken = new int[9];
     for (int i = 0; i < taken.length; i++) {
-      trips.set(0);
+      long before = exchanges(node);
       run(sql,
           IntStream.range(first + i * rows, first + (i + 1) * rows).mapToObj(code -> "(" + code + ", " + code + ")")
               .collect(Collectors.joining(", ", "insert into item (code, shop) values ", " " + clause)));
-      taken[i] = trips.get();
+      // One exchange is that of INFO.
+      taken[i] = (int) (exchanges(node) - before - 1);
     }
-    Arrays.sort(taken);
-    return taken[taken.length / 2];
+    return Arrays.stream(taken).min().orElseThrow();
+  }
+
+  /** A session counts each group of commands that it is given as one read. */
+  private static long exchanges(SqlNode node) {
+    return Long.parseLong(node.store().command("INFO", "stats").text().replaceFirst("(?s).*total_reads_processed:(\\d+).*", "$1"));
   }
 
   @Test

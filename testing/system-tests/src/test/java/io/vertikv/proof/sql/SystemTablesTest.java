@@ -21,7 +21,7 @@ class SystemTablesTest {
   @Test
   void everyTableIsReadOrRefused(SqlNode node) throws IOException, SQLException {
     Connection sql = node.connect("&preferQueryMode=simple");
-    SqlNode.run(sql, Files.readString(Path.of("src/test/resources/sql/every-object.sql")));
+    SqlNode.run(sql, Files.readString(Path.of("src/test/resources/sql/every-object.sql")).split(";\n"));
     List<String> queries = ask(sql,
         """
             select format('select count(row(%s)::text) from %s', string_agg(quote_ident(attname), ', '), attrelid::regclass)
