@@ -85,7 +85,8 @@ class SqlBatchesTest {
 
   /** A session counts each group of commands that it is given as one read. */
   private static long exchanges(SqlNode node) {
-    return Long.parseLong(node.store().command("INFO", "stats").text().replaceFirst("(?s).*total_reads_processed:(\\d+).*", "$1"));
+    return Long.parseLong(
+        node.store().command("INFO", "stats").text().replaceFirst("(?s).*total_reads_processed:(\\d+).*", "$1"));
   }
 
   @Test
