@@ -1,5 +1,7 @@
 package io.vertikv.tools;
 
+import io.vertikv.tools.warmup.WarmUpSql;
+import java.util.ArrayList;
 import io.vertikv.server.config.EffectiveConfig;
 import io.vertikv.server.config.setting.Machine;
 import io.vertikv.server.node.ProductVersion;
@@ -28,6 +30,7 @@ import java.util.Map;
 final class WarmUp {
   static final String NAME = "warm-up";
   private static final Duration SINGLE_NODE_TRAFFIC = Duration.ofSeconds(6);
+  private static final Duration SQL_TRAFFIC = Duration.ofSeconds(10);
   private static final Duration CLUSTER_TRAFFIC = Duration.ofSeconds(12);
   private static final Duration SPLIT_PATIENCE = Duration.ofMinutes(2);
   private static final int CONNECTIONS = 24;
@@ -49,8 +52,10 @@ final class WarmUp {
   }
 
   private static void exercise(Path data, NodeServices services, PrintWriter out) throws IOException {
-    List<String> start = List.of("start", "--port=0", "--admin-port=0", "--node-port=0", "--server-event-loops=2",
-        "--data=" + data.resolve("single"));
+    List<String> start = new ArrayList<>(
+        List.of("start", "--port=0", "--admin-port=0", "--node-port=0", "--server-event-loops=2",
+            "--data=" + data.resolve("single")));
+    start.addAll(WarmUpSql.flags());
     Map<String, String> flags = PlainStart.flags(start.toArray(String[]::new)).orElseThrow();
     EffectiveConfig config = ConfigLoader.read(flags, Map.of(), Machine.measured());
     StopSignal signal = StopSignal.await();
@@ -59,6 +64,7 @@ final class WarmUp {
       WarmUpPart.attempt("the import", out, () -> importKeys(data, shell, services));
       // A new cluster mostly waits for elections and reports, so the single node works meanwhile.
       cluster.start(data);
+      WarmUpPart.attempt("SQL", out, () -> WarmUpSql.run(shell, SQL_TRAFFIC));
       WarmUpPart.attempt("the single node", out, () -> exercise(shell, traffic));
       WarmUpPart.attempt("the cluster", out, () -> cluster.exercise(CLUSTER_TRAFFIC));
     } finally {

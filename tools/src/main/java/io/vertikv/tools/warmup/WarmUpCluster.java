@@ -35,7 +35,7 @@ public final class WarmUpCluster implements AutoCloseable {
   private static final String NAME = "warm-up";
   private static final int PORTS_PER_NODE = 3;
   /** For starting and splitting, and for the single node's training meanwhile. A slower machine goes without the cluster's part. */
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofSeconds(75);
   private static final int CONNECTIONS_PER_NODE = 8;
 
   private final long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
@@ -72,7 +72,7 @@ public final class WarmUpCluster implements AutoCloseable {
   private static void inNewThread(Runnable task) { Thread.ofPlatform().name("warm-up").start(task); }
 
   /** All are open at the same time, so they differ. */
-  private static List<Integer> freePorts(int count) throws IOException {
+  static List<Integer> freePorts(int count) throws IOException {
     if (count == 0) return new ArrayList<>();
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
       List<Integer> ports = freePorts(count - 1);

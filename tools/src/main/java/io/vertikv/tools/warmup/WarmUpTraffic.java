@@ -155,7 +155,7 @@ public final class WarmUpTraffic implements Closeable {
 
   static OpenPort redisPort(NodeShell node) { return port(node, "Redis"); }
 
-  private static OpenPort port(NodeShell node, String what) {
+  static OpenPort port(NodeShell node, String what) {
     return node.listening().stream().filter(port -> port.what().startsWith(what)).findFirst().orElseThrow();
   }
 

@@ -1,5 +1,7 @@
 package io.vertikv.tools.warmup;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.util.HashMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,10 +28,7 @@ class WarmUpTrafficTest {
   @Test
   @Tag("slow")
   void everyCommandReachesTheNodeAndSucceeds(@TempDir Path data) throws IOException {
-    Map<String, String> settings = Map.of("port", "0", "admin-port", "0", "sync", "never", "data", data.toString());
-    NodeShell node = NodeShell.embed(
-        ConfigReader.read(new ConfigSources(settings, Map.of(), Optional.empty()), new Machine(2, 1 << 30, 256 << 20)),
-        new NodeAssembly(), Optional.empty(), new Lifetime(() -> {}, Throwable::printStackTrace));
+    NodeShell node = start(data, Map.of());
     try (WarmUpTraffic traffic = new WarmUpTraffic()) {
       traffic.connect(node, 4);
       for (int i = 0; i < 50; i++) traffic.round();
@@ -43,5 +42,31 @@ class WarmUpTrafficTest {
     } finally {
       node.stop();
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void everySqlStatementSucceeds(@TempDir Path data) throws IOException {
+    NodeShell node = start(data,
+        Map.of("sql-port", WarmUpCluster.freePorts(1).getFirst().toString(), "sql-read-committed", "true"));
+    try {
+      WarmUpSql.run(node, Duration.ZERO);
+      try (WarmUpSqlLink link = new WarmUpSqlLink(WarmUpTraffic.port(node, "SQL"))) {
+        // The link reports only errors, so the answer is in one.
+        String error = assertThrows(IOException.class,
+            () -> link.run("select (count(*) || ' sales')::int from sales")).getMessage();
+        assertTrue(error.contains("8 sales"), error);
+      }
+    } finally {
+      node.stop();
+    }
+  }
+
+  private static NodeShell start(Path data, Map<String, String> further) {
+    Map<String, String> settings = new HashMap<>(further);
+    settings.putAll(Map.of("port", "0", "admin-port", "0", "sync", "never", "data", data.toString()));
+    return NodeShell.embed(
+        ConfigReader.read(new ConfigSources(settings, Map.of(), Optional.empty()), new Machine(2, 1 << 30, 256 << 20)),
+        new NodeAssembly(), Optional.empty(), new Lifetime(() -> {}, Throwable::printStackTrace));
   }
 }
