@@ -39,12 +39,17 @@ public final class SqlMemory {
 
   public void give(long bytes) { used.addAndGet(-bytes); }
 
-  /** Counts rows of temporary tables towards their own limit; {@link #take} counts them too. */
-  void takeTemporary(long bytes) {
-    long room = limit / TEMPORARY_PART - bytes;
+  /**
+   * Counts rows of temporary tables towards their own limit; {@link #take} counts them too. A session must leave as much free as it
+   * holds, so a few idle sessions cannot take all.
+   *
+   * @param own what the session has already
+   */
+  void takeTemporary(long bytes, long own) {
+    long room = limit / TEMPORARY_PART - bytes - (own + bytes);
     if (temporary.getAndUpdate(before -> before > room ? before : before + bytes) > room)
       throw SqlState.OUT_OF_MEMORY.error("out of memory: the temporary tables of all sessions may hold "
-          + limit / TEMPORARY_PART + " bytes (sql.memory)");
+          + limit / TEMPORARY_PART + " bytes (sql.memory), and no session more than is left");
   }
 
   void giveTemporary(long bytes) { temporary.addAndGet(-bytes); }

@@ -10,6 +10,8 @@ import io.vertikv.sql.error.SqlState;
 public final class TemporaryMemory {
   /** The temporary rows of one session may take this part of the connection's limit. */
   private static final int SESSION_PART = 4;
+  /** Each session gets so much, whatever the others hold. */
+  private static final long GRANTED_BYTES = 64 << 10;
 
   private final SqlMemory shared;
   private final MemoryLease lease;
@@ -26,19 +28,22 @@ public final class TemporaryMemory {
     if (lease.held() + bytes > limit)
       throw SqlState.OUT_OF_MEMORY.error(
           "out of memory: the temporary tables of a session may hold " + limit + " bytes, a quarter of sql.memory");
-    shared.takeTemporary(bytes);
+    long counted = counted(lease.held() + bytes) - counted(lease.held());
+    if (counted > 0) shared.takeTemporary(counted, counted(lease.held()));
     try {
       lease.hold(bytes);
     } catch (SqlError full) {
-      shared.giveTemporary(bytes);
+      shared.giveTemporary(counted);
       throw full;
     }
   }
 
   public void release(long bytes) {
+    shared.giveTemporary(counted(lease.held()) - counted(lease.held() - bytes));
     lease.release(bytes);
-    shared.giveTemporary(bytes);
   }
+
+  private static long counted(long heldBytes) { return Math.max(0, heldBytes - GRANTED_BYTES); }
 
   void close() { release(lease.held()); }
 }

@@ -15,15 +15,19 @@ import java.util.stream.Collectors;
 
 /**
  * The notifications that the listeners of one server have yet to send to their clients. A batch counts once, however many queues have it.
- * When all of them exceed the limit, the listener with the longest queue is ended. Any thread.
+ * While the queues are full they take nothing, and the log keeps the rest. Only a listener that leaves a batch waiting is ended, so a
+ * sender cannot end one that reads. Any thread.
  */
 final class ListenerQueues {
   /** Of a batch's place in a queue. */
   private static final int PLACE_BYTES = 8;
+  /** Five seconds, for which a listener that does not read can delay the others. */
+  static final int PATIENCE_TICKS = 100;
 
-  private static final class Held {
+  private final class Held {
     final NotificationBatch batch;
     final long bytes;
+    final long sinceTick = ticks;
     int queues;
 
     Held(NotificationBatch batch) {
@@ -84,6 +88,7 @@ final class ListenerQueues {
   /** Each user reads its own copy of a batch, and the queues keep only the first. */
   private final Map<NotificationBatch, Held> queued = new HashMap<>();
   private long bytes;
+  private long ticks;
 
   ListenerQueues(long bytesMax) { this.bytesMax = bytesMax; }
 
@@ -93,18 +98,23 @@ final class ListenerQueues {
     return listener;
   }
 
-  /** On the server's loop. Queues the batch for those of the listeners that want any of its channels. */
-  void offer(NotificationBatch batch, Collection<Listener> listeners) {
+  /** Every {@link NotificationFeed#TICK_MILLIS}. */
+  synchronized void tick() { ticks++; }
+
+  /** On the server's loop. Queues the batch for those of the listeners that want any of its channels. False if there is no room. */
+  boolean offer(NotificationBatch batch, Collection<Listener> listeners) {
     Set<String> channels = batch.notifications().stream().map(Notification::channel).collect(Collectors.toSet());
     List<Listener> wanting = listeners.stream().filter(listener -> listener.wants(channels)).toList();
-    if (wanting.isEmpty()) return;
-    add(batch, wanting);
-    for (Listener longest; (longest = longestIfFull()) != null;)
-      longest.end("the session has not taken them, and the server keeps at most " + bytesMax + " bytes of them");
+    if (wanting.isEmpty()) return true;
+    for (Listener overdue; (overdue = overdueIfFull()) != null;)
+      overdue.end("the session has not taken them, and the server keeps at most " + bytesMax + " bytes of them");
+    if (!add(batch, wanting)) return false;
     wanting.forEach(listener -> listener.client.wake());
+    return true;
   }
 
-  private synchronized void add(NotificationBatch batch, List<Listener> listeners) {
+  private synchronized boolean add(NotificationBatch batch, List<Listener> listeners) {
+    if (bytes >= bytesMax) return false;
     Held held = null;
     for (Listener listener : listeners) {
       if (!open.contains(listener)) continue;
@@ -113,9 +123,21 @@ final class ListenerQueues {
       listener.queuedBytes += held.bytes;
       bytes += PLACE_BYTES + (held.queues++ == 0 ? held.bytes : 0);
     }
+    return true;
   }
 
-  private synchronized Listener longestIfFull() {
-    return bytes <= bytesMax ? null : Collections.max(open, Comparator.comparingLong(each -> each.queuedBytes));
+  /**
+   * Of the listeners that have left a batch waiting for too long, the one with the longest queue. Null while these leave half of the room
+   * to the others.
+   */
+  private synchronized Listener overdueIfFull() {
+    if (bytes < bytesMax) return null;
+    List<Listener> overdue = open.stream()
+        .filter(each -> !each.queue.isEmpty() && ticks - each.queue.peek().sinceTick >= PATIENCE_TICKS).toList();
+    long overdueBytes = overdue.stream().mapToLong(each -> each.queuedBytes + (long) PLACE_BYTES * each.queue.size())
+        .sum();
+    return overdueBytes < bytesMax / 2
+        ? null
+        : Collections.max(overdue, Comparator.comparingLong(each -> each.queuedBytes));
   }
 }

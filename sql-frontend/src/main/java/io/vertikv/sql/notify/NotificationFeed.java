@@ -4,6 +4,7 @@ import io.vertikv.client.KeyValue;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.List;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -89,11 +90,19 @@ final class NotificationFeed {
         lose("some have expired before the server has read them", read);
         return;
       }
-      for (NotificationBatch batch : batches) queues.offer(batch, listeners.keySet());
-      position += batches.size();
-      lastReadTick = ticks;
-      readUpTo(end, log, read);
+      offer(batches, () -> readUpTo(end, log, read));
     }, read::fail);
+  }
+
+  /** Waits while the queues are full. */
+  private void offer(List<NotificationBatch> batches, Runnable then) {
+    int taken = 0;
+    while (taken < batches.size() && queues.offer(batches.get(taken), listeners.keySet())) taken++;
+    position += taken;
+    lastReadTick = ticks;
+    List<NotificationBatch> rest = batches.subList(taken, batches.size());
+    if (rest.isEmpty()) then.run();
+    else loop.owner().setTimer(TICK_MILLIS, _ -> offer(rest, then));
   }
 
   /** An entry that is still the first at the next check has been left by its sender. */

@@ -54,6 +54,7 @@ public final class NotificationHub {
   }
 
   private void tick() {
+    queues.tick();
     feeds.values().removeIf(NotificationFeed::isEmpty);
     feeds.values().forEach(NotificationFeed::tick);
     if (!feeds.isEmpty()) return;

@@ -170,6 +170,20 @@ class SqlTemporaryTablesTest {
   }
 
   @Test
+  void idleSessionsLeaveMemoryForTheTablesOfOthers() throws SQLException {
+    for (int i = 0; i < 12; i++) {
+      Connection idle = node.connect();
+      run(idle, "create temp table t (b text)");
+      for (int length : List.of(1_000_000, 30_000, 1_000)) {
+        String insert = "insert into t values (repeat('x', " + length + "))";
+        for (String answer; !(answer = ask(idle, insert)).equals("ERROR 53200");) assertEquals("OK 1", answer);
+      }
+    }
+    run(own, "create temp table t as select g from generate_series(1, 100) g");
+    assertEquals("100", ask(own, "select count(*) from t"));
+  }
+
+  @Test
   void aConfinedUserGetsTemporaryTablesWithItsFirstPrivilege() throws SQLException {
     node.store().command("ACL", "SETUSER", "clerk", "on", ">secret", "+sql.login");
     try (Connection clerk = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + node.port() + "/vertikv",
