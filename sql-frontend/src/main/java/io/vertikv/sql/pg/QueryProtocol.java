@@ -1,5 +1,6 @@
 package io.vertikv.sql.pg;
 
+import io.vertikv.sql.text.StatementShape;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.ConnectionMemory;
@@ -45,6 +46,7 @@ final class QueryProtocol {
   private final ConnectionMemory memory;
   private final NamedStatements named;
   private final CopyProtocol copies;
+  private final KnownShapes shapes;
   private final NamedObjects<PreparedQuery> statements;
   private final NamedObjects<Portal> portals;
   /** After an error in an extended query, messages are dropped until Sync. */
@@ -65,6 +67,7 @@ final class QueryProtocol {
     memory = meter.context().memory();
     named = new NamedStatements(session, memory);
     copies = new CopyProtocol(in, out, session, turns);
+    shapes = new KnownShapes(memory);
     statements = named.statements;
     portals = named.portals;
   }
@@ -159,20 +162,30 @@ final class QueryProtocol {
     message.end();
     statements.remove("");
     portals.remove("");
+    StatementShape shape = StatementShape.of(text);
+    if (shape != null && shapes.statementOf(shape) instanceof SqlStatement.Data known) {
+      answer(List.of(known), KnownShapes.parametersOf(shape));
+      return;
+    }
     List<SqlStatement> all = parse(text);
+    answer(all, BoundParameters.NONE);
+    if (shape != null && all.getFirst() instanceof SqlStatement.Data) shapes.learn(shape);
+  }
+
+  private void answer(List<SqlStatement> all, BoundParameters parameters) {
     for (int i = 0; i < all.size(); i++) {
       if (i > 0) watched.begin(session.settings().timeoutMillis());
       boolean last = i == all.size() - 1;
       SqlStatement statement = all.get(i);
       long parsedBytes = memory.current().held();
       turns.before(statement);
-      meter.time(statement, () -> answer(statement, last));
+      meter.time(statement, () -> answer(statement, parameters, last));
       memory.current().resize(parsedBytes);
     }
   }
 
-  private void answer(SqlStatement statement, boolean last) {
-    StatementResult result = run(statement, BoundParameters.NONE, last);
+  private void answer(SqlStatement statement, BoundParameters parameters, boolean last) {
+    StatementResult result = run(statement, parameters, last);
     try {
       if (result.columns() != null) out.rowDescription(result.columns(), Formats.TEXT);
       sendRows(result, Formats.TEXT, 0);

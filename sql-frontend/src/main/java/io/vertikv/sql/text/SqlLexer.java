@@ -112,9 +112,9 @@ public final class SqlLexer {
     return symbol();
   }
 
-  private static boolean isDigit(int next) { return next >= '0' && next <= '9'; }
+  static boolean isDigit(int next) { return next >= '0' && next <= '9'; }
 
-  private static boolean isLetter(int next) { return next == '_' || next > 127 || Character.isLetter(next); }
+  static boolean isLetter(int next) { return next == '_' || next > 127 || Character.isLetter(next); }
 
   private SqlToken word() {
     String word = skipWhile(next -> isLetter(next) || isDigit(next) || next == '$').toLowerCase(Locale.ROOT);
