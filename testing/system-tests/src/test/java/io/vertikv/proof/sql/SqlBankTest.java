@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * A bank in SQL on three nodes and a server of its own, while nodes are killed, regions split and merge, and an index is built. Then its
+ * A bank in SQL on three nodes and a server of its own, while nodes are killed, regions split and merge, an index is built, and columns change. Then its
  * backup is restored. The nodes run transfers at all three levels, and the server has only SERIALIZABLE. {@code -Dsql.bank.rounds=N} makes it longer.
  */
 @Tag("slow")
@@ -55,6 +55,8 @@ class SqlBankTest {
   private static final List<String> LEVELS = List.of("read committed", "read committed", "repeatable read",
       "serializable");
   private static final int TRANSFERS_PER_STEP = 30;
+  /** So that kills meet a change of the schema in different steps. */
+  private static final int KILL_DELAY_MILLIS_MAX = 500;
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(90);
   /** A conflict, a lost connection or leader, a lock that a dead node holds. */
   private static final Pattern EXPECTED = Pattern.compile("40...|08...|57P0.|55P03");
@@ -66,6 +68,7 @@ class SqlBankTest {
   private final AtomicLong audits = new AtomicLong();
   private final List<FutureTask<Void>> clients = new ArrayList<>();
   private final List<Integer> ports = new ArrayList<>();
+  private final SplittableRandom killDelays = new SplittableRandom(1);
   private volatile boolean going = true;
 
   @Test
@@ -98,7 +101,8 @@ class SqlBankTest {
       }
       checkWithVertx();
     }
-    System.out.printf("%d kills, splits and merges: %,d transfers acknowledged, %d of unknown outcome, %,d audits%n",
+    System.out.printf(
+        "%d rounds of kills, changes of the schema, splits and merges: %,d transfers acknowledged, %d of unknown outcome, %,d audits%n",
         rounds,
         acknowledged.size(), unknown.size(), audits.get());
   }
@@ -110,15 +114,32 @@ class SqlBankTest {
     for (String border : borders) ctl(cluster, "split", "--raw", border);
     awaitTransfers();
     ChaosNode victim = cluster.node(round % 3);
-    FutureTask<Void> build = SqlNode.inBackground(
+    killDuring(victim,
         () -> define("drop index if exists by_payee", "create index if not exists by_payee on transfers (payee)"));
+    // Both changes copy their tables.
+    killDuring(victim, () -> {
+      alter(victim, "alter table accounts alter balance type " + (round % 2 == 0 ? "numeric(12)" : "int"));
+      return alter(victim, "alter table transfers drop if exists mark, add mark float8 default random()");
+    });
+    for (String border : borders) ctl(cluster, "merge", "--raw", border, "--unpin");
+    awaitTransfers();
+  }
+
+  private void killDuring(ChaosNode victim, Callable<Void> change) throws Exception {
+    FutureTask<Void> changing = SqlNode.inBackground(change);
+    TimeUnit.MILLISECONDS.sleep(killDelays.nextInt(KILL_DELAY_MILLIS_MAX));
     victim.kill();
     awaitTransfers();
     victim.start();
     victim.awaitReady();
-    build.get();
-    for (String border : borders) ctl(cluster, "merge", "--raw", border, "--unpin");
-    awaitTransfers();
+    changing.get();
+  }
+
+  /** The first try is at the victim, and later ones at the next node. */
+  private Void alter(ChaosNode victim, String statement) throws Exception {
+    int[] tries = {0};
+    await(() -> failureOf(ports.get((victim.index() + Math.min(tries[0]++, 1)) % 3), statement));
+    return null;
   }
 
   private void awaitTransfers() throws Exception {
@@ -149,15 +170,18 @@ class SqlBankTest {
   }
 
   private Void define(String... statements) throws Exception {
-    await(() -> {
-      try (Connection sql = SqlNode.connect(ports.getLast(), "")) {
-        run(sql, statements);
-        return "";
-      } catch (SQLException failure) {
-        return failure.toString();
-      }
-    });
+    await(() -> failureOf(ports.getLast(), statements));
     return null;
+  }
+
+  /** Empty if all have succeeded. */
+  private static String failureOf(int port, String... statements) {
+    try (Connection sql = SqlNode.connect(port, "")) {
+      run(sql, statements);
+      return "";
+    } catch (SQLException failure) {
+      return failure.toString();
+    }
   }
 
   private void startClient(int client) {
@@ -182,7 +206,8 @@ class SqlBankTest {
     run(sql, "begin isolation level " + LEVELS.get(random.nextInt(LEVELS.size())),
         "update accounts set balance = balance - %d where id = %d".formatted(amount, payer),
         "update accounts set balance = balance + %d where id = %d".formatted(amount, payee),
-        "insert into transfers values ('%s', %d, %d, %d)".formatted(id, payer, payee, amount));
+        "insert into transfers (id, payer, payee, amount) values ('%s', %d, %d, %d)".formatted(id, payer, payee,
+            amount));
     try {
       run(sql, "commit");
       acknowledged.add(id);
