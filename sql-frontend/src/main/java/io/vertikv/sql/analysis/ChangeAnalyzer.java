@@ -1,5 +1,6 @@
 package io.vertikv.sql.analysis;
 
+import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.plan.ChangePlan;
 import io.vertikv.sql.plan.ChangePlan.Action;
@@ -101,7 +102,8 @@ final class ChangeAnalyzer {
 
   private Action action(Term condition, Kind kind, List<Term> values, List<Integer> assigned) {
     if (kind != Kind.NOTHING)
-      analyzer.rights.add(new StatementAnalyzer.Right(Privilege.valueOf(kind.name()), table, null));
+      analyzer.rights
+          .add(new StatementAnalyzer.Right(Privilege.valueOf(kind.name()), table, null, LockClaim.Mode.ROW_EXCLUSIVE));
     return new Action(condition, kind, values, assigned);
   }
 
@@ -118,7 +120,7 @@ final class ChangeAnalyzer {
             new FromAnalyzer.Part(own.rows(), List.of(ownRange()), own.columns()).and(others).within(outer))
             .targets(targets);
     if (!Collections.disjoint(analyzer.used, target.columns()))
-      analyzer.rights.add(new StatementAnalyzer.Right(Privilege.SELECT, table, null));
+      analyzer.rights.add(new StatementAnalyzer.Right(Privilege.SELECT, table, null, LockClaim.Mode.ACCESS_SHARE));
     return returned.stream().map(each -> new NameScope.Labelled(each.name(), analyzer.coercions.known(each.term())))
         .toList();
   }

@@ -144,13 +144,18 @@ final class Coercions {
     }
     if (type.user() != null) return types.literal(unknown, (String) text, type);
     if (category(type) == 'D' && MOMENT.matcher((String) text).find()) return moment((String) text, type);
-    readsZone |= type.element() == PgType.TIMESTAMPTZ;
-    ZoneId zone = prepared == null ? scope.zone() : prepared.zone();
+    ZoneId zone = type.element() == PgType.TIMESTAMPTZ ? zoneOfLiteral() : scope.zone();
     if (!namesObjects(type)) return new Term.Constant(type, scope.decoded(TextForm.read(type, (String) text, zone)));
     if (!type.array()) return new Term.Constant(type, object((String) text, type));
     List<?> names = (List<?>) TextForm.read(PgType.TEXT.single().asArray(), (String) text, null);
     return new Term.Constant(type,
         ListText.collect(names.stream().map(name -> name == null ? null : object((String) name, type.item()))));
+  }
+
+  private ZoneId zoneOfLiteral() {
+    if (view != null && view.zone() instanceof ZoneId fixed) return fixed;
+    readsZone = true;
+    return prepared == null ? scope.zone() : prepared.zone();
   }
 
   private Term moment(String text, ColumnType type) {

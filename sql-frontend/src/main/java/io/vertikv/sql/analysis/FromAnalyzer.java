@@ -2,6 +2,7 @@ package io.vertikv.sql.analysis;
 
 import static io.vertikv.sql.analysis.QueryStages.both;
 
+import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.analysis.NameScope.Labelled;
 import io.vertikv.sql.analysis.NameScope.Range;
 import io.vertikv.sql.error.SqlError;
@@ -164,8 +165,11 @@ final class FromAnalyzer {
       return range(RowSource.Values.ONE_ROW, "dual", table.alias(), List.of(), null);
     if (relation == null) relation = analyzer.scope.existingRelation(name);
     String alias = table.alias() == null ? name.getLast() : table.alias().name();
-    analyzer.rights.add(new StatementAnalyzer.Right(Privilege.SELECT, relation, outer.view));
-    if (lockOf(alias) != null) analyzer.rights.add(new StatementAnalyzer.Right(Privilege.UPDATE, relation, outer.view));
+    analyzer.rights
+        .add(new StatementAnalyzer.Right(Privilege.SELECT, relation, outer.view, LockClaim.Mode.ACCESS_SHARE));
+    if (lockOf(alias) != null)
+      analyzer.rights
+          .add(new StatementAnalyzer.Right(Privilege.UPDATE, relation, outer.view, LockClaim.Mode.ROW_SHARE));
     // Each use of a view has its own copy of the literals.
     if (relation instanceof ViewDefinition view) analyzer.scope.hold(SqlValues.bytes(view.query()));
     QuerySyntax query = relation instanceof ViewDefinition view

@@ -109,7 +109,9 @@ final class H2Leniency {
   /** The types with which to look for a function once more. */
   List<List<ColumnType>> otherTypes(String function, List<Term> arguments) {
     List<ColumnType> loose = looseTypes(arguments);
-    if (loose.isEmpty() || (!stored && !TAKE_ANY_AS_TEXT.contains(function))) return List.of(loose);
+    // No release with this leniency had enum types.
+    if (loose.isEmpty() || loose.getFirst().user() != null || (!stored && !TAKE_ANY_AS_TEXT.contains(function)))
+      return List.of(loose);
     List<ColumnType> narrow = loose.stream()
         .map(type -> (Coercions.category(type) == 'N' && !Overloads.isOperator(function)) || type.is(PgType.BOOL)
             ? PgType.INT4.single()

@@ -1,5 +1,6 @@
 package io.vertikv.sql.analysis;
 
+import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.plan.Applied;
@@ -41,8 +42,8 @@ public final class StatementAnalyzer {
   private static final int STEPS_MAX = 1_000_000;
   private static final long STEP_BYTES = 48;
 
-  /** @param through the view that names the relation; may be null */
-  public record Right(Privilege privilege, Relation relation, ViewDefinition through) {}
+  /** @param through the view that names the relation; may be null @param lock what the use takes on a table */
+  public record Right(Privilege privilege, Relation relation, ViewDefinition through, LockClaim.Mode lock) {}
 
   /**
    * @param changes those within WITH, which run even if their rows are not read
@@ -54,7 +55,8 @@ public final class StatementAnalyzer {
   public record Analyzed(RowSource rows, List<ResultColumn> columns, List<CommonTable> changes,
       List<ColumnType> parameters, List<Right> rights, int slots, int sources, boolean readsZone, boolean readsClock) {}
 
-  public record View(List<ResultColumn> columns, List<ViewDefinition.Use> uses) {}
+  /** @param readsZone a literal depends on the time zone */
+  public record View(List<ResultColumn> columns, List<ViewDefinition.Use> uses, boolean readsZone) {}
 
   private record Mention(QuerySyntax.Table name, Relation relation, List<Term.Variable> columns) {}
 
@@ -119,7 +121,7 @@ public final class StatementAnalyzer {
       }
     }
     return new View(analyzer.origins.columnsOf(rows),
-        QueryStages.both(uses.values(), stored ? Set.of() : analyzer.coercions.named));
+        QueryStages.both(uses.values(), stored ? Set.of() : analyzer.coercions.named), analyzer.coercions.readsZone);
   }
 
   RowSource rowsOf(ViewDefinition view, QuerySyntax query) {

@@ -1,5 +1,6 @@
 package io.vertikv.sql.ddl;
 
+import io.vertikv.sql.store.SqlVersions;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.StatementScope;
@@ -117,8 +118,8 @@ final class CatalogChange {
       traits = traits.withGrants(catalog().traits(DatabaseDefinition.ONLY.oid()).forNew(kind)
           .with(catalog().traits(schema(object.schema()).oid()).forNew(kind)));
     } else if (object instanceof TypeDefinition) {
-      if (scope.transaction().clusterVersion() < StoredCatalog.TYPES_VERSION)
-        throw SqlError.unsupported("an enum type below cluster version " + StoredCatalog.TYPES_VERSION);
+      if (scope.transaction().clusterVersion() < SqlVersions.ENUM_TYPES)
+        throw SqlError.unsupported("an enum type below cluster version " + SqlVersions.ENUM_TYPES);
     } else if (!scope.rights().has(Privilege.CREATE, DatabaseDefinition.ONLY.oid())) {
       throw SqlState.INSUFFICIENT_PRIVILEGE.error("permission denied for database " + SessionSettings.DATABASE);
     }

@@ -68,7 +68,10 @@ final class ViewStatements {
   static ViewDefinition define(StatementScope scope, long oid, String schema, String name, List<String> columns,
       List<SqlToken> query, boolean stored) {
     StatementAnalyzer.View analysed = StatementAnalyzer.view(scope, query, stored);
-    return new ViewDefinition(oid, schema, name, columns(analysed.columns(), columns), Tokens.sql(query),
+    String text = analysed.readsZone() && !stored
+        ? ViewDefinition.inZone(Tokens.sql(query), scope.zone())
+        : Tokens.sql(query);
+    return new ViewDefinition(oid, schema, name, columns(analysed.columns(), columns), text,
         List.copyOf(analysed.uses()));
   }
 

@@ -131,7 +131,7 @@ public final class Statements {
           scope.requireWritable(right.relation(), statement.verb().replace(" 0", ""));
     for (StatementAnalyzer.Right right : plan.analyzed.rights())
       scope.require(right.privilege(), right.relation(), right.through());
-    lockTables(scope, statement, plan);
+    lockTables(scope, plan);
     Object[] values = new Object[statement.parameters()];
     Arrays.setAll(values, i -> scope.decoded(parameters.value(i, plan.description.parameters().get(i))));
     int sources = plan.analyzed.sources();
@@ -153,13 +153,10 @@ public final class Statements {
   }
 
   /** Before anything is read, so that a statement that has waited sees what the holder of the lock has done. */
-  private static void lockTables(StatementScope scope, SqlStatement.Data statement, StatementPlan plan) {
-    for (StatementAnalyzer.Right right : plan.analyzed.rights()) {
-      if (!(right.relation() instanceof TableDefinition table)) continue;
-      LockClaim.Mode changing = statement.changes() ? LockClaim.Mode.ROW_EXCLUSIVE : LockClaim.Mode.ROW_SHARE;
-      scope.transaction().lockForStatement(table.layout(),
-          right.privilege() == Privilege.SELECT ? LockClaim.Mode.ACCESS_SHARE : changing);
-    }
+  private static void lockTables(StatementScope scope, StatementPlan plan) {
+    for (StatementAnalyzer.Right right : plan.analyzed.rights())
+      if (right.relation() instanceof TableDefinition table)
+        scope.transaction().lockForStatement(table.layout(), right.lock());
   }
 
   private static Supplier<Object[]> ending(Supplier<Object[]> rows, Runnable end) {

@@ -1,5 +1,6 @@
 package io.vertikv.sql.runtime;
 
+import io.vertikv.sql.store.SqlVersions;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.MemoryLease;
@@ -78,8 +79,8 @@ public final class StatementScope {
 
   /** A sql-server may be connected to a cluster of an earlier release, whose nodes could not read a changed catalog. */
   public void requireSecondFormat() {
-    if (catalog.stored().isReleasedFormat() && transaction.clusterVersion() < StoredCatalog.SECOND_FORMAT_VERSION)
-      throw SqlError.unsupported("a change of the schema below cluster version " + StoredCatalog.SECOND_FORMAT_VERSION);
+    if (catalog.stored().isReleasedFormat() && transaction.clusterVersion() < SqlVersions.SECOND_FORMAT)
+      throw SqlError.unsupported("a change of the schema below cluster version " + SqlVersions.SECOND_FORMAT);
   }
 
   public Instant transactionStart() { return transactionStart; }

@@ -1,5 +1,6 @@
 package io.vertikv.sql.session;
 
+import io.vertikv.sql.store.SqlVersions;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.notify.Notification;
@@ -11,7 +12,6 @@ import java.util.function.IntSupplier;
 
 /** LISTEN, UNLISTEN, NOTIFY and their functions. The statements begin no transaction in the store, and so take no snapshot. */
 final class ChannelStatements {
-  private static final int CLUSTER_VERSION = 28;
 
   private ChannelStatements() {}
 
@@ -54,7 +54,7 @@ final class ChannelStatements {
   private static void requireUsable(String verb, SqlContext context, int clusterVersion) {
     if (context.settings().isAtStandby())
       throw SqlState.READ_ONLY_SQL_TRANSACTION.error("cannot execute " + verb + " during recovery");
-    if (clusterVersion < CLUSTER_VERSION)
-      throw SqlError.unsupported(verb + " below cluster version " + CLUSTER_VERSION);
+    if (clusterVersion < SqlVersions.NOTIFICATIONS)
+      throw SqlError.unsupported(verb + " below cluster version " + SqlVersions.NOTIFICATIONS);
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.sql.store;
 
+import java.util.Collections;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
@@ -350,7 +351,7 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
   @Override
   void lockEarly(List<Buffer> keys, RowLock lock) {
     if (view.grants < 0)
-      view.metLock = !keyLocks.tryTake(writes ? keyLocks.withMarks(keys) : keys, lock.strength(), purpose());
+      view.metLock = !keyLocks.tryTake(writes ? keyLocks.withMarks(keys) : keys, lock.strength(), purpose(keys));
   }
 
   /** Whether the statement's only read has followed a failed try of the same locks, so that a second try would be in vain. */
@@ -405,6 +406,15 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
       if (values.get(i) == null) pending.expect(keys.get(i), null, false);
       else if (wasFree) throw changed();
     }
+    return values;
+  }
+
+  /** Only a counter that was set back can give an id twice, so the commit's check is enough. */
+  @Override
+  List<Buffer> claimRowIds(TableLayout table, List<Buffer> keys) {
+    tables.lockIfLevelsCount(table, LockClaim.Mode.ROW_EXCLUSIVE);
+    List<Buffer> values = completed(keys, pending::written, unwritten -> Collections.nCopies(unwritten.size(), null));
+    for (Buffer key : keys) pending.expect(key, null, false);
     return values;
   }
 

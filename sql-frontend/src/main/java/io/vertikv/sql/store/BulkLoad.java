@@ -1,5 +1,7 @@
 package io.vertikv.sql.store;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.VertikvException;
@@ -27,6 +29,8 @@ public final class BulkLoad implements AutoCloseable {
   static final String LOADING = "loading";
   private static final int PART_BYTES = 512 << 10;
   private static final int PART_KEYS = 2_048;
+  /** The event loop takes one part while the log syncs another. */
+  private static final int SENT_PARTS_MAX = 2;
   /** A smaller load is written by its owner. */
   private static final int LOAD_BYTES_MIN = 16 << 10;
   private static final int PUT_TRIES_MAX = 10;
@@ -44,8 +48,8 @@ public final class BulkLoad implements AutoCloseable {
   private final List<TableWriter.NewKey> doubtful = new ArrayList<>();
   private List<KeyValue> part = new ArrayList<>();
   private long partBytes;
-  /** The store writes one part while the next is made. The result is the values of the marks. Null before the first part. */
-  private Future<List<Buffer>> sent;
+  /** The last parts, which the store writes while the next is made. A result is the values of the marks. Empty before the first part. */
+  private final Deque<Future<List<Buffer>>> sent = new ArrayDeque<>();
   private volatile boolean mayPutAll = true;
 
   /** @param owner has not read or written the indexes, and forgets them if it returns to a savepoint before this */
@@ -94,13 +98,23 @@ public final class BulkLoad implements AutoCloseable {
 
   private void send() {
     waits.check();
-    if (sent != null) requireMarks(waits.await(sent));
-    else waits.await(renewLeases().compose(_ -> mark(Buffer.buffer(LOADING))));
-    if (!doubtful.isEmpty()) requireFree();
-    sent = Future.join(renewLeases(), put(part)).compose(_ -> raw.getAll(marks));
+    if (sent.isEmpty()) waits.await(renewLeases().compose(_ -> mark(Buffer.buffer(LOADING))));
+    if (sent.size() == SENT_PARTS_MAX) {
+      requireMarks(waits.await(sent.getFirst()));
+      sent.removeFirst();
+    }
+    if (!doubtful.isEmpty()) {
+      awaitSent();
+      requireFree();
+    }
+    sent.add(Future.join(renewLeases(), put(part)).compose(_ -> raw.getAll(marks)));
     doubtful.clear();
     part = new ArrayList<>();
     partBytes = 0;
+  }
+
+  private void awaitSent() {
+    for (Future<List<Buffer>> each : sent) requireMarks(waits.await(each));
   }
 
   private void requireFree() {
@@ -108,7 +122,7 @@ public final class BulkLoad implements AutoCloseable {
     Set<Buffer> repeated = new HashSet<>();
     for (KeyValue entry : part) if (!seen.add(entry.key())) repeated.add(entry.key());
     List<Buffer> keys = doubtful.stream().map(each -> each.entry().key()).toList();
-    List<Buffer> stored = sent == null ? Collections.nCopies(keys.size(), null) : waits.await(raw.getAll(keys));
+    List<Buffer> stored = sent.isEmpty() ? Collections.nCopies(keys.size(), null) : waits.await(raw.getAll(keys));
     for (int i = 0; i < keys.size(); i++)
       if (stored.get(i) != null || repeated.contains(keys.get(i)))
         throw duplicate.apply(doubtful.get(i).index(), doubtful.get(i).row());
@@ -146,28 +160,29 @@ public final class BulkLoad implements AutoCloseable {
 
   private void requireMarks(List<Buffer> values) {
     if (values.stream().allMatch(Buffer.buffer(LOADING)::equals)) return;
-    // The last part may have come after the cleaner.
+    // The last parts may have come after the cleaner.
+    close();
     waits.await(mark(Buffer.buffer()));
     throw SqlState.SERIALIZATION_FAILURE
         .error("the loaded rows were removed, because the statement made no progress for a minute");
   }
 
   public void finish() {
-    if (sent == null && partBytes < LOAD_BYTES_MIN) {
+    if (sent.isEmpty() && partBytes < LOAD_BYTES_MIN) {
       requireFree();
       for (KeyValue entry : part) owner.put(entry.key(), entry.value());
       return;
     }
     send();
-    waits.await(sent);
+    awaitSent();
     owner.cache().clear();
     requireMarks(owner.getAll(marks));
     for (Buffer mark : marks) owner.put(mark, null);
   }
 
-  /** Waits for the last part, which a cleaner would miss otherwise. If that fails, the load has failed already. */
+  /** Waits for the last parts, which a cleaner would miss otherwise. If one fails, the load has failed already. */
   @Override
   public void close() {
-    if (sent != null) waits.awaitToTheEnd(sent.otherwiseEmpty());
+    for (Future<List<Buffer>> each : sent) waits.awaitToTheEnd(each.otherwiseEmpty());
   }
 }

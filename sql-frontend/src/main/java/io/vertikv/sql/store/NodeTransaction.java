@@ -188,7 +188,7 @@ final class NodeTransaction extends StoreTransaction {
   @Override
   void lockEarly(List<Buffer> keys, RowLock lock) {
     if (restartsAsBlock())
-      keyLocks.take(writes ? keyLocks.withMarks(keys) : keys, lock.strength(), purpose());
+      keyLocks.take(writes ? keyLocks.withMarks(keys) : keys, lock.strength(), purpose(keys));
     else if (locks.exist())
       lockKeys(keys, lock.strength(),
           lock.strength() == RowLock.Strength.NO_KEY_UPDATE ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT);

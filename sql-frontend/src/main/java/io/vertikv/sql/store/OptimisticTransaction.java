@@ -74,7 +74,7 @@ final class OptimisticTransaction extends SerializableTransaction {
 
   @Override
   void lockEarly(List<Buffer> keys, RowLock lock) {
-    tables.takeKeys(keys, lock.strength(), purpose(), true);
+    tables.takeKeys(keys, lock.strength(), purpose(keys), true);
     tables.keepKeys(keys, lock.strength());
     List<Buffer> stored = keys.stream().filter(key -> !hasWritten(key) && view.cache.get(key) == null).toList();
     if (stored.isEmpty() || isPrivate(stored.getFirst()) || checksReads()) return;
@@ -91,7 +91,11 @@ final class OptimisticTransaction extends SerializableTransaction {
 
   @Override
   List<Buffer> lockForWrite(List<Buffer> keys, Strength strength) {
-    if (checks) return keep(keys, peek(keys), strength);
+    if (checks) {
+      List<Buffer> values = peek(keys);
+      requireChildrenInSnapshot(keys, values);
+      return keep(keys, values, strength);
+    }
     List<Buffer> seen = strength == Strength.KEY_SHARE ? parents(keys) : getAll(keys);
     // The program may know of a parent that is newer than the snapshot.
     List<Buffer> missing = IntStream.range(0, keys.size()).filter(i -> seen.get(i) == null).mapToObj(keys::get)

@@ -11,12 +11,6 @@ import java.util.function.LongSupplier;
 
 /** What the transactions of one process share. Any thread. */
 public final class ProcessTransactions {
-  /** The cluster version that has named locks. */
-  static final int LOCKS_VERSION = 20;
-  /** The cluster version that has leases on the schema. */
-  static final int LEASES_VERSION = 28;
-  /** The newest cluster version on which anything in SQL depends. */
-  private static final int NEWEST_VERSION = LEASES_VERSION;
   private static final long VERSION_AGE_NANOS_MAX = 1_000_000_000;
 
   private final boolean readCommitted;
@@ -43,10 +37,11 @@ public final class ProcessTransactions {
 
   LongSupplier nanos() { return nanos; }
 
-  /** A version before {@link #LOCKS_VERSION} may be given as 19, and one after {@link #NEWEST_VERSION} as that version. */
+  /** A version before {@link SqlVersions#NAMED_LOCKS} may be given as 19, and one after {@link SqlVersions#NEWEST} as that version. */
   int clusterVersion(Storage raw, Waits waits) {
     int known = version.get();
-    if (known >= NEWEST_VERSION || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX)) return known;
+    if (known >= SqlVersions.NEWEST || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX))
+      return known;
     return askClusterVersion(raw, waits);
   }
 
@@ -54,7 +49,7 @@ public final class ProcessTransactions {
     // An older node answers with a syntax error.
     int told = waits.await(raw.clusterVersion()
         .recover(failure -> failure instanceof VertikvException refusal && refusal.code() == FailureCode.ERROR
-            ? Future.succeededFuture(LOCKS_VERSION - 1)
+            ? Future.succeededFuture(SqlVersions.NAMED_LOCKS - 1)
             : Future.failedFuture(failure)));
     askedNanos = nanos.getAsLong();
     return version.accumulateAndGet(told, Math::max);

@@ -1,5 +1,7 @@
 package io.vertikv.sql.store;
 
+import io.vertikv.sql.type.RowLock;
+import java.util.stream.IntStream;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawRange;
 import io.vertikv.sql.storage.StorageReader;
@@ -65,6 +67,23 @@ sealed class SerializableTransaction extends SnapshotTransaction permits Optimis
     long count = super.countInSnapshot(range);
     reads.addCount(range, count);
     return count;
+  }
+
+  @Override
+  List<Buffer> lockForWrite(List<Buffer> keys, RowLock.Strength strength) {
+    List<Buffer> values = super.lockForWrite(keys, strength);
+    if (checks) requireChildrenInSnapshot(keys, values);
+    return values;
+  }
+
+  /** The error of a foreign key tells the client of a child, which must not contradict the transaction's other reads. */
+  final void requireChildrenInSnapshot(List<Buffer> keys, List<Buffer> values) {
+    if (view.snapshot == null || defines) return;
+    List<Integer> found = IntStream.range(0, keys.size())
+        .filter(i -> values.get(i) != null && !hasWritten(keys.get(i)) && !isPrivate(keys.get(i))).boxed().toList();
+    if (!found.isEmpty()
+        && !snapshotValues(found.stream().map(keys::get).toList()).equals(found.stream().map(values::get).toList()))
+      throw changed();
   }
 
   /** Whether a key is free must be true in the snapshot too. That request is under way with the others. */

@@ -67,16 +67,16 @@ public final class SessionLocks {
 
   public int clusterVersion() { return shared.clusterVersion(raw, waits); }
 
-  public boolean exist() { return shared.clusterVersion(raw, waits) >= ProcessTransactions.LOCKS_VERSION; }
+  public boolean exist() { return shared.clusterVersion(raw, waits) >= SqlVersions.NAMED_LOCKS; }
 
   /** True if the cluster has leases on the schema, and keeps the locks on rows in their regions. */
   boolean leasesExist() {
-    return shared.clusterVersion(raw, waits) >= ProcessTransactions.LEASES_VERSION;
+    return shared.clusterVersion(raw, waits) >= SqlVersions.LEASES;
   }
 
   /** As {@link #leasesExist}, but it does not rely on an earlier answer that says no. */
   public boolean leasesExistByNow() {
-    return leasesExist() || shared.askClusterVersion(raw, waits) >= ProcessTransactions.LEASES_VERSION;
+    return leasesExist() || shared.askClusterVersion(raw, waits) >= SqlVersions.LEASES;
   }
 
   /** True if requested isolation levels count. Then all writes and changes of the schema take locks. */
@@ -85,7 +85,7 @@ public final class SessionLocks {
   }
 
   public void require(String what) {
-    if (!exist()) throw SqlError.unsupported(what + " below cluster version " + ProcessTransactions.LOCKS_VERSION);
+    if (!exist()) throw SqlError.unsupported(what + " below cluster version " + SqlVersions.NAMED_LOCKS);
   }
 
   /** Two keys with the same hash would only wait for each other. */

@@ -347,9 +347,11 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     return false;
   }
 
-  /** Why the statement locks the rows that it reads. */
-  TableLocks.Purpose purpose() {
-    return writes ? TableLocks.Purpose.WRITE : TableLocks.Purpose.SELECT;
+  /** Why the statement locks these rows of one table, which it reads. */
+  TableLocks.Purpose purpose(List<Buffer> keys) {
+    return writes && !keys.isEmpty() && tables.mayBeChanged(keys.getFirst())
+        ? TableLocks.Purpose.WRITE
+        : TableLocks.Purpose.SELECT;
   }
 
   /** Before rows are read that the statement will probably lock. */
@@ -363,6 +365,11 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** For unique keys that will be written where they are absent. The result may end after the first that is present. */
   abstract List<Buffer> lockNew(List<Buffer> keys);
+
+  /** As {@link #lockNew}, for keys with new row ids, which no other transaction can want. */
+  List<Buffer> claimRowIds(TableLayout table, List<Buffer> keys) {
+    return lockNew(keys);
+  }
 
   /** As {@link #lockNew}, for ON CONFLICT. @param locksPresent the keys are of rows, which will be locked if they exist */
   List<Buffer> lockArbiters(List<Buffer> keys, boolean locksPresent) {

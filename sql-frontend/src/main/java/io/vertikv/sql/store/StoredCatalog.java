@@ -29,10 +29,6 @@ import java.util.stream.Stream;
 /** All objects of the database, as they are stored. All entries have one format. Immutable. */
 public final class StoredCatalog {
   public static final StoredCatalog EMPTY = new StoredCatalog(new TreeMap<>(), false);
-  /** The cluster version from which format 2 is written. */
-  public static final int SECOND_FORMAT_VERSION = 20;
-  /** The cluster version from which entries of types are written. */
-  public static final int TYPES_VERSION = 28;
   private static final int VERSION_BYTES = 16;
   private static final Buffer THIRD_FORMAT = Tuple.of(3).pack();
 

@@ -20,12 +20,14 @@ import java.util.TreeSet;
 public final class TableLocks {
   /** Beyond so many locks, a transaction locks whole tables instead of their rows. */
   private static final int KEYS_MAX = 20_000;
+  private static final int RECENT_NAMES_MAX = 8;
 
   enum Purpose { SELECT, WRITE, INSERT }
 
   private final SessionLocks locks;
   /** The id of a table's rows, by the id of each of its indexes. */
   private final Map<Long, Long> tables = new HashMap<>();
+  private final Map<Buffer, Long> recentNames = new HashMap<>();
   /** Programs of earlier releases may use an older catalog too, and look for all locks in the first region. */
   private boolean catalogAdmitsLeases;
   /** Null until it is needed. */
@@ -85,6 +87,12 @@ public final class TableLocks {
     return keepOnTable(table.rows().id(), locks.levelsCount() ? mode : Mode.ACCESS_SHARE, mayWait);
   }
 
+  /** False if the locks that statements have taken on the key's table show that none changes its rows. */
+  boolean mayBeChanged(Buffer key) {
+    return !areSpread() || !locks.levelsCount()
+        || locks.holds(onRows(tables.get(SqlKeys.idOf(key)), Mode.ROW_EXCLUSIVE));
+  }
+
   /** Changes of the schema take turns, because each replaces the catalog's version. */
   void lockCatalog() {
     if (locks.levelsCount()) keep(List.of(onDefinition(0, Mode.ACCESS_EXCLUSIVE)), true);
@@ -108,6 +116,7 @@ public final class TableLocks {
   private boolean keepOnTable(long table, Mode mode, boolean mayWait) {
     LockClaim claim = onRows(table, mode);
     if (mode.isStrong()) endLeases(true);
+    else if (locks.isKept(claim)) return true;
     else if (!locks.holds(claim) && areSpread()) locks.takeInProcess(claim);
     return keep(List.of(claim), mayWait);
   }
@@ -139,18 +148,27 @@ public final class TableLocks {
 
   void keepKeys(List<Buffer> keys, Strength strength) {
     locks.noteKeys();
-    keys.stream().map(key -> onKey(key, strength)).filter(locks::holds).forEach(locks::keepForTransaction);
+    for (Buffer key : keys) {
+      LockClaim claim = onKey(key, strength);
+      if (locks.holds(claim)) locks.keepForTransaction(claim);
+    }
   }
 
   boolean holds(Buffer key, Strength strength) { return locks.holds(onKey(key, strength)); }
 
   /** A stronger lock serves too. */
   private LockClaim onKey(Buffer key, Strength strength) {
-    long name = locks.nameOf(key);
+    long name = nameOf(key);
     Buffer place = areSpread() ? key : null;
     for (Strength enough : EnumSet.range(strength, Strength.UPDATE))
       if (locks.holds(onName(name, enough, place))) return onName(name, enough, place);
     return onName(name, strength, place);
+  }
+
+  /** A statement asks several times for the names of a row and of its write mark. */
+  private long nameOf(Buffer key) {
+    if (recentNames.size() == RECENT_NAMES_MAX) recentNames.clear();
+    return recentNames.computeIfAbsent(key, locks::nameOf);
   }
 
   private static LockClaim onName(long name, Strength strength, Buffer place) {

@@ -1,5 +1,6 @@
 package io.vertikv.sql.store;
 
+import java.util.function.UnaryOperator;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.error.SqlState;
@@ -26,6 +27,8 @@ public final class TableWriter {
   private final TableLayout layout;
   private final List<IndexLayout> indexes;
   private final BiFunction<IndexLayout, Object[], RuntimeException> duplicate;
+  /** For the rows that take a key in one {@link #write}; 0 until a row needs it. */
+  private long freshStamp;
 
   /** @param duplicate makes the error for a row that a unique index refuses */
   public TableWriter(StoreTransaction transaction, TableLayout layout,
@@ -47,21 +50,27 @@ public final class TableWriter {
   /** Only a server with all isolation levels stamps every row. Any server keeps stamps up to date, and records moves. */
   private void stamp(List<RowChange> changes) {
     boolean stampsAll = transaction.locks.levelsCount();
-    long fresh = RowStamp.fresh(transaction.locks.random());
+    freshStamp = 0;
+
     for (RowChange change : changes) {
       if (change.after() == null) continue;
       if (change.before() == null) {
-        if (stampsAll && !layout.rows().parts().isEmpty()) RowStamp.set(layout, change.after(), fresh);
+        if (stampsAll && !layout.rows().parts().isEmpty()) RowStamp.set(layout, change.after(), freshStamp());
       } else if (layout.rows().keepsValues(change)) {
         long stamp = RowStamp.of(layout, change.before());
         if (stampsAll || stamp != 0)
           RowStamp.set(layout, change.after(), RowStamp.afterUpdate(stamp, isOfKeys(change)));
       } else {
-        RowStamp.set(layout, change.after(), fresh);
+        RowStamp.set(layout, change.after(), freshStamp());
         transaction.put(transaction.movedKey(rowKey(change.before()), RowStamp.identityOf(layout, change.before())),
             Tuple.of(rowKey(change.after()), RowStamp.identityOf(layout, change.after())).pack());
       }
     }
+  }
+
+  private long freshStamp() {
+    if (freshStamp == 0) freshStamp = RowStamp.fresh(transaction.locks.random());
+    return freshStamp;
   }
 
   private boolean isOfKeys(RowChange change) {
@@ -121,6 +130,7 @@ public final class TableWriter {
 
   private void addSome(Iterator<RowChange> rest) {
     List<NewKey> unique = new ArrayList<>();
+    List<NewKey> rowIds = new ArrayList<>();
     List<KeyValue> entries = new ArrayList<>();
     for (int bytes = 0; rest.hasNext() && bytes < BATCH_BYTES && entries.size() < BATCH_KEYS;) {
       RowChange change = rest.next();
@@ -132,10 +142,11 @@ public final class TableWriter {
         entries.add(entry);
         bytes += entry.key().length() + entry.value().length();
         if (!keepsKey && index.identifies(index.valuesOf(change.after())))
-          unique.add(new NewKey(index, change.after(), entry));
+          (index.parts().isEmpty() ? rowIds : unique).add(new NewKey(index, change.after(), entry));
       }
     }
-    if (!unique.isEmpty()) requireFree(unique);
+    requireFree(rowIds, keys -> transaction.claimRowIds(layout, keys));
+    requireFree(unique, transaction::lockNew);
     for (KeyValue entry : entries) {
       if (entry.value().length() > ReadGate.FREE_BYTES)
         transaction.gate().saw(SqlKeys.idOf(entry.key()), entry.value().length());
@@ -143,8 +154,9 @@ public final class TableWriter {
     }
   }
 
-  private void requireFree(List<NewKey> keys) {
-    Iterator<Buffer> present = transaction.lockNew(keys.stream().map(each -> each.entry.key()).toList()).iterator();
+  private void requireFree(List<NewKey> keys, UnaryOperator<List<Buffer>> claim) {
+    if (keys.isEmpty()) return;
+    Iterator<Buffer> present = claim.apply(keys.stream().map(each -> each.entry.key()).toList()).iterator();
     Set<Buffer> seen = new HashSet<>();
     for (NewKey each : keys)
       if (present.next() != null || !seen.add(each.entry.key())) throw duplicate.apply(each.index, each.row);

@@ -43,6 +43,8 @@ public final class LockOwner {
   private Verb wish = Verb.TRY;
   /** The leader may have locks of this owner that are not in {@link #held}. */
   private boolean hasSurplus;
+  /** What the last request was refused, if that is the only possible surplus; else null. */
+  private List<LockClaim> refused;
   private Verb asked;
   private long sequence;
   /** 0: the leader does not know the held locks. */
@@ -74,6 +76,8 @@ public final class LockOwner {
 
   /** @param claims in the order in which they are waited for; none: the held locks are confirmed */
   public void want(List<LockClaim> claims, boolean waiting) {
+    // A wait that follows a refused try needs no release first: a late copy of the try could only grant what is wanted.
+    if (claims.equals(refused)) hasSurplus = false;
     withdraw();
     wanted = claims;
     wish = waiting ? Verb.WAIT : Verb.TRY;
@@ -93,6 +97,7 @@ public final class LockOwner {
    */
   void moved(Collection<LockClaim> beyond, boolean withdraws) {
     if (withdraws) withdraw();
+    refused = null;
     for (LockClaim claim : beyond) hasSurplus |= held.remove(claim);
     term = UNKNOWN_TERM;
   }
@@ -108,6 +113,7 @@ public final class LockOwner {
   public void withdraw() {
     hasSurplus |= wanted != null;
     wanted = null;
+    refused = null;
     sequence++;
   }
 
@@ -152,6 +158,7 @@ public final class LockOwner {
     // A copy of the request may still be granted, and a wait may have got a part.
     else
       hasSurplus = true;
+    refused = result == Result.TAKEN ? wanted : null;
     wanted = null;
     return result;
   }
