@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 
 /**
  * The notifications that the listeners of one server have yet to send to their clients. A batch counts once, however many queues have it.
- * While the queues are full they take nothing, and the log keeps the rest. Only a listener that leaves a batch waiting is ended, so a
- * sender cannot end one that reads. Any thread.
+ * While the queues are full they take nothing, and the log keeps the rest. A listener is ended only if it is far behind. Any thread.
  */
 final class ListenerQueues {
   /** Of a batch's place in a queue. */
   private static final int PLACE_BYTES = 8;
+  private static final int RESERVED_PART = 4;
   /** Five seconds, for which a listener that does not read can delay the others. */
   static final int PATIENCE_TICKS = 100;
 
@@ -114,7 +114,8 @@ final class ListenerQueues {
   }
 
   private synchronized boolean add(NotificationBatch batch, List<Listener> listeners) {
-    if (bytes >= bytesMax) return false;
+    if (bytes >= (listeners.stream().allMatch(each -> each.queue.isEmpty()) ? bytesMax : sharedBytesMax()))
+      return false;
     Held held = null;
     for (Listener listener : listeners) {
       if (!open.contains(listener)) continue;
@@ -126,16 +127,21 @@ final class ListenerQueues {
     return true;
   }
 
+  /** The rest is for listeners with empty queues, so that a flood for one user does not take all room from another. */
+  private long sharedBytesMax() {
+    return bytesMax - bytesMax / RESERVED_PART;
+  }
+
   /**
    * Of the listeners that have left a batch waiting for too long, the one with the longest queue. Null while these leave half of the room
    * to the others.
    */
   private synchronized Listener overdueIfFull() {
-    if (bytes < bytesMax) return null;
+    if (bytes < sharedBytesMax()) return null;
     List<Listener> overdue = open.stream()
         .filter(each -> !each.queue.isEmpty() && ticks - each.queue.peek().sinceTick >= PATIENCE_TICKS).toList();
-    long overdueBytes = overdue.stream().mapToLong(each -> each.queuedBytes + (long) PLACE_BYTES * each.queue.size())
-        .sum();
+    long overdueBytes = PLACE_BYTES * overdue.stream().mapToLong(each -> each.queue.size()).sum()
+        + overdue.stream().flatMap(each -> each.queue.stream()).distinct().mapToLong(held -> held.bytes).sum();
     return overdueBytes < bytesMax / 2
         ? null
         : Collections.max(overdue, Comparator.comparingLong(each -> each.queuedBytes));

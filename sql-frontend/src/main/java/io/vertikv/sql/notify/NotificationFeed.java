@@ -62,7 +62,10 @@ final class NotificationFeed {
     }
   }
 
-  /** Succeeds when all that was in the log at the call has been offered to the listeners. */
+  /**
+   * Succeeds when all that was in the log at the call has been offered to the listeners, or when the queues are full. The caller may be a
+   * listener, which empties its queue only afterwards.
+   */
   Future<Void> catchUp() {
     return reads.join(this::readToEnd);
   }
@@ -90,19 +93,19 @@ final class NotificationFeed {
         lose("some have expired before the server has read them", read);
         return;
       }
-      offer(batches, () -> readUpTo(end, log, read));
+      lastReadTick = ticks;
+      if (offer(batches)) readUpTo(end, log, read);
+      else read.complete();
     }, read::fail);
   }
 
-  /** Waits while the queues are full. */
-  private void offer(List<NotificationBatch> batches, Runnable then) {
-    int taken = 0;
-    while (taken < batches.size() && queues.offer(batches.get(taken), listeners.keySet())) taken++;
-    position += taken;
-    lastReadTick = ticks;
-    List<NotificationBatch> rest = batches.subList(taken, batches.size());
-    if (rest.isEmpty()) then.run();
-    else loop.owner().setTimer(TICK_MILLIS, _ -> offer(rest, then));
+  /** False if the queues are full. The next tick reads the rest again. */
+  private boolean offer(List<NotificationBatch> batches) {
+    for (NotificationBatch batch : batches) {
+      if (!queues.offer(batch, listeners.keySet())) return false;
+      position++;
+    }
+    return true;
   }
 
   /** An entry that is still the first at the next check has been left by its sender. */

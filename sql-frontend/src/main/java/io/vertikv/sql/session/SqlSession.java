@@ -91,8 +91,8 @@ public final class SqlSession {
     if (statement instanceof SqlStatement.Show show) return new Description(List.of(), show(show).columns());
     if (!(statement instanceof SqlStatement.Data data)) return new Description(List.of(), null);
     requireNotFailed();
-    // As in PostgreSQL, the analysis takes the snapshot of a block.
-    boolean apart = current == null && !(status == Status.IN_BLOCK && locks.levelsCount());
+    // As in PostgreSQL, the first analysis takes the snapshot of a block.
+    boolean apart = current == null && !(status == Status.IN_BLOCK && locks.levelsCount() && !preparation.isSettled());
     Function<SqlTransaction, Description> analysis = transaction -> transaction.describe(data, preparation);
     try {
       attempt(apart, apart ? StoreTransaction.Isolation.ONE_READ : isolation(false), analysis);

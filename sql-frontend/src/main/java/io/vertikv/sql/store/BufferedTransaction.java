@@ -412,7 +412,13 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
   /** Only a counter that was set back can give an id twice, so the commit's check is enough. */
   @Override
   List<Buffer> claimRowIds(TableLayout table, List<Buffer> keys) {
+    long grants = locks.grants();
     tables.lockIfLevelsCount(table, LockClaim.Mode.ROW_EXCLUSIVE);
+    // The lock may have waited for a change of the schema.
+    if (grants != locks.grants()) {
+      view.confirmed = false;
+      confirm();
+    }
     List<Buffer> values = completed(keys, pending::written, unwritten -> Collections.nCopies(unwritten.size(), null));
     for (Buffer key : keys) pending.expect(key, null, false);
     return values;

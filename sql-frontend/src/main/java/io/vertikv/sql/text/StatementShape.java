@@ -15,20 +15,22 @@ import java.util.List;
  */
 public record StatementShape(String text, List<Object> values) {
   private static final int LENGTH_MAX = 1_024;
+  /** The lexer skips it before a token. */
+  private static final char BYTE_ORDER_MARK = '\uFEFF';
   /** Each number of so many digits is an int4, with either sign. */
   private static final int DIGITS_MAX = 9;
   /** By the statement's verb: the word from which on integers are replaced. */
   private static final Map<String, String> FIRST_WORDS = Map.of("select", "where", "insert", "values", "update", "set",
       "delete", "where");
   /** After these, an integer may be a position, part of an expression that must equal another, or a limit that the plan uses. */
-  private static final Set<String> LAST_WORDS = Set.of("select", "group", "having", "window", "order", "limit",
+  private static final Set<String> LAST_WORDS = Set.of("select", "from", "group", "having", "window", "order", "limit",
       "offset", "fetch",
       "for", "on", "returning", "union", "intersect", "except", "qualify", "table", "with", "minus");
   /** What follows these is no argument of a function, and no modifier of a type. */
-  private static final Set<String> BEFORE_OPERANDS = Set.of("values", "where", "in", "between", "and", "or", "not");
+  private static final Set<String> BEFORE_OPERANDS = Set.of("values", "where", "in", "between", "and", "not");
   private static final String SYMBOLS_BEFORE_OPERANDS = "=<>+-*,(";
 
-  /** Null unless the text is one short query or change with such an integer, and without comments, escapes and parameters. */
+  /** Null unless the text is one short query or change with such an integer, and without OR, comments, escapes and parameters. */
   public static StatementShape of(String text) {
     return text.length() > LENGTH_MAX ? null : new Reader(text).read();
   }
@@ -70,9 +72,10 @@ public record StatementShape(String text, List<Object> values) {
       symbol = 0;
       if (first == '\'' || first == '"') return skipQuoted(first);
       if (SqlLexer.isDigit(first)) readNumber(isOperand);
-      else if (SqlLexer.isLetter(first)) readWord(isName);
+      else if (SqlLexer.isLetter(first) && first != BYTE_ORDER_MARK) readWord(isName);
       else return readSymbol(first, isOperand);
-      return true;
+      // The plan for "a > 1 or (a = 1 and b > 2)" depends on the equality of two values.
+      return !word.equals("or");
     }
 
     /** A doubled quote reads as two strings. */
@@ -113,7 +116,7 @@ public record StatementShape(String text, List<Object> values) {
     }
 
     private boolean readSymbol(char next, boolean beginsOperand) {
-      if ("$/[{\\".indexOf(next) >= 0 || text.startsWith("--", at)) return false;
+      if ("$/[{\\".indexOf(next) >= 0 || next == BYTE_ORDER_MARK || text.startsWith("--", at)) return false;
       if (next == '(') depth++;
       if (next == ')') depth--;
       if (next == '(' && (argumentDepth > 0 || !beginsOperand)) argumentDepth++;

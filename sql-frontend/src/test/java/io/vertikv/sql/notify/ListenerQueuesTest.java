@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 class ListenerQueuesTest {
-  private static final int BATCHES_THAT_FIT = 10;
+  private static final int BATCHES_THAT_FIT = 30;
 
-  private final ListenerQueues queues = new ListenerQueues(BATCHES_THAT_FIT * batch("flood", 0).heapBytes());
+  private final ListenerQueues queues = new ListenerQueues(BATCHES_THAT_FIT * 4 / 3 * batch("flood", 0).heapBytes());
   private final List<ListenerQueues.Listener> listeners = new ArrayList<>();
   private final List<String> ended = new ArrayList<>();
   private long serial;
 
   @Test
-  void aSenderEndsNoListenerThatReads() {
+  void aSenderEndsNoListenerThatReadsAFullQueueInTime() {
     ListenerQueues.Listener reader = listen("flood");
     assertEquals(BATCHES_THAT_FIT, fill("flood"));
     for (int i = 0; i < 1_000; i++) {
@@ -42,12 +42,20 @@ class ListenerQueuesTest {
 
   @Test
   void aFloodOnAnotherChannelEndsNoListenerInALongTransaction() {
-    listen("quiet");
+    for (int i = 0; i < BATCHES_THAT_FIT; i++) listen("quiet");
     listen("flood");
     assertTrue(offer("quiet"));
     tick(ListenerQueues.PATIENCE_TICKS);
     assertEquals(BATCHES_THAT_FIT - 1, fill("flood"));
     assertEquals(List.of(), ended);
+  }
+
+  @Test
+  void aFloodLeavesRoomForAListenerWithAnEmptyQueue() {
+    listen("quiet");
+    listen("flood");
+    fill("flood");
+    assertEquals(1, fill("quiet"));
   }
 
   private static NotificationBatch batch(String channel, long serial) {

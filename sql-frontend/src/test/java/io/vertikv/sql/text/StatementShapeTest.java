@@ -14,7 +14,7 @@ class StatementShapeTest {
       textBlock = """
           UPDATE t SET v = v + -12 WHERE id=007;                 | UPDATE t SET v = v + -$1 WHERE id=$2; [12, 7]
           insert into t1 (a, b) values (1, f(2)), (3, '4, 5')    | insert into t1 (a, b) values ($1, f(2)), ($2, '4, 5') [1, 3]
-          delete from t where a in (1, 2) or b between 3 and 4   | delete from t where a in ($1, $2) or b between $3 and $4 [1, 2, 3, 4]
+          delete from t where a in (1, 2) and b between 3 and 4   | delete from t where a in ($1, $2) and b between $3 and $4 [1, 2, 3, 4]
           select a + 1 from t where "a=2" = 3 group by a + 1     | select a + 1 from t where "a=2" = $1 group by a + 1 [3]
           select a from t where a > 1 order by a, 1 limit 2      | select a from t where a > $1 order by a, 1 limit 2 [1]
           select a values, t.where, b + 1 from t where c = 2     | select a values, t.where, b + 1 from t where c = $1 [2]
@@ -34,7 +34,8 @@ class StatementShapeTest {
       "select 1 where a = 1; select 2", "select 1 where a = 1 -- = 2", "select 1 where a = 1 /* ' */",
       "select 1 where a = 1 and b = $1", "select 1 where a = 1 and b = $$ = 2$$",
       "select 1 where a = 1 and b = e'\\' = 2'",
-      "select 1 where a = 1 and b = 'open", "select 1 where a[1] = 1"})
+      "select 1 where a = 1 and b = 'open", "select 1 where a[1] = 1", "select 1 where a > 1 or (a = 1 and b > 2)",
+      "select a, b where a > 0 \uFEFForder by a, 2", "update t set a = b from values 2 v"})
   void otherTextsHaveNoShape(String text) {
     assertNull(StatementShape.of(text));
   }

@@ -20,6 +20,20 @@ class LockOwnerTest {
   }
 
   @Test
+  void aRefusedTryIsUndoneUnlessTheSameLockIsWantedNext() {
+    assertEquals("WAIT", verbAfterRefusedTry(1));
+    assertEquals("KEEP", verbAfterRefusedTry(2));
+  }
+
+  private static String verbAfterRefusedTry(long nextName) {
+    LockOwner owner = new LockOwner(1);
+    owner.want(List.of(new LockClaim(1, LockClaim.Mode.EXCLUSIVE)), false);
+    assertEquals(LockOwner.Result.TAKEN, owner.answered(owner.next(0), "TAKEN", 7, 1, 0));
+    owner.want(List.of(new LockClaim(nextName, LockClaim.Mode.EXCLUSIVE)), true);
+    return owner.next(0).arguments().get(4);
+  }
+
+  @Test
   void aReclaimedLockCountsOnlyIfNoOtherOwnerCanHaveHadIt() {
     assertTrue(keepsLock(2, 4 * SECOND));
     assertFalse(keepsLock(2, 5 * SECOND), "the lease may have ended");

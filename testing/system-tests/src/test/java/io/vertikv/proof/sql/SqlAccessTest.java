@@ -191,6 +191,16 @@ class SqlAccessTest {
   }
 
   @Test
+  void theSlowLogShowsTheParametersOfASharedPlan() throws SQLException {
+    start(false);
+    try (Connection sql = node.connect("&preferQueryMode=simple")) {
+      for (int i = 1; i <= 2; i++) run(sql, "select pg_sleep(0.02) where 0 < " + i);
+    }
+    String logged = redis("SLOWLOG GET").toString();
+    assertTrue(logged.contains("where ? < ?") && logged.contains("where $1 < $2"), logged);
+  }
+
+  @Test
   void statementsAreCountedAndSlowOnesAreLoggedWithoutTheirValues() throws SQLException, IOException {
     start(false);
     Connection sql = logIn("default", "");

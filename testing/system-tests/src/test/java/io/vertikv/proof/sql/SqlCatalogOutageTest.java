@@ -1,53 +1,27 @@
 package io.vertikv.proof.sql;
 
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import io.vertikv.proof.run.Poll;
-import java.util.TreeMap;
-import java.util.StringJoiner;
-import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
 import java.io.IOException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.DecodeException;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import picocli.CommandLine;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
 import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Callable;
-import java.util.SplittableRandom;
-import java.util.Set;
 import java.util.List;
-import java.util.HashSet;
 import java.util.ArrayList;
-import java.sql.Statement;
-import java.sql.SQLException;
 import java.sql.Connection;
 import java.nio.file.Path;
 import java.io.StringWriter;
 import java.io.PrintWriter;
-import io.vertx.pgclient.PgConnection;
-import io.vertx.pgclient.PgConnectOptions;
-import io.vertx.core.Vertx;
 import io.vertikv.tools.ctl.CtlCommand;
-import io.vertikv.tools.backup.RestoreCommand;
-import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.Main;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.proof.run.Program;
-import io.vertikv.proof.run.NodeProcess;
-import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.client.tuple.Tuple;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -141,6 +115,7 @@ class SqlCatalogOutageTest {
     }), regions::toString);
   }
 
+  /** Empty if the node does not answer. */
   private List<List<Long>> storesOfRegions() throws InterruptedException {
     try (AdminPort admin = cluster.node(0).admin()) {
       return new JsonObject(admin.page("/placement/regions")).getJsonArray("regions", new JsonArray()).stream()
@@ -148,7 +123,7 @@ class SqlCatalogOutageTest {
               .map(peer -> ((JsonObject) peer).getLong("store")).toList())
           .toList();
     } catch (IOException unanswered) {
-      throw new UncheckedIOException(unanswered);
+      return List.of();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sql;
 
+import java.sql.PreparedStatement;
 import static io.vertikv.proof.sql.SqlNode.ask;
 import static io.vertikv.proof.sql.SqlNode.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -64,6 +65,17 @@ class SqlLockSafetyTest {
   void disconnect() throws SQLException {
     here.close();
     there.close();
+  }
+
+  @Test
+  void preparingAStatementTakesTheSnapshotOfABlock() throws SQLException {
+    run(here, "begin isolation level repeatable read");
+    try (PreparedStatement count = here.prepareStatement("select count(*) from t")) {
+      // The driver sends Parse and Describe.
+      assertEquals(1, count.getMetaData().getColumnCount());
+    }
+    run(there, "insert into t values (3, 0)");
+    assertEquals("2", ask(here, "select count(*) from t"));
   }
 
   @ParameterizedTest
