@@ -66,7 +66,8 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
     StoredFilter<S> filter = find(change.is(), change.key());
     long known = change.hasSameParts() ? find(change.was(), change.key()).edits() : 0;
     if (!FilterJournal.replay(change, known, filter.edits())) {
-      if (known > 0) throw new IllegalStateException("a filter has changed without its journal");
+      // An edit has no journal if its leader learned of the first lease only between the edit and its entry.
+      if (change.hasSameParts()) change.remove();
       describeCopy(change, filter);
     }
     change.emitExpiry();
@@ -75,7 +76,7 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
   @Override
   public void afterStagedCopy(Tx tx, KeyEntry source, KeyEntry target) { FilterJournal.carryOver(tx, source, target); }
 
-  /** For a filter that has come from another key. */
+  /** For a filter that has come from another key, or lacks its journal. */
   private void describeCopy(KeyChange change, StoredFilter<S> filter) {
     for (long number = 0; number < FilterPiece.count(filter.shape()); number++) {
       for (WriteCommand each : loadCommands(FilterPiece.decode(piece(filter, number), this)))

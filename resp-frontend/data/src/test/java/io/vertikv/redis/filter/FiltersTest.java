@@ -44,7 +44,11 @@ class FiltersTest {
   private final BloomType bloom = new BloomType();
 
   private RespReply run(String line, Object... more) {
-    Args args = Args.of(0, WriteCommand.of(0, List.of(line.split(" ")), List.of(more)).words().toArray(byte[][]::new));
+    return run(tx, WriteCommand.of(0, List.of(line.split(" ")), List.of(more)));
+  }
+
+  private static RespReply run(MemoryTx tx, WriteCommand command) {
+    Args args = Args.of(0, command.words().toArray(byte[][]::new));
     tx.commit();
     tx.resetWork();
     return DataTable.COMMANDS.find(args).handler().run(tx, args);
@@ -108,6 +112,26 @@ class FiltersTest {
     bloom.describe(new KeyChange(KEY, 0, after, new CommittedWrite(1, 1, null, null, null, List.of(), rows, null),
         new MemoryTx(), tx, command -> feed.add(command.text(0) + " " + command.text(1) + " " + command.text(2))));
     assertEquals(List.of("BF.ADD k a"), feed);
+  }
+
+  /** The leader may learn of the first lease after a command has run, and before the command's entry is made. */
+  @ParameterizedTest
+  @ValueSource(strings = {"BF", "CF"})
+  void anEditWithoutAJournalIsDescribedAsAWholeFilter(String kind) {
+    MemoryTx copy = new MemoryTx();
+    for (MemoryTx each : List.of(tx, copy)) {
+      run(each, WriteCommand.of(0, kind + ".ADD", "k", "a"));
+      run(each, WriteCommand.of(0, "PEXPIREAT", "k", "4000000000000"));
+    }
+    run(kind + ".ADD k b");
+    List<WriteCommand> feed = new ArrayList<>();
+    Header after = KeyEntry.of(tx, KEY).header();
+    CommittedWrite write = new CommittedWrite(1, 1, null, null, null, List.of(), new TreeMap<>(Arrays::compareUnsigned),
+        null);
+    (kind.equals("BF") ? bloom : new CuckooType()).describe(new KeyChange(KEY, 0, after, write, copy, tx, feed::add));
+    for (WriteCommand command : feed) run(copy, command);
+    assertArrayEquals(bytes(run("DUMP k")), bytes(run(copy, WriteCommand.of(0, "DUMP", "k"))));
+    assertEquals(after.expireAtMillis(), KeyEntry.of(copy, KEY).header().expireAtMillis());
   }
 
   @Test
