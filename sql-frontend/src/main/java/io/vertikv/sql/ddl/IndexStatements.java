@@ -28,6 +28,7 @@ final class IndexStatements {
 
   /** Reads what follows CREATE. H2 has NULLS DISTINCT and HASH before INDEX. */
   static void create(CatalogChange change, TokenReader in) {
+    change.scope().transaction().tables().onlyAddsIndex(true);
     IndexLayout.Kind kind = nulls(in, in.skip("unique") ? IndexLayout.Kind.UNIQUE : IndexLayout.Kind.PLAIN);
     in.skip("hash");
     in.expect("index");

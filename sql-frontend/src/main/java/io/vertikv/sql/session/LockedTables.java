@@ -1,5 +1,6 @@
 package io.vertikv.sql.session;
 
+import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.runtime.StatementScope;
@@ -44,9 +45,31 @@ final class LockedTables {
 
   /** The tables of the older catalog whose rows must be written in another way under the newer one. */
   static List<TableLayout> changed(SqlCatalog older, SqlCatalog newer) {
-    return older.all(TableDefinition.class, table -> !isSame(table, newer.table(table.oid()))
-        || !referringKeys(older, table).equals(referringKeys(newer, table))).stream().map(TableDefinition::layout)
-        .toList();
+    return changedTables(older, newer).stream().map(TableDefinition::layout).toList();
+  }
+
+  private static List<TableDefinition> changedTables(SqlCatalog older, SqlCatalog newer) {
+    return older.all(TableDefinition.class,
+        table -> !isSame(table, newer.table(table.oid())) || !hasSameReferrers(table, older, newer));
+  }
+
+  /** Whether the transaction cannot go on with the newer catalog. Rows that it has only locked need no entries in a new index. */
+  static boolean concern(StoreTransaction transaction, SqlCatalog older, SqlCatalog newer) {
+    return changedTables(older, newer).stream()
+        .anyMatch(table -> hasAllOf(table, newer.table(table.oid())) && hasSameReferrers(table, older, newer)
+            ? transaction.mayHaveWritten(table.layout())
+            : transaction.restsOn(table.layout()));
+  }
+
+  /** Whether the tables differ at most by further or unfinished indexes. */
+  private static boolean hasAllOf(TableDefinition table, TableDefinition other) {
+    return other != null && table.columns().equals(other.columns()) && table.constraints().equals(other.constraints())
+        && table.layout().rows().equals(other.layout().rows())
+        && other.layout().indexes().containsAll(table.layout().indexes());
+  }
+
+  private static boolean hasSameReferrers(TableDefinition table, SqlCatalog older, SqlCatalog newer) {
+    return referringKeys(older, table).equals(referringKeys(newer, table));
   }
 
   /** The tables of the newer catalog whose rows were copied to new keys, or have got a primary key. TRUNCATE gives a table new keys too, and changes nothing else. */

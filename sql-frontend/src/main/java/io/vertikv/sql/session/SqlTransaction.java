@@ -125,7 +125,7 @@ final class SqlTransaction {
     SqlCatalog newer = store.hasSeen(cached.stored()) ? cached : reload.apply(cached);
     boolean hasOwn = Stream.concat(Stream.of(catalog), savepoints.stream().map(Savepoint::catalog))
         .anyMatch(each -> !each.stored().isSameAs(shared.stored()));
-    if (hasOwn || LockedTables.changed(shared, newer).stream().anyMatch(store::restsOn))
+    if (hasOwn || LockedTables.concern(store, shared, newer))
       throw StoreTransaction.schemaChanged();
     // Savepoints that have shared a catalog go on sharing one.
     Map<SqlCatalog, SqlCatalog> followed = new IdentityHashMap<>();

@@ -189,6 +189,11 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
   public boolean restsOn(TableLayout table) { return table.all().stream().anyMatch(pending::restsOn); }
 
   @Override
+  public boolean mayHaveWritten(TableLayout table) {
+    return !pending.written(SqlKeys.entries(table.rows().id())).isEmpty();
+  }
+
+  @Override
   public void follow(StoredCatalog newer, List<TableLayout> copied) {
     // Changes that cancel out have written the older catalog's version.
     if (pending.written(SqlKeys.VERSION) != null) throw schemaChanged();

@@ -48,7 +48,7 @@ public final class CatalogUpkeep {
       TableLayout changed = change.apply(table);
       if (!changed.building().equals(table.building())) {
         transaction.tables.lockCatalog();
-        transaction.tables.lockIfLevelsCount(table, LockClaim.Mode.EXCLUSIVE);
+        transaction.tables.lockIfLevelsCount(table, LockClaim.Mode.SHARE);
       }
       return changed;
     }).replace(catalog, transaction);

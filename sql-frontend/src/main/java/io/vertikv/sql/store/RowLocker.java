@@ -1,5 +1,6 @@
 package io.vertikv.sql.store;
 
+import io.vertikv.client.KeyValue;
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.store.TableLocks.Purpose;
 import io.vertikv.sql.type.RowLock;
@@ -103,7 +104,8 @@ final class RowLocker {
     Object[] newest = stored == null ? null : layout.decode(stored);
     boolean isSameRow = newest != null && RowStamp.identityOf(layout, newest) == RowStamp.identityOf(layout, row);
     // A cursor skips a row that a later statement of its own transaction has changed.
-    if (transaction.hasWritten(layout.keyOf(row))) return null;
+    if (transaction.hasWritten(layout.keyOf(row)))
+      return strength == Strength.KEY_SHARE && hasKeptItsKeysInAnUpdate(row) ? row : null;
     if (isSameRow && strength == Strength.KEY_SHARE && RowStamp.haveSameKeys(layout, row, newest)) return row;
     if (transaction.isolation() != StoreTransaction.Isolation.READ_COMMITTED) throw transaction.changed();
     if (isSameRow) return newest;
@@ -111,6 +113,14 @@ final class RowLocker {
     // Without the records of moves, only a new snapshot can tell whether the row has another key.
     if (!transaction.hasStamps()) throw transaction.changed();
     return moved(layout.keyOf(row), RowStamp.identityOf(layout, row));
+  }
+
+  /** Whether another transaction has updated the row before this one has changed it. PostgreSQL's FOR KEY SHARE looks no further then. */
+  private boolean hasKeptItsKeysInAnUpdate(Object[] row) {
+    if (!(transaction.pending.expected(layout.keyOf(row)) instanceof KeyValue replaced) || replaced.value() == null)
+      return false;
+    Object[] updated = layout.decode(replaced.value());
+    return RowStamp.precedes(layout, row, updated) && RowStamp.haveSameKeys(layout, row, updated);
   }
 
   private Object[] moved(Buffer oldKey, long oldIdentity) {

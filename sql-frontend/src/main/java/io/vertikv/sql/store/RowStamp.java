@@ -35,6 +35,12 @@ final class RowStamp {
     return ((of(table, row) ^ of(table, newer)) & KEY_COUNT_MASK) == 0 && !table.changesKey(new RowChange(row, newer));
   }
 
+  /** Whether the second is a later version of the same row. */
+  static boolean precedes(TableLayout table, Object[] row, Object[] other) {
+    long updates = (of(table, other) - of(table, row)) & COUNT_MASK;
+    return identityOf(table, row) == identityOf(table, other) && updates > 0 && updates <= COUNT_MASK / 2;
+  }
+
   /** @param ofKeys the update changes a unique key, or follows FOR UPDATE, which PostgreSQL takes for the same */
   static long afterUpdate(long stamp, boolean ofKeys) {
     return ofKeys ? counted(counted(stamp, COUNT_MASK), KEY_COUNT_MASK) : counted(stamp, COUNT_MASK);

@@ -122,7 +122,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   public void use(TableLayout table) {
     tables.use(table);
     keyLocks.use(table);
-    if (defines) tables.lockIfLevelsCount(table, LockClaim.Mode.EXCLUSIVE);
+    if (defines) tables.lockAgainstWriters(table);
   }
 
   /** Before a statement reads or changes the table. @param mode a weak one */
@@ -195,6 +195,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** After each try of a statement. */
   public void endStatement() {
     defines = false;
+    tables.onlyAddsIndex(false);
     writes = false;
     readsAfterWaits = false;
   }
@@ -213,6 +214,11 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** True if it cannot go on after a change of the table's definition. */
   public abstract boolean restsOn(TableLayout table);
+
+  /** True if it cannot go on after the table has got a new index. */
+  public boolean mayHaveWritten(TableLayout table) {
+    return restsOn(table);
+  }
 
   /** Goes on with a newer catalog. @param copied the tables whose rows a change of the schema has copied to new keys */
   public void follow(StoredCatalog newer, List<TableLayout> copied) {

@@ -30,6 +30,7 @@ public final class TableLocks {
   private final Map<Buffer, Long> recentNames = new HashMap<>();
   /** Programs of earlier releases may use an older catalog too, and look for all locks in the first region. */
   private boolean catalogAdmitsLeases;
+  private boolean onlyAddsIndex;
   /** Null until it is needed. */
   private Boolean areSpread;
   /** The locks on rows that were taken in the first region. */
@@ -102,10 +103,21 @@ public final class TableLocks {
     if (locks.levelsCount()) keepOnTable(table.rows().id(), mode, true);
   }
 
+  /** As in PostgreSQL, a statement that only adds an index lets other transactions lock rows. */
+  public void onlyAddsIndex(boolean only) {
+    onlyAddsIndex = only;
+  }
+
+  /** Before a change of the schema reads the table. */
+  void lockAgainstWriters(TableLayout table) {
+    lockIfLevelsCount(table, onlyAddsIndex ? Mode.SHARE : Mode.EXCLUSIVE);
+  }
+
   /** Before a change of the table's definition is committed. */
   public void lockDefinition(TableLayout table) {
-    lockIfLevelsCount(table, Mode.EXCLUSIVE);
-    if (locks.exist()) keep(List.of(onDefinition(table.rows().id(), Mode.ACCESS_EXCLUSIVE)), true);
+    lockAgainstWriters(table);
+    if (locks.exist() && !(onlyAddsIndex && locks.levelsCount()))
+      keep(List.of(onDefinition(table.rows().id(), Mode.ACCESS_EXCLUSIVE)), true);
   }
 
   /** For a change of the schema that excludes the table's readers too. */
