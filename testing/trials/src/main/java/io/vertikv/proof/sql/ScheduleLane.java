@@ -18,6 +18,8 @@ final class ScheduleLane implements AutoCloseable {
     EXTRA_ABORT("serializable, with a 40001 in a session that has none in PostgreSQL"),
     /** A session has inserted a key that another one has deleted since its snapshot. VertiKV shows it only the new row. */
     KEY_TWICE("the same until PostgreSQL shows a session two rows with one unique key"),
+    /** VertiKV counts all holders of a lock as its waiter's obstacles. PostgreSQL waits for one after the other. */
+    EARLIER_DEADLOCK("the same until a deadlock, which PostgreSQL finds later"),
     /** A short time for waits has given a difference, and two runs with a long time have not. */
     SAME_WHEN_SLOW("without a difference only when played slowly"),
     DIFFERENT("different");
@@ -49,6 +51,7 @@ final class ScheduleLane implements AutoCloseable {
   private static final String KEYS_TWICE = "select (select count(id) > count(distinct id) from t)"
       + " or (select count(id) > count(distinct id) or count(code) > count(distinct code) from coded)"
       + " or (select count(id) > count(distinct id) from child) or (select count(id) > count(distinct id) from owned)";
+  private static final String DEADLOCK = "ERROR 40P01";
   private static final long QUICK_WAIT_MILLIS = 40;
   private static final long SLOW_WAIT_MILLIS = 400;
 
@@ -68,10 +71,9 @@ final class ScheduleLane implements AutoCloseable {
   Comparison compare(SessionSchedule schedule) throws IOException, InterruptedException {
     Comparison quick = compare(schedule, QUICK_WAIT_MILLIS);
     if (quick.verdict != Verdict.DIFFERENT) return quick;
-    for (int i = 0; i < 2; i++) {
-      Comparison slow = compare(schedule, SLOW_WAIT_MILLIS);
-      if (slow.verdict == Verdict.DIFFERENT) return slow;
-    }
+    Comparison slow = compare(schedule, SLOW_WAIT_MILLIS);
+    if (slow.verdict != Verdict.DIFFERENT) slow = compare(schedule, SLOW_WAIT_MILLIS);
+    if (slow.verdict.compareTo(Verdict.SERIALIZABLE) > 0) return slow;
     return new Comparison(quick.schedule, Verdict.SAME_WHEN_SLOW, quick.theirs, quick.ours);
   }
 
@@ -87,10 +89,21 @@ final class ScheduleLane implements AutoCloseable {
     List<Event> ours = vertikv.play(schedule,
         new ExpectedWaits(vertikv, comparesWaits ? theirs : List.of(), waitMillis));
     Comparison different = new Comparison(schedule, Verdict.DIFFERENT, theirs, ours);
-    Verdict same = postgres.session('X').takeRetries() == 0 ? Verdict.SAME : Verdict.SAME_WITH_RETRY;
+    List<String> retries = postgres.session('X').takeRetries();
+    Verdict same = retries.isEmpty() ? Verdict.SAME : Verdict.SAME_WITH_RETRY;
     Verdict verdict = theirs.equals(ours) ? same : judge(different);
     if (verdict == Verdict.DIFFERENT && comparesWaits && showsKeyTwice(different)) verdict = Verdict.KEY_TWICE;
+    if (verdict == Verdict.DIFFERENT && findsDeadlockEarlier(different, retries)) verdict = Verdict.EARLIER_DEADLOCK;
     return new Comparison(schedule, verdict, theirs, ours);
+  }
+
+  /** @param retries the errors after which PostgreSQL's client has repeated a statement */
+  private static boolean findsDeadlockEarlier(Comparison different, List<String> retries) {
+    int at = different.divergence();
+    return at < Math.min(different.theirs.size(), different.ours.size()) && different.theirs.get(at).waits()
+        && different.ours.get(at).answer().equals(DEADLOCK)
+        && (retries.contains(DEADLOCK)
+            || different.theirs.stream().skip(at).anyMatch(event -> event.answer().equals(DEADLOCK)));
   }
 
   /** Plays PostgreSQL's part again, and looks for such rows in the place of the statement whose answer differs. */
@@ -110,7 +123,7 @@ final class ScheduleLane implements AutoCloseable {
   private Verdict judge(Comparison different) throws IOException {
     if (!different.schedule.level().equals(SessionSchedule.SERIALIZABLE)) return Verdict.DIFFERENT;
     if (comparesWaits && !hasAbort(different.theirs, different.divergence())
-        && !hasAbort(different.ours, different.divergence()))
+        && !hasAbort(different.ours, different.divergence()) && !hasUnserializableDuplicate(different))
       return Verdict.DIFFERENT;
     postgres.prepare(different.schedule);
     if (!SerialReplay.explains(postgres.session('X'), different.ours)) return Verdict.DIFFERENT;
@@ -120,8 +133,20 @@ final class ScheduleLane implements AutoCloseable {
         : Verdict.SERIALIZABLE;
   }
 
-  /** Whether the statement at the position fails with 40001, at once or after a wait. */
+  /** PostgreSQL reports some conflicts as 23505, which no serial order explains, and its manual advises to repeat the transaction then. */
+  private boolean hasUnserializableDuplicate(Comparison different) throws IOException {
+    int at = different.divergence();
+    if (at == different.theirs.size() || !different.theirs.get(at).answer().equals("ERROR 23505")) return false;
+    postgres.prepare(different.schedule);
+    return !SerialReplay.explains(postgres.session('X'), different.theirs);
+  }
+
+  /**
+   * Whether the statement at the position fails with 40001, at once or after a wait. Sessions that resume together are listed by their
+   * names, so one may follow the session that its failure has freed.
+   */
   private static boolean hasAbort(List<Event> events, int position) {
+    if (events.stream().skip(position).takeWhile(Event::resumes).anyMatch(Event::failsToSerialize)) return true;
     return position < events.size() && events.stream().skip(position)
         .filter(event -> event.session() == events.get(position).session() && !event.waits()).limit(1)
         .anyMatch(Event::failsToSerialize);

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sql;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.net.URI;
@@ -8,7 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /** One connection of a schedule, whose statement may be waiting. Its tables and advisory locks are those of its lane. */
@@ -16,7 +16,7 @@ final class ScheduleSession implements AutoCloseable {
 
   private final PgWire wire;
   private final int lane;
-  private final AtomicInteger retries = new AtomicInteger();
+  private final List<String> retries = new CopyOnWriteArrayList<>();
   private FutureTask<String> running;
 
   ScheduleSession(URI url, int lane) throws IOException {
@@ -45,7 +45,7 @@ final class ScheduleSession implements AutoCloseable {
   void send(String sql, boolean repeats) {
     running = new FutureTask<>(() -> {
       String answer = ask(sql);
-      for (; repeats && answer.matches("ERROR 40(001|P01)"); answer = ask(sql)) retries.incrementAndGet();
+      for (; repeats && answer.matches("ERROR 40(001|P01)"); answer = ask(sql)) retries.add(answer);
       return answer;
     });
     Thread.ofVirtual().start(running);
@@ -62,8 +62,12 @@ final class ScheduleSession implements AutoCloseable {
     }
   }
 
-  /** Since the last call. */
-  int takeRetries() { return retries.getAndSet(0); }
+  /** The errors after which statements were repeated since the last call. */
+  List<String> takeRetries() {
+    List<String> taken = List.copyOf(retries);
+    retries.clear();
+    return taken;
+  }
 
   /** Rolls back and releases all locks, once the present statement has ended. {@link #answer} waits for that. */
   void sendReset() {

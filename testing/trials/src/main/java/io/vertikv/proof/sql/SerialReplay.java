@@ -57,10 +57,28 @@ final class SerialReplay {
 
   /** If the changes of a transaction are left out here because it is explained by an earlier moment, later reads miss them. */
   private boolean end(Replayed transaction) throws IOException {
-    for (Replayed other : open.values()) other.isExplained = other.isExplained || replay(other, false);
+    for (Replayed other : open.values())
+      other.isExplained = other.isExplained || replay(other, false) || isExplainedWithColumnsOf(transaction, other);
+    return replay(transaction, commits(transaction)) || transaction.isExplained;
+  }
+
+  private static boolean commits(Replayed transaction) {
     Event last = transaction.statements.getLast();
-    return replay(transaction, !last.sql().equals("rollback") && !last.answer().matches(CONFLICT))
-        || transaction.isExplained;
+    return !last.sql().equals("rollback") && !last.answer().matches(CONFLICT);
+  }
+
+  /** In PostgreSQL too, a snapshot's rows get the columns that a later transaction adds, from one of the reader's statements on. */
+  private boolean isExplainedWithColumnsOf(Replayed later, Replayed reader) throws IOException {
+    List<Event> added = later.statements.stream().filter(each -> each.sql().matches("alter table .* add column .*"))
+        .toList();
+    if (added.isEmpty() || !commits(later)) return false;
+    for (int at = 0; at < reader.statements.size(); at++) {
+      Replayed widened = new Replayed();
+      widened.statements.addAll(reader.statements);
+      widened.statements.addAll(at, added);
+      if (replay(widened, false)) return true;
+    }
+    return false;
   }
 
   private boolean replay(Replayed transaction, boolean commits) throws IOException {

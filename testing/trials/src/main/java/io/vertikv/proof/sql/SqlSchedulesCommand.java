@@ -86,7 +86,7 @@ public final class SqlSchedulesCommand extends TrialCommand {
             lanes.add(new ScheduleLane(URI.create(postgres.url()),
                 URI.create("postgresql://default@127.0.0.1:" + port + "/vertikv"), i, !onlySerializable));
           long start = System.nanoTime();
-          boolean agrees = report(compareAll(), out);
+          boolean agrees = report(compareAll(out), out);
           out.println("in " + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s");
           node.kill();
           return agrees;
@@ -109,20 +109,30 @@ public final class SqlSchedulesCommand extends TrialCommand {
   }
 
   /** Changes of the schema wait for each other in all of VertiKV, so their schedules come last and share one lane. */
-  private List<Comparison> compareAll() throws InterruptedException {
+  private List<Comparison> compareAll(PrintWriter out) throws InterruptedException {
     List<SessionSchedule> schedules = IntStream.range(first, first + count).mapToObj(this::schedule).toList();
     List<Comparison> all = new ArrayList<>(
-        inLanes(lanes, schedules.stream().filter(each -> !each.changesSchema()).toList(), ScheduleLane::compare));
+        inLanes(lanes, schedules.stream().filter(each -> !each.changesSchema()).toList(),
+            (lane, each) -> announced(lane.compare(each), out)));
     List<Comparison> toShrink = all.stream().filter(each -> each.verdict() == Verdict.DIFFERENT).limit(shrunk).toList();
     all.removeAll(toShrink);
     all.addAll(inLanes(lanes, toShrink, ScheduleLane::shrink));
     int[] shrinksLeft = {shrunk - toShrink.size()};
     all.addAll(inLanes(lanes.subList(0, 1), schedules.stream().filter(SessionSchedule::changesSchema).toList(),
         (lane, each) -> {
-          Comparison found = lane.compare(each);
+          Comparison found = announced(lane.compare(each), out);
           return found.verdict() == Verdict.DIFFERENT && shrinksLeft[0]-- > 0 ? lane.shrink(found) : found;
         }));
     return all;
+  }
+
+  /** The report comes only after the shrinking, which takes minutes if a session waits only at VertiKV. */
+  private static Comparison announced(Comparison found, PrintWriter out) {
+    if (found.verdict() == Verdict.DIFFERENT) {
+      out.println("# " + found.schedule().name() + " differs");
+      out.flush();
+    }
+    return found;
   }
 
   private static <T> List<Comparison> inLanes(List<ScheduleLane> used, List<T> items, LaneWork<T> work)
