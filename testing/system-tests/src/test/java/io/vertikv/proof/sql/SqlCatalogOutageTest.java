@@ -31,6 +31,7 @@ import static io.vertikv.proof.sql.SqlNode.ask;
 
 /** Placement rules put the catalog's only replica on a fourth node, whose links are then cut. */
 @Tag("slow")
+@Tag("long")
 class SqlCatalogOutageTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   /** Longer than a lease that is not renewed. */
