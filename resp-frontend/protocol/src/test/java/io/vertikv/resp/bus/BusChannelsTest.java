@@ -5,6 +5,7 @@ import static io.vertikv.resp.bus.BusServer.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.client.ChannelMessage;
 import io.vertikv.client.ClientOptions;
@@ -84,7 +85,9 @@ class BusChannelsTest {
     BlockingQueue<VertikvException> interruptions = new LinkedBlockingQueue<>();
     await(client.subscribe(heard::add, "news")).exceptionHandler(interruptions::add);
     assertEquals(1, await(client.command("CLIENT", "KILL", "TYPE", "pubsub")).integer());
-    assertEquals(FailureCode.UNKNOWN, interruptions.poll(20, TimeUnit.SECONDS).code());
+    // The kill ends the subscriber's request for messages, or comes before it.
+    FailureCode told = interruptions.poll(20, TimeUnit.SECONDS).code();
+    assertTrue(told == FailureCode.UNKNOWN || told == FailureCode.TRY_AGAIN, told.name());
     while (publish("news", "again") == 0) Thread.onSpinWait();
     assertEquals("again", next().body().toString());
   }
