@@ -17,7 +17,6 @@ import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.TypeDefinition;
 import io.vertikv.sql.setting.SessionSettings;
-import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.type.UserType;
 import java.util.ArrayList;
 import java.util.List;

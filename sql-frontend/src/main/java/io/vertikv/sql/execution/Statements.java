@@ -1,6 +1,5 @@
 package io.vertikv.sql.execution;
 
-import io.vertikv.client.lock.LockClaim;
 import io.vertikv.sql.analysis.RowExpression;
 import io.vertikv.sql.analysis.StatementAnalyzer;
 import io.vertikv.sql.error.SqlState;

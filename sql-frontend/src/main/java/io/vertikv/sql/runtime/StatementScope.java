@@ -13,7 +13,6 @@ import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.schema.ViewDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import io.vertikv.sql.store.StoreTransaction;
-import io.vertikv.sql.store.StoredCatalog;
 import io.vertikv.sql.type.BoundedText;
 import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextStyle;
