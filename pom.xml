@@ -31,6 +31,7 @@
     <module>resp-frontend/data</module>
     <module>resp-frontend/lua</module>
     <module>resp-frontend/protocol</module>
+    <module>resp-frontend/search</module>
     <module>tikv-frontend/coprocessor</module>
     <module>tikv-frontend/protocol</module>
     <module>server/transfer</module>
@@ -76,6 +77,8 @@
     <logback.version>1.6.10</logback.version>
     <jctools.version>4.0.7</jctools.version>
     <hash4j.version>0.31.0</hash4j.version>
+    <!-- A new major version reads only the indexes of the one before; a store builds older ones again. -->
+    <lucene.version>10.6.0</lucene.version>
     <re2j.version>1.8</re2j.version>
     <awssdk.version>2.59.7</awssdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -154,6 +157,7 @@
       <dependency><groupId>io.vertikv</groupId><artifactId>example</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>sql-layer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>lua</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.vertikv</groupId><artifactId>search</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.vertikv</groupId><artifactId>placement</artifactId><version>${project.version}</version></dependency>
@@ -200,6 +204,8 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>${jctools.version}</version></dependency>
       <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>${hash4j.version}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${awssdk.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><version>${awssdk.version}</version></dependency>

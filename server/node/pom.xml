@@ -18,6 +18,10 @@
     </dependency>
     <dependency>
       <groupId>io.vertikv</groupId>
+      <artifactId>search</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertikv</groupId>
       <artifactId>tikv-frontend</artifactId>
     </dependency>
     <dependency>

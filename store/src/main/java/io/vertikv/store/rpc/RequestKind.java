@@ -67,6 +67,10 @@ public enum RequestKind {
   PRELOAD(70),
   /** That a session of SQL shall cancel its statement, or end. */
   SQL_SIGNALS(85),
+  /** A query of an index, for the regions that a store leads. */
+  SEARCH(86),
+  /** That a catalog of indexes has changed, or which indexes of the sender are behind. */
+  INDEX_NOTICES(87),
   /** A store's clocks, progress and links. */
   PROBE(27);
 

@@ -101,7 +101,9 @@ public enum Feature {
   /** A store passes the requests that cancel or end a session of SQL to the other stores. */
   SQL_SIGNALS(28),
   /** SQL servers hold leases on the schema, and lock rows in the rows' regions. */
-  SQL_LEASES(28);
+  SQL_LEASES(28),
+  /** A database may have a catalog of indexes, and stores answer queries for the regions that they lead. */
+  SEARCH(29);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -79,6 +79,8 @@ public final class CommandSpec {
     AGGREGATES,
     /** May read any number of keys or elements, and keeps none of them: it counts or removes them. */
     READS_MANY,
+    /** A session command that looks at the data. In a block it runs after all commands on data, so no write may follow it there. */
+    FOLLOWS_BLOCK,
     /** Of its ACL categories only {@code +@admin} allows it, while each of them can forbid it. */
     GRANTED_ONLY_AS_ADMIN
   }

@@ -9,6 +9,7 @@ import io.vertikv.redis.command.generic.KeyspaceCommands;
 import io.vertikv.redis.command.generic.ObjectCommand;
 import io.vertikv.redis.command.generic.SortCommands;
 import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.RedisUnits;
 import io.vertikv.redis.type.WriteCommand;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 final class RedisKeySpace implements KeySpace {
   private final List<CommandSpec> commands = Stream
       .of(GenericCommands.TABLE, ExpireCommands.TABLE, KeyMoveCommands.TABLE, KeyspaceCommands.TABLE,
-          ObjectCommand.TABLE, DumpCommands.TABLE, SortCommands.TABLE, DataTypes.commands())
+          ObjectCommand.TABLE, DumpCommands.TABLE, SortCommands.TABLE, DataTypes.commands(), CatalogCommands.TABLE)
       .flatMap(List::stream).toList();
 
   @Override

@@ -119,7 +119,7 @@ public final class KeyScan implements AutoCloseable {
     int steps = 0;
     while (cursor.next()) {
       at = cursor.key();
-      if (RedisKeys.isHeader(at)) {
+      if (RedisKeys.isHeader(at) && !RedisKeys.isCatalog(at)) {
         if (!cursor.isValueUnread()) header = Header.decode(cursor.value());
         return true;
       }

@@ -26,6 +26,7 @@ import java.util.List;
  * d | db u16 | slot u16 | position u32 | esc(key) | 05 | name                                  record of a transaction over several regions
  * d | db u16 | slot u16 | position u32 | esc(key) | 06 | generation u64                        stage record: no header names these rows yet
  * d | db u16 | slot u16 | position u32 | esc(key) | 07 | generation u64 | number u64           task of a large removal: only reminded of
+ * d | db u16 | 4000 | 00000000 | esc("") | 00                                                  the catalog of the database's indexes
  * m | name                                                                                     the keyspace's own records
  * </pre>
  *
@@ -51,7 +52,7 @@ public final class RedisKeys {
   /** Tag, db, slot, position. */
   private static final int FIXED = 1 + 2 + 2 + 4;
   /** So many bytes of a key say its place in its database. */
-  static final int PLACE_BYTES = FIXED;
+  public static final int PLACE_BYTES = FIXED;
   private static final byte[] NOTHING = new byte[0];
   private static final byte[] FIRST = {DATA};
   private static final byte[] LAST = {DATA, -1, -1, -1, -1, -1, -1, -1, -1};
@@ -60,6 +61,9 @@ public final class RedisKeys {
   private static final int SLOT_AT = 3;
   private static final int POSITION_AT = 5;
   private static final int GENERATION = 8;
+  /** The first byte of a slot that no key has. */
+  private static final byte CATALOG_SLOT = KeyHash.SLOTS >> 8;
+  private static final int CATALOG_BYTES = FIXED + OrderedBytes.TERMINATOR_BYTES + 1;
   private static final VarHandle U32 = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle U64 = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -262,7 +266,20 @@ public final class RedisKeys {
   /** True for the header of a key that a client may have written, among all keys that are stored. */
   public static boolean isOfKey(byte[] bytes) {
     return bytes[0] == DATA && bytes.length > FIXED && new ByteReader(bytes, 1, 2).u16() != OWN_DATABASE
-        && isHeader(bytes);
+        && bytes[SLOT_AT] != CATALOG_SLOT && isHeader(bytes);
+  }
+
+  /** The header of the definitions of a database's indexes. It lies behind all slots, so that only a flush takes it for a key. */
+  public static byte[] catalog(int db) {
+    return new ByteWriter().u8(DATA).u16(db).u16(KeyHash.SLOTS).u32(0).raw(OrderedBytes.escape(NOTHING)).u8(HEADER)
+        .toByteArray();
+  }
+
+  /** True for a {@link #catalog}, among all keys that are stored. */
+  public static boolean isCatalog(byte[] bytes) { return isCatalog(bytes, 0, bytes.length); }
+
+  public static boolean isCatalog(byte[] bytes, int offset, int length) {
+    return length == CATALOG_BYTES && bytes[offset + SLOT_AT] == CATALOG_SLOT && bytes[offset] == DATA;
   }
 
   /** The least key behind all keys of this header's Redis key: where a walk over headers goes on. */

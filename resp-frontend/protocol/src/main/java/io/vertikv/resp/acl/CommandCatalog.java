@@ -23,7 +23,7 @@ import java.util.function.IntUnaryOperator;
 public final class CommandCatalog {
   public static final List<String> CATEGORIES = Arrays.stream(Category.values()).map(Category::text).toList();
   /** Of Redis 8 and its modules. No command here belongs to them, so a rule that names one changes nothing. */
-  private static final List<String> EMPTY_CATEGORIES = List.of("array", "cms", "search", "tdigest", "timeseries",
+  private static final List<String> EMPTY_CATEGORIES = List.of("array", "cms", "tdigest", "timeseries",
       "topk");
   static final int READ = 1;
   static final int WRITE = 2;

@@ -52,7 +52,7 @@ final class LiveSize {
     try (Cursor rows = view.scan(view.range().intersect(RedisKeys.chosenDatabases()))) {
       while (!cancelled && rows.next()) {
         byte[] key = rows.key();
-        if (RedisKeys.isHeader(key)) parts = countHeader(key, rows.value(), 1);
+        if (RedisKeys.isOfKey(key)) parts = countHeader(key, rows.value(), 1);
         else if (contains(parts, key)) bytes += rowBytes(key, rows.value());
       }
     }
@@ -65,7 +65,7 @@ final class LiveSize {
     List<KeyRange> keptParts = List.of();
     for (Map.Entry<Bytes, Integer> row : written.entrySet()) {
       byte[] key = row.getKey().array();
-      if (RedisKeys.isHeader(key)) {
+      if (RedisKeys.isOfKey(key)) {
         unit = key;
         keptParts = compareHeader(before, after, key, row.getValue());
         continue;

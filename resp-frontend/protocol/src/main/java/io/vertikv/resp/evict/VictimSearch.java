@@ -73,7 +73,7 @@ final class VictimSearch {
           if (!rows.next()) return true;
           byte[] key = rows.key();
           position = RedisKeys.behind(key);
-          atHeader = RedisKeys.isHeader(key);
+          atHeader = RedisKeys.isOfKey(key);
           if (atHeader) each.accept(key, Header.decode(rows.value()));
         }
       }

@@ -25,6 +25,7 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.HistoryHolds;
+import io.vertikv.txn.region.apply.RowObservers;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.ColdReader;
@@ -86,7 +87,7 @@ public final class ReferenceStore {
               RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),
               new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()),
-              ClusterVersion.newest(), new CommittedChanges(), format, Optional.empty()),
+              ClusterVersion.newest(), new CommittedChanges(), new RowObservers(), format, Optional.empty()),
           config, (target, entries) -> {});
       base = RegionHost.appliedIndex(engine, region);
       look();

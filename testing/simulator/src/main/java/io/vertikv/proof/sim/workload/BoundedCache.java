@@ -126,7 +126,7 @@ final class BoundedCache extends ClientGroup {
       while (rows.next()) {
         byte[] row = rows.key();
         byte[] value = rows.value();
-        if (RedisKeys.isHeader(row)) {
+        if (RedisKeys.isOfKey(row)) {
           Key key = RedisKeys.keyOf(row);
           Header header = Header.decode(CommitRecord.value(value));
           parts = header.encoding().hasParts() ? RedisKeys.parts(key, header.generation()) : List.of();

@@ -106,6 +106,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   private boolean floorsChanged;
   /** Null unless a table entry is being applied. */
   private FilledGap gap;
+  private RowObservers.Writes observed = new RowObservers().new Writes();
   private long index;
   private EngineBatch out;
 
@@ -133,6 +134,9 @@ public final class RegionApplier implements RegionWrite.Visitor {
     this.dues = new DueIndex(region, engine, memory.partitions(), uncompared);
     publish();
   }
+
+  /** Before the first entry. */
+  public void reportRowsTo(RowObservers observers) { observed = observers.new Writes(); }
 
   private record Kept(RetentionLeases leases, long commitTs, long rowsTs, long changesFloor, long lastChangeTs,
       long forgotten, SharedSettings settings, long leaseGeneration) {}
@@ -234,6 +238,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
         case NO_OP -> {}
       }
     }
+    observed.report(batch);
     if (floorsChanged) batch.put(Family.META, RegionKeys.floors(region), RequestCodec.floors(requests));
     floorsChanged = false;
     if (keptBytes > 0) holds.kept(keptBytes, state.commitTs);
@@ -559,6 +564,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
   }
 
   private void reportWrite(Span key, Span value) {
+    observed.row(key, value);
     CounterDivision listener = division;
     if (listener == null) return;
     byte[] row = key.toByteArray();
@@ -619,6 +625,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
     if (listener != null) listener.deleted(index, range);
     rowsTs = state.commitTs;
     uncompared.forget();
+    observed.deleted(range);
     out.vacate(range);
     if (versions != null) {
       versions.forEach((key, version) -> keep(key.array(), version));

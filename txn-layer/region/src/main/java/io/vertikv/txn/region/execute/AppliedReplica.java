@@ -12,7 +12,9 @@ import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
 import io.vertikv.txn.region.apply.UncomparedKeys;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a replica has applied: it hands entries to the apply thread, and takes up a snapshot in their place. On the region's loop.
@@ -35,6 +37,8 @@ public final class AppliedReplica {
   private long neededIndex;
   /** Read from the engine and not yet taken. */
   private LoadedRegion replacement;
+  /** Rises before the replica's rows may be erased or replaced. Written on the loop. */
+  private final AtomicInteger suspensions = new AtomicInteger();
 
   AppliedReplica(RegionExecutor.Parts parts, RegionConfig config, RegionBounds bounds, AppliedReads appliedReads,
       BiConsumer<ApplyTarget, List<LogEntry>> applies, ApplyTarget machine) {
@@ -49,6 +53,7 @@ public final class AppliedReplica {
 
   void take(LoadedRegion memory) {
     applier = new RegionApplier(parts.region().id(), parts.engine(), memory, config, parts.holds(), parts.format());
+    applier.reportRowsTo(parts.observers());
     bounds.become(memory.record());
   }
 
@@ -124,7 +129,15 @@ public final class AppliedReplica {
     garbage.collect(machine);
   }
 
+  /** For any thread: whether the engine has had the rows of the range at all times since this call. */
+  BooleanSupplier holdsRows(KeyRange range) {
+    int before = suspensions.get();
+    // The applier shows a split before the engine has it, and so before a child can leave the store.
+    return () -> suspensions.get() == before && applier.range().equals(range);
+  }
+
   void suspend(Runnable quiet) {
+    suspensions.incrementAndGet();
     appliedReads.suspend(true);
     garbage.suspend(quiet);
   }

@@ -53,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -193,6 +194,8 @@ public final class OperationRunner implements MergeIntake {
   boolean mayBeginWriteUpTo(long ts) {
     return fenced || exclusive.busy() || joint.isPrepared() || tx.locks().hasPreparedBefore(ts);
   }
+
+  BooleanSupplier preparedHaveEnded() { return tx.locks().preparedHaveEnded(); }
 
   OutcomeNotifier outcomes() { return outcomes; }
 

@@ -34,6 +34,7 @@ import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionChange;
 import io.vertikv.txn.region.apply.RegionMachine;
+import io.vertikv.txn.region.apply.RowObservers;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.tx.DetachedTx;
@@ -42,6 +43,7 @@ import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.lock.LockTable;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.split.KeyCounting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -103,6 +105,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private boolean drainScheduled;
   private long directReadsSeen;
   private long cachedBytes;
+  /** Null while no barrier waits for the engine. */
+  private List<Runnable> afterApply;
 
   /**
    * What an executor is made of.
@@ -114,7 +118,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers,
       WorkBudget work,
       HistoryHolds holds,
-      ClusterVersion version, CommittedChanges changes, ChangeFormat format, Optional<KeyCounting> counting) {
+      ClusterVersion version, CommittedChanges changes, RowObservers observers, ChangeFormat format, Optional<KeyCounting> counting) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
   }
 
@@ -184,6 +188,16 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     runner.batches().onCommit(committed);
     committed.accept(replica.appliedTs());
     return new ChangeResolver(this, group, loop);
+  }
+
+  /** Null unless this replica serves. On the loop. */
+  public EngineBarrier newBarrier(Runnable progressed) {
+    return serving() ? new EngineBarrier(this, group, loop, progressed) : null;
+  }
+
+  void afterNextApply(Runnable task) {
+    if (afterApply == null) afterApply = new ArrayList<>();
+    afterApply.add(task);
   }
 
   public AppliedReads reads() { return appliedReads; }
@@ -340,6 +354,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     reconfiguration.applied(appliedIndex);
     runner.openRows();
     if (runner.hasWork()) flush();
+    if (afterApply != null) afterApply.forEach(loop::execute);
+    afterApply = null;
   }
 
   private void changed(RegionChange change) {

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -253,6 +254,13 @@ public final class LockTable implements Participant {
   /** Whether a transaction is prepared that may commit at this timestamp or an earlier one. */
   public boolean hasPreparedBefore(long ts) {
     return prepared > 0 && all.values().stream().anyMatch(hold -> hold.prepared && hold.aboveTs < ts);
+  }
+
+  /** Says, when it is asked, whether all transactions that are prepared at this call have ended. */
+  public BooleanSupplier preparedHaveEnded() {
+    if (prepared == 0) return () -> true;
+    List<LockHolder> awaited = all.values().stream().filter(hold -> hold.prepared).toList();
+    return () -> awaited.stream().noneMatch(hold -> hold.prepared && all.get(hold.name) == hold);
   }
 
   private void stopAt(LockHolder other) {

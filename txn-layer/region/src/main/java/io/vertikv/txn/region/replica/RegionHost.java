@@ -31,6 +31,7 @@ import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.DueIndexMigration;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.RegionMachine;
+import io.vertikv.txn.region.apply.RowObservers;
 import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.ColdReader;
@@ -116,6 +117,7 @@ public final class RegionHost {
   private final ChangeFormat format;
   private final Optional<KeyCounting> counting;
   private final CommittedChanges changes = new CommittedChanges();
+  private final RowObservers observers = new RowObservers();
   private final RegionIndex index = new RegionIndex();
   private final MergeCounters mergeCounters = new MergeCounters();
   final RangeClaims claims = new RangeClaims();
@@ -163,6 +165,9 @@ public final class RegionHost {
   public MergeCounters mergeCounters() {
     return mergeCounters;
   }
+
+  /** Of all regions here. */
+  public RowObservers observers() { return observers; }
 
   /** Before anything is opened. */
   public void mergeThrough(Function<Hosted, MergeHost> hosts) { mergeHosts = hosts; }
@@ -245,7 +250,7 @@ public final class RegionHost {
         place.timestamps(), workers, guard.workers(shared.splitWorkers()), coldReader(place.loop()),
         guard.workers(shared.clients().commands()),
         guard.workers(shared.clients().scripts()), timings, random, cache(place.loop()),
-        handovers, work, holds, shared.version(), changes, format, counting),
+        handovers, work, holds, shared.version(), changes, observers, format, counting),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.applied().through(machine);

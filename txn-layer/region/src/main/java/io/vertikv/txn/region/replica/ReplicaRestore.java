@@ -3,6 +3,7 @@ package io.vertikv.txn.region.replica;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.group.GroupSnapshots;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.execute.RegionExecutor;
@@ -20,6 +21,10 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
   private final long region;
   private final ReplicaAbsorber absorber;
   private KeyRange before;
+  /** The range of the last snapshot for which room was made; null: there was none. */
+  private KeyRange arriving;
+  /** True from the observers' notice of a snapshot to that of its end. */
+  private volatile boolean announced;
   /** Removes or reopens the replicas that were closed for the snapshot; null: it covers none. */
   private Runnable releaseRoom;
 
@@ -32,6 +37,7 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
 
   @Override
   public void makeRoom(RegionRecord wanted, Consumer<Boolean> made) {
+    arriving = wanted.range();
     if (executor().region().range().contains(wanted.range())) {
       made.accept(true);
       return;
@@ -45,7 +51,12 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
   @Override
   public void suspend(Runnable quiet) {
     before = executor().region().range();
-    executor().suspend(quiet);
+    Loop loop = host.region(region).loop();
+    executor().suspend(() -> {
+      announced = arriving != null;
+      if (announced) host.observers().beforeSnapshot(arriving, loop, quiet);
+      else quiet.run();
+    });
   }
 
   @Override
@@ -57,6 +68,7 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
     KeyRange right = new KeyRange(now.end(), before.end());
     if (now.start().length > 0 && !left.isEmpty()) ReplicaData.eraseKeys(engine, left);
     if (!now.unbounded() && !right.isEmpty()) ReplicaData.eraseKeys(engine, right);
+    endAnnouncement(true);
     LoadedRegion memory = executor().applied().reread();
     return () -> {
       executor().applied().replaced(memory);
@@ -66,8 +78,14 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
 
   @Override
   public void resume() {
+    endAnnouncement(false);
     executor().applied().resume();
     releaseRoom();
+  }
+
+  private void endAnnouncement(boolean replaced) {
+    if (announced) host.observers().afterSnapshot(arriving, replaced);
+    announced = false;
   }
 
   private void releaseRoom() {

@@ -39,10 +39,10 @@ public final class WorkBudget {
   public long usedBytes() { return used.get(); }
 
   /** False: there is no room, and what was taken is given back in the same step, so that the last of several operations has all the room. */
-  boolean take(long takenBytes, long moreBytes) {
+  public boolean take(long takenBytes, long moreBytes) {
     long roomFrom = bytesMax - moreBytes;
     return used.getAndUpdate(now -> now <= roomFrom ? now + moreBytes : now - takenBytes) <= roomFrom;
   }
 
-  void giveBack(long bytes) { used.addAndGet(-bytes); }
+  public void giveBack(long bytes) { used.addAndGet(-bytes); }
 }

@@ -1,0 +1,19 @@
+package io.vertikv.search.index;
+
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Tx;
+import java.util.List;
+
+/**
+ * The part of an index for which one store answers a query. The view and the rows are of the same moment, so each document in the ranges is
+ * exactly what its rows say. For one thread.
+ *
+ * @param db      the stored database of the keys
+ * @param rows    hide the keys and fields that have expired at {@link Tx#expiryMillis}, and so must the query. What a reader
+ *                {@linkplain io.vertikv.txn.Execution#keep keeps} counts against the budget until it is dropped.
+ * @param ranges  of headers; in order, bounded, and not adjacent. The view has other documents too, which may be stale.
+ * @param isWhole true: no other store answers for any document
+ * @param built   the share of the ranges that is indexed; 1 unless the command {@linkplain io.vertikv.search.command.ReadCommand#acceptsPart accepts a part}
+ */
+public record QueryScope(SearchView view, int db, Tx rows, List<KeyRange> ranges, boolean isWhole, double built,
+    QueryBudget budget) {}
