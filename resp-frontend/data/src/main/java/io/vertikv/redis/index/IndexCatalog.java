@@ -36,7 +36,7 @@ public record IndexCatalog(long revision, SortedMap<String, IndexSpec> indexes,
   public static final CommandError EXISTS = new CommandError("Index already exists");
   public static final CommandError ALIAS_EXISTS = new CommandError("Alias already exists");
   public static final CommandError NO_ALIAS = new CommandError("Alias does not exist");
-  static final int NAME_BYTES_MAX = 1024;
+  public static final int NAME_BYTES_MAX = 1024;
   /** Each index has open files and a buffer on every store. */
   private static final int INDEXES_MAX = 1000;
   /** Event loops decode the record. */

@@ -172,6 +172,19 @@ final class Selector {
         && (allowsAllKeys(CommandCatalog.READ) || key != null && allowsKey(Args.of(0, key), 0, CommandCatalog.READ));
   }
 
+  /** A pattern that ends with a wildcard star and matches the prefix also matches all that may follow it. */
+  boolean allowsPrefix(byte[] prefix, int access) {
+    return allKeys || keys.stream().anyMatch(
+        pattern -> (pattern.access & access) == access && endsWithStar(pattern.text) && pattern.glob.matches(prefix));
+  }
+
+  /** False if the star is escaped, or may belong to a class of characters. */
+  private static boolean endsWithStar(String pattern) {
+    boolean mayBeInClass = pattern.contains("[")
+        && (pattern.lastIndexOf('[') > pattern.lastIndexOf(']') || pattern.contains("\\]"));
+    return pattern.endsWith("*") && !pattern.endsWith("\\*") && !mayBeInClass;
+  }
+
   boolean allowsAllKeys(int access) {
     return allKeys
         || keys.stream().anyMatch(pattern -> pattern.glob.matchesAll() && (pattern.access & access) == access);

@@ -325,6 +325,12 @@ public final class User {
     return selectors.stream().anyMatch(each -> each.allowsReading(key));
   }
 
+  /** Whether the user may read, or read and write, every key that begins with the prefix. */
+  public boolean mayUsePrefix(byte[] prefix, boolean writes) {
+    int access = writes ? CommandCatalog.READ | CommandCatalog.WRITE : CommandCatalog.READ;
+    return selectors.stream().anyMatch(each -> each.allowsPrefix(prefix, access));
+  }
+
   public boolean mayReadAllKeys() { return selectors.stream().anyMatch(each -> each.allowsReading(null)); }
 
   public boolean mayLock(byte[] key) { return selectors.stream().anyMatch(each -> each.allowsLock(key)); }

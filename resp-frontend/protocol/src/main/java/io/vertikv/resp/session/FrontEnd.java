@@ -63,6 +63,7 @@ public final class FrontEnd {
   private final SessionCommand[] code;
   private final Function<FrontLoop, Dispatch> dispatch;
   private final NodeDatabases databases;
+  private final WriteDelays writeDelays = new WriteDelays();
   private final ExpiredKeys expired;
   private final ClientRegistry clients = new ClientRegistry();
   private final Channels channels = new Channels();
@@ -104,6 +105,8 @@ public final class FrontEnd {
   Dispatch dispatchFor(FrontLoop loop) { return dispatch.apply(loop); }
 
   public NodeDatabases databases() { return databases; }
+
+  public WriteDelays writeDelays() { return writeDelays; }
 
   public Eviction eviction() { return eviction; }
 

@@ -15,6 +15,7 @@ import io.vertikv.txn.region.RegionOperation;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Runs transactions on the node's own records among the data. Only for its loop. */
 public final class RecordAccess {
@@ -25,11 +26,13 @@ public final class RecordAccess {
   private static final int CONFLICT_RETRIES_MAX = 5;
 
   private final Loop loop;
-  private final RegionGateway regions;
+  private final Supplier<OpenTransaction> transactions;
 
-  public RecordAccess(Loop loop, RegionGateway regions) {
+  public RecordAccess(Loop loop, RegionGateway regions) { this(loop, regions::begin); }
+
+  public RecordAccess(Loop loop, Supplier<OpenTransaction> transactions) {
     this.loop = loop;
-    this.regions = regions;
+    this.transactions = transactions;
   }
 
   /** The bytes of the record under the key; null: there is none. */
@@ -48,7 +51,7 @@ public final class RecordAccess {
    */
   public <T> void run(List<byte[]> keys, boolean writes, Function<Tx, T> body, Consumer<Outcome<T>> told) {
     LoopPromise<Outcome<T>, RegionFailure> attempt = (ended, failed) -> {
-      OpenTransaction transaction = regions.begin();
+      OpenTransaction transaction = transactions.get();
       if (writes) transaction.lockFirst();
       transaction.submit(new Step<>(transaction, keys, writes, body, ended, failed));
       transaction.flush();

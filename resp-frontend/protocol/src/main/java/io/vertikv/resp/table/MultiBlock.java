@@ -1,6 +1,7 @@
 package io.vertikv.resp.table;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ public final class MultiBlock {
   private final List<Queued> commands = new ArrayList<>();
   private long bytes;
   private boolean spoiled;
+  private boolean hasFollower;
 
   /** False when it does not fit; spoil the block then. */
   public boolean add(BoundCommand route, Args args, long bytesMax) {
@@ -22,6 +24,7 @@ public final class MultiBlock {
     long more = args.totalBytes() + 8L * args.count() + OVERHEAD;
     if (bytes + more > bytesMax) return false;
     bytes += more;
+    hasFollower |= route.is(CommandSpec.Trait.FOLLOWS_BLOCK);
     // The read that brought it may be much larger and would be held as a whole until EXEC.
     commands.add(new Queued(route, args.compact()));
     return true;
@@ -34,6 +37,9 @@ public final class MultiBlock {
   }
 
   public boolean spoiled() { return spoiled; }
+
+  /** True if it has a command that {@link CommandSpec.Trait#FOLLOWS_BLOCK}. */
+  public boolean hasFollower() { return hasFollower; }
 
   public List<Queued> commands() { return commands; }
 

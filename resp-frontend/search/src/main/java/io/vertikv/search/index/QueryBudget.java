@@ -11,7 +11,7 @@ public final class QueryBudget implements AutoCloseable {
   public static final CommandError TIMED_OUT = new CommandError("Timeout limit was reached");
   private static final CommandError TOO_LARGE = new CommandError(
       "ERR the query needs more than half of memory.work; ask for fewer rows or fields");
-  private static final CommandError NO_ROOM = new CommandError(ErrorKind.BUSY,
+  public static final CommandError NO_ROOM = new CommandError(ErrorKind.BUSY,
       "The server is overloaded. Nothing was done. Running commands fill their memory limit (memory.work).");
   /** The clock is read once in so many steps. */
   private static final int STEPS_PER_CHECK = 256;

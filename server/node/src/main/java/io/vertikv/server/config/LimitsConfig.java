@@ -10,7 +10,8 @@ import java.util.List;
 /** What one client, and all of them together, may ask for. Checked before anything is allocated. */
 public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, long inlineBytes,
     long unauthenticatedBulkBytes, int unauthenticatedMultibulkCount, int pipelineCommands, long pipelineBytes,
-    long outputBytes, long pipelinesBytes, long inputsBytes, long repliesBytes, Subscribers subscribers) {
+    long outputBytes, long pipelinesBytes, long inputsBytes, long repliesBytes, long searchMillisMax,
+    Subscribers subscribers) {
   /** How far one subscriber may be behind, and all together. */
   public record Subscribers(long outputBytes, long softOutputBytes, long softMillis, long totalOutputBytes) {}
 
@@ -57,6 +58,8 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       SettingType.autoSize(1 << 20, 1L << 40, machine -> machine.budget().replies()), "auto",
       "Maximum bytes of large unread replies for all clients. At the limit, commands with large replies get BUSY.",
       "auto: an eighth of the heap.");
+  static final Setting<Long> SEARCH_TIME = Setting.of("limits.search-time", SettingType.time(100, 3_600_000), "30s",
+      "Maximum time of a query of an index, including its wait for a build. A query's TIMEOUT can only shorten it.");
   static final Setting<Long> SUBSCRIBER_OUTPUT = Setting.of("limits.subscriber-output-buffer",
       SettingType.size(64 << 10, 1L << 40), "32MiB",
       "A subscriber with more unread bytes is disconnected. CONFIG SET "
@@ -74,7 +77,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       "auto: about 4% of the heap, at most 256MiB.");
   static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS, BULK, MULTIBULK, INLINE, UNAUTHENTICATED_BULK,
       UNAUTHENTICATED_MULTIBULK, PIPELINE, PIPELINE_BYTES, OUTPUT, PIPELINES_BYTES, INPUTS_BYTES, REPLIES_BYTES,
-      SUBSCRIBER_OUTPUT, SUBSCRIBER_SOFT_OUTPUT, SUBSCRIBER_SOFT_TIME, SUBSCRIBERS_OUTPUT);
+      SEARCH_TIME, SUBSCRIBER_OUTPUT, SUBSCRIBER_SOFT_OUTPUT, SUBSCRIBER_SOFT_TIME, SUBSCRIBERS_OUTPUT);
 
   public LimitsConfig {
     if (unauthenticatedBulkBytes > bulkBytes)
@@ -91,7 +94,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
     return new LimitsConfig(values.get(CONNECTIONS), values.get(BULK), values.get(MULTIBULK), values.get(INLINE),
         values.get(UNAUTHENTICATED_BULK), values.get(UNAUTHENTICATED_MULTIBULK), values.get(PIPELINE),
         pipelineBytes(values), values.get(OUTPUT), values.get(PIPELINES_BYTES), values.get(INPUTS_BYTES),
-        values.get(REPLIES_BYTES),
+        values.get(REPLIES_BYTES), values.get(SEARCH_TIME),
         new Subscribers(values.get(SUBSCRIBER_OUTPUT), values.get(SUBSCRIBER_SOFT_OUTPUT),
             values.get(SUBSCRIBER_SOFT_TIME), values.get(SUBSCRIBERS_OUTPUT)));
   }

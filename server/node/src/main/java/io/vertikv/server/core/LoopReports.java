@@ -41,6 +41,7 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
   private final StoreLoop owner;
   private final PlacementPeer peer;
   private final LongPredicate progresses;
+  private final LongPredicate isReadyToLead;
   private final Loop loop;
   private final RegionSizes sizes;
   private final SplitRunner splits;
@@ -53,12 +54,14 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
 
   /** @param searching shared by the store's loops; see {@link SplitRunner} */
   LoopReports(NodePorts ports, StoreLoop owner, PlacementPeer peer, LongPredicate progresses,
+      LongPredicate isReadyToLead,
       RegionReporter.Sender sender,
       AtomicBoolean searching) {
     this.ports = ports;
     this.owner = owner;
     this.peer = peer;
     this.progresses = progresses;
+    this.isReadyToLead = isReadyToLead;
     loop = ports.links().background(owner.loop());
     StoreStorage storage = ports.storage();
     splits = new SplitRunner(loop, storage.splitWorkers(), storage.engine(), ports.config().units(), searching,
@@ -159,10 +162,10 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
         hosted.executor().merges()::mergeInto));
   }
 
-  /** A store that has stalled during the preload does not get the leadership. */
+  /** A store that has stalled during the preload, or whose indexes are behind, does not get the leadership. */
   private boolean transfer(RegionHost.Hosted hosted, long target) {
     return owner.transfers().begin(hosted, target, loop.nanoTime() + PRELOAD_NANOS_MAX,
-        _ -> progresses.test(hosted.group().addresses().storeOf(target))
+        _ -> isReadyToLead.test(hosted.group().addresses().storeOf(target))
             && hosted.executor().reconfiguration().transferUnlessClosed(target));
   }
 

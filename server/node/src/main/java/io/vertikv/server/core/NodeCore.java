@@ -91,7 +91,7 @@ public final class NodeCore {
     damagedTables = new DamagedTables(store.host(), store.quarantine(), quarantine);
     checks = openChecks(quarantine);
     loops.openFound();
-    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes, this::progresses);
+    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes, this::progresses, this::isReadyToLead);
     catchUp = placement == null ? null : new StoreCatchUp(store, loops, placement, probes);
     leases = placement == null ? null : new LeaseRecordService(store, loops, peer, placement);
     boolean streams = placement != null && routing != null && !ports.member().isAlone()
@@ -133,6 +133,11 @@ public final class NodeCore {
   private boolean progresses(long other) {
     PeerProbes.Answer answer = probes.answers().get(other);
     return answer != null && answer.status().pace().stalledSeconds() == 0;
+  }
+
+  /** Any thread. */
+  private boolean isReadyToLead(long other) {
+    return progresses(other) && (frontEnd == null || frontEnd.isReadyToLead(other));
   }
 
   private ConsistencyChecks openChecks(SafeQuarantine quarantine) {

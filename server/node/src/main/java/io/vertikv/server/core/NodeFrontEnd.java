@@ -1,6 +1,7 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.timeline.Timelines;
+import io.vertikv.raft.log.LogEntry;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.DatabaseMap;
@@ -11,8 +12,12 @@ import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.dispatch.FrontEnds;
 import io.vertikv.resp.session.operation.SessionOperationReader;
+import io.vertikv.search.store.LocalStore;
 import io.vertikv.server.feature.FeatureHost;
 import io.vertikv.server.feature.NodeFeature;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.group.ApplyTarget;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -70,12 +75,35 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
         links.home(),
         links.background(links.home()), links::transport, routing.home(), routing::others, links::canAsk,
         probe.changes(store.host().changes()),
-        ports.storage().clientWorkers().scripts(), clusterIds);
+        ports.storage().clientWorkers().scripts(), clusterIds, localStore(store));
     for (NodeFeature feature : features) {
       feature.attach(frontEnd, host);
       feature.handlers().forEach(store::handle);
     }
   }
+
+  private LocalStore localStore(SharedStore store) {
+    NodePorts ports = store.ports();
+    StoreStorage storage = ports.storage();
+    return new LocalStore(storage.engine(), store.host(), storage.syncsLater(), ports.config().registration().gateway(),
+        () -> routing.replicas().led() > 0, storage.workers(), task -> afterApplies(ports, task));
+  }
+
+  /** An apply thread reports a task without entries when the engine has all that the thread took before. */
+  private static void afterApplies(NodePorts ports, Runnable task) {
+    int[] missing = {ports.links().loops().size()};
+    ApplyTarget counter = new ApplyTarget() {
+      @Override
+      public void apply(List<LogEntry> entries, EngineBatch batch) {}
+
+      @Override
+      public void applied(List<LogEntry> entries) { if (--missing[0] == 0) task.run(); }
+    };
+    for (Loop loop : ports.links().loops()) ports.storage().apply(loop).submit(counter, ports.links().home(), List.of());
+  }
+
+  /** See {@link NodeFeature#isReadyToLead}. */
+  boolean isReadyToLead(long store) { return features.stream().allMatch(feature -> feature.isReadyToLead(store)); }
 
   FrontEnd frontEnd() { return frontEnd; }
 

@@ -78,7 +78,7 @@ public final class StorePlacement {
 
   /** Before the groups start. Blocks. */
   StorePlacement(SharedStore store, RegionLoops loops, PlacementPeer peer, ReadTimestamps reads, StoreHealth health,
-      PeerProbes probes, LongPredicate progresses) {
+      PeerProbes probes, LongPredicate progresses, LongPredicate isReadyToLead) {
     this.peer = peer;
     this.health = health;
     ports = store.ports();
@@ -114,7 +114,7 @@ public final class StorePlacement {
             () -> holds ? reads.oldest(loop.wallMillis()) : 0, keepFrom));
     AtomicBoolean searching = new AtomicBoolean();
     for (StoreLoop each : loops.all())
-      reports.add(new LoopReports(ports, each, peer, progresses, sender(each.loop()), searching));
+      reports.add(new LoopReports(ports, each, peer, progresses, isReadyToLead, sender(each.loop()), searching));
   }
 
   private RegionReporter.Sender sender(Loop from) {

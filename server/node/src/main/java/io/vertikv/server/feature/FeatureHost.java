@@ -1,5 +1,6 @@
 package io.vertikv.server.feature;
 
+import io.vertikv.search.store.LocalStore;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.rpc.Transport;
@@ -28,7 +29,7 @@ import java.util.function.Supplier;
  */
 public record FeatureHost(StoreIdentity identity, boolean isAlone, ClusterVersion version, Loop loop, Loop background,
     Function<Loop, Transport> transports, RegionGateway regions, Supplier<List<Long>> others, LongPredicate reaches,
-    CommittedChanges changes, Executor scriptWorkers, Consumer<LongConsumer> clusterIds) {
+    CommittedChanges changes, Executor scriptWorkers, Consumer<LongConsumer> clusterIds, LocalStore store) {
 
   Transport transport() { return transports.apply(loop); }
 

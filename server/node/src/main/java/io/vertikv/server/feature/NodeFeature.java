@@ -42,4 +42,7 @@ public interface NodeFeature {
 
   /** There is a new connection to the store, which may have restarted and lost its soft state. */
   default void connected(long store) {}
+
+  /** Any thread. False: placement's transfers of a leadership to the other store are refused, because clients would have to wait there. */
+  default boolean isReadyToLead(long store) { return true; }
 }

@@ -23,6 +23,7 @@ import io.vertikv.resp.session.Login;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.SessionReply;
+import io.vertikv.resp.session.WriteDelays;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.operation.BlockingOperation;
 import io.vertikv.resp.session.operation.DataOperation;
@@ -34,6 +35,8 @@ import io.vertikv.resp.table.BoundCommands;
 import io.vertikv.resp.table.MultiBlock;
 import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The door: every check that does not need the data happens here, once, in Redis' order (server.c, processCommand); behind
@@ -42,6 +45,8 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 final class Dispatcher implements Dispatch {
   /** About what the store adds to an argument. */
   private static final int STORED_BYTES_PER_ARGUMENT = 16;
+  private static final CommandError WRITE_AFTER_SEARCH = new CommandError(
+      "ERR a write must not follow a query of an index or FT.DROPINDEX in a block, because those run after its writes");
 
   private final FrontLoop frontLoop;
   private final FrontEnd frontEnd;
@@ -49,6 +54,7 @@ final class Dispatcher implements Dispatch {
   private final LoopStatistics statistics;
   private final DirectReads directReads;
   private final WriteCredit credit;
+  private final WriteDelays delays;
   /** The first key of the last command that had one: the commands of a pipeline often name the same collection. */
   private Key lastKey;
 
@@ -59,6 +65,7 @@ final class Dispatcher implements Dispatch {
     statistics = frontLoop.statistics();
     directReads = new DirectReads(frontLoop);
     credit = frontEnd.eviction().credit();
+    delays = frontEnd.writeDelays();
   }
 
   @Override
@@ -122,6 +129,26 @@ final class Dispatcher implements Dispatch {
 
   @Override
   public void admitted(Session session, BoundCommand route, Args args) {
+    if (delays.isActive() && isDelayed(session, route, args)) session.holdBack(args);
+    else startWithCredit(session, route, args);
+  }
+
+  /** True: the command starts later. Commands of an open transaction are not delayed, because it may hold locks. */
+  private boolean isDelayed(Session session, BoundCommand route, Args args) {
+    MultiBlock block = session.state().block();
+    if (session.isInternal() || session.state().transaction() != null || (block != null) != (route.kind == Kind.EXEC))
+      return false;
+    List<byte[]> headers = new ArrayList<>();
+    for (MultiBlock.Queued each : block == null ? List.of(new MultiBlock.Queued(route, args)) : block.commands())
+      if (each.route().growsKeys || (each.route().kind == Kind.SCRIPT && each.route().mayWrite(each.args())))
+        each.route().command.keys().places(each.args().boundTo(frontEnd.databases().latest()), headers::add);
+    return delays.await(headers, () -> session.loop().execute(() -> session.resume(() -> {
+      if (mustWait(session, route, args)) session.pause(args, route);
+      else startWithCredit(session, route, args);
+    })));
+  }
+
+  private void startWithCredit(Session session, BoundCommand route, Args args) {
     if (!credit.isLimited() || session.isInternal() || session.state().allowsOom()) start(session, route, args);
     else if (takeCredit(session, route, args)) startUnlessFull(session, route, args);
     else session.holdBack(args);
@@ -208,6 +235,8 @@ final class Dispatcher implements Dispatch {
   private void queue(Session session, MultiBlock block, BoundCommand route, Args args) {
     if (route.is(Flag.NO_MULTI)) {
       refuse(session, route, args, Errors.IN_BLOCK);
+    } else if (block.hasFollower() && route.handler != null && route.mayWrite(args)) {
+      refuse(session, route, args, WRITE_AFTER_SEARCH);
     } else if (session.intake().isInputExhausted()) {
       refuse(session, route, args, Errors.OVERLOADED);
     } else if (!block.add(route, args, frontEnd.config().limits().blockBytesMax())) {

@@ -3,6 +3,7 @@ package io.vertikv.txn.region.execute;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
@@ -62,6 +63,9 @@ public final class EngineBarrier {
 
   /** Any thread: true if no row of the range was erased or replaced by a snapshot since the barrier began. */
   public boolean holdsRows() { return holdsRows.getAsBoolean(); }
+
+  /** Any thread: as the replica has applied them. */
+  public SharedSettings settings() { return executor.applied().settings(); }
 
   public State advance() {
     if (refused || !executor.serving() || group.term() != term || !executor.region().range().equals(range))

@@ -1,0 +1,162 @@
+package io.vertikv.search.cluster;
+
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.index.IndexCatalog;
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.session.Session;
+import io.vertikv.search.command.IndexRead;
+import io.vertikv.search.command.ReadCommand;
+import io.vertikv.search.index.QueryBudget;
+import io.vertikv.search.index.SearchMemory;
+import io.vertikv.search.store.IndexedKeys;
+import io.vertikv.search.store.RangeSet;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.Loop;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Runs the commands that read an index, for the clients of this node. Each method is called on its session's loop, and answers there. */
+public final class IndexQueries {
+  public static final CommandError NOT_PERMITTED = new CommandError(ErrorKind.NO_PERMISSION,
+      "User does not have the required permissions to query the index");
+
+  private final SearchNode.Environment node;
+  private final SearchServer ownStore;
+  private final KnownCatalogs catalogs;
+  private final Function<Args, ReadCommand> commands;
+  private final SearchMemory memory;
+
+  IndexQueries(SearchNode.Environment node, SearchServer ownStore, KnownCatalogs catalogs,
+      Function<Args, ReadCommand> commands) {
+    this.node = node;
+    this.ownStore = ownStore;
+    this.catalogs = catalogs;
+    this.commands = commands;
+    memory = node.store().memory();
+  }
+
+  /** Whether the session's user may read, or read and write, all keys that the index may have. */
+  public static boolean permits(Session session, IndexSpec index, boolean writes) {
+    return session.isInternal()
+        || index.prefixes().stream().allMatch(prefix -> session.login().user().mayUsePrefix(prefix.array(), writes));
+  }
+
+  /** Runs a {@link ReadCommand}. The session's earlier commands must have their replies. @param then gets errors too */
+  public void run(Session session, Args args, int protocol, Consumer<RespReply> then) {
+    new Call(session, protocol, then) {
+      @Override
+      void attempt(KnownCatalogs.Copy copy) {
+        IndexSpec index = args.length(1) > IndexCatalog.NAME_BYTES_MAX ? null : copy.catalog().find(args.text(1));
+        if (index == null) validate(() -> refuse(IndexCatalog.UNKNOWN_INDEX.text()));
+        else if (!permits(session, index, false)) validate(() -> refuse(NOT_PERMITTED.text()));
+        else survey(copy.keys().get(index.id()), args, results -> merge(index, args, results));
+      }
+    }.begin();
+  }
+
+  /** Makes a reply from the catalog of the session's database, as of a moment after this call. */
+  public void withCatalog(Session session, Function<IndexCatalog, RespReply> reply, Consumer<RespReply> then) {
+    new Call(session, session.protocol(), then) {
+      @Override
+      void attempt(KnownCatalogs.Copy copy) { validate(() -> then.accept(reply.apply(copy.catalog()))); }
+    }.begin();
+  }
+
+  /** A command, which begins again whenever the node's copy of the catalog turns out to be old. */
+  private abstract class Call implements SearchSurvey.Listener {
+    private final Session session;
+    private final Loop loop;
+    private final IndexRead.Asker asker;
+    private final Consumer<RespReply> then;
+    private final long deadlineNanos;
+    private final int number;
+    private int db;
+    private long revision;
+    private Consumer<List<SearchAnswer.Result>> whenCovered;
+
+    Call(Session session, int protocol, Consumer<RespReply> then) {
+      this.session = session;
+      this.then = then;
+      loop = session.loop();
+      number = session.db();
+      asker = new IndexRead.Asker(protocol, session.isInternal() ? "" : session.login().user().name(), memory);
+      deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(node.ports().timeoutMillis());
+    }
+
+    abstract void attempt(KnownCatalogs.Copy copy);
+
+    final void begin() {
+      db = session.frontEnd().databases().latest().stored(number);
+      KnownCatalogs.Copy copy = catalogs.of(db);
+      revision = copy.catalog().revision();
+      if (loop.nanoTime() - deadlineNanos > 0) refuse(QueryBudget.TIMED_OUT.text());
+      else attempt(copy);
+    }
+
+    /** Runs the task if the copy is current. */
+    final void validate(Runnable task) { survey(null, Args.of(0), _ -> task.run()); }
+
+    /** @param keys null: only the catalog is asked for */
+    final void survey(IndexedKeys keys, Args args, Consumer<List<SearchAnswer.Result>> covered) {
+      whenCovered = covered;
+      RangeSet wanted = new RangeSet(keys == null ? List.of() : keys.ranges());
+      wanted.add(new KeyRange(RedisKeys.catalog(db), RedisKeys.after(RedisKeys.catalog(db))));
+      SearchRequest request = new SearchRequest(db, keys == null ? 0 : keys.spec().id(), true,
+          TimeUnit.NANOSECONDS.toMillis(deadlineNanos - loop.nanoTime()), wanted.ranges(), args);
+      new SearchSurvey(node, ownStore, loop, request, asker, this).start(session.frontEnd().regionRoutes().map());
+    }
+
+    @Override
+    public final boolean accepts(SearchAnswer.Catalog catalog) {
+      NodeDatabases databases = session.frontEnd().databases();
+      if (catalog.settings().number() > databases.settings().number()) databases.learn(catalog.settings());
+      if (databases.latest().stored(number) != db) loop.execute(this::begin);
+      else if (catalog.revision() != revision) outdated();
+      else return true;
+      return false;
+    }
+
+    @Override
+    public final void outdated() {
+      catalogs.refresh(db, failure -> loop.execute(failure == null ? this::begin : () -> refuse(failure.text())));
+    }
+
+    @Override
+    public final void covered(List<SearchAnswer.Result> results) { whenCovered.accept(results); }
+
+    @Override
+    public final void failed(String error) { refuse(error); }
+
+    final void refuse(String error) { then.accept(RespReply.error(error)); }
+
+    final void merge(IndexSpec index, Args args, List<SearchAnswer.Result> results) {
+      if (results.getFirst() instanceof SearchAnswer.Merged(RespReply reply)) {
+        then.accept(reply);
+        return;
+      }
+      List<byte[]> parts = results.stream().map(result -> ((SearchAnswer.Part) result).bytes()).toList();
+      node.ports().queries().execute(() -> {
+        RespReply reply = merged(index, args, parts);
+        loop.execute(() -> then.accept(reply));
+      });
+    }
+
+    private RespReply merged(IndexSpec index, Args args, List<byte[]> parts) {
+      try (QueryBudget budget = ownStore.budget(deadlineNanos)) {
+        parts.forEach(part -> budget.keep(part.length));
+        return commands.apply(args).parser().parse(index, args, budget).merge(parts, asker, budget);
+      } catch (CommandError refusal) {
+        return RespReply.error(refusal.text());
+      } catch (RuntimeException | StackOverflowError defect) {
+        return RespReply.error(SearchServer.failed(defect).text());
+      }
+    }
+  }
+}

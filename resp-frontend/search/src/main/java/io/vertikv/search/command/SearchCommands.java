@@ -1,0 +1,67 @@
+package io.vertikv.search.command;
+
+import static io.vertikv.redis.command.CommandSpec.Group.MODULE;
+
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.index.IndexCatalog;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.protocol.RespEncoder;
+import io.vertikv.resp.session.Session;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
+import io.vertikv.search.cluster.IndexQueries;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The table of the commands FT.*, and their code for sessions. */
+public final class SearchCommands {
+  private static final List<ReadCommand> READS = List.of(
+      IndexInfo.COMMAND);
+
+  private static final CommandSpec LIST = ReadCommand.spec("FT._LIST", 1).doc(MODULE, "8.0.0", "O(N) with N indexes",
+      "Lists the indexes of the database.");
+
+  public static final List<CommandSpec> TABLE = Stream
+      .of(DefinitionCommands.TABLE, READS.stream().map(ReadCommand::spec).toList(), List.of(LIST))
+      .flatMap(List::stream).toList();
+
+  private SearchCommands() {}
+
+  /** The command that the first argument names, which is one of the table. */
+  public static ReadCommand read(Args args) {
+    for (ReadCommand command : READS) if (args.is(0, command.spec().name())) return command;
+    throw Errors.unknownCommand(args);
+  }
+
+  /** @param queries gives the node's once it is built */
+  public static Map<String, SessionCommand> code(Supplier<IndexQueries> queries) {
+    Map<String, SessionCommand> code = new HashMap<>(new DefinitionCommands(queries).code());
+    for (ReadCommand command : READS)
+      code.put(command.spec().name(),
+          (session, args) -> inTurn(session, then -> queries.get().run(session, args, session.protocol(), then)));
+    code.put(LIST.name(), (session, _) -> inTurn(session,
+        then -> queries.get().withCatalog(session, catalog -> names(session, catalog), then)));
+    return code;
+  }
+
+  /** Starts a session command when the earlier commands of its connection have their replies, so that it sees their writes. */
+  public static RespReply inTurn(Session session, Consumer<Consumer<RespReply>> start) {
+    if (session.state().transaction() != null) throw Errors.IN_TRANSACTION;
+    ReplyPromise promise = session.later();
+    long bytesMax = session.frontEnd().config().limits().outputBytesMax();
+    session.whenAnswered(() -> start.accept(reply -> promise.reply(
+        RespEncoder.lengthUpTo(reply, bytesMax) > bytesMax ? RespReply.error(Errors.REPLY_TOO_LARGE.text()) : reply)));
+    return SessionCommand.LATER;
+  }
+
+  private static RespReply names(Session session, IndexCatalog catalog) {
+    return RespReply.set(catalog.indexes().values().stream().filter(index -> IndexQueries.permits(session, index, false))
+        .map(index -> IndexInfo.text(index.name())).toList());
+  }
+}

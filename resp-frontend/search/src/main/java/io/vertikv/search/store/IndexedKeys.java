@@ -1,0 +1,63 @@
+package io.vertikv.search.store;
+
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.OrderedBytes;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
+/** The keys that an index covers, as they are stored. Immutable. */
+public final class IndexedKeys {
+  private final int db;
+  private final IndexSpec spec;
+  private final byte[] database;
+  /** As they appear in a header. */
+  private final byte[][] prefixes;
+  private final List<KeyRange> ranges;
+
+  /** @param db as stored */
+  public IndexedKeys(int db, IndexSpec spec) {
+    this.db = db;
+    this.spec = spec;
+    database = RedisKeys.database(db).start();
+    prefixes = spec.prefixes().stream().map(prefix -> OrderedBytes.escape(prefix.array()))
+        .map(escaped -> Arrays.copyOf(escaped, escaped.length - OrderedBytes.TERMINATOR_BYTES)).toArray(byte[][]::new);
+    ranges = new RangeSet(spec.prefixes().stream().map(this::rangeOf).toList()).ranges();
+  }
+
+  /** All keys that begin with a whole hash tag lie in its slot. */
+  private KeyRange rangeOf(Bytes prefix) {
+    String text = new String(prefix.array(), StandardCharsets.ISO_8859_1);
+    int open = text.indexOf('{');
+    boolean hasTag = open >= 0 && text.indexOf('}', open) > open + 1;
+    return hasTag ? RedisKeys.slot(db, KeyHash.slot(prefix.array())) : RedisKeys.database(db);
+  }
+
+  public int db() { return db; }
+
+  public IndexSpec spec() { return spec; }
+
+  /** Where the keys may lie, in order. */
+  public List<KeyRange> ranges() { return ranges; }
+
+  public boolean isHeader(byte[] row) { return isHeader(row, 0, row.length); }
+
+  /** True if the row is the header of one of the keys. */
+  boolean isHeader(byte[] bytes, int at, int length) {
+    int end = at + length;
+    if (length <= RedisKeys.PLACE_BYTES || bytes[end - 1] != RedisKeys.HEADER || !startsWith(bytes, at, end, database))
+      return false;
+    for (byte[] prefix : prefixes)
+      if (startsWith(bytes, at + RedisKeys.PLACE_BYTES, end, prefix))
+        return RedisKeys.isOfKey(Arrays.copyOfRange(bytes, at, end));
+    return false;
+  }
+
+  private static boolean startsWith(byte[] bytes, int at, int end, byte[] prefix) {
+    return end - at >= prefix.length && Arrays.equals(bytes, at, at + prefix.length, prefix, 0, prefix.length);
+  }
+}

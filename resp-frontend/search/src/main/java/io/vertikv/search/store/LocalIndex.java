@@ -1,0 +1,415 @@
+package io.vertikv.search.store;
+
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.search.index.DamagedIndex;
+import io.vertikv.search.index.SearchIndex;
+import io.vertikv.search.index.SearchView;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.engine.EngineSnapshot;
+import io.vertikv.store.loop.Loop;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One index on this store, with its waiting queries. Any thread; the work is done in <em>rounds</em>, of which one runs at a time.
+ *
+ * <p>A round takes a snapshot of the engine, and updates the documents of all lists in it from the snapshot's rows. The index is then
+ * exactly what the snapshot says, apart from the ranges that are not built. The queries that waited when the round began get both. While no
+ * further list is begun, later queries use that view with a snapshot of their own, and need no round.
+ */
+public final class LocalIndex {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalIndex.class);
+  /** Writers are delayed while the listed keys are so much work, and until half of it is done. */
+  private static final long BACKLOG_NANOS_MAX = 1_000_000_000;
+  /** The cost of a key until it is measured. */
+  private static final long FIRST_KEY_NANOS = 500_000;
+  /** The newest measurement of that cost counts like one list among so many keys. */
+  private static final int AVERAGED_KEYS = 1024;
+  /** A round that no query waits for ends after so many keys, and releases its snapshot. */
+  private static final int ROUND_KEYS_MAX = 4096;
+  private static final int RETRY_SECONDS = 5;
+  private static final int VERIFY_SECONDS = 24 * 3600;
+
+  /** @param arriving the ranges that snapshots are replacing. @param paceChanged runs when {@link #lags} may have changed */
+  record Environment(LocalStore store, SearchPorts ports, Loop clock, Supplier<List<KeyRange>> arriving,
+      Runnable paceChanged) {}
+
+  /** @param upTo the last list that the view has */
+  private record Current(Counted<SearchView> view, long upTo, RangeSet pending) {}
+
+  private enum Ending {
+    STOP, DROP
+  }
+
+  private final IndexedKeys keys;
+  private final Environment environment;
+  private final ChangeLists lists;
+  /** Null: the next query needs a round. */
+  private volatile Current current;
+  private volatile long keyNanos = FIRST_KEY_NANOS;
+  private volatile boolean lags;
+  private volatile boolean builds = true;
+  private volatile boolean commitDue;
+  private volatile boolean verifyDue;
+  private volatile boolean retryDue;
+  /** Why the files must be discarded; null: they need not. */
+  private volatile RuntimeException damage;
+  /** Why the index is closed until its next retry; null: it has not failed. */
+  private volatile RuntimeException failure;
+  private volatile Ending ending;
+  private long seconds;
+
+  // Guarded by this.
+  private List<StoreQuery> waiting = new ArrayList<>();
+  private final List<Runnable> whenEnded = new ArrayList<>();
+  private boolean started;
+  private boolean running;
+  private boolean woken;
+  private boolean ended;
+
+  // For the round.
+  private boolean isRecorded;
+  /** Null: it is not open. */
+  private OpenIndex open;
+
+  /** @param isRecorded true: it is from the last run, so the apply threads list its keys from their start */
+  LocalIndex(IndexedKeys keys, Environment environment, long lastList, boolean isRecorded) {
+    this.keys = keys;
+    this.environment = environment;
+    this.isRecorded = isRecorded;
+    started = isRecorded;
+    lists = new ChangeLists(keys.spec().id(), lastList, this::listWritten);
+  }
+
+  public IndexedKeys keys() { return keys; }
+
+  /** True while the writers of its keys should wait. */
+  public boolean lags() { return lags; }
+
+  /** True while a query might have to wait for a build. */
+  public boolean builds() { return builds; }
+
+  ChangeLists lists() { return lists; }
+
+  /** Every apply thread lists the index's keys by now. */
+  synchronized void start() {
+    started = true;
+    wake();
+  }
+
+  /** On the home loop. */
+  void everySecond() {
+    seconds++;
+    if (seconds % environment.ports.commitSeconds() == 0) commitDue = true;
+    if (seconds % VERIFY_SECONDS == 0) verifyDue = true;
+    if (seconds % RETRY_SECONDS == 0 && (failure != null || builds)) retryDue = true;
+    synchronized (this) {
+      if (seconds == 1 || commitDue || verifyDue || retryDue || !waiting.isEmpty()) wake();
+    }
+  }
+
+  /** The files cannot be trusted. */
+  void discard(RuntimeException evidence) {
+    damage = evidence;
+    wake();
+  }
+
+  /** A query has failed in a way that damage could explain. */
+  public void suspect() {
+    verifyDue = true;
+    wake();
+  }
+
+  /** Commits and closes the index; its keys are still listed. */
+  void stop(Runnable then) { end(Ending.STOP, then); }
+
+  /** Deletes the index, whose keys no apply thread lists any more. */
+  void drop(Runnable then) { end(Ending.DROP, then); }
+
+  private void end(Ending how, Runnable then) {
+    synchronized (this) {
+      if (!ended) {
+        if (ending == null) ending = how;
+        whenEnded.add(then);
+        start();
+        return;
+      }
+    }
+    then.run();
+  }
+
+  // ---- queries
+
+  /** Never blocks. */
+  public void submit(StoreQuery query) {
+    Current seen = current;
+    if (seen != null && seen.upTo == lists.last()) environment.ports.queries().execute(() -> readIfCurrent(query, seen));
+    else await(query);
+  }
+
+  private void readIfCurrent(StoreQuery query, Current seen) {
+    if (seen.pending.overlapsAny(query.ranges()) || !seen.view.retain()) {
+      await(query);
+      return;
+    }
+    try (EngineSnapshot snapshot = environment.store.engine().snapshot()) {
+      long nowMillis = environment.clock.wallMillis();
+      // The number is read after the snapshot was taken, so the snapshot has no later list.
+      if (seen.upTo == lists.last() && damage == null && seen.view.get().fieldDeadlineMillis() >= nowMillis)
+        read(query, seen.view.get(), snapshot, nowMillis, 1);
+      else await(query);
+    } finally {
+      seen.view.release();
+    }
+  }
+
+  private void read(StoreQuery query, SearchView view, EngineSnapshot snapshot, long nowMillis, double built) {
+    try {
+      query.read(view, snapshot, nowMillis, built);
+    } catch (DamagedIndex evidence) {
+      Current now = current;
+      // An older view may be of files that were discarded already.
+      if (now != null && now.view.get() == view) discard(evidence);
+      else suspect();
+      query.refused(null);
+    }
+  }
+
+  private void await(StoreQuery query) {
+    synchronized (this) {
+      if (!ended) {
+        waiting.add(query);
+        wake();
+        return;
+      }
+    }
+    query.refused(null);
+  }
+
+  // ---- rounds
+
+  private void listWritten() {
+    notePace();
+    wake();
+  }
+
+  private void notePace() {
+    long backlog = lists.backlog() * (lags ? 2 : 1);
+    boolean now = failure == null && ending == null
+        && (backlog * keyNanos > BACKLOG_NANOS_MAX || backlog > environment.ports.backlogMax());
+    if (now == lags) return;
+    lags = now;
+    environment.paceChanged.run();
+  }
+
+  synchronized void wake() {
+    woken = true;
+    if (!started || running || ended) return;
+    running = true;
+    environment.ports.indexers().execute(this::run);
+  }
+
+  private void run() {
+    List<StoreQuery> queries;
+    synchronized (this) {
+      woken = false;
+      queries = waiting;
+      waiting = new ArrayList<>();
+    }
+    Ending how = ending;
+    boolean more = false;
+    try {
+      if (how == null) more = round(queries);
+      else finish(how);
+    } catch (DamagedIndex | MalformedBytes evidence) {
+      damage = evidence;
+      more = true;
+    } catch (RuntimeException thrown) {
+      LOG.error("index {} has failed; it is opened again as of its last commit", keys.spec().name(), thrown);
+      failure = thrown;
+      close();
+    }
+    notePace();
+    afterRound(queries, more, how != null);
+  }
+
+  private void afterRound(List<StoreQuery> unserved, boolean more, boolean isLast) {
+    synchronized (this) {
+      waiting.addAll(0, unserved);
+      running = false;
+      ended = isLast;
+      if (more || woken) wake();
+      if (!isLast) return;
+    }
+    waiting.forEach(query -> query.refused(null));
+    waiting.clear();
+    whenEnded.forEach(Runnable::run);
+  }
+
+  /** Takes the queries that it has served or refused out of the list. Returns whether another round has work. */
+  private boolean round(List<StoreQuery> queries) {
+    boolean retries = retryDue;
+    retryDue = false;
+    if (failure != null && !retries) {
+      refuseLate(queries, _ -> "the index cannot be written at a node (" + failure.getClass().getSimpleName() + ")");
+      return false;
+    }
+    if (damage != null) discardFiles();
+    if (open == null) openFiles();
+    if (retries) open.build().retryPostponed();
+    long writtenUpTo = lists.writtenUpTo();
+    Counted<EngineSnapshot> snapshot = new Counted<>(environment.store.engine().snapshot(), EngineSnapshot::close);
+    try {
+      boolean isComplete = follow(snapshot.get(), writtenUpTo, queries.isEmpty() ? ROUND_KEYS_MAX : Long.MAX_VALUE);
+      KeyRange next = open.build().next(queries.stream().flatMap(query -> query.ranges().stream()).toList(),
+          environment.arriving.get());
+      if (next != null) open.buildSlice(next, snapshot.get());
+      builds = !open.build().pending().isEmpty();
+      if (isComplete) serve(queries, snapshot);
+      if (isComplete) maintain(snapshot.get());
+      else if (commitDue) commit();
+      return !isComplete || next != null;
+    } finally {
+      snapshot.release();
+    }
+  }
+
+  private boolean follow(EngineSnapshot snapshot, long writtenUpTo, long keysMax) {
+    if (current != null && current.upTo != lists.last()) dropView();
+    long[] done = {0};
+    long[] sinceNanos = {environment.clock.nanoTime()};
+    return open.follow(snapshot, writtenUpTo, count -> {
+      long nowNanos = environment.clock.nanoTime();
+      keyNanos = (keyNanos * AVERAGED_KEYS + nowNanos - sinceNanos[0]) / (AVERAGED_KEYS + count);
+      sinceNanos[0] = nowNanos;
+      notePace();
+      done[0] += count;
+      return done[0] < keysMax && ending == null;
+    });
+  }
+
+  private void serve(List<StoreQuery> queries, Counted<EngineSnapshot> snapshot) {
+    RangeSet pending = open.build().pending();
+    long nowNanos = environment.clock.nanoTime();
+    List<StoreQuery> ready = queries.stream().filter(query -> !pending.overlapsAny(query.ranges())
+        || query.acceptsPart() && nowNanos - query.deadlineNanos() >= 0).toList();
+    if (!ready.isEmpty()) {
+      long nowMillis = environment.clock.wallMillis();
+      Counted<SearchView> view = publish(snapshot.get(), nowMillis);
+      for (StoreQuery query : ready) {
+        double built = PendingBuild.builtShare(pending, query.ranges());
+        // The view itself may have met a key that cannot be read.
+        if (built < 1 && !query.acceptsPart()) continue;
+        queries.remove(query);
+        view.retain();
+        snapshot.retain();
+        environment.ports.queries().execute(() -> {
+          try {
+            read(query, view.get(), snapshot.get(), nowMillis, built);
+          } finally {
+            snapshot.release();
+            view.release();
+          }
+        });
+      }
+    }
+    refuseLate(queries, query -> "the index is being built (" + (int) (100 * PendingBuild.builtShare(pending, query.ranges()))
+        + " % at one node); see FT.INFO");
+  }
+
+  private void refuseLate(List<StoreQuery> queries, Function<StoreQuery, String> reason) {
+    long nowNanos = environment.clock.nanoTime();
+    List<StoreQuery> late = queries.stream()
+        .filter(query -> nowNanos - query.deadlineNanos() >= 0 && (failure != null || !query.acceptsPart())).toList();
+    queries.removeAll(late);
+    for (StoreQuery query : late) query.refused(new CommandError(ErrorKind.TRY_AGAIN, reason.apply(query)));
+  }
+
+  private Counted<SearchView> publish(EngineSnapshot snapshot, long nowMillis) {
+    dropView();
+    Counted<SearchView> view = new Counted<>(open.view(snapshot, nowMillis), SearchView::close);
+    current = new Current(view, lists.doneUpTo(), new RangeSet(open.build().pending().ranges()));
+    return view;
+  }
+
+  private void maintain(EngineSnapshot snapshot) {
+    if (commitDue) {
+      open.clearDeparted(snapshot);
+      commit();
+    }
+    if (!verifyDue) return;
+    verifyDue = false;
+    Counted<SearchView> view = publish(snapshot, environment.clock.wallMillis());
+    OpenIndex verified = open;
+    view.retain();
+    environment.ports.queries().execute(() -> {
+      try {
+        view.get().verify();
+      } catch (DamagedIndex evidence) {
+        if (!verified.isClosed()) discard(evidence);
+      } catch (UncheckedIOException unread) {
+        LOG.warn("index {} cannot be verified: {}", keys.spec().name(), unread.toString());
+      } finally {
+        view.release();
+      }
+    });
+  }
+
+  private void commit() {
+    commitDue = false;
+    open.commit();
+  }
+
+  private void openFiles() {
+    if (!isRecorded) {
+      environment.ports.storage().discard(keys.spec().id());
+      IndexRecords.add(environment.store.engine(), keys);
+      isRecorded = true;
+    }
+    SearchIndex index = environment.ports.storage().open(keys.spec());
+    verifyDue = index.committedRecord() != null;
+    open = new OpenIndex(keys, environment.store, lists, index);
+    failure = null;
+  }
+
+  private void discardFiles() {
+    LOG.warn("index {} is damaged, and is built again from the rows: {}", keys.spec().name(), damage.toString());
+    close();
+    environment.ports.storage().discard(keys.spec().id());
+    damage = null;
+  }
+
+  private void finish(Ending how) {
+    if (how == Ending.STOP && damage != null) discardFiles();
+    if (how == Ending.STOP && open != null) open.commit();
+    close();
+    if (how == Ending.STOP) return;
+    environment.ports.storage().discard(keys.spec().id());
+    IndexRecords.remove(environment.store.engine(), keys.spec().id());
+  }
+
+  private void close() {
+    dropView();
+    builds = true;
+    OpenIndex closed = open;
+    open = null;
+    try {
+      if (closed != null) closed.close();
+    } catch (UncheckedIOException | DamagedIndex unclean) {
+      LOG.warn("index {} was not closed in order: {}", keys.spec().name(), unclean.toString());
+    }
+  }
+
+  private void dropView() {
+    Current last = current;
+    current = null;
+    if (last != null) last.view.release();
+  }
+}

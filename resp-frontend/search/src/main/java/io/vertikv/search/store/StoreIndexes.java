@@ -1,0 +1,173 @@
+package io.vertikv.search.store;
+
+import io.vertikv.redis.index.IndexCatalog;
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.region.apply.RowObserver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The indexes of a store, which follow the catalogs that its node knows. For the home loop, apart from the {@link RowObserver} and lookups. */
+public final class StoreIndexes implements RowObserver {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreIndexes.class);
+
+  /** Called on any thread; must not block. */
+  public interface Listener {
+    /** A replica here has applied a change of the stored database's catalog, or may have. */
+    void catalogChanged(int db);
+
+    /** {@link LocalIndex#lags} may have changed. */
+    void paceChanged();
+  }
+
+  private final LocalStore store;
+  private final SearchPorts ports;
+  private final Listener listener;
+  private final LocalIndex.Environment environment;
+  /** The ranges that snapshots are replacing. Guarded by itself. */
+  private final RangeSet arriving = new RangeSet(List.of());
+  private final List<LocalIndex> dropping = new ArrayList<>();
+  private volatile LocalIndex[] followed = {};
+  private volatile boolean stopped;
+
+  /** Finds the indexes of the last run. Before any entry is applied; blocks. */
+  public StoreIndexes(LocalStore store, SearchPorts ports, Loop home, Listener listener) {
+    this.store = store;
+    this.ports = ports;
+    this.listener = listener;
+    environment = new LocalIndex.Environment(store, ports, home, this::arrivingRanges, listener::paceChanged);
+    List<IndexedKeys> found = IndexRecords.recover(store.engine());
+    followed = found.stream()
+        .map(keys -> new LocalIndex(keys, environment, IndexRecords.lastNumber(store.engine(), keys.spec().id()), true))
+        .toArray(LocalIndex[]::new);
+    for (long id : ports.storage().ids()) if (find(id) == null) ports.storage().discard(id);
+    store.replicas().observers().add(this);
+  }
+
+  /** Any thread. */
+  public List<LocalIndex> all() { return List.of(followed); }
+
+  /** Any thread. Null: this store does not have it. */
+  public LocalIndex find(long id) {
+    for (LocalIndex index : followed) if (index.keys().spec().id() == id) return index;
+    return null;
+  }
+
+  public void everySecond() {
+    for (LocalIndex index : followed) index.everySecond();
+  }
+
+  /** Begins and drops indexes. @param catalog is newer than all that were given before */
+  public void adopt(int db, IndexCatalog catalog) {
+    if (stopped || store.isGateway()) return;
+    Set<Long> wanted = catalog.indexes().values().stream().map(IndexSpec::id).collect(Collectors.toSet());
+    List<LocalIndex> gone = all().stream()
+        .filter(index -> index.keys().db() == db && !wanted.contains(index.keys().spec().id())).toList();
+    List<LocalIndex> added = catalog.indexes().values().stream().filter(spec -> find(spec.id()) == null)
+        .map(spec -> new LocalIndex(new IndexedKeys(db, spec), environment, 0, false)).toList();
+    if (gone.isEmpty() && added.isEmpty()) return;
+    followed = Stream.concat(all().stream().filter(index -> !gone.contains(index)), added.stream())
+        .toArray(LocalIndex[]::new);
+    dropping.addAll(gone);
+    listener.paceChanged();
+    // A batch that was begun before has no list for a new index, so the build must see its rows.
+    store.afterApplies().accept(() -> {
+      added.forEach(LocalIndex::start);
+      gone.forEach(index -> index.drop(() -> environment.clock().execute(() -> dropping.remove(index))));
+    });
+  }
+
+  /** Commits and closes the indexes. @param then runs on any thread */
+  public void stop(Runnable then) {
+    stopped = true;
+    AtomicInteger open = new AtomicInteger(followed.length + dropping.size() + 1);
+    Runnable closed = () -> {
+      if (open.decrementAndGet() == 0) then.run();
+    };
+    Stream.concat(all().stream(), dropping.stream()).forEach(index -> index.stop(closed));
+    closed.run();
+  }
+
+  /** Any thread. */
+  public boolean isStopped() { return stopped; }
+
+  @Override
+  public boolean follows(Span key, Span value) {
+    for (LocalIndex index : followed) if (index.keys().isHeader(key.bytes(), key.at(), key.length())) return true;
+    return RedisKeys.isCatalog(key.bytes(), key.at(), key.length());
+  }
+
+  @Override
+  public void applied(List<byte[]> rows, List<KeyRange> deletedRanges, EngineBatch batch) {
+    for (LocalIndex index : followed) {
+      IndexedKeys keys = index.keys();
+      List<byte[]> headers = rows.stream().filter(keys::isHeader).toList();
+      List<KeyRange> deleted = deletedRanges.stream().filter(RedisKeys.database(keys.db())::overlaps).toList();
+      if (!headers.isEmpty() || !deleted.isEmpty()) index.lists().add(headers, deleted, batch);
+      if (deleted.stream().anyMatch(range -> range.contains(RedisKeys.catalog(keys.db()))))
+        batch.whenCleared(() -> listener.catalogChanged(keys.db()));
+    }
+    for (byte[] row : rows)
+      if (RedisKeys.isCatalog(row)) batch.whenCleared(() -> listener.catalogChanged(RedisKeys.databaseAt(row)));
+  }
+
+  /** The list before the snapshot is for a crash after which the store's start completes the snapshot. */
+  @Override
+  public void beforeSnapshot(KeyRange range, Runnable ready) {
+    KeyRange ofKeys = range.intersect(RedisKeys.chosenDatabases());
+    synchronized (arriving) {
+      arriving.add(ofKeys);
+    }
+    if (followed.length == 0) {
+      ready.run();
+      return;
+    }
+    store.workers().execute(() -> {
+      distrust(ofKeys);
+      ready.run();
+    });
+  }
+
+  @Override
+  public void afterSnapshot(KeyRange range, boolean replaced) {
+    KeyRange ofKeys = range.intersect(RedisKeys.chosenDatabases());
+    if (replaced) distrust(ofKeys);
+    synchronized (arriving) {
+      arriving.remove(ofKeys);
+    }
+    for (LocalIndex index : followed) index.wake();
+  }
+
+  /** Lists the range durably, since a snapshot's rows are durable at once. Blocks. */
+  private void distrust(KeyRange range) {
+    List<LocalIndex> indexes = all().stream().filter(index -> RedisKeys.database(index.keys().db()).overlaps(range))
+        .toList();
+    if (indexes.isEmpty()) return;
+    EngineBatch batch = new EngineBatch();
+    for (LocalIndex index : indexes) index.lists().add(List.of(), List.of(range), batch);
+    try {
+      store.engine().writeDurably(batch);
+    } catch (EngineFailure failure) {
+      LOG.warn("a snapshot cannot be recorded for the indexes: {}", failure.toString());
+      indexes.forEach(index -> index.discard(failure));
+    }
+    batch.clear();
+  }
+
+  private List<KeyRange> arrivingRanges() {
+    synchronized (arriving) {
+      return arriving.ranges();
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.vertikv.server.feature;
+
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Databases;
+import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.search.cluster.SearchNode;
+import io.vertikv.search.command.SearchCommands;
+import io.vertikv.search.store.SearchPorts;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.version.Feature;
+import java.util.List;
+import java.util.Map;
+
+/** Indexes of hashes and JSON documents, and the commands FT.*. */
+public final class SearchFeature implements NodeFeature {
+  private final SearchPorts ports;
+  private SearchNode node;
+  private Loop home;
+
+  public SearchFeature(SearchPorts ports) { this.ports = ports; }
+
+  /** Available once the feature is attached. */
+  public SearchNode node() { return node; }
+
+  @Override
+  public List<CommandSpec> commands(Databases databases) { return SearchCommands.TABLE; }
+
+  @Override
+  public Map<String, SessionCommand> sessionCommands() { return SearchCommands.code(() -> node.queries()); }
+
+  @Override
+  public void attach(FrontEnd frontEnd, FeatureHost host) {
+    home = host.loop();
+    node = new SearchNode(new SearchNode.Environment(host.identity().store(), host.store(), ports, home,
+        host.transports(), host.regions(), () -> host.peers(Feature.SEARCH)), frontEnd.writeDelays(),
+        SearchCommands::read);
+  }
+
+  @Override
+  public Map<RequestKind, RequestDispatcher.RequestHandler> handlers() { return node.handlers(); }
+
+  @Override
+  public void tick() { node.everySecond(); }
+
+  @Override
+  public void connected(long store) { node.connected(store); }
+
+  @Override
+  public boolean isReadyToLead(long store) { return !node.isAheadOf(store); }
+
+  /** Any thread. See {@link SearchNode#stop}. */
+  public void stop(Runnable then) { home.execute(() -> node.stop(then)); }
+}
