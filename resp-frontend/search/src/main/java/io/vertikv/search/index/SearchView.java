@@ -1,7 +1,11 @@
 package io.vertikv.search.index;
 
+import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.type.Key;
+import io.vertikv.search.query.SearchQuery;
+import io.vertikv.store.bytes.Bytes;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** One state of a {@link SearchIndex}. Many threads read it at once; all methods block, and may throw {@link DamagedIndex}. */
 public interface SearchView extends AutoCloseable {
@@ -17,6 +21,15 @@ public interface SearchView extends AutoCloseable {
       long diskBytes) {}
 
   Figures figures(QueryScope scope);
+
+  /**
+   * Visits each hit in the scope once, in any order. With KNN those are the nearest of this scope. {@code search.match.BestHits} keeps the
+   * first in an order.
+   */
+  void search(QueryScope scope, SearchQuery query, Consumer<SearchMatch> visitor);
+
+  /** Visits the tags of the documents in the scope, perhaps several times each. @param field a position in {@link IndexSpec#fields} */
+  void tags(QueryScope scope, int field, Consumer<Bytes> visitor);
 
   /** The earliest deadline of a hash field that a document rests on, or an earlier time; {@link Long#MAX_VALUE}: there is none. Must not block. */
   long fieldDeadlineMillis();

@@ -1,0 +1,134 @@
+package io.vertikv.search.document;
+
+import io.vertikv.redis.index.IndexField;
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.json.JsonReading;
+import io.vertikv.redis.json.value.JsonValue;
+import io.vertikv.redis.json.value.JsonWork;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.Numbers;
+import io.vertikv.redis.type.Slice;
+import io.vertikv.search.text.WordStemmer;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.Tx;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Makes the documents of one index from the rows of keys, in two steps, so that the second can be left out for unchanged values. For one thread. */
+public final class DocumentReader {
+  /** Of all indexed values of a key. It bounds the heap that one document takes. */
+  private static final int BYTES_MAX = 8 << 20;
+  /** A JSON document is read whole. */
+  private static final int JSON_BYTES_MAX = 64 << 20;
+
+  private final IndexSpec index;
+  private final TextLayout layout;
+  private final Set<Bytes> stopWords;
+  private final Map<String, WordStemmer> stemmers = new HashMap<>();
+
+  public DocumentReader(IndexSpec index) {
+    this.index = index;
+    layout = new TextLayout(index);
+    stopWords = index.stopWords().stream().map(Bytes::utf8).collect(Collectors.toSet());
+  }
+
+  public TextLayout layout() { return layout; }
+
+  /** Null: the key has no document, since it is absent, of another type or filtered out. Exceptions of the rows pass. */
+  public DocumentValues read(Key key, Tx rows) {
+    Header header = Header.stored(rows, key);
+    if (header != null && index.keyType() == IndexSpec.KeyType.JSON && JsonReading.isDocument(header)
+        && header.encoding().hasParts() && header.size() > JSON_BYTES_MAX)
+      return failed(key, new Deadlines(Deadlines.orNever(header.expireAtMillis()), Deadlines.NEVER),
+          "The JSON document is larger than " + JSON_BYTES_MAX + " bytes");
+    KeySource source = KeySource.open(index, rows, key, JsonWork.unreported());
+    if (source == null) return null;
+    try {
+      List<FieldValues> fields = fields(source);
+      String language = source.language(index);
+      float score = score(source);
+      return new DocumentValues(key, deadlines(source), null, language, score, fields);
+    } catch (Unindexable failure) {
+      return failed(key, deadlines(source), failure.getMessage());
+    } catch (CommandError beyondLimit) {
+      // A hash is read from the rows all along, but JSON is in memory by now.
+      if (source instanceof KeySource.OfHash) throw beyondLimit;
+      return failed(key, deadlines(source), beyondLimit.reason());
+    }
+  }
+
+  private DocumentValues failed(Key key, Deadlines deadlines, String why) {
+    return new DocumentValues(key, deadlines, why, index.rules().language(), 0, List.of());
+  }
+
+  private List<FieldValues> fields(KeySource source) throws Unindexable {
+    List<FieldValues> fields = new ArrayList<>(index.fields().size());
+    long bytes = 0;
+    for (IndexField field : index.fields()) {
+      FieldValues values = values(source, field);
+      fields.add(values);
+      bytes += values == null ? 0 : values.bytes();
+      if (bytes > BYTES_MAX) throw tooLarge();
+    }
+    return fields;
+  }
+
+  private static FieldValues values(KeySource source, IndexField field) throws Unindexable {
+    switch (source) {
+      case KeySource.OfHash hash -> {
+        Slice value = hash.get(field.identifier());
+        if (value != null && value.length() > BYTES_MAX) throw tooLarge();
+        return value == null ? null : FieldValues.ofHash(field, value);
+      }
+      case KeySource.OfJson json -> {
+        List<JsonValue> matches = json.select(field.identifier());
+        // Matches may overlap, and so be larger than the document.
+        if (matches.stream().mapToLong(match -> match.text().length()).sum() > BYTES_MAX) throw tooLarge();
+        return matches.isEmpty() ? null : FieldValues.ofJson(field, matches);
+      }
+    }
+  }
+
+  private static Unindexable tooLarge() {
+    return new Unindexable("The indexed values are larger than " + BYTES_MAX + " bytes");
+  }
+
+  private float score(KeySource source) {
+    Slice given = source.property(index.rules().scoreField());
+    float score = given == null ? Float.NaN : (float) Numbers.toDouble(given.array(), given.offset(), given.length());
+    return Float.isFinite(score) ? score : (float) index.rules().score();
+  }
+
+  private static Deadlines deadlines(KeySource source) {
+    return new Deadlines(Deadlines.orNever(source.header().expireAtMillis()),
+        source instanceof KeySource.OfHash hash ? hash.fieldDeadlineMillis() : Deadlines.NEVER);
+  }
+
+  /** Finds the words and tags. */
+  public IndexedDocument analyze(DocumentValues values) {
+    if (values.failure() != null) return IndexedDocument.failed(values.key(), values.failure());
+    try {
+      DocumentText text = new DocumentText(layout);
+      List<IndexedDocument.Field> fields = new ArrayList<>(index.fields().size());
+      for (int i = 0; i < index.fields().size(); i++) {
+        IndexField field = index.fields().get(i);
+        FieldValues given = values.fields().get(i);
+        fields.add(given == null ? null : IndexedDocument.Field.of(field, given));
+        if (given == null || field.type() != IndexField.Type.TEXT || field.is(IndexField.Flag.NOINDEX)) continue;
+        WordStemmer stemmer = field.is(IndexField.Flag.NOSTEM)
+            ? null
+            : stemmers.computeIfAbsent(values.language(), WordStemmer::new);
+        text.add(field, layout.numberOf(i), given.texts(), stopWords, stemmer);
+      }
+      return new IndexedDocument(values.key(), null, values.score(), text, fields);
+    } catch (Unindexable failure) {
+      return IndexedDocument.failed(values.key(), failure.getMessage());
+    }
+  }
+}

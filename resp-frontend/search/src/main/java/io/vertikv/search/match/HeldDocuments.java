@@ -1,0 +1,106 @@
+package io.vertikv.search.match;
+
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.type.Key;
+import io.vertikv.search.document.Deadlines;
+import io.vertikv.search.document.DocumentText;
+import io.vertikv.search.document.IndexedDocument;
+import io.vertikv.search.document.TextLayout;
+import io.vertikv.search.index.QueryScope;
+import io.vertikv.search.index.SearchMatch;
+import io.vertikv.search.index.SearchView;
+import io.vertikv.search.query.SearchQuery;
+import io.vertikv.search.query.VectorArithmetic;
+import io.vertikv.store.bytes.Bytes;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Documents in the heap, which a query tests one by one. Immutable. */
+public final class HeldDocuments {
+  /** What all documents of an index share. */
+  public record Schema(IndexSpec index, TextLayout layout, VectorArithmetic arithmetic) {}
+
+  private final Schema schema;
+  private final List<HeldDocument> documents;
+
+  public HeldDocuments(Schema schema, List<HeldDocument> documents) {
+    this.schema = schema;
+    this.documents = documents;
+  }
+
+  /** Those that are no failures. */
+  private Stream<IndexedDocument> indexed() {
+    return documents.stream().map(HeldDocument::document).filter(document -> document.failure() == null);
+  }
+
+  public long count() { return indexed().count(); }
+
+  public long length() { return indexed().mapToLong(document -> document.text().length()).sum(); }
+
+  public long countWith(Bytes term) {
+    long count = 0;
+    for (HeldDocument held : documents)
+      if (held.document().failure() == null && held.document().text().get(term) != null) count++;
+    return count;
+  }
+
+  /** Visits the documents in the scope that meet the query's clause. */
+  public void search(QueryScope scope, SearchQuery query, WordStatistics statistics, Consumer<SearchMatch> visitor) {
+    DocumentMatcher matcher = new DocumentMatcher(schema, query, statistics, scope.budget());
+    for (HeldDocument held : documents) if (matcher.test(held.document()) && held.isIn(scope)) visitor.accept(matcher);
+  }
+
+  /** Offers the same documents as the query's nearest. */
+  public void offer(QueryScope scope, SearchQuery query, WordStatistics statistics, NearestDocuments nearest) {
+    DocumentMatcher matcher = new DocumentMatcher(schema, query, statistics, scope.budget());
+    for (int i = 0; i < documents.size(); i++) {
+      HeldDocument held = documents.get(i);
+      if (matcher.test(held.document()) && held.isIn(scope)
+          && matcher.distanceTo(query.nearest().probe()) instanceof Double distance)
+        nearest.offer(distance, NearestDocuments.HELD, i, matcher::name);
+    }
+  }
+
+  /** Visits those that were {@linkplain #offer offered} and are among the nearest. */
+  public void visit(QueryScope scope, SearchQuery query, WordStatistics statistics, NearestDocuments nearest,
+      Consumer<SearchMatch> visitor) {
+    DocumentMatcher matcher = new DocumentMatcher(schema, query, statistics, scope.budget());
+    for (int number : nearest.of(NearestDocuments.HELD)) {
+      matcher.moveTo(documents.get(number).document());
+      visitor.accept(matcher);
+    }
+  }
+
+  /** Visits the tags of a field in the scope, perhaps several times each. */
+  public void tags(QueryScope scope, int field, Consumer<Bytes> visitor) {
+    for (HeldDocument held : documents) {
+      scope.budget().spend(1);
+      if (held.document().failure() == null && held.isIn(scope)
+          && held.document().fields().get(field) instanceof IndexedDocument.Field values)
+        values.tags().forEach(visitor);
+    }
+  }
+
+  public SearchView.Figures figures(QueryScope scope) {
+    List<IndexedDocument> inScope = documents.stream().filter(held -> held.isIn(scope)).map(HeldDocument::document)
+        .toList();
+    List<IndexedDocument> failed = inScope.stream().filter(document -> document.failure() != null).toList();
+    long terms = indexed().flatMap(document -> document.text().terms().stream()).map(DocumentText.Occurrences::term)
+        .distinct().count();
+    return new SearchView.Figures(inScope.size() - failed.size(), failed.size(),
+        failed.isEmpty() ? null : failed.getLast().failure(), failed.isEmpty() ? null : failed.getLast().key().name(),
+        terms, indexed().mapToLong(document -> document.text().terms().size()).sum(), 0);
+  }
+
+  public long fieldDeadlineMillis() {
+    long first = Deadlines.NEVER;
+    for (HeldDocument held : documents) first = Math.min(first, held.deadlines().fieldMillis());
+    return first;
+  }
+
+  public List<Key> withExpiredFields(long nowMillis) {
+    return documents.stream().filter(held -> held.deadlines().fieldMillis() < nowMillis).map(HeldDocument::key)
+        .toList();
+  }
+}

@@ -1,0 +1,48 @@
+package io.vertikv.search.naive;
+
+import io.vertikv.redis.type.Key;
+import io.vertikv.search.index.QueryScope;
+import io.vertikv.search.index.SearchMatch;
+import io.vertikv.search.index.SearchView;
+import io.vertikv.search.match.HeldDocuments;
+import io.vertikv.search.match.NearestDocuments;
+import io.vertikv.search.match.WordStatistics;
+import io.vertikv.search.query.SearchQuery;
+import io.vertikv.store.bytes.Bytes;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** All documents of a naive index at one moment. */
+record NaiveView(HeldDocuments documents) implements SearchView {
+  @Override
+  public void search(QueryScope scope, SearchQuery query, Consumer<SearchMatch> visitor) {
+    WordStatistics statistics = new WordStatistics(query.formula(), documents.count(), documents.length(),
+        documents::countWith);
+    if (query.nearest() == null) {
+      documents.search(scope, query, statistics, visitor);
+      return;
+    }
+    NearestDocuments nearest = new NearestDocuments(query.nearest().count(), scope.budget());
+    documents.offer(scope, query, statistics, nearest);
+    documents.visit(scope, query, statistics, nearest, visitor);
+  }
+
+  @Override
+  public void tags(QueryScope scope, int field, Consumer<Bytes> visitor) { documents.tags(scope, field, visitor); }
+
+  @Override
+  public Figures figures(QueryScope scope) { return documents.figures(scope); }
+
+  @Override
+  public long fieldDeadlineMillis() { return documents.fieldDeadlineMillis(); }
+
+  @Override
+  public List<Key> withExpiredFields(long nowMillis) { return documents.withExpiredFields(nowMillis); }
+
+  /** It has no files. */
+  @Override
+  public void verify() {}
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,35 @@
+package io.vertikv.search.query;
+
+import java.util.List;
+
+/**
+ * A parsed query. Immutable.
+ *
+ * @param nearest   null: all documents that meet the clause are hits
+ * @param distances that the hits yield. With {@code nearest}, the first is the distance to that vector.
+ */
+public record SearchQuery(Clause clause, Nearest nearest, List<Distance> distances, ScoreFormula formula) {
+  /**
+   * KNN. Each store finds its own nearest documents, so a merge must keep the nearest of all.
+   *
+   * @param effort EF_RUNTIME; 0: all vectors are compared
+   */
+  public record Nearest(VectorProbe probe, int count, int effort) {}
+
+  /** @param radius infinite for KNN */
+  public record Distance(String name, VectorProbe probe, double radius) {
+    /** Null if the hit has no vector, or is outside of the range. */
+    public Double shown(Double distance) {
+      return distance != null && (distance <= radius || radius == Double.POSITIVE_INFINITY) ? distance : null;
+    }
+  }
+
+  /** The same hits, all with the score 0, which takes less time. */
+  public SearchQuery withoutScores() { return new SearchQuery(clause, nearest, distances, ScoreFormula.NONE); }
+
+  /** The position of a name in {@link #distances}; -1: it is none of them. */
+  public int distanceNamed(String name) {
+    for (int i = 0; i < distances.size(); i++) if (distances.get(i).name().equals(name)) return i;
+    return -1;
+  }
+}

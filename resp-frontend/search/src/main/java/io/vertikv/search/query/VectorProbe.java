@@ -1,0 +1,92 @@
+package io.vertikv.search.query;
+
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.index.VectorOptions;
+import io.vertikv.redis.reply.CommandError;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/** A query's vector for one field. Distances are those of Redis: the squared one for L2, and else 1 less the product or the cosine. Immutable. */
+public final class VectorProbe {
+  private final int field;
+  private final VectorOptions options;
+  private final byte[] blob;
+  private final float[] floats;
+  private final double length;
+
+  /**
+   * @param field a position in {@link IndexSpec#fields}, of a vector field
+   * @throws CommandError the blob has the wrong size
+   */
+  public VectorProbe(IndexSpec index, int field, byte[] blob) {
+    this.field = field;
+    this.blob = blob;
+    options = index.fields().get(field).vector();
+    if (blob.length != options.blobBytes())
+      throw new CommandError("Error parsing vector similarity query: query vector blob size (" + blob.length
+          + ") does not match index's expected size (" + options.blobBytes() + ").");
+    floats = new float[options.dimensions()];
+    VectorBlobs.read(options.type(), blob, 0, floats);
+    double squared = 0;
+    for (float number : floats) squared += (double) number * number;
+    length = Math.sqrt(squared);
+  }
+
+  public int field() { return field; }
+
+  public VectorOptions options() { return options; }
+
+  /** Read only. */
+  public float[] floats() { return floats; }
+
+  /**
+   * The distance to the nearest of the vectors that lie in a row; NaN if none has one.
+   *
+   * @param scratch as long as a vector
+   */
+  public double distanceTo(byte[] blobs, int from, int to, float[] scratch, VectorArithmetic arithmetic) {
+    double least = Double.NaN;
+    for (int at = from; at < to; at += blob.length) {
+      double distance;
+      if (options.type() == VectorOptions.NumberType.FLOAT64) {
+        distance = distanceToDoubles(blobs, at);
+      } else {
+        VectorBlobs.read(options.type(), blobs, at, scratch);
+        distance = distanceTo(scratch, arithmetic);
+      }
+      if (Double.compare(distance, least) < 0) least = distance;
+    }
+    return least;
+  }
+
+  public double distanceTo(float[] other, VectorArithmetic arithmetic) {
+    return switch (options.metric()) {
+      case L2 -> arithmetic.squareDistance(floats, other);
+      case IP -> 1 - arithmetic.dotProduct(floats, other);
+      case COSINE -> 1 - (float) (arithmetic.dotProduct(floats, other)
+          / (length * Math.sqrt(arithmetic.dotProduct(other, other))));
+    };
+  }
+
+  private double distanceToDoubles(byte[] blobs, int at) {
+    ByteBuffer own = ByteBuffer.wrap(blob).order(ByteOrder.LITTLE_ENDIAN);
+    ByteBuffer other = ByteBuffer.wrap(blobs, at, blob.length).order(ByteOrder.LITTLE_ENDIAN);
+    double product = 0;
+    double squared = 0;
+    double ownSquared = 0;
+    double otherSquared = 0;
+    while (own.hasRemaining()) {
+      double x = own.getDouble();
+      double y = other.getDouble();
+      product += x * y;
+      squared += (x - y) * (x - y);
+      ownSquared += x * x;
+      otherSquared += y * y;
+    }
+    return switch (options.metric()) {
+      case L2 -> squared;
+      case IP -> 1 - product;
+      case COSINE -> 1 - product / Math.sqrt(ownSquared * otherSquared);
+    };
+  }
+}
