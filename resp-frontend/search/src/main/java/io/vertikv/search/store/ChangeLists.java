@@ -101,6 +101,8 @@ final class ChangeLists {
   void resumeAfter(long number) {
     doneUpTo = number;
     alsoDone.clear();
+    // A new build stands in for the lists so far, which would otherwise count as backlog until the next write.
+    advance(number, 0);
   }
 
   /**
