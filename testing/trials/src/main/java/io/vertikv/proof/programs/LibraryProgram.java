@@ -17,11 +17,12 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
     List<String> installer) {
   static final String FRAMEWORKS_FOLDER = "frameworks/";
   private static final String FRAMEWORK_RUNNER = FRAMEWORKS_FOLDER + "run.sh";
+  private static final String SEARCH_FOLDER = "search/";
   private static final List<String> NPM_MANIFESTS = List.of("package.json", "package-lock.json");
   private static final List<String> NPM = List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
   private static final List<String> PIP_MANIFESTS = List.of("requirements.txt");
-  private static final List<String> PIP = List.of("python3", "-m", "pip", "install", "--quiet", "--no-deps", "--target",
-      "lib", "-r", "requirements.txt");
+  private static final List<String> PIP = pip("requirements.txt");
+  private static final List<String> PYTHON = List.of("env", "PYTHONPATH=lib", "python3");
   private static final List<String> GO_MANIFESTS = List.of("go.mod", "go.sum");
   private static final List<String> GO = List.of("go", "mod", "download");
   private static final List<String> MAVEN_MANIFESTS = List.of("pom.xml");
@@ -30,7 +31,15 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
 
   static final List<LibraryProgram> OF_REDIS = List.of(node("bullmq", "bullmq.mjs"), sidekiq(), djangoChannels(),
       java("redisson", "Locks.java.txt"), node("rate-limiter-flexible", "rate-limiter.mjs"),
-      node("node-redis-filters", "filters.mjs"), node("node-redis-json", "json.mjs"));
+      node("node-redis-filters", "filters.mjs"), node("node-redis-json", "json.mjs"),
+      searchInPython("redis-py-search", "redis-py-search.py", "redis-py.txt"),
+      searchInPython("redisvl", "redisvl-search.py", "redisvl.txt"),
+      searchInPython("redis-om-python", "redis-om-models.py", "redis-om.txt"),
+      searchInPython("langchain", "langchain-stores.py", "langchain.txt"),
+      searchInPython("langgraph", "langgraph-memory.py", "langchain.txt"),
+      node("redis-om-node", "redis-om.mjs").inSearchFolder(), node("langchain-js", "langchain.mjs").inSearchFolder(),
+      java("jedis-search", SEARCH_FOLDER + "JedisSearch.java.txt"),
+      java("spring-ai", "SpringAi.java.txt").inSearchFolder());
   static final List<LibraryProgram> OF_SQL = List.of(
       new LibraryProgram("psql", "psql.sh", List.of("sh"), List.of(), List.of()),
       node("pg", "pg.mjs"), java("hibernate", "Shop.java.txt"), framework("django", PIP_MANIFESTS, PIP),
@@ -61,8 +70,21 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
   }
 
   private static LibraryProgram djangoChannels() {
-    return new LibraryProgram("django-channels", "django-channels.py", List.of("env", "PYTHONPATH=lib", "python3"),
-        PIP_MANIFESTS, PIP);
+    return new LibraryProgram("django-channels", "django-channels.py", PYTHON, PIP_MANIFESTS, PIP);
+  }
+
+  private static LibraryProgram searchInPython(String name, String source, String requirements) {
+    return new LibraryProgram(name, source, PYTHON, List.of(requirements), pip(requirements)).inSearchFolder();
+  }
+
+  private static List<String> pip(String requirements) {
+    return List.of("python3", "-m", "pip", "install", "--quiet", "--no-deps", "--target", "lib", "-r", requirements);
+  }
+
+  /** The libraries for search have their own manifests, because some need older clients than the other programs. */
+  private LibraryProgram inSearchFolder() {
+    return new LibraryProgram(name, SEARCH_FOLDER + source, interpreter,
+        manifests.stream().map(SEARCH_FOLDER::concat).toList(), installer);
   }
 
   private static LibraryProgram java(String name, String source) {
