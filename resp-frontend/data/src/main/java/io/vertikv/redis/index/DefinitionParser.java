@@ -1,10 +1,11 @@
 package io.vertikv.redis.index;
 
-import io.vertikv.redis.index.IndexSpec.KeyType;
-import io.vertikv.redis.index.IndexSpec.Option;
 import io.vertikv.redis.index.IndexField.Flag;
 import io.vertikv.redis.index.IndexField.Type;
+import io.vertikv.redis.index.IndexSpec.KeyType;
+import io.vertikv.redis.index.IndexSpec.Option;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.Numbers;
 import io.vertikv.store.bytes.Bytes;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Reads the arguments of FT.CREATE. Stored definitions pass through it too, so it must go on accepting what it has once accepted. */
 final class DefinitionParser {
@@ -49,6 +51,7 @@ final class DefinitionParser {
       if (words.remaining() == 0) throw new CommandError("No schema found");
       option();
     }
+    if (options.contains(Option.NOOFFSETS)) options.add(Option.NOHL);
     return new IndexSpec(id, name, all, keyType, prefixes.isEmpty() ? List.of(Bytes.EMPTY) : prefixes,
         new IndexSpec.Rules(filter, language, languageField, score, scoreField, payloadField),
         Collections.unmodifiableSet(options), stopWords, fields(keyType));
@@ -56,12 +59,12 @@ final class DefinitionParser {
 
   private void option() {
     if (words.skipAny(EnumSet.allOf(Option.class)) instanceof Option option) options.add(option);
-    else if (words.skip("ON")) keyType = words.constant("ON", KeyType.values());
+    else if (words.skip("ON")) keyType = keyType();
     else if (words.skip("PREFIX")) prefixes = limited(words.counted("PREFIX"), PREFIXES_MAX, "prefixes");
     else if (words.skip("FILTER")) filter = words.text("FILTER");
     else if (words.skip("LANGUAGE")) language = language(words.text("LANGUAGE"));
     else if (words.skip("LANGUAGE_FIELD")) languageField = words.text("LANGUAGE_FIELD");
-    else if (words.skip("SCORE")) score = words.decimal("SCORE", 0, 1);
+    else if (words.skip("SCORE")) score = score();
     else if (words.skip("SCORE_FIELD")) scoreField = words.text("SCORE_FIELD");
     else if (words.skip("PAYLOAD_FIELD")) payloadField = words.text("PAYLOAD_FIELD");
     else if (words.skip("STOPWORDS")) stopWords = stopWords();
@@ -69,6 +72,18 @@ final class DefinitionParser {
     else if (words.skip("INDEXALL")) ignoreIndexAll();
     else if (!words.skip("ASYNC"))
       throw new CommandError("Unknown argument `" + SchemaWords.shown(words.text("an option")) + "`");
+  }
+
+  private KeyType keyType() {
+    if (words.skipAny(EnumSet.allOf(KeyType.class)) instanceof KeyType named) return named;
+    throw new CommandError("Invalid rule type: " + SchemaWords.shown(words.text("ON")));
+  }
+
+  private double score() {
+    byte[] word = words.bytes("SCORE").array();
+    double given = Numbers.toDouble(word, 0, word.length);
+    if (Double.isNaN(given) || given < 0 || given > 1) throw new CommandError("Invalid score");
+    return given;
   }
 
   /** An index here always lists all of its documents. */
@@ -79,7 +94,7 @@ final class DefinitionParser {
 
   private List<String> stopWords() {
     return limited(words.counted("STOPWORDS"), STOP_WORDS_MAX, "stop words").stream()
-        .map(word -> SchemaWords.text(word.array(), "a stop word").toLowerCase(Locale.ROOT)).toList();
+        .map(word -> SchemaWords.text(word.array(), "a stop word").toLowerCase(Locale.ROOT)).distinct().sorted().toList();
   }
 
   private static String language(String given) {
@@ -125,6 +140,11 @@ final class DefinitionParser {
       else if (type == Type.TAG && words.skip("SEPARATOR")) separator = separator();
       else break;
     }
+    if (flags.containsAll(EnumSet.of(Flag.NOINDEX, Flag.INDEXMISSING)))
+      throw new CommandError(
+          "Field cannot be defined with both `NOINDEX` and `INDEXMISSING` `" + SchemaWords.shown(name) + "`");
+    if (flags.contains(Flag.SORTABLE) && (type == Type.NUMERIC || flags.contains(Flag.CASESENSITIVE)))
+      flags.add(Flag.UNF);
     return new IndexField(identifier, name, type, Collections.unmodifiableSet(flags), weight, separator, vector);
   }
 
@@ -148,8 +168,8 @@ final class DefinitionParser {
     if (words.skip("SVS-VAMANA")) throw missing("SVS-VAMANA");
     VectorOptions.Algorithm algorithm = words.constant("vector similarity algorithm", VectorOptions.Algorithm.values());
     boolean isGraph = algorithm == VectorOptions.Algorithm.HNSW;
-    String of = "vector similarity " + algorithm + " index ";
-    SchemaWords given = new SchemaWords(words.counted("vector similarity number of parameters"));
+    UnaryOperator<String> of = attribute -> "vector similarity " + algorithm + " index `" + attribute + "`";
+    SchemaWords given = vectorAttributes();
     VectorOptions.NumberType type = null;
     VectorOptions.Metric metric = null;
     int dimensions = 0;
@@ -158,21 +178,34 @@ final class DefinitionParser {
     int searchEffort = SEARCH_EFFORT;
     double epsilon = EPSILON;
     while (given.remaining() > 0) {
-      if (given.skip("TYPE")) type = given.constant(of + "type", VectorOptions.NumberType.values());
-      else if (given.skip("DIM")) dimensions = given.integer(of + "dim", 1, VectorOptions.DIMENSIONS_MAX);
-      else if (given.skip("DISTANCE_METRIC")) metric = given.constant(of + "metric", VectorOptions.Metric.values());
-      else if (given.skip("INITIAL_CAP") || given.skip("BLOCK_SIZE")) given.integer(of + "size", 0, Integer.MAX_VALUE);
-      else if (isGraph && given.skip("M")) links = given.integer(of + "m", 1, VectorOptions.LINKS_MAX);
-      else if (isGraph && given.skip("EF_CONSTRUCTION")) buildEffort = effort(given, of + "efConstruction");
-      else if (isGraph && given.skip("EF_RUNTIME")) searchEffort = effort(given, of + "efRuntime");
-      else if (isGraph && given.skip("EPSILON")) epsilon = given.decimal(of + "epsilon", 0, Double.MAX_VALUE);
-      else throw new CommandError("Bad arguments for algorithm " + algorithm + ": " + SchemaWords.shown(given.text(of)));
+      if (given.skip("TYPE")) type = given.constant(of.apply("TYPE"), VectorOptions.NumberType.values());
+      else if (given.skip("DIM")) dimensions = given.integer(of.apply("DIM"), 1, VectorOptions.DIMENSIONS_MAX);
+      else if (given.skip("DISTANCE_METRIC")) 
+        metric = given.constant(of.apply("DISTANCE_METRIC"), VectorOptions.Metric.values());
+      else if (given.skip("INITIAL_CAP")) given.count(of.apply("INITIAL_CAP"));
+      else if (given.skip("BLOCK_SIZE")) given.count(of.apply("BLOCK_SIZE"));
+      else if (isGraph && given.skip("M")) links = given.integer(of.apply("M"), 1, VectorOptions.LINKS_MAX);
+      else if (isGraph && given.skip("EF_CONSTRUCTION")) buildEffort = effort(given, of.apply("EF_CONSTRUCTION"));
+      else if (isGraph && given.skip("EF_RUNTIME")) searchEffort = effort(given, of.apply("EF_RUNTIME"));
+      else if (isGraph && given.skip("EPSILON")) epsilon = given.decimal(of.apply("EPSILON"), 0, Double.MAX_VALUE);
+      else throw new CommandError("Bad arguments for algorithm " + algorithm + ": " + SchemaWords.shown(given.text("an attribute")));
     }
     String lacking = type == null ? "TYPE" : dimensions == 0 ? "DIM" : metric == null ? "DISTANCE_METRIC" : null;
     if (lacking != null)
       throw new CommandError("Missing mandatory parameter: cannot create " + algorithm + " index without specifying "
           + lacking + " argument");
     return new VectorOptions(algorithm, type, dimensions, metric, links, buildEffort, searchEffort, epsilon);
+  }
+
+  private SchemaWords vectorAttributes() {
+    String what = "vector similarity number of parameters";
+    int count = words.count(what);
+    if (count % 2 != 0)
+      throw new CommandError("Bad number of arguments for vector similarity index: got " + count
+          + " but expected even number as algorithm parameters (should be submitted as named arguments)");
+    if (count > words.remaining())
+      throw new CommandError("Expected " + count + " parameters but got " + words.remaining());
+    return new SchemaWords(words.next(count, what));
   }
 
   private static int effort(SchemaWords given, String what) { return given.integer(what, 1, VectorOptions.EFFORT_MAX); }

@@ -115,6 +115,11 @@ public record IndexCatalog(long revision, SortedMap<String, IndexSpec> indexes,
     tx.put(RedisKeys.catalog(db), Header.of(ValueType.STRING, Encoding.PLAIN, 0, out.finish()).bytes());
   }
 
+  public static CommandError invalidPath(IndexSpec index, IndexField field) {
+    return new CommandError("Invalid JSONPath '" + SchemaWords.shown(field.identifier()) + "' in attribute '"
+        + SchemaWords.shown(field.name()) + "' in index '" + SchemaWords.shown(index.name()) + "'");
+  }
+
   private static CommandError tooLarge() {
     return new CommandError("ERR the definitions of a database's indexes are limited to " + BYTES_MAX + " bytes");
   }

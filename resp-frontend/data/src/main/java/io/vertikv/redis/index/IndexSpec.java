@@ -32,7 +32,7 @@ public record IndexSpec(long id, String name, List<Bytes> words, KeyType keyType
 
   /** In the order of FT.INFO. */
   public enum Option {
-    NOFREQS, NOFIELDS, NOOFFSETS, MAXTEXTFIELDS, NOHL, SKIPINITIALSCAN
+    NOFREQS, NOFIELDS, NOOFFSETS, NOHL, MAXTEXTFIELDS, SKIPINITIALSCAN
   }
 
   /** Which keys are documents, and their properties. The filter and the three fields are null if not given. */

@@ -2,7 +2,6 @@ package io.vertikv.redis.index;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
-import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.store.bytes.Bytes;
@@ -13,6 +12,8 @@ import java.util.List;
 
 /** The arguments of a definition, read from left to right. */
 final class SchemaWords {
+  private static final String ABSENT = "Expected an argument, but none provided";
+
   private final List<Bytes> words;
   private int at;
 
@@ -48,7 +49,7 @@ final class SchemaWords {
   }
 
   Bytes bytes(String what) {
-    if (remaining() == 0) throw bad(what, "Expected an argument, but none provided");
+    if (remaining() == 0) throw bad(what, ABSENT);
     return words.get(at++);
   }
 
@@ -57,8 +58,11 @@ final class SchemaWords {
   int integer(String what, int min, int max) {
     byte[] word = bytes(what).array();
     if (!Numbers.isLong(word)) throw bad(what, "Could not convert argument to expected type");
-    return (int) Parse.within(Numbers.toLong(word, 0, word.length), min, max,
-        bad(what, "Value is outside acceptable bounds (" + min + " to " + max + ")"));
+    long value = Numbers.toLong(word, 0, word.length);
+    if (value < min) throw bad(what, "Value is outside acceptable bounds");
+    // Redis has no such limit, so the text names it.
+    if (value > max) throw bad(what, "Value is outside acceptable bounds (at most " + max + ")");
+    return (int) value;
   }
 
   double decimal(String what, double min, double max) {
@@ -71,14 +75,17 @@ final class SchemaWords {
 
   <E extends Enum<E>> E constant(String what, E[] constants) {
     E named = skipAny(List.of(constants));
-    if (named == null) throw bad(what, "Expected one of " + Arrays.toString(constants));
-    return named;
+    if (named != null) return named;
+    throw bad(what, remaining() == 0 ? ABSENT : "Unknown argument");
   }
 
   /** A count, and that many words. */
-  List<Bytes> counted(String what) {
-    int count = integer(what, 0, Integer.MAX_VALUE);
-    if (count > remaining()) throw bad(what, "Expected an argument, but none provided");
+  List<Bytes> counted(String what) { return next(count(what), what); }
+
+  int count(String what) { return integer(what, 0, Integer.MAX_VALUE); }
+
+  List<Bytes> next(int count, String what) {
+    if (count > remaining()) throw bad(what, ABSENT);
     at += count;
     return List.copyOf(words.subList(at - count, at));
   }
