@@ -7,6 +7,7 @@ import io.vertikv.resp.eval.Scripts;
 import io.vertikv.resp.server.NetDialer;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.search.store.LocalStore;
 import io.vertikv.server.acl.UsersService;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.FollowPage;
@@ -97,8 +98,9 @@ public final class NodeAssembly implements NodeServices {
     JobService jobService = new JobService(jobNode(context, member, replication, cipher),
         replication.standbyWatch().primaryAccess());
     JobsFeature jobs = new JobsFeature(jobService);
+    SearchService search = new SearchService(context, LocalStore.memoryOf(store.core().store().host()));
     FrontEnd frontEnd = store.core().openFrontEnd(
-        NodeFeatures.all(adminCommands, users.feature(), directives, scripts, jobs));
+        NodeFeatures.all(adminCommands, users.feature(), directives, scripts, jobs, search.feature()));
     users.serve(frontEnd.access(), store);
     admin.guardWith(frontEnd.access());
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
@@ -120,7 +122,8 @@ public final class NodeAssembly implements NodeServices {
     trace(context, member, frontEnd).ifPresent(services::add);
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
-    services.add(InsightService.open(context, store, frontEnd, jobService::status, admin));
+    services.add(search);
+    services.add(InsightService.open(context, store, frontEnd, jobService::status, search::indexes, admin));
     SupportPages.serve(context, store, frontEnd, directives::shown, admin);
     services.add(users);
     services.add(new StoredConfigService(directives, store));

@@ -3,6 +3,7 @@ package io.vertikv.search.cluster;
 import io.vertikv.redis.command.Args;
 import io.vertikv.resp.session.WriteDelays;
 import io.vertikv.search.command.ReadCommand;
+import io.vertikv.search.store.IndexStatus;
 import io.vertikv.search.store.LocalIndex;
 import io.vertikv.search.store.LocalStore;
 import io.vertikv.search.store.SearchPorts;
@@ -67,7 +68,7 @@ public final class SearchNode {
   public IndexQueries queries() { return queries; }
 
   /** Any thread. */
-  public List<LocalIndex> indexes() { return indexes.all(); }
+  public List<IndexStatus> indexes() { return indexes.all().stream().map(LocalIndex::status).toList(); }
 
   /** Any thread: true if an index of the other store lags or is being built, and none of this store. */
   public boolean isAheadOf(long store) {

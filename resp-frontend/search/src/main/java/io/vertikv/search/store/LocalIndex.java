@@ -55,7 +55,7 @@ public final class LocalIndex {
   private volatile Current current;
   private volatile long keyNanos = FIRST_KEY_NANOS;
   private volatile boolean lags;
-  private volatile boolean builds = true;
+  private volatile double built;
   private volatile boolean commitDue;
   private volatile boolean verifyDue;
   private volatile boolean retryDue;
@@ -94,7 +94,13 @@ public final class LocalIndex {
   public boolean lags() { return lags; }
 
   /** True while a query might have to wait for a build. */
-  public boolean builds() { return builds; }
+  public boolean builds() { return built < 1; }
+
+  public IndexStatus status() {
+    RuntimeException last = failure;
+    return new IndexStatus(keys.db(), keys.spec().name(), built, lists.backlog(), lags,
+        last == null ? null : last.toString());
+  }
 
   ChangeLists lists() { return lists; }
 
@@ -109,7 +115,7 @@ public final class LocalIndex {
     seconds++;
     if (seconds % environment.ports.commitSeconds() == 0) commitDue = true;
     if (seconds % VERIFY_SECONDS == 0) verifyDue = true;
-    if (seconds % RETRY_SECONDS == 0 && (failure != null || builds)) retryDue = true;
+    if (seconds % RETRY_SECONDS == 0 && (failure != null || builds())) retryDue = true;
     synchronized (this) {
       if (seconds == 1 || commitDue || verifyDue || retryDue || !waiting.isEmpty()) wake();
     }
@@ -170,9 +176,9 @@ public final class LocalIndex {
     }
   }
 
-  private void read(StoreQuery query, SearchView view, EngineSnapshot snapshot, long nowMillis, double built) {
+  private void read(StoreQuery query, SearchView view, EngineSnapshot snapshot, long nowMillis, double share) {
     try {
-      query.read(view, snapshot, nowMillis, built);
+      query.read(view, snapshot, nowMillis, share);
     } catch (DamagedIndex evidence) {
       Current now = current;
       // An older view may be of files that were discarded already.
@@ -271,7 +277,7 @@ public final class LocalIndex {
       KeyRange next = open.build().next(queries.stream().flatMap(query -> query.ranges().stream()).toList(),
           environment.arriving.get());
       if (next != null) open.buildSlice(next, snapshot.get());
-      builds = !open.build().pending().isEmpty();
+      built = PendingBuild.builtShare(open.build().pending(), keys.ranges());
       if (isComplete) serve(queries, snapshot);
       if (isComplete) maintain(snapshot.get());
       else if (commitDue) commit();
@@ -304,15 +310,15 @@ public final class LocalIndex {
       long nowMillis = environment.clock.wallMillis();
       Counted<SearchView> view = publish(snapshot.get(), nowMillis);
       for (StoreQuery query : ready) {
-        double built = PendingBuild.builtShare(pending, query.ranges());
+        double share = PendingBuild.builtShare(pending, query.ranges());
         // The view itself may have met a key that cannot be read.
-        if (built < 1 && !query.acceptsPart()) continue;
+        if (share < 1 && !query.acceptsPart()) continue;
         queries.remove(query);
         view.retain();
         snapshot.retain();
         environment.ports.queries().execute(() -> {
           try {
-            read(query, view.get(), snapshot.get(), nowMillis, built);
+            read(query, view.get(), snapshot.get(), nowMillis, share);
           } finally {
             snapshot.release();
             view.release();
@@ -397,7 +403,7 @@ public final class LocalIndex {
 
   private void close() {
     dropView();
-    builds = true;
+    built = 0;
     OpenIndex closed = open;
     open = null;
     try {

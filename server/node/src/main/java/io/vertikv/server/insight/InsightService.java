@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.search.store.IndexStatus;
 import io.vertikv.server.admin.AdminBackend;
 import io.vertikv.server.admin.AdminPage;
 import io.vertikv.server.admin.NodeQuestions;
@@ -50,10 +51,10 @@ public final class InsightService implements Service {
   private volatile boolean stopped;
 
   private InsightService(NodeContext context, StoreService store, FrontEnd frontEnd, Supplier<JobsStatus> jobs,
-      NodeQuestions questions) {
+      Supplier<List<IndexStatus>> indexes, NodeQuestions questions) {
     this.questions = questions;
     loop = store.loop();
-    own = new OwnPulse(context, store, frontEnd, jobs);
+    own = new OwnPulse(context, store, frontEnd, jobs, indexes);
     placement = new PlacementCopy(loop, new PlacementPages(loop, store.core().placement().client())::look);
     questions.serve(NodePulse.TOPIC, (_, answer) -> answer.accept(own.answer()));
     canaries = new StoreCanaries(loop, store.core().loops().all());
@@ -72,8 +73,8 @@ public final class InsightService implements Service {
   /** Adds the pages to the admin port, and the topics to the store. Before the store starts. */
   public static InsightService open(NodeContext context, StoreService store, FrontEnd frontEnd,
       Supplier<JobsStatus> jobs,
-      AdminBackend admin) {
-    InsightService service = new InsightService(context, store, frontEnd, jobs, admin.questions());
+      Supplier<List<IndexStatus>> indexes, AdminBackend admin) {
+    InsightService service = new InsightService(context, store, frontEnd, jobs, indexes, admin.questions());
     new InsightPages(context.vertx(), store.core(), frontEnd, service, jobs).addTo(admin);
     admin.get("/jobs",
         _ -> Future.succeededFuture(

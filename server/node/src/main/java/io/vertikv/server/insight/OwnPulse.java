@@ -8,6 +8,7 @@ import io.vertikv.resp.session.stats.HotKey;
 import io.vertikv.resp.session.stats.KeySampler;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.table.BoundCommand;
+import io.vertikv.search.store.IndexStatus;
 import io.vertikv.server.admin.FollowPage;
 import io.vertikv.server.admin.StandbyPages;
 import io.vertikv.server.console.EscapedText;
@@ -27,6 +28,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +45,7 @@ import java.util.stream.Stream;
 /** Writes this node's {@link NodePulse}. Only for the home loop. */
 final class OwnPulse {
   private static final int LEASES_MAX = 32;
+  private static final int INDEXES_MAX = 32;
   /** Ten seconds: a client that waits for a leader gets an error only every few seconds. */
   private static final int FAILURE_LOOKS = 5;
 
@@ -50,6 +53,7 @@ final class OwnPulse {
   private final StoreService store;
   private final FrontEnd frontEnd;
   private final Supplier<JobsStatus> jobs;
+  private final Supplier<List<IndexStatus>> indexes;
   private final long startedAt;
   private final Set<String> reading = new HashSet<>();
   private final Set<String> writing = new HashSet<>();
@@ -60,11 +64,13 @@ final class OwnPulse {
   private Set<Long> leaderlessBefore = Set.of();
   private volatile Set<Long> leaderless = Set.of();
 
-  OwnPulse(NodeContext context, StoreService store, FrontEnd frontEnd, Supplier<JobsStatus> jobs) {
+  OwnPulse(NodeContext context, StoreService store, FrontEnd frontEnd, Supplier<JobsStatus> jobs,
+      Supplier<List<IndexStatus>> indexes) {
     this.context = context;
     this.store = store;
     this.frontEnd = frontEnd;
     this.jobs = jobs;
+    this.indexes = indexes;
     startedAt = store.loop().wallMillis();
     for (int i = 0; i < frontEnd.routes().count(); i++) {
       BoundCommand route = frontEnd.routes().at(i);
@@ -98,6 +104,17 @@ final class OwnPulse {
     condition.put(EngineReport.FIELD, engine.add(store.loop().nanoTime(), readings.engine(),
         readings.disk().engineFilesMax(), readings.disk().coldReads().waiting()).json());
     putCopies(store.leases(), frontEnd.replication());
+    condition.put("indexes", indexes());
+  }
+
+  /** Those that have the most left to do. */
+  private JsonArray indexes() {
+    return new JsonArray(indexes.get().stream()
+        .sorted(Comparator.comparingDouble(IndexStatus::built).thenComparingLong(index -> -index.backlog()))
+        .limit(INDEXES_MAX)
+        .map(index -> JsonObject.of("name", index.name(), "db", frontEnd.databases().latest().numberOf(index.db()),
+            "built", index.built(), "backlog", index.backlog(), "lags", index.lags(), "failure", index.failure()))
+        .toList());
   }
 
   /** The replies TRYAGAIN and UNKNOWN. CONFIG RESETSTAT lowers their total. */

@@ -36,6 +36,7 @@ final class StoresPage {
         .put("leaderless", pulse.number("leaderless")).put("commands", rates.shown(Rates.Counter.COMMANDS))
         .put("reads", rates.shown(Rates.Counter.READS)).put("writes", rates.shown(Rates.Counter.WRITES))
         .put("p99Millis", rates.latencyMillis(0.99)).put("busy", pulse.number("busyPercent") / 100.0)
+        .put("indexes", new JsonArray(pulse.objects("indexes")))
         .put(EngineReport.FIELD, pulse.json().getJsonObject(EngineReport.FIELD));
   }
 }

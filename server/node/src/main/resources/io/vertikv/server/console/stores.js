@@ -100,9 +100,32 @@ function Engines({ stores }) {
       <${Table} label="Engines" columns=${ENGINE_COLUMNS} rows=${rows} rowKey=${store => store.store} /><//>`;
 }
 
+function IndexState({ index }) {
+  if (index.failure) return html`<${Badge} tone="critical">failed<//><div class="alarm">${index.failure}</div>`;
+  if (index.built < 1) return html`<div class="metered"><${Meter} share=${index.built} />building, ${Math.floor(100 * index.built)}%</div>`;
+  return index.lags ? html`<${Badge} tone="warning">delays writers<//>` : html`<${Badge} tone="ok">ready<//>`;
+}
+
+const INDEX_COLUMNS = [
+  { title: 'Index', class: 'wide mono', cell: index => index.name },
+  { title: 'Database', class: 'number', cell: index => index.db },
+  { title: 'At store', class: 'number', cell: index => index.store },
+  { title: 'State', cell: index => html`<${IndexState} index=${index} />` },
+  { title: 'Waiting keys', class: 'number', cell: index => count(index.backlog) },
+];
+
+function Indexes({ stores }) {
+  const rows = stores.flatMap(store => (live(store).indexes ?? []).map(index => ({ ...index, store: store.store })))
+    .sort((a, b) => a.built - b.built || a.name.localeCompare(b.name));
+  return rows.length > 0 && html`
+    <${Card} title="Search indexes" hint="up to 32 of each store, the least built first">
+      <${Table} label="Search indexes" columns=${INDEX_COLUMNS} rows=${rows} rowKey=${index => `${index.store} ${index.db} ${index.name}`} /><//>`;
+}
+
 export function Stores({ session }) {
   return html`<${Loaded} poll=${usePoll('api/stores')}>${page => html`
     <${Gaps} of=${page} />
     <${Card}><${Table} label="Stores" columns=${columns(session, page)} rows=${page.stores} rowKey=${store => store.store} /><//>
-    <${Engines} stores=${page.stores} />`}<//>`;
+    <${Engines} stores=${page.stores} />
+    <${Indexes} stores=${page.stores} />`}<//>`;
 }

@@ -25,10 +25,13 @@ import io.vertikv.resp.session.handler.ReplicaWait;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.resp.shared.StoredConfig;
+import io.vertikv.search.naive.NaiveStorage;
+import io.vertikv.search.store.SearchPorts;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.server.feature.NodeFeatures;
+import io.vertikv.server.feature.SearchFeature;
 import io.vertikv.server.feature.UsersFeature;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
@@ -97,9 +100,11 @@ public final class SimFront {
     UsersFeature users = new UsersFeature(null, node.frontRandom(), this::writeUsers, node.users(), access -> {});
     ConfigFeature config = new ConfigFeature(new ConfigCommands());
     if (cluster.shells() != null) shell = cluster.shells().of(store, core);
+    SearchFeature search = new SearchFeature(
+        new SearchPorts(new NaiveStorage(), store.workers(), store.workers(), 30_000, 60, 1_000));
     FrontEnd frontEnd = core.openFrontEnd(shell == null
-        ? NodeFeatures.all(new Administration(), users, config, scripts, new WithoutJobs())
-        : NodeFeatures.all(shell, users, config, scripts, shell.jobs()));
+        ? NodeFeatures.all(new Administration(), users, config, scripts, new WithoutJobs(), search)
+        : NodeFeatures.all(shell, users, config, scripts, shell.jobs(), search));
     // Scripts then travel both with and without the list of their audited calls.
     if (store.id() % 2 == 1) frontEnd.access().auditTo(SimFront::checkAudited);
     frontEnd.eviction().useMemory(EVICTION_BYTES);

@@ -1,0 +1,58 @@
+package io.vertikv.search.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.vertikv.redis.command.Args;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.SharedSettings;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class SearchWireTest {
+  private static final List<KeyRange> RANGES = List.of(new KeyRange(new byte[]{1}, new byte[]{2}));
+
+  @Test
+  void aRequest() {
+    byte[] bytes = new SearchRequest(3, 5, true, 9, RANGES, Args.of(0, new byte[]{'q'})).encode();
+
+    assertBytes("56 01 0003 0000000000000005 01 09 01 0101 0102 01 0171", bytes);
+    assertArrayEquals(bytes, SearchRequest.decode(bytes).encode());
+  }
+
+  @Test
+  void answers() {
+    SearchAnswer.Catalog catalog = new SearchAnswer.Catalog(7, SharedSettings.NONE);
+    byte[] part = new SearchAnswer(RANGES, catalog, new SearchAnswer.Part(new byte[]{9})).encode();
+
+    assertBytes("01 01 0101 0102 01 0000000000000007 00 00 01 0109", part);
+    assertArrayEquals(part, SearchAnswer.decode(part).encode());
+    assertAnswer("01 00 00 00", new SearchAnswer.Nothing());
+    assertAnswer("01 00 00 02 0145", new SearchAnswer.Refused("E"));
+    assertAnswer("01 00 00 03", new SearchAnswer.Outdated());
+    assertThrows(MalformedBytes.class, () -> SearchAnswer.decode(new byte[]{1, 0, 0, 4}));
+  }
+
+  @Test
+  void aNotice() {
+    IndexNotices.Notice notice = new IndexNotices.Notice(new IndexNotices.Pace(true, List.of(5L)),
+        new TreeMap<>(Map.of(3, 7L)));
+
+    assertBytes("57 01 01 01 0000000000000005 01 0003 0000000000000007", notice.encode());
+    assertEquals(notice, IndexNotices.Notice.decode(notice.encode()));
+  }
+
+  private static void assertAnswer(String hex, SearchAnswer.Result result) {
+    assertBytes(hex, SearchAnswer.of(result).encode());
+    assertEquals(SearchAnswer.of(result), SearchAnswer.decode(SearchAnswer.of(result).encode()));
+  }
+
+  private static void assertBytes(String hex, byte[] bytes) {
+    assertEquals(hex.replace(" ", ""), HexFormat.of().formatHex(bytes));
+  }
+}

@@ -1,0 +1,151 @@
+package io.vertikv.proof.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Indexes together with the node's other features, in the production shape. The query language has tests of its own. */
+@ExtendWith(NodeExtension.class)
+class SearchOnANodeTest {
+  private static final String CREATE = "FT.CREATE i PREFIX 1 d: SCHEMA t TAG n NUMERIC SORTABLE";
+
+  private RunningNode node;
+  @AutoClose
+  private Dialogue client;
+
+  @BeforeEach
+  void connect(RunningNode running) throws IOException {
+    node = running;
+    client = new Dialogue(node.connect());
+  }
+
+  @Test
+  void aQuerySeesOlderKeysAndEachWriteBeforeIt() throws IOException {
+    write(300);
+    assertEquals("OK", client.ask(CREATE));
+    assertEquals(300, count("*"));
+
+    for (int i = 0; i < 100; i++) {
+      client.wire().write(List.of("HSET", "d:" + i, "t", "new"));
+      client.wire().write(List.of("FT.SEARCH", "i", "@t:{new}", "LIMIT", "0", "0"));
+    }
+    client.wire().flush();
+    for (int i = 0; i < 100; i++) assertEquals("0, " + (i + 1), client.read() + ", " + client.read());
+    client.ask("SET d:0 text");
+    client.ask("RENAME d:1 other");
+    client.ask("COPY d:2 d:copy");
+    assertEquals(99, count("@t:{new}"));
+    Dialogue.assertHas("num_docs 299 ", client.ask("FT.INFO i"));
+  }
+
+  @Test
+  void expiredKeysAndFieldsAreNotFound() throws IOException {
+    client.ask(CREATE);
+    write(3);
+    assertEquals(3, count("@t:{old}"));
+    client.ask("PEXPIRE d:0 30");
+    client.ask("HPEXPIRE d:1 30 FIELDS 1 t");
+    while (!client.ask("HEXISTS d:1 t").equals("0")) assertTrue(count("@t:{old}") >= 1);
+
+    assertEquals("1 d:2", client.ask("FT.SEARCH i @t:{old} NOCONTENT"));
+    assertEquals(2, count("*"));
+  }
+
+  @Test
+  void theCatalogIsNoKeyAndGoesWithItsDatabase() throws IOException {
+    client.ask(CREATE);
+    assertEquals("0, , nil", client.ask("DBSIZE") + ", " + client.ask("KEYS *") + ", " + client.ask("RANDOMKEY"));
+    write(5);
+
+    client.ask("SWAPDB 0 1");
+    assertEquals("-Unknown Index name", client.ask("FT.SEARCH i *"));
+    client.ask("SELECT 1");
+    assertEquals(5, count("*"));
+    client.ask("SWAPDB 0 1");
+    client.ask("FLUSHDB");
+    client.ask("SELECT 0");
+    assertEquals("-Index already exists", client.ask(CREATE));
+    client.ask("FLUSHDB");
+    assertEquals("", client.ask("FT._LIST"));
+    assertEquals("-Unknown Index name", client.ask("FT.INFO i"));
+  }
+
+  @Test
+  void anAliasFollowsItsIndexThroughAnAlterAndEndsWithIt() throws IOException {
+    client.ask(CREATE);
+    client.ask("HSET d:1 t old extra yes");
+    assertEquals("OK", client.ask("FT.ALIASADD a i"));
+    assertEquals("-Alias already exists", client.ask("FT.ALIASADD a i"));
+    assertEquals("OK", client.ask("FT.ALTER i SCHEMA ADD extra TAG"));
+    assertEquals("1 d:1", client.ask("FT.SEARCH a @extra:{yes} NOCONTENT"));
+
+    assertEquals("OK", client.ask("FT.DROPINDEX a"));
+    assertEquals("-Alias does not exist", client.ask("FT.ALIASDEL a"));
+    assertEquals("1", client.ask("EXISTS d:1"));
+  }
+
+  @Test
+  void ddDeletesTheDocumentsAndNoOtherKey() throws IOException {
+    client.ask(CREATE);
+    write(700);
+    client.ask("SET d:string x");
+    client.ask("HSET other t old");
+
+    assertEquals("-Unknown argument", client.ask("FT.DROPINDEX i KEEPDOCS"));
+    assertEquals("OK", client.ask("FT.DROPINDEX i DD"));
+    assertEquals("2", client.ask("DBSIZE"));
+    assertEquals("", client.ask("FT._LIST"));
+  }
+
+  @Test
+  void inABlockAQueryFollowsTheWritesAndElsewhereItIsRefused() throws IOException {
+    client.ask(CREATE);
+    client.ask("MULTI");
+    client.ask("HSET d:1 t old");
+    client.ask("FT.SEARCH i * NOCONTENT");
+    assertEquals("1 1 d:1", client.ask("EXEC"));
+
+    client.ask("MULTI");
+    client.ask("FT.SEARCH i * NOCONTENT");
+    Dialogue.assertHas("-ERR a write must not follow", client.ask("DEL d:1"));
+    Dialogue.assertHas("-EXECABORT", client.ask("EXEC"));
+    Dialogue.assertHas("not allowed from script", client.ask("EVAL return(redis.call('FT.SEARCH','i','*')) 0"));
+    client.ask("BEGIN");
+    Dialogue.assertHas("-ERR", client.ask("FT.SEARCH i *"));
+    client.ask("ROLLBACK");
+  }
+
+  @Test
+  void aUserNeedsPermissionForAllPrefixes() throws IOException {
+    client.ask(CREATE);
+    client.ask("FT.CREATE all SCHEMA t TAG");
+    write(2);
+    client.ask("ACL SETUSER searcher reset on >pw +@all %R~d:* ~d:1 ~e*x");
+    try (Dialogue user = Dialogue.with(node.port())) {
+      user.ask("AUTH searcher pw");
+      assertEquals("2", user.ask("FT.SEARCH i * LIMIT 0 0"));
+      assertEquals("i", user.ask("FT._LIST"));
+      for (String command : List.of("FT.SEARCH all *", "FT.INFO all", "FT.DROPINDEX all", "FT.DROPINDEX i DD",
+          "FT.ALIASADD a all", "FT.CREATE e PREFIX 1 ex SCHEMA t TAG", "FT._DROPINDEXIFX i"))
+        Dialogue.assertHas("-NOPERM", user.ask(command));
+    } finally {
+      client.ask("ACL DELUSER searcher");
+    }
+  }
+
+  private void write(int count) throws IOException {
+    for (int i = 0; i < count; i++) client.wire().write(List.of("HSET", "d:" + i, "t", "old", "n", "" + i));
+    client.wire().flush();
+    for (int i = 0; i < count; i++) assertEquals("2", client.read());
+  }
+
+  private long count(String query) throws IOException {
+    return Long.parseLong(client.ask("FT.SEARCH i " + query + " LIMIT 0 0"));
+  }
+}
