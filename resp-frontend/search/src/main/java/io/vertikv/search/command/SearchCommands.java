@@ -11,7 +11,10 @@ import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
+import io.vertikv.search.aggregate.AggregateRead;
+import io.vertikv.search.aggregate.CursorCommands;
 import io.vertikv.search.cluster.IndexQueries;
+import io.vertikv.search.hybrid.HybridSearch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +25,15 @@ import java.util.stream.Stream;
 /** The table of the commands FT.*, and their code for sessions. */
 public final class SearchCommands {
   private static final List<ReadCommand> READS = List.of(
+      AggregateRead.COMMAND,
+      HybridSearch.COMMAND,
       IndexInfo.COMMAND);
 
   private static final CommandSpec LIST = ReadCommand.spec("FT._LIST", 1).doc(MODULE, "8.0.0", "O(N) with N indexes",
       "Lists the indexes of the database.");
 
   public static final List<CommandSpec> TABLE = Stream
-      .of(DefinitionCommands.TABLE, READS.stream().map(ReadCommand::spec).toList(), List.of(LIST))
+      .of(DefinitionCommands.TABLE, READS.stream().map(ReadCommand::spec).toList(), List.of(LIST, CursorCommands.SPEC))
       .flatMap(List::stream).toList();
 
   private SearchCommands() {}
@@ -40,11 +45,14 @@ public final class SearchCommands {
   }
 
   /** @param queries gives the node's once it is built */
-  public static Map<String, SessionCommand> code(Supplier<IndexQueries> queries) {
+  public static Map<String, SessionCommand> code(Supplier<IndexQueries> queries, Supplier<CursorCommands> cursors) {
     Map<String, SessionCommand> code = new HashMap<>(new DefinitionCommands(queries).code());
     for (ReadCommand command : READS)
       code.put(command.spec().name(),
           (session, args) -> inTurn(session, then -> queries.get().run(session, args, session.protocol(), then)));
+    code.put("FT.AGGREGATE", (session, args) -> inTurn(session, then -> cursors.get().aggregate(session, args, then)));
+    code.put("FT.CURSOR", (session, args) -> inTurn(session, then -> cursors.get().cursor(session, args, then)));
+    code.put("FT.HYBRID", (session, args) -> inTurn(session, then -> HybridSearch.run(queries.get(), session, args, then)));
     code.put(LIST.name(), (session, _) -> inTurn(session,
         then -> queries.get().withCatalog(session, catalog -> names(session, catalog), then)));
     return code;

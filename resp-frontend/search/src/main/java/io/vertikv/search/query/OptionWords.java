@@ -21,6 +21,9 @@ public final class OptionWords {
 
   public boolean hasMore() { return position < args.count(); }
 
+  /** Whether the next word is an integer. */
+  public boolean hasInteger() { return hasMore() && Numbers.isLong(args.bytes(position)); }
+
   /** Passes the next word if it is this one, in any case. */
   public boolean skip(String upperCase) {
     boolean found = hasMore() && args.is(position, upperCase);

@@ -4,6 +4,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.search.aggregate.CursorCommands;
 import io.vertikv.search.cluster.SearchNode;
 import io.vertikv.search.command.SearchCommands;
 import io.vertikv.search.store.SearchPorts;
@@ -13,11 +14,13 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.version.Feature;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 
 /** Indexes of hashes and JSON documents, and the commands FT.*. */
 public final class SearchFeature implements NodeFeature {
   private final SearchPorts ports;
   private SearchNode node;
+  private CursorCommands cursors;
   private Loop home;
 
   public SearchFeature(SearchPorts ports) { this.ports = ports; }
@@ -29,7 +32,7 @@ public final class SearchFeature implements NodeFeature {
   public List<CommandSpec> commands(Databases databases) { return SearchCommands.TABLE; }
 
   @Override
-  public Map<String, SessionCommand> sessionCommands() { return SearchCommands.code(() -> node.queries()); }
+  public Map<String, SessionCommand> sessionCommands() { return SearchCommands.code(() -> node.queries(), () -> cursors); }
 
   @Override
   public void attach(FrontEnd frontEnd, FeatureHost host) {
@@ -37,13 +40,18 @@ public final class SearchFeature implements NodeFeature {
     node = new SearchNode(new SearchNode.Environment(host.identity().store(), host.store(), ports, home,
         host.transports(), host.regions(), () -> host.peers(Feature.SEARCH)), frontEnd.writeDelays(),
         SearchCommands::read);
+    cursors = new CursorCommands(node.queries(), host.store().memory(),
+        new SplittableRandom(Long.reverse(host.identity().store()) ^ home.nanoTime()));
   }
 
   @Override
   public Map<RequestKind, RequestDispatcher.RequestHandler> handlers() { return node.handlers(); }
 
   @Override
-  public void tick() { node.everySecond(); }
+  public void tick() {
+    node.everySecond();
+    cursors.removeIdle(home.nanoTime());
+  }
 
   @Override
   public void connected(long store) { node.connected(store); }

@@ -1,0 +1,50 @@
+package io.vertikv.search.aggregate;
+
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.search.index.QueryBudget;
+import io.vertikv.search.pipeline.PipelineBuilder;
+import io.vertikv.search.pipeline.StepWords;
+import io.vertikv.search.query.OptionWords;
+import io.vertikv.search.query.QueryOptions;
+
+/** The arguments of FT.AGGREGATE after the query. */
+final class AggregateOptions {
+  /** Not for clients: a cursor adds it with a key's header and a count, to ask for so many rows behind that key. */
+  static final String PAGE = "_PAGE";
+  private static final int DEFAULT_PAGE_ROWS = 1000;
+  /** Also the default. */
+  private static final int IDLE_MILLIS_MAX = 300_000;
+
+  final QueryOptions query = new QueryOptions();
+  final PipelineBuilder steps;
+  boolean addsScores;
+  boolean hasCursor;
+  int pageRows = DEFAULT_PAGE_ROWS;
+  int idleMillis = IDLE_MILLIS_MAX;
+  /** Null: it is the first page, or there is no cursor. */
+  byte[] after;
+
+  AggregateOptions(IndexSpec index, OptionWords words, QueryBudget budget) {
+    steps = new PipelineBuilder(index, budget);
+    while (words.hasMore()) {
+      budget.spend(1);
+      if (words.skip("ADDSCORES")) addsScores = true;
+      else if (words.skip("WITHCURSOR")) readCursor(words);
+      else if (hasCursor && words.skip(PAGE)) {
+        after = words.bytes(PAGE);
+        pageRows = StepWords.positive(words, PAGE);
+      } else if (!(steps.read(words) || words.offer(query) || StepWords.readSetting(words, budget)
+          || words.skip("WITHCOUNT") || words.skip("WITHOUTCOUNT")))
+        throw StepWords.unknown(words, "<main>");
+    }
+  }
+
+  private void readCursor(OptionWords words) {
+    hasCursor = true;
+    while (true) {
+      if (words.skip("COUNT")) pageRows = StepWords.positive(words, "COUNT");
+      else if (words.skip("MAXIDLE")) idleMillis = Math.min(StepWords.positive(words, "MAXIDLE"), IDLE_MILLIS_MAX);
+      else return;
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.vertikv.search.pipeline;
+
+import io.vertikv.search.index.QueryScope;
+import java.util.BitSet;
+import java.util.List;
+
+/** A store's share of a pipeline. It takes the hits in any order, and holds only partial groups or the best rows. */
+public final class StoreScan {
+  private final RowPipeline pipeline;
+  private final QueryScope scope;
+  private final List<PipelineStep.Compute> steps;
+  private final RowComputer computer;
+  private final ColumnLoader selecting;
+  /** One of the two is null. */
+  private final GroupTable groups;
+  private final BestRows best;
+  /** True: a row's place alone can rule it out, before its document is read. */
+  private final boolean selectsByPlace;
+  private long total;
+
+  public StoreScan(RowPipeline pipeline, QueryScope scope) {
+    this.pipeline = pipeline;
+    this.scope = scope;
+    steps = pipeline.leadingSteps();
+    computer = new RowComputer(scope.budget());
+    selecting = pipeline.loaderOf(pipeline.slotsToSelect(), scope);
+    PipelineStep split = pipeline.splitStep();
+    groups = split instanceof PipelineStep.Grouping step ? new GroupTable(step, scope.budget()) : null;
+    best = split instanceof PipelineStep.Arrange step ? new BestRows(step.order(), step.end(), scope.budget()) : null;
+    selectsByPlace = split instanceof PipelineStep.Arrange step && step.isUnsortedLimit();
+  }
+
+  /** @param row of {@link RowPipeline#rowOf}, with the properties that the query yields */
+  public void add(PipelineRow row) {
+    scope.budget().spend(1L + pipeline.width() / Long.SIZE);
+    if (selectsByPlace && !best.wouldKeep(row)) {
+      total++;
+      return;
+    }
+    selecting.load(row);
+    if (passes(row)) {
+      total++;
+      if (groups != null) groups.add(row);
+      else best.add(row);
+    }
+    computer.release();
+    selecting.release();
+  }
+
+  private boolean passes(PipelineRow row) {
+    for (PipelineStep.Compute step : steps) if (!computer.run(step, row)) return false;
+    return true;
+  }
+
+  /** True: no row with a later place can get into the result. */
+  public boolean isComplete() { return selectsByPlace && best.isFull(); }
+
+  /** The part for {@link RowPipeline#merge}. */
+  public byte[] finish() {
+    PartWriter part = new PartWriter(scope.budget());
+    if (groups != null) groups.write(part);
+    else {
+      BitSet missing = pipeline.slotsToSend();
+      missing.andNot(pipeline.slotsToSelect());
+      part.out().varint(total);
+      part.writeRows(best, pipeline.slotsToSend(), pipeline.loaderOf(missing, scope));
+    }
+    return part.out().finish();
+  }
+}

@@ -1,0 +1,139 @@
+package io.vertikv.search.aggregate;
+
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.memory.DataTable;
+import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.search.command.IndexRead;
+import io.vertikv.search.command.ReadCommand;
+import io.vertikv.search.index.QueryBudget;
+import io.vertikv.search.index.QueryScope;
+import io.vertikv.search.index.SearchIndex;
+import io.vertikv.search.index.SearchMemory;
+import io.vertikv.search.index.SearchView;
+import io.vertikv.search.naive.NaiveStorage;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+
+/** One index in memory, whose keys a test divides among any number of stores. */
+public final class DividedIndex {
+  private static final Pattern WORD = Pattern.compile("`([^`]*)`|\\S+");
+
+  /** Counts what is taken. */
+  static final class CountedMemory implements SearchMemory {
+    long bytesMax = 1L << 30;
+    long taken;
+
+    @Override
+    public boolean take(long bytes) {
+      taken += bytes;
+      return true;
+    }
+
+    @Override
+    public void giveBack(long bytes) { taken -= bytes; }
+
+    @Override
+    public long bytesMax() { return bytesMax; }
+  }
+
+  final CountedMemory memory = new CountedMemory();
+  private final MemoryTx rows = new MemoryTx();
+  private final IndexSpec definition;
+  private final SearchIndex index;
+  /** A query's clock advances by a nanosecond at each reading. */
+  long nanosMax = Long.MAX_VALUE;
+
+  public DividedIndex(String definitionWords) {
+    definition = IndexSpec.of(1, "i", Arrays.stream(definitionWords.split(" ")).map(Bytes::utf8).toList());
+    index = new NaiveStorage().open(definition);
+  }
+
+  /** Words are divided by spaces, unless they are between backquotes. A word such as {@code <1,2>} is a vector of FLOAT32. */
+  static Args args(String command) {
+    return Args.of(0, WORD.matcher(command).results().map(word -> word.group(1) == null ? word.group() : word.group(1))
+        .map(word -> word.matches("<.+>") ? vector(word) : word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new));
+  }
+
+  private static byte[] vector(String word) {
+    String[] numbers = word.substring(1, word.length() - 1).split(",", -1);
+    ByteBuffer blob = ByteBuffer.allocate(Float.BYTES * numbers.length).order(ByteOrder.LITTLE_ENDIAN);
+    for (String number : numbers) blob.putFloat(Float.parseFloat(number));
+    return blob.array();
+  }
+
+  public DividedIndex write(String... commands) {
+    for (String command : commands) {
+      Args args = args(command);
+      DataTable.COMMANDS.find(args).handler().run(rows, args);
+      rows.commit();
+      index.update(new Key(0, args.bytes(1)), rows);
+    }
+    return this;
+  }
+
+  /** The reply in RESP2, or the error. */
+  public String ask(ReadCommand command, int stores, String words) {
+    try {
+      return shown(run(command, stores, args(words), 2));
+    } catch (CommandError refusal) {
+      return refusal.text();
+    }
+  }
+
+  RespReply run(ReadCommand command, int stores, Args args, int protocol) {
+    List<byte[]> parts = parts(command, stores, args).reversed();
+    try (QueryBudget budget = budget()) {
+      return command.parser().parse(definition, args, budget).merge(parts, new IndexRead.Asker(protocol, "", memory), budget);
+    }
+  }
+
+  /** Each of several stores has two ranges, which are not adjacent. */
+  List<byte[]> parts(ReadCommand command, int stores, Args args) {
+    List<byte[]> parts = new ArrayList<>();
+    for (int store = 0; store < stores; store++) {
+      List<KeyRange> ranges = stores == 1
+          ? List.of(share(0, 1))
+          : List.of(share(store, 2 * stores), share(store + stores, 2 * stores));
+      try (QueryBudget budget = budget(); SearchView view = index.view()) {
+        parts.add(command.parser().parse(definition, args, budget)
+            .runAtStore(new QueryScope(view, 0, rows, ranges, stores == 1, 1, budget)));
+      }
+    }
+    return parts;
+  }
+
+  private static KeyRange share(int which, int shares) {
+    return new KeyRange(RedisKeys.databaseFrom(0, which * KeyHash.SLOTS / shares, 0).start(),
+        RedisKeys.databaseFrom(0, (which + 1) * KeyHash.SLOTS / shares, 0).start());
+  }
+
+  private QueryBudget budget() { return new QueryBudget(memory, new AtomicLong()::incrementAndGet, nanosMax, () -> false); }
+
+  static String shown(RespReply reply) {
+    return switch (reply) {
+      case RespReply.Array(List<RespReply> items) -> "[" + shown(items) + "]";
+      case RespReply.MapOf(List<RespReply> flat) -> "{" + shown(flat) + "}";
+      case RespReply.Bulk(byte[] array, int offset, int length) -> new String(array, offset, length, StandardCharsets.UTF_8);
+      case RespReply.Simple(String text) -> text;
+      case RespReply.Int(long value) -> Long.toString(value);
+      case RespReply.Nil _ -> "nil";
+      default -> throw new AssertionError(reply);
+    };
+  }
+
+  private static String shown(List<RespReply> items) { return String.join(" ", items.stream().map(DividedIndex::shown).toList()); }
+}
