@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 /** One FT.AGGREGATE. With WITHCURSOR its reply is {@link CursorRows}, from which {@link CursorCommands} makes the client's. */
 public final class AggregateRead implements IndexRead {
   public static final ReadCommand COMMAND = new ReadCommand(
-      ReadCommand.spec("FT.AGGREGATE", -3).syntax("index query [option|step...]").doc(MODULE, "8.0.0",
+      ReadCommand.spec("FT.AGGREGATE", -3).syntax("index query [option...]").doc(MODULE, "8.0.0",
           "O(N) with N matching documents", "Loads, computes, filters, groups and sorts the documents that match a query."),
       AggregateRead::new);
 

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 
 /** FT.AGGREGATE and FT.CURSOR for the sessions of one node. Each is called on its session's loop, answers there, and does not throw. */
 public final class CursorCommands {
-  public static final CommandSpec SPEC = ReadCommand.spec("FT.CURSOR", -4).syntax("READ|DEL|GC index cursor [COUNT count]")
+  public static final CommandSpec SPEC = ReadCommand.spec("FT.CURSOR", -4).syntax("<READ | DEL | GC> index cursor [COUNT count]")
       .doc(MODULE, "8.0.0", "O(N) with N rows read", "Reads the next rows of an aggregation, or deletes its cursor.");
 
   private static final RespReply DROPPED = RespReply.error("The index was dropped while the cursor was idle");

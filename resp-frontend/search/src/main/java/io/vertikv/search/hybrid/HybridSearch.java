@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 /** One FT.HYBRID. */
 public final class HybridSearch implements IndexRead {
   public static final ReadCommand COMMAND = new ReadCommand(
-      ReadCommand.spec("FT.HYBRID", -7).syntax("index SEARCH query [option...] VSIM field vector [option|step...]").doc(MODULE,
+      ReadCommand.spec("FT.HYBRID", -7).syntax("index SEARCH query VSIM field vector [option...]").doc(MODULE,
           "8.4.0", "O(N) with N documents that match the text", "Ranks documents by both a text query and a vector."),
       HybridSearch::new);
 
