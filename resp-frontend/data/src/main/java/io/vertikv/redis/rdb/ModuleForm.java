@@ -34,11 +34,16 @@ public interface ModuleForm {
   default ModuleId id() { return new ModuleId(name(), rdbVersion()); }
 
   /**
-   * Reads one value. Equal values give equal parts.
+   * Reads one value.
    *
    * @throws BadPayload {@code content} if it is damaged; {@code unsupported} if it cannot be stored, which an import reports before it goes on
    */
   void cut(int rdbVersion, ModuleInput in, Consumer<byte[]> parts);
+
+  /** Adds a part of {@link #cut} to a checksum, which is equal for equal values. By default their parts must be equal too. */
+  default long nextChecksum(long checksum, byte[] part) {
+    return Crc64.next(checksum, part, 0, part.length);
+  }
 
   Joiner joiner();
 }

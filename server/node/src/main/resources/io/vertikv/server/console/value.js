@@ -59,6 +59,9 @@ const TYPES = {
   'ReJSON-RL': { label: 'JSON', hasPaths: true, load: loadJson },
   'MBbloom--': filter('Bloom filter', 'BF.INFO'),
   MBbloomCF: filter('cuckoo filter', 'CF.INFO'),
+  // The best ones; a dictionary has no cursor.
+  trietype0: { label: 'suggestions', length: 'FT.SUGLEN', unit: 'suggestion', titles: ['Suggestion', 'Rank'],
+    page: key => `FT.SUGGET ${key} "" MAX ${PAGE_ROWS} WITHSCORES`, read: flat => ({ rows: pairs(flat), next: null }) },
 };
 
 export const TYPE_NAMES = Object.keys(TYPES);

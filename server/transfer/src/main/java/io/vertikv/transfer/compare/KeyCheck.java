@@ -2,7 +2,6 @@ package io.vertikv.transfer.compare;
 
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.rdb.BadPayload;
-import io.vertikv.redis.rdb.Crc64;
 import io.vertikv.redis.rdb.ModuleForm;
 import io.vertikv.redis.rdb.ModuleInput;
 import io.vertikv.redis.rdb.RdbPayload;
@@ -84,7 +83,7 @@ record KeyCheck(ComparedSide source, ComparedSide target, byte[] key, long toler
         || !(RdbPayload.decode(ReplyParts.bytes(dump), Integer.MAX_VALUE) instanceof RdbValue.OfModule value))
       throw BadPayload.content("it was replaced meanwhile");
     long[] checksum = {-1};
-    ModuleInput.cut(value, form, part -> checksum[0] = Crc64.next(checksum[0], part, 0, part.length));
+    ModuleInput.cut(value, form, part -> checksum[0] = form.nextChecksum(checksum[0], part));
     return checksum[0];
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class IsolatedCommands {
   /** These change or count the keys of others, or need a transaction around them. */
-  private static final Pattern OF_OTHERS = Pattern.compile("FLUSH(ALL|DB)|DBSIZE|RAW.LOCK|TIKV.*|FT\\..*");
+  private static final Pattern OF_OTHERS = Pattern.compile("FLUSH(ALL|DB)|DBSIZE|RAW.LOCK|TIKV.*|FT._.*");
   /** Of the other families, those whose replies depend only on the connection and its keys. */
   private static final Pattern ALSO = Pattern.compile("EVAL(_RO)?|ECHO|PING|SELECT|READ(ONLY|WRITE)|UNWATCH"
       + "|CLIENT.(GETNAME|SETNAME|SETINFO|NO-EVICT|NO-TOUCH|GETREDIR|TRACKINGINFO|HELP)");

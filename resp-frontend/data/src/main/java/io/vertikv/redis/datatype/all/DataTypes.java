@@ -14,6 +14,7 @@ import io.vertikv.redis.json.JsonType;
 import io.vertikv.redis.rdb.BadPayload;
 import io.vertikv.redis.rdb.ModuleForm;
 import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.suggest.SuggestionType;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.store.version.Feature;
@@ -30,7 +31,8 @@ public final class DataTypes {
       new StreamType(),
       new BloomType(),
       new CuckooType(),
-      new JsonType());
+      new JsonType(),
+      new SuggestionType());
 
   private static final DataType[] BY_CODE = byCode();
 
