@@ -1,6 +1,8 @@
 package io.vertikv.tools.load;
 
 import io.vertikv.tools.folder.Folders;
+import io.vertikv.transfer.copy.ClusterIndexes;
+import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.FileImport;
 import io.vertikv.transfer.load.InputFile;
@@ -88,6 +90,12 @@ public final class ImportCommand implements Callable<Integer> {
       throw new IOException("no key matches --db, --match and --type. Nothing was imported");
   }
 
+  private static boolean hasIndexes(RespLink.Opener target) throws IOException {
+    try (ClusterLink link = new ClusterLink(target)) {
+      return ClusterIndexes.exist(link);
+    }
+  }
+
   private void runAll(List<FileImport> imports, RespLink.Opener target, Report report) throws IOException {
     boolean empty = imports.stream().noneMatch(FileImport::hasCommands) || ClusterOptions.isEmpty(target);
     if (!empty && !merges)
@@ -98,7 +106,7 @@ public final class ImportCommand implements Callable<Integer> {
           + (imports.get(i).hasCommands()
               ? "Empty the cluster before you import again, or commands are applied twice."
               : "Large keys may be incomplete: import it again."));
-      imports.get(i).run(empty && i == 0);
+      imports.get(i).run(empty && i == 0 && !(imports.get(i).hasCommands() && hasIndexes(target)));
       report.say(imports.get(i).name() + ": " + imports.get(i).summary() + ", after " + report.seconds() + " s");
     }
   }

@@ -44,6 +44,9 @@ public final class ModuleInput {
     if (found != kind) throw BadPayload.content("a module's item of kind " + found + " instead of " + kind);
   }
 
+  /** No further item may follow. */
+  public void expectEnd() { expect(END); }
+
   /** All 64 bits count. */
   public long unsigned() {
     expect(UNSIGNED);
@@ -77,7 +80,7 @@ public final class ModuleInput {
   }
 
   /** Skips to the end of the value. True if that was only counts of zero, which is what a module without data saves. */
-  boolean skipRest() {
+  public boolean skipRest() {
     boolean empty = true;
     while (true) {
       while (stringBytesLeft > 0) read((int) Math.min(SKIP_BYTES, stringBytesLeft));

@@ -31,16 +31,26 @@ public final class RdbReader {
 
     /** Such as {@code repl-stream-db}. */
     default void field(String name, String value) {}
+
+    /** The same before it is taken for a text. */
+    default void field(String name, byte[] value) {
+      field(name, new String(value, StandardCharsets.UTF_8));
+    }
+
+    /** What a module saves beside the keys. It must be read to its end. */
+    default void moduleData(ModuleId id, ModuleInput items) {
+      if (!items.skipRest()) lost("data of the module " + id.name());
+    }
   }
 
   static final int LIBRARY = 0xF5;
+  static final int OF_MODULE = 0xF7;
   static final int FIELD = 0xFA;
   static final int EXPIRY_MILLIS = 0xFC;
   static final int DATABASE = 0xFE;
   static final int END = 0xFF;
   private static final int KEY_OF_MODULES = 0xF3;
   private static final int SLOT_SIZES = 0xF4;
-  private static final int OF_MODULE = 0xF7;
   private static final int IDLE_TIME = 0xF8;
   private static final int FREQUENCY = 0xF9;
   private static final int SIZES = 0xFB;
@@ -133,7 +143,7 @@ public final class RdbReader {
       case "lua" -> listener.command(WriteCommand.of(WriteCommand.NO_DATABASE, "SCRIPT", "LOAD", value));
       case "keydb-subexpire-key" -> expiringMember = value;
       case "keydb-subexpire-when" -> memberDies(value);
-      default -> listener.field(name, new String(value, StandardCharsets.UTF_8));
+      default -> listener.field(name, value);
     }
   }
 
@@ -247,7 +257,7 @@ public final class RdbReader {
     ModuleId id = ModuleId.of(rdb.number());
     ModuleInput items = new ModuleInput(in);
     items.unsigned();
-    if (!items.skipRest()) listener.lost("data of the module " + id.name());
+    listener.moduleData(id, items);
   }
 
   private void skipKeyData() {

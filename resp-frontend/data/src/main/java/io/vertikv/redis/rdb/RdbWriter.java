@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,7 @@ public final class RdbWriter implements Closeable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RdbWriter.class);
   private static final int BUFFER_BYTES = 256 << 10;
+  private static final int BEFORE_KEYS = 1;
 
   private final FileChannel channel;
   private final OutputStream file;
@@ -62,11 +64,26 @@ public final class RdbWriter implements Closeable {
     file.write(magic(version));
     for (RdbDialect each : List.of(version, versionOfFieldTtls(), dialect))
       checksums.put(each, Crc64.of(magic(each), 0, magic(each).length));
-    fields.forEach((name, value) -> {
-      out.code(RdbReader.FIELD);
-      out.string(name.getBytes(StandardCharsets.UTF_8));
-      out.string(value.getBytes(StandardCharsets.UTF_8));
-    });
+    for (Map.Entry<String, String> field : fields.entrySet())
+      addField(field.getKey(), field.getValue().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Redis ignores a field that it does not know. */
+  public void addField(String name, byte[] value) throws IOException {
+    out.code(RdbReader.FIELD);
+    out.string(name.getBytes(StandardCharsets.UTF_8));
+    out.string(value);
+    write(out.take());
+  }
+
+  /** Writes what a module loads before the keys, so it must come before them. A server without the module refuses the file. */
+  public void addModuleData(ModuleId id, Consumer<ModuleOutput> items) throws IOException {
+    out.code(RdbReader.OF_MODULE);
+    out.length(id.bits());
+    ModuleOutput module = new ModuleOutput(out);
+    module.unsigned(BEFORE_KEYS);
+    items.accept(module);
+    out.length(ModuleInput.END);
     write(out.take());
   }
 

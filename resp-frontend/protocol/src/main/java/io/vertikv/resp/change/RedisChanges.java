@@ -2,6 +2,8 @@ package io.vertikv.resp.change;
 
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.datatype.large.StagedValue;
+import io.vertikv.redis.index.CatalogDiff;
+import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.keyspace.KeySpace;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.DatabaseNumbers;
@@ -100,6 +102,7 @@ public final class RedisChanges {
     write.rows().forEach((key, value) -> {
       if (RedisKeys.isOfKey(key)) changed(RedisKeys.keyOf(key), value == null ? null : Header.decode(value), was, is);
       else if (Arrays.equals(key, LIBRARIES)) emit(LibraryRecord.command(value));
+      else if (RedisKeys.isCatalog(key)) catalogChanged(key, value);
       else emit(KeySpaces.of(key).commandForChange(key, value, write.before()));
       was.dropKept();
       is.dropKept();
@@ -137,6 +140,12 @@ public final class RedisChanges {
 
   private void deleted(KeyRange range) {
     if (!range.isEmpty()) emit(KeySpaces.of(range.start()).deletionOf(range, database -> numberOf(database, stored)));
+  }
+
+  /** @param after null: the last index is dropped */
+  private void catalogChanged(byte[] row, byte[] after) {
+    CatalogDiff.between(numberOf(RedisKeys.databaseAt(row), stored), IndexCatalog.decode(write.before().get(row)),
+        IndexCatalog.decode(after)).forEach(this::emit);
   }
 
   /** For a row that is not the header of a Redis key; see {@link KeySpace#commandFor}. */

@@ -2,6 +2,8 @@ package io.vertikv.resp.change;
 
 import io.vertikv.redis.datatype.DataType;
 import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.index.CatalogDiff;
+import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
@@ -73,6 +75,10 @@ final class SnapshotPage {
           Header header = Header.decode(cursor.value());
           parts(RedisKeys.keyOf(key), header);
           if (header.encoding().hasParts()) return next == null ? RedisKeys.after(key) : null;
+        } else if (RedisKeys.isCatalog(key)) {
+          // One page has all of them, so that no loader gets an alias without its index.
+          int db = RedisChanges.numberOf(RedisKeys.databaseAt(key), stored);
+          CatalogDiff.creating(db, IndexCatalog.decode(cursor.value())).forEach(this::add);
         } else if (RedisUnits.INSTANCE.contains(key) && !RedisKeys.isHeader(key)) {
           // Rows that no header names.
           return RedisKeys.behind(key);

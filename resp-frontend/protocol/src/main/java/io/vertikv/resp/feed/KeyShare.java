@@ -1,5 +1,6 @@
 package io.vertikv.resp.feed;
 
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
@@ -27,9 +28,9 @@ public record KeyShare(int index, int count) {
 
   /** The commands of the feed that every share gets. All others have their key as the first argument, except XGROUP. */
   private static final List<byte[]> WITHOUT_KEY = Stream
-      .concat(Stream.of("FLUSHALL", "FLUSHDB", "SWAPDB", "FUNCTION"),
-          KeySpaces.ORDERED.stream().map(space -> space.command("DELRANGE")))
-      .map(name -> name.getBytes(StandardCharsets.US_ASCII)).toList();
+      .of(List.of("FLUSHALL", "FLUSHDB", "SWAPDB", "FUNCTION"), CatalogCommands.WRITES,
+          KeySpaces.ORDERED.stream().map(space -> space.command("DELRANGE")).toList())
+      .flatMap(List::stream).map(name -> name.getBytes(StandardCharsets.US_ASCII)).toList();
   private static final byte[] XGROUP = "XGROUP".getBytes(StandardCharsets.US_ASCII);
 
   public static boolean exists(long index, long count) { return index >= 0 && index < count && count <= COUNT_MAX; }
@@ -66,13 +67,14 @@ public record KeyShare(int index, int count) {
 
   /**
    * False if no write to these stored keys can concern this share. That is known only of the slots of other shares within one database.
-   * The start of a database concerns all shares, because its region logs the FLUSHDB.
+   * The start of a database concerns all shares, because its region logs the FLUSHDB, and so does its catalog of indexes.
    */
   public boolean needs(KeyRange range) {
     if (isAll() || !RedisKeys.chosenDatabases().contains(range.start())) return true;
     int number = RedisKeys.databaseAt(range.start());
     KeyRange database = RedisKeys.database(number);
-    if (range.contains(database.start()) || !database.contains(range)) return true;
+    if (range.contains(database.start()) || range.contains(RedisKeys.catalog(number)) || !database.contains(range))
+      return true;
     return range.overlaps(new KeyRange(RedisKeys.slot(number, firstSlotOf(index)).start(),
         RedisKeys.slot(number, firstSlotOf(index + 1) - 1).end()));
   }

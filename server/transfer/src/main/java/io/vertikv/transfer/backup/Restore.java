@@ -4,6 +4,7 @@ import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.backup.RestoreWork.RestoreStep;
+import io.vertikv.transfer.copy.ClusterIndexes;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -84,6 +85,8 @@ public final class Restore {
     if (!replaces) {
       if (!spaces.areEmpty() || link.hasRedisKeys())
         throw new IOException("the cluster has keys. Nothing was done; see --replace");
+      if (ClusterIndexes.exist(link))
+        throw new IOException("the cluster has search indexes. Nothing was done; see --replace");
       // The reading refuses a file that was changed after its encryption.
       if (moment.isEncrypted()) work.findVersions();
       return Optional.empty();
@@ -159,7 +162,7 @@ public final class Restore {
     }
   }
 
-  /** Deletes all Redis keys, the functions, and these key spaces. */
+  /** Deletes all Redis keys, their indexes, the functions, and these key spaces. */
   public static void clear(ClusterLink link, List<OrderedKeySpace> spaces) throws IOException {
     link.call("FLUSHALL");
     link.call("FUNCTION", "FLUSH");

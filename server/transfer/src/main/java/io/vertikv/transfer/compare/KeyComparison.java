@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -95,6 +96,7 @@ public final class KeyComparison {
   private long run() throws IOException {
     if (rules.selection.takesAll()) {
       reportLasting(() -> differing("library ", source.libraries(), target.libraries(), "the code differs"));
+      reportLasting(this::differingIndexes);
       // Users come first, because many differing raw keys would end the comparison before them.
       for (ExtraData kind : ExtraData.ALL.reversed()) compare(kind);
     }
@@ -117,6 +119,16 @@ public final class KeyComparison {
   }
 
   private void report(Part part, byte[] key, String how) { report(part.describe(key) + ": " + how); }
+
+  private List<String> differingIndexes() throws IOException {
+    boolean exact = source.isVertikv() && target.isVertikv();
+    Optional<Map<String, byte[]>> one = IndexComparison.describe(source, exact);
+    Optional<Map<String, byte[]>> other = IndexComparison.describe(target, exact);
+    if (one.isPresent() && other.isPresent())
+      return differing("index ", one.get(), other.get(), "the definitions differ");
+    listener.skipped("search indexes, because a user may not read their definitions");
+    return List.of();
+  }
 
   private void compare(ExtraData kind) throws IOException {
     if (!source.isVertikv() && !target.isVertikv()) return;

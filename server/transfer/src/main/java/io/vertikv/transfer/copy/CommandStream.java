@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** What a master sends behind its data, or an append only file holds, as transactions that {@link Applier} takes. */
 public final class CommandStream {
@@ -22,13 +23,19 @@ public final class CommandStream {
   private static final Set<String> IGNORED = Set.of("PING", "PUBLISH", "SPUBLISH", "PFCOUNT", "SCRIPT", "REPLCONF");
 
   private final RespInput in;
+  private final BooleanSupplier ofRedis;
   /** Before 7.0 a master may send a script once, and its hash from then on. */
   private final Map<String, byte[]> scripts = new HashMap<>();
   private int db;
   private boolean asked;
   private boolean inBlock;
 
-  public CommandStream(ByteSource source, int db) {
+  /** For what a Redis has written. */
+  public CommandStream(ByteSource source, int db) { this(source, db, () -> true); }
+
+  /** @param ofRedis false: the master is a VertiKV, or may be one. It is asked rarely, and may block. */
+  public CommandStream(ByteSource source, int db, BooleanSupplier ofRedis) {
+    this.ofRedis = ofRedis;
     this.in = new RespInput(source);
     this.db = db;
   }
@@ -74,6 +81,8 @@ public final class CommandStream {
       if (name.equals("MULTI") || name.equals("EXEC")) inBlock = name.equals("MULTI");
       else if (name.equals("SELECT")) db = database(command);
       else if (name.equals("XADD")) transaction.addAll(asAddAndRecord(command));
+      else if (SearchWrites.isKeyless(name))
+        transaction.addAll(SearchWrites.translate(command, db != 0 && ofRedis.getAsBoolean()));
       else if (!IGNORED.contains(name)) transaction.add(withText(name, command));
       else if (!learn(command)) asked |= name.equals("REPLCONF");
       bytes += command.bytes();

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.copy;
 
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.rdb.KeyPart;
@@ -36,6 +37,8 @@ final class SortBuffer {
   static final int OVERHEAD_BYTES = 32;
   /** The place of all commands of ordered key spaces. A snapshot has those in the store's order, which they keep. */
   private static final long ORDERED_PLACE = 0;
+  /** The last place. The commands on indexes and their aliases share it, so they keep their order. */
+  private static final long CATALOG_PLACE = ((long) KeyHash.SLOTS << POSITION_BITS) - 1;
   /** The first byte of a packed command. A {@link BatchedKey} follows it, a {@link BatchedCommand}, or else a {@link WriteCommand}. */
   private static final int STRING = 0;
   private static final int COLLECTION = 1;
@@ -100,7 +103,9 @@ final class SortBuffer {
     } else {
       command.writeTo(room().u8(OTHER));
       boolean isOrdered = part == null && KeySpaces.ofCommand(command.name()) instanceof OrderedKeySpace;
-      added(command.db(), isOrdered ? ORDERED_PLACE : placeOf(command.words().get(1)));
+      if (isOrdered) added(command.db(), ORDERED_PLACE);
+      else if (part == null && CatalogCommands.isWrite(command)) added(command.db(), CATALOG_PLACE);
+      else added(command.db(), command.words().get(1));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.vertikv.transfer.load;
 
 import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.index.CatalogCommands;
+import io.vertikv.redis.index.rdb.IndexListener;
 import io.vertikv.redis.rdb.ByteSource;
 import io.vertikv.redis.rdb.RdbReader;
 import io.vertikv.redis.type.ValueType;
@@ -27,7 +29,7 @@ import java.util.regex.Pattern;
  * Brings one RDB file, one append only file or the files of one manifest into a cluster. Commands may give a key more time than it had before them, so
  * while there are any, nothing expires.
  */
-public final class FileImport implements RdbReader.Listener, Closeable {
+public final class FileImport implements IndexListener, Closeable {
   /** How RDB data is sent. */
   public record Loading(int connections, Path sortFolder) {}
 
@@ -175,6 +177,7 @@ public final class FileImport implements RdbReader.Listener, Closeable {
 
   @Override
   public void command(WriteCommand command) {
+    if (CatalogCommands.isWrite(command) && !selection.takesWhole(command.db())) return;
     try {
       if (command.db() != WriteCommand.NO_DATABASE || !stream.learn(command) && selection.takesAll())
         loader.add(command);
@@ -209,7 +212,8 @@ public final class FileImport implements RdbReader.Listener, Closeable {
         for (WriteCommand command : wanted)
           if (!alone && ON_ALL_KEYS.contains(command.name()))
             throw new IOException(
-                "its " + command.name() + " would meet keys that are not of this file; rewrite it with BGREWRITEAOF");
+                "its " + command.name()
+                    + " would meet keys or indexes that are not of this file; rewrite it with BGREWRITEAOF");
         applier.add(wanted, Long.toString(source.position()));
         commands += wanted.size();
         hasKeyCommands |= wanted.stream().anyMatch(command -> !ON_ALL_KEYS.contains(command.name()));

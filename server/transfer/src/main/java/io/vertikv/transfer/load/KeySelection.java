@@ -10,6 +10,7 @@ import io.vertikv.redis.type.Glob;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.SearchWrites;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,11 @@ public final class KeySelection {
         && (patterns.isEmpty() || patterns.stream().anyMatch(pattern -> pattern.matches(key)));
   }
 
+  /** True if all keys of the database are wanted. Its search indexes are then wanted too. */
+  public boolean takesWhole(int db) {
+    return takes(db) && patterns.isEmpty() && types.isEmpty();
+  }
+
   public boolean takes(int db) { return databases.isEmpty() || databases.contains(db); }
 
   /**
@@ -72,6 +78,7 @@ public final class KeySelection {
         || command.name().equals("COPY") && command.words().size() > 4;
     if (command.name().equals("EVAL") || betweenDatabases && !databases.isEmpty()) return mixed(command, lost);
     if (command.name().equals("FUNCTION")) return null;
+    if (SearchWrites.isKeyless(command.name())) return takesWhole(command.db()) ? command : null;
     if (spec == null || !spec.accepts(command.words().size())) return takes(command.db()) ? command : null;
     List<Integer> keys = new ArrayList<>();
     Args args = Args.of(command.db(), command.words().toArray(byte[][]::new));

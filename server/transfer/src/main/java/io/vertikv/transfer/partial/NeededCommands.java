@@ -3,6 +3,7 @@ package io.vertikv.transfer.partial;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.keyspace.DataCommands;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
@@ -57,7 +58,8 @@ final class NeededCommands {
   }
 
   private static boolean isOfRedis(WriteCommand command) {
-    return !(KeySpaces.ofCommand(command.name()) instanceof OrderedKeySpace) && !command.name().equals("FUNCTION");
+    return !(KeySpaces.ofCommand(command.name()) instanceof OrderedKeySpace) && !command.name().equals("FUNCTION")
+        && !CatalogCommands.isWrite(command);
   }
 
   /** None for an unknown command, which the replay then refuses. */

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.replication;
 
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.rdb.RdbDialect;
@@ -35,7 +36,8 @@ final class FeedEncoder {
       redis.call('RESTORE', KEYS[2], math.max(deadline, 0), payload, 'REPLACE', 'ABSTTL')""";
 
   private final RdbDialect dialect;
-  private final boolean copiesAllTypes;
+  private final boolean toVertikv;
+  private final ReplicaIndexes indexes;
   private final RdbWriter.DroppedTtls dropped;
   private final RdbExport.DroppedKeys droppedKeys;
   private final Set<ExtraData> leaveOut;
@@ -44,10 +46,11 @@ final class FeedEncoder {
   private boolean warned;
   private boolean inBlock;
 
-  FeedEncoder(RdbDialect dialect, boolean copiesAllTypes, RdbWriter.DroppedTtls dropped,
+  FeedEncoder(RdbDialect dialect, boolean toVertikv, RdbWriter.DroppedTtls dropped,
       RdbExport.DroppedKeys droppedKeys, Set<ExtraData> leaveOut) {
     this.dialect = dialect;
-    this.copiesAllTypes = copiesAllTypes;
+    this.toVertikv = toVertikv;
+    indexes = new ReplicaIndexes(droppedKeys);
     this.dropped = dropped;
     this.droppedKeys = droppedKeys;
     this.leaveOut = leaveOut;
@@ -62,9 +65,11 @@ final class FeedEncoder {
     List<WriteCommand> known = new ArrayList<>(commands.size());
     for (WriteCommand command : commands) {
       String name = command.name();
+      if (!toVertikv) indexes.follow(command);
+      if (!toVertikv && CatalogCommands.WRITES.contains(name)) continue;
       if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
       else if (!dialect.hasStreamsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
-      else if (!copiesAllTypes && name.equals("COPY")) known.add(asScript(command));
+      else if (!toVertikv && name.equals("COPY")) known.add(asScript(command));
       else if (!(KeySpaces.ofCommand(name) instanceof OrderedKeySpace)) known.add(command);
       else droppedKeys.check(command, leaveOut);
     }
@@ -72,14 +77,27 @@ final class FeedEncoder {
       command("MULTI");
       inBlock = true;
     }
-    for (WriteCommand command : known) {
-      if (command.db() != db && command.db() != WriteCommand.NO_DATABASE) command("SELECT", db = command.db());
-      RespLink.encode(command.words(), out);
-    }
+    known.forEach(this::encode);
     if (inBlock && !continues) {
       command("EXEC");
       inBlock = false;
     }
+    // In a block, an unknown command would make a Redis without the search module discard the other writes too.
+    if (!inBlock) indexes.take().forEach(this::encodeDefinition);
+  }
+
+  private void encode(WriteCommand command) {
+    if (command.db() != db && command.db() != WriteCommand.NO_DATABASE) command("SELECT", db = command.db());
+    RespLink.encode(command.words(), out);
+  }
+
+  /** A replica does not tell its master which modules it has, or which commands have failed. */
+  private void encodeDefinition(WriteCommand command) {
+    if (command.name().equals(CatalogCommands.CREATE))
+      LOG.warn(
+          "a replica gets the search index {} only if it has Redis' search module; check it with `vertikv compare`",
+          KeyUnits.printable(command.words().get(1)));
+    encode(command);
   }
 
   private static WriteCommand asScript(WriteCommand copy) {

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.replication;
 
 import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.index.rdb.IndexListener;
 import io.vertikv.redis.rdb.ByteSource;
 import io.vertikv.redis.rdb.RdbReader;
 import io.vertikv.redis.type.ValueType;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Stores the RDB file with which a master begins. Blocks. */
 record FullCopy(MasterShard shard, BulkLoader loader, CommandStream stream, Losses losses)
     implements
-      RdbReader.Listener {
+      IndexListener {
   private static final Logger LOG = LoggerFactory.getLogger(FullCopy.class);
   private static final String END_MARK = "$EOF:";
   private static final int LOADERS = 2;
@@ -61,7 +62,9 @@ record FullCopy(MasterShard shard, BulkLoader loader, CommandStream stream, Loss
   @Override
   public void command(WriteCommand command) {
     try {
-      if (command.db() != WriteCommand.NO_DATABASE || !stream.learn(command) && shard.bringsFunctions())
+      if (command.db() != WriteCommand.NO_DATABASE
+          ? shard.brings(command)
+          : !stream.learn(command) && shard.bringsDefinitions())
         loader.add(command);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

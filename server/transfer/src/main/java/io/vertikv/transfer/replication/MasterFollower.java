@@ -170,7 +170,8 @@ final class MasterFollower {
       LOG.info("master {}: {} at offset {}", shard.master(), start.full() ? "a full copy begins" : "going on",
           start.offset());
       if (start.full() || stalledAt != start.offset()) problem = "";
-      CommandStream stream = new CommandStream(master.source(), start.full() ? 0 : known.db());
+      CommandStream stream = new CommandStream(master.source(), start.full() ? 0 : known.db(),
+          () -> MasterInfo.isRedis(asking));
       if (start.full()) copy(master.source(), stream, applier);
       else stale.distrustCopies();
       replicationId = start.replicationId();
@@ -298,7 +299,7 @@ final class MasterFollower {
         applier.flush();
         stale.distrustCopies();
         shard.clearSlots(node.cluster(), db -> db == command.db() || command.name().equals("FLUSHALL"));
-      } else if (shard.bringsFunctions() || !command.name().equals("FUNCTION")) {
+      } else if (shard.brings(command)) {
         ours.add(command);
       }
     }

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.replication;
 
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
@@ -27,6 +28,16 @@ record MasterInfo(String text) {
     } catch (IOException silent) {
       LOG.warn("master {} does not report its offset: {}", master, silent.getMessage());
       return Optional.empty();
+    }
+  }
+
+  /** False also if the master does not say. */
+  static boolean isRedis(ClusterLink master) {
+    try {
+      return !of(master.call("INFO", "replication")).isVertikv();
+    } catch (IOException silent) {
+      LOG.warn("the master does not say whether it is a Redis: {}", silent.getMessage());
+      return false;
     }
   }
 

@@ -1,5 +1,7 @@
 package io.vertikv.transfer.replication;
 
+import io.vertikv.redis.index.CatalogDiff;
+import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyHash;
@@ -7,6 +9,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.SnapshotCursor;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.transfer.copy.ClusterIndexes;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.PastReader;
@@ -14,6 +17,7 @@ import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.copy.SearchWrites;
 import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.util.BitSet;
@@ -41,15 +45,20 @@ record MasterShard(RedisServer master, BitSet slots) {
     return slots == null ? "follow" : "follow-" + slots.nextSetBit(0) + "-" + Integer.toHexString(slots.hashCode());
   }
 
-  /** All masters of a cluster have the same libraries. */
-  boolean bringsFunctions() {
+  /** All masters of a cluster have the same libraries and search indexes, so those of one master are taken. */
+  boolean bringsDefinitions() {
     return slots == null || slots.get(0);
   }
 
-  /** Removes its keys and functions from our cluster. */
+  /** False for a command on definitions that another master brings. */
+  boolean brings(WriteCommand command) {
+    return bringsDefinitions() || !command.name().equals("FUNCTION") && !SearchWrites.isKeyless(command.name());
+  }
+
+  /** Removes its keys, functions and indexes from our cluster. */
   void clear(RespLink.Opener cluster) throws IOException {
     try (ClusterLink link = new ClusterLink(cluster)) {
-      if (bringsFunctions()) link.call("FUNCTION", "FLUSH");
+      if (bringsDefinitions()) link.call("FUNCTION", "FLUSH");
       if (slots == null) link.call("FLUSHALL");
       else clearSlots(cluster, _ -> true);
     }
@@ -70,7 +79,15 @@ record MasterShard(RedisServer master, BitSet slots) {
         PastReader.snapshot(link, lease.ts(), ReplyParts.text(SnapshotCursor.at(range).toReply()),
             page -> remove(page.commands(), databases, link));
       }
+      if (bringsDefinitions()) dropIndexes(databases, link);
     }
+  }
+
+  private static void dropIndexes(IntPredicate databases, ClusterLink link) throws IOException {
+    for (Map.Entry<Integer, IndexCatalog> each : ClusterIndexes.read(link).orElseThrow().entrySet())
+      if (databases.test(each.getKey()))
+        for (WriteCommand drop : CatalogDiff.between(each.getKey(), each.getValue(), IndexCatalog.EMPTY))
+          link.call(drop);
   }
 
   private void remove(List<WriteCommand> page, IntPredicate databases, ClusterLink link) throws IOException {

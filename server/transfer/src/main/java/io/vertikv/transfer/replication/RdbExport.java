@@ -3,6 +3,8 @@ package io.vertikv.transfer.replication;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.command.RedisVersion;
 import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.index.CatalogCommands;
+import io.vertikv.redis.index.rdb.RdbIndexWriter;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.rdb.RdbDialect;
@@ -10,6 +12,7 @@ import io.vertikv.redis.rdb.RdbWriter;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.file.AtomicFiles;
+import io.vertikv.transfer.copy.ClusterIndexes;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.ExtraData;
@@ -24,12 +27,17 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Writes the keys and functions of one moment as an RDB file. Blocks. */
+/** Writes the keys, functions and search indexes of one moment as an RDB file. Blocks. */
 final class RdbExport {
+  private static final Logger LOG = LoggerFactory.getLogger(RdbExport.class);
   /** A flush ends a snapshot; the next one has little to read. */
   private static final int ATTEMPTS = 3;
 
@@ -68,21 +76,28 @@ final class RdbExport {
     void made() throws IOException;
   }
 
+  /** @param definitions the commands on search indexes of all databases */
+  record Written(long ts, List<WriteCommand> definitions) {}
+
   private RdbExport() {}
 
-  /** Returns the moment's timestamp. The file is on disk then. */
-  static long write(ReplicationService.Host node, Path file, RdbDialect dialect, RdbWriter.DroppedTtls dropped,
-      DroppedKeys droppedKeys, Progress progress) throws IOException {
+  /**
+   * Returns when the file is on disk.
+   *
+   * @param withIndexes a Redis without the search module refuses such a file
+   */
+  static Written write(ReplicationService.Host node, Path file, RdbDialect dialect, boolean withIndexes,
+      RdbWriter.DroppedTtls dropped, DroppedKeys droppedKeys, Progress progress) throws IOException {
     for (int attempt = 1;; attempt++) {
       try {
-        return writeOnce(node, file, dialect, dropped, droppedKeys, progress);
+        return writeOnce(node, file, dialect, withIndexes, dropped, droppedKeys, progress);
       } catch (Refusal refusal) {
         if (!refusal.is(ErrorKind.TOO_OLD) || attempt == ATTEMPTS) throw refusal;
       }
     }
   }
 
-  private static long writeOnce(ReplicationService.Host node, Path file, RdbDialect dialect,
+  private static Written writeOnce(ReplicationService.Host node, Path file, RdbDialect dialect, boolean withIndexes,
       RdbWriter.DroppedTtls dropped, DroppedKeys droppedKeys, Progress progress) throws IOException {
     String name = LeaseKeeper.newName("rdb");
     try (
@@ -98,16 +113,28 @@ final class RdbExport {
       long ts = CopyState.wholeMoment(link).ts();
       // A replica's feed goes on from this timestamp, which a new placement leader accepts only if it is on record.
       TimelinePosition.now(link);
+      if (withIndexes) RdbIndexWriter.write(ClusterIndexes.ofFirstDatabase(link, ts), rdb);
+      List<WriteCommand> definitions = new ArrayList<>();
       PastReader.snapshot(link, ts, PastReader.ALL, page -> {
         for (WriteCommand command : page.commands()) {
           droppedKeys.check(command, node.leaveOut());
-          rdb.add(command);
+          if (CatalogCommands.isWrite(command)) definitions.add(command);
+          else rdb.add(command);
         }
         progress.made();
       });
+      for (WriteCommand definition : definitions)
+        if (withIndexes && definition.db() != 0) addForVertikv(definition, rdb);
       rdb.finish();
       channel.force(true);
-      return ts;
+      return new Written(ts, definitions);
     }
+  }
+
+  private static void addForVertikv(WriteCommand definition, RdbWriter rdb) throws IOException {
+    RdbIndexWriter.writeOwnField(definition, rdb);
+    if (definition.name().equals(CatalogCommands.CREATE))
+      LOG.warn("{}. Only `vertikv import` finds it in the RDB file",
+          ReplicaIndexes.omission(definition.db(), definition.text(1)));
   }
 }

@@ -61,7 +61,8 @@ final class RdbSaver {
 
   private void replace(Path target, Path draft, RdbDialect dialect) throws IOException {
     try {
-      RdbExport.write(node, draft, dialect, RdbExport.REFUSE_DROPPED_TTLS, RdbExport.REFUSE_DROPPED_KEYS, () -> {});
+      RdbExport.write(node, draft, dialect, true, RdbExport.REFUSE_DROPPED_TTLS, RdbExport.REFUSE_DROPPED_KEYS,
+          () -> {});
       AtomicFiles.publish(draft, target);
     } finally {
       Files.deleteIfExists(draft);

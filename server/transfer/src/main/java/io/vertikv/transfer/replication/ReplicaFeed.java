@@ -214,10 +214,14 @@ final class ReplicaFeed {
   private void writeFile(Path file) throws IOException {
     boolean isTool = replica.wantsOnlyFile() || replica.port() == 0;
     try {
-      sentTs = RdbExport.write(node, file, dialect, isTool ? RdbExport.REFUSE_DROPPED_TTLS : this::noteDroppedTtls,
+      RdbExport.Written written = RdbExport.write(node, file, dialect, isTool,
+          isTool ? RdbExport.REFUSE_DROPPED_TTLS : this::noteDroppedTtls,
           isTool ? RdbExport.REFUSE_DROPPED_KEYS : this::noteOmission, () -> {
             if (System.nanoTime() - spokeNanos > KEEPALIVE_NANOS) say("\n");
           });
+      sentTs = written.ts();
+      // They go out with the first changes.
+      if (!replica.wantsOnlyFile()) out.commit(written.definitions(), false);
     } catch (Refusal refusal) {
       say((refusal.is(ErrorKind.LOADING) ? "-" : "-ERR ") + refusal.getMessage() + "\r\n");
       throw refusal;

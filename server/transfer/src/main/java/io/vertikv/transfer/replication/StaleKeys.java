@@ -4,6 +4,7 @@ import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.SearchWrites;
 import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
 import java.util.HashMap;
@@ -118,7 +119,7 @@ final class StaleKeys implements Applier.Policy {
   @Override
   public void failed(WriteCommand command, String why) {
     String reason = BulkLoader.shown(command) + ": " + why;
-    if (Applier.runsAlone(command) || command.name().equals("EVALSHA")) {
+    if (Applier.runsAlone(command) || command.name().equals("EVALSHA") || SearchWrites.isKeyless(command.name())) {
       lost(reason);
       return;
     }

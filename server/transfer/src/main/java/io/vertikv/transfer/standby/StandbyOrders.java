@@ -8,6 +8,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.RedisReplication.MasterLogin;
 import io.vertikv.store.version.Feature;
 import io.vertikv.transfer.copy.BackupMarks;
+import io.vertikv.transfer.copy.ClusterIndexes;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.LeaseKeeper;
@@ -141,6 +142,7 @@ public final class StandbyOrders {
     if (own.hasRedisKeys()) found.add("keys");
     for (OrderedKeySpace space : KeySpaces.ORDERED) if (own.hasRows(space)) found.add(space.title());
     if (!ReplyParts.items(own.call("FUNCTION", "LIST")).isEmpty()) found.add("functions");
+    if (ClusterIndexes.exist(own)) found.add("search indexes");
     if (!userNames(primary).containsAll(userNames(own))) found.add("users of its own");
     if (!found.isEmpty())
       throw new IOException(

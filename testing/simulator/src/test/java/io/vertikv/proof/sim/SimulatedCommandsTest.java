@@ -28,6 +28,8 @@ class SimulatedCommandsTest {
       "they need a connection to a Redis", names("MIGRATE PSYNC REPLCONF REPLICAOF SLAVEOF SYNC"),
       "it would delete the keys of all workloads; FLUSHDB takes the same path", names("FLUSHALL"),
       "they bypass the transactions of TiKV's workload", names("TIKV.DEL TIKV.DELRANGE TIKV.ROW TIKV.SCAN TIKV.SET"),
+      "they change the indexes of all workloads in a database", names("""
+          FT._ALIASADDIFNX FT._ALIASDELIFX FT._ALTERIFNX FT._CREATEIFNX FT._DEFINITIONS FT._DROPINDEXIFX"""),
       "only the runs with a second copy send it, and those do not list their commands", names("JOB"),
       "only the copy of WholeCopy gets it, which has no faults", names("RESTORE-PART"),
       "no workload has a check for them yet", names("""

@@ -107,6 +107,7 @@ final class DataImage {
   private void readDatabase(int db, String pattern) throws IOException {
     node.call("SELECT", "" + db);
     if (pattern.equals("*")) reads.stream(List.of("DBSIZE"), digest(Space.KEYS, "db " + db, "DBSIZE", 0));
+    reads.stream(List.of("FT._DEFINITIONS"), digest(Space.KEYS, "db " + db, "indexes", 0));
     for (String key : keys(node, pattern)) {
       String name = name(db, key);
       reads.stream(List.of("PEXPIRETIME", key), digest(Space.KEYS, name, "expiry", 0));

@@ -45,6 +45,7 @@ final class UndrawnWrites {
     copies.copy().pipeline(List.of(List.of("SELECT", "14"), List.of("DEL", "list"), List.of("SELECT", "0")));
     for (String filter : List.of("BF", "CF")) loadChunks(filter);
     compact();
+    indexes();
     node.call("JSON.SET", "document", "$", "[\"a\",3]");
     send(List.of("JSON.STRAPPEND", "document", "$[0]", "\"b\""));
     send(List.of("JSON.NUMPOWBY", "document", "$[1]", "2"));
@@ -52,6 +53,13 @@ final class UndrawnWrites {
     node.call("CONFIG", "SET", "slowlog-max-len", "77");
     node.call("CONFIG", "REWRITE");
     copies.check(DataImage.Scope.ALL);
+  }
+
+  private void indexes() throws IOException {
+    for (String line : List.of("FT._CREATEIFNX kept PREFIX 1 indexed: SCHEMA t TEXT",
+        "FT._ALTERIFNX kept SCHEMA ADD n NUMERIC", "FT._ALIASADDIFNX stays kept", "FT._ALIASADDIFNX goes kept",
+        "FT._ALIASDELIFX goes", "FT._CREATEIFNX dropped PREFIX 1 indexed: SCHEMA t TAG", "FT._DROPINDEXIFX dropped"))
+      send(List.of(line.split(" ")));
   }
 
   private void tikvKeys() throws IOException {

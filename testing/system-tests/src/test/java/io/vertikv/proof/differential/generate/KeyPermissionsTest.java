@@ -76,11 +76,13 @@ class KeyPermissionsTest {
       Map.entry("CLIENT|CACHING", "CLIENT TRACKING ON OPTIN"), Map.entry("BF.RESERVE", "SELECT 1"),
       Map.entry("CF.RESERVE", "SELECT 1"));
 
-  /** They send all data. Only a whole node can run them, so they have to be refused as soon as one key may not be read. */
+  /** They send all data, or define indexes on it for a copy. They have to be refused as soon as one key may not be read. */
   private static final List<String> SENDING_ALL = List.of("SYNC", "PSYNC ? -1", "CHANGES 1", "SNAPSHOT SCAN 1 0",
       "SNAPSHOT SCAN-KEPT 1 0 lease", "STANDBY YIELD a b c", "JOB BACKUP /b", "JOB RESTORE /b", "JOB LIST",
       "JOB PAUSE a",
-      "JOB RESUME a", "JOB CANCEL a", "JOB SCHEDULE /b", "JOB UNSCHEDULE", "JOB STATUS", "JOB EXPORT-SCHEDULE");
+      "JOB RESUME a", "JOB CANCEL a", "JOB SCHEDULE /b", "JOB UNSCHEDULE", "JOB STATUS", "JOB EXPORT-SCHEDULE",
+      "FT._DEFINITIONS", "FT._CREATEIFNX i SCHEMA t TEXT", "FT._ALTERIFNX i SCHEMA ADD u TAG", "FT._DROPINDEXIFX i",
+      "FT._ALIASADDIFNX a i", "FT._ALIASDELIFX a");
   /** They cannot succeed in this server, and return no data. */
   private static final Set<String> WITHOUT_DATA = Set.of("ACL|LOAD", "ACL|SAVE", "CONFIG|REWRITE", "SHUTDOWN",
       "FUNCTION|KILL", "SCRIPT|KILL", "OBJECT|FREQ", "LATENCY|GRAPH", "RETENTION|CREATE", "RETENTION|RENEW",

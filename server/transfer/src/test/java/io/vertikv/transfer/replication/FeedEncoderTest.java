@@ -1,0 +1,63 @@
+package io.vertikv.transfer.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.type.WriteCommand;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What replicas are sent of search indexes. */
+class FeedEncoderTest {
+  private static final String CREATE = "FT._CREATEIFNX i SCHEMA t TEXT";
+
+  private final List<String> omissions = new ArrayList<>();
+
+  private FeedEncoder encoder(boolean toVertikv) {
+    return new FeedEncoder(RdbDialect.AUTO, toVertikv, RdbExport.REFUSE_DROPPED_TTLS, omissions::add, Set.of());
+  }
+
+  /** @param lines each is a database and a command */
+  private static String sent(FeedEncoder out, boolean continues, String... lines) throws IOException {
+    out.commit(Stream.of(lines).map(line -> List.of(line.split(" ")))
+        .map(words -> WriteCommand.of(Integer.parseInt(words.getFirst()), words.subList(1, words.size()))).toList(),
+        continues);
+    return new String(out.take(), StandardCharsets.UTF_8).replaceAll("\\*\\d+\r\n", "| ").replaceAll("\\$\\d+\r\n", "")
+        .replace("\r\n", " ").strip();
+  }
+
+  @Test
+  void aRedisGetsDefinitionsAfterTheBlockOfTheirCommit() throws IOException {
+    FeedEncoder out = encoder(false);
+    assertEquals("| MULTI | SELECT 0 | DEL a", sent(out, true, "0 DEL a", "0 " + CREATE));
+    assertEquals("| SELECT 1 | DEL b | EXEC | SELECT 0 | " + CREATE, sent(out, false, "1 DEL b"));
+    assertEquals("| FT._ALTERIFNX i SCHEMA ADD n TAG", sent(out, false, "0 FT._ALTERIFNX i SCHEMA ADD n TAG"));
+    assertEquals(List.of(), omissions);
+  }
+
+  @Test
+  void aRedisKeepsTheIndexesOfDatabaseZeroOverFlushesAndSwaps() throws IOException {
+    FeedEncoder out = encoder(false);
+    sent(out, false, "0 " + CREATE);
+    assertEquals("| SELECT 2 | FLUSHDB | SELECT 0 | " + CREATE, sent(out, false, "2 FLUSHDB"));
+    assertEquals("| SWAPDB 2 3", sent(out, false, "-1 SWAPDB 2 3"));
+    assertEquals("| SWAPDB 0 1 | FT._DROPINDEXIFX i", sent(out, false, "-1 SWAPDB 0 1"));
+    assertEquals(
+        List.of("Redis has no place for the search index \"i\" of database 1: it has indexes only in database 0"),
+        omissions);
+    assertEquals("", sent(out, false, "1 FT._ALIASADDIFNX a i"));
+    assertEquals("| SWAPDB 0 1 | " + CREATE + " | FT._ALIASADDIFNX a i", sent(out, false, "-1 SWAPDB 0 1"));
+    assertEquals("| FLUSHALL", sent(out, false, "-1 FLUSHALL"));
+  }
+
+  @Test
+  void aVertikvGetsTheDefinitionsOfAllDatabasesWithinTheirCommit() throws IOException {
+    assertEquals("| MULTI | SELECT 1 | DEL a | " + CREATE + " | EXEC",
+        sent(encoder(true), false, "1 DEL a", "1 " + CREATE));
+  }
+}
