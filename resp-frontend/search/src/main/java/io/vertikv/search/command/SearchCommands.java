@@ -27,6 +27,8 @@ public final class SearchCommands {
   private static final List<ReadCommand> READS = List.of(
       AggregateRead.COMMAND,
       HybridSearch.COMMAND,
+      DocumentSearch.COMMAND,
+      TagValues.COMMAND,
       IndexInfo.COMMAND);
 
   private static final CommandSpec LIST = ReadCommand.spec("FT._LIST", 1).doc(MODULE, "8.0.0", "O(N) with N indexes",

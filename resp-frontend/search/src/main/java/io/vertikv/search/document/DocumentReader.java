@@ -10,6 +10,8 @@ import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.redis.type.Slice;
+import io.vertikv.search.expression.RowValue;
+import io.vertikv.search.expression.SearchExpression;
 import io.vertikv.search.text.WordStemmer;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Tx;
@@ -30,11 +32,14 @@ public final class DocumentReader {
   private final IndexSpec index;
   private final TextLayout layout;
   private final Set<Bytes> stopWords;
+  /** Null: all keys are documents. */
+  private final SearchExpression filter;
   private final Map<String, WordStemmer> stemmers = new HashMap<>();
 
   public DocumentReader(IndexSpec index) {
     this.index = index;
     layout = new TextLayout(index);
+    filter = index.rules().filter() == null ? null : SearchExpression.parse(index.rules().filter());
     stopWords = index.stopWords().stream().map(Bytes::utf8).collect(Collectors.toSet());
   }
 
@@ -50,6 +55,7 @@ public final class DocumentReader {
     KeySource source = KeySource.open(index, rows, key, JsonWork.unreported());
     if (source == null) return null;
     try {
+      if (filter != null && !filter.accepts(name -> filterValue(key, source, name))) return null;
       List<FieldValues> fields = fields(source);
       String language = source.language(index);
       float score = score(source);
@@ -61,6 +67,13 @@ public final class DocumentReader {
       if (source instanceof KeySource.OfHash) throw beyondLimit;
       return failed(key, deadlines(source), beyondLimit.reason());
     }
+  }
+
+  private RowValue filterValue(Key key, KeySource source, String name) {
+    LoadedValue value = new KeyContents(index, key, 1, source).get(name);
+    if (value == null) return null;
+    if (value.number() != null) return RowValue.of(value.number());
+    return value.text() == null ? RowValue.NULL : RowValue.of(value.text().toByteArray());
   }
 
   private DocumentValues failed(Key key, Deadlines deadlines, String why) {

@@ -22,7 +22,7 @@ public final class DocumentText {
   /** A little below Lucene's limit. */
   private static final int POSITION_MAX = 2_000_000_000;
   private static final int HEAP_BYTES_PER_TERM = 160;
-  private static final int HEAP_BYTES_PER_POSITION = 12;
+  private static final int HEAP_BYTES_PER_POSITION = 20;
 
   /** One term of the document. */
   public static final class Occurrences {
@@ -50,6 +50,7 @@ public final class DocumentText {
   private final TextLayout layout;
   private final Map<Bytes, Occurrences> terms = new LinkedHashMap<>();
   private final List<Occurrences> sequence = new ArrayList<>();
+  private int[] positions = new int[16];
   private long place;
   private int length;
   private int highestFrequency;
@@ -102,6 +103,8 @@ public final class DocumentText {
     term.positions[term.count++] = position;
     term.frequency = layout.counted(term.frequency, position);
     highestFrequency = Math.max(highestFrequency, term.frequency);
+    if (sequence.size() == positions.length) positions = Arrays.copyOf(positions, 2 * positions.length);
+    positions[sequence.size()] = position;
     sequence.add(term);
     heapBytes += HEAP_BYTES_PER_POSITION;
   }
@@ -111,8 +114,12 @@ public final class DocumentText {
 
   public Collection<Occurrences> terms() { return terms.values(); }
 
-  /** Each term once for each of its positions, in the order of those. */
-  public List<Occurrences> sequence() { return sequence; }
+  /** The positions of all terms. {@link #termAt} and {@link #positionAt} give them in order. */
+  public int count() { return sequence.size(); }
+
+  public Bytes termAt(int which) { return sequence.get(which).term; }
+
+  public int positionAt(int which) { return positions[which]; }
 
   /** The words, with the weights of their fields. */
   public int length() { return length; }

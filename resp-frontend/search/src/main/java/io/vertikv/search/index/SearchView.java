@@ -37,6 +37,9 @@ public interface SearchView extends AutoCloseable {
   /** The keys whose documents rest on a hash field that has expired before this time. They are updated before a query runs. */
   List<Key> withExpiredFields(long nowMillis);
 
+  /** True: the index has rearranged its files since, so a new view would be faster and would let old files go. Must not block. */
+  default boolean isSuperseded() { return false; }
+
   /** Reads all files and compares their checksums. @throws DamagedIndex if one differs */
   void verify();
 

@@ -68,7 +68,7 @@ final class DocumentMatcher implements SearchMatch {
 
   private boolean meetsAll(Clause.And and) {
     for (Clause part : and.parts()) if (!meets(part)) return false;
-    return and.proximity() == null || and.proximity().holds(placesOfEach(and.parts()));
+    return and.proximity() == null || and.proximity().holds(placesOfEach(and.parts()), budget::spend);
   }
 
   private boolean meetsAny(List<Clause> parts) {

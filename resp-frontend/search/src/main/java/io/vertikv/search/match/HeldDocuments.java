@@ -23,10 +23,17 @@ public final class HeldDocuments {
 
   private final Schema schema;
   private final List<HeldDocument> documents;
+  private long count;
+  private long length;
 
   public HeldDocuments(Schema schema, List<HeldDocument> documents) {
     this.schema = schema;
     this.documents = documents;
+    for (HeldDocument held : documents) {
+      if (held.document().failure() != null) continue;
+      count++;
+      length += held.document().text().length();
+    }
   }
 
   /** Those that are no failures. */
@@ -34,15 +41,15 @@ public final class HeldDocuments {
     return documents.stream().map(HeldDocument::document).filter(document -> document.failure() == null);
   }
 
-  public long count() { return indexed().count(); }
+  public long count() { return count; }
 
-  public long length() { return indexed().mapToLong(document -> document.text().length()).sum(); }
+  public long length() { return length; }
 
   public long countWith(Bytes term) {
-    long count = 0;
+    long having = 0;
     for (HeldDocument held : documents)
-      if (held.document().failure() == null && held.document().text().get(term) != null) count++;
-    return count;
+      if (held.document().failure() == null && held.document().text().get(term) != null) having++;
+    return having;
   }
 
   /** Visits the documents in the scope that meet the query's clause. */

@@ -30,7 +30,7 @@ public final class NaiveStorage implements IndexStorage {
 
   @Override
   public synchronized SearchIndex open(IndexSpec definition) {
-    return new OpenIndex(definition, commits.computeIfAbsent(definition.id(), _ -> new Commit(new TreeMap<>(), null)));
+    return new NaiveIndex(definition, commits.computeIfAbsent(definition.id(), _ -> new Commit(new TreeMap<>(), null)));
   }
 
   @Override
@@ -47,14 +47,14 @@ public final class NaiveStorage implements IndexStorage {
     commits.put(id, commit);
   }
 
-  private final class OpenIndex implements SearchIndex {
+  private final class NaiveIndex implements SearchIndex {
     private final HeldDocuments.Schema schema;
     private final DocumentReader reader;
     private final NavigableMap<Bytes, HeldDocument> documents;
     private final byte[] committedRecord;
     private final int crashesAtOpen = crashes;
 
-    OpenIndex(IndexSpec index, Commit commit) {
+    NaiveIndex(IndexSpec index, Commit commit) {
       reader = new DocumentReader(index);
       schema = new HeldDocuments.Schema(index, reader.layout(), VectorArithmetic.PLAIN);
       documents = new TreeMap<>(commit.documents());

@@ -24,6 +24,8 @@ public final class OptionWords {
   /** Whether the next word is an integer. */
   public boolean hasInteger() { return hasMore() && Numbers.isLong(args.bytes(position)); }
 
+  public int remaining() { return args.count() - position; }
+
   /** Passes the next word if it is this one, in any case. */
   public boolean skip(String upperCase) {
     boolean found = hasMore() && args.is(position, upperCase);
@@ -49,6 +51,13 @@ public final class OptionWords {
     byte[] word = bytes(option);
     if (!Numbers.isLong(word)) throw bad(option, "Could not convert argument to expected type");
     return Numbers.toLong(word, 0, word.length);
+  }
+
+  public double decimal(String option) {
+    byte[] word = bytes(option);
+    double value = Numbers.toDouble(word, 0, word.length);
+    if (Double.isNaN(value)) throw bad(option, "Could not convert argument to expected type");
+    return value;
   }
 
   /** An integer that is not negative. */

@@ -2,6 +2,7 @@ package io.vertikv.search.query;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * How near to each other the parts of a phrase must be.
@@ -11,9 +12,13 @@ import java.util.List;
 public record Proximity(int slop, boolean inOrder) {
   static final Proximity EXACT = new Proximity(0, true);
 
-  /** @param places for each part, the rising numbers of its words in the document; none is empty */
-  public boolean holds(List<int[]> places) {
+  /**
+   * @param places for each part, the rising numbers of its words in the document; none is empty
+   * @param spend  is told of the work before it is done
+   */
+  public boolean holds(List<int[]> places, LongConsumer spend) {
     if (places.size() < 2) return true;
+    for (int[] own : places) spend.accept((long) own.length * places.size());
     return inOrder ? holdsInOrder(places) : holdsInAnyOrder(places);
   }
 

@@ -48,10 +48,14 @@ public final class VectorBlobs {
     }
   }
 
-  /** False if distances from it may be infinite or no numbers. Such a vector has no place in a graph. */
-  public static boolean isRegular(VectorOptions.Metric metric, float[] vector) {
+  public static double squaredLength(float[] vector) {
     double squared = 0;
     for (float number : vector) squared += (double) number * number;
+    return squared;
+  }
+
+  /** False if distances from a vector of this squared length may be infinite or no numbers. Such a vector has no place in a graph. */
+  public static boolean isRegular(VectorOptions.Metric metric, double squared) {
     return squared < SQUARED_LENGTH_MAX && (metric != VectorOptions.Metric.COSINE || squared > Float.MIN_NORMAL);
   }
 }

@@ -13,6 +13,7 @@ public final class VectorProbe {
   private final byte[] blob;
   private final float[] floats;
   private final double length;
+  private final boolean isRegular;
 
   /**
    * @param field a position in {@link IndexSpec#fields}, of a vector field
@@ -27,14 +28,17 @@ public final class VectorProbe {
           + ") does not match index's expected size (" + options.blobBytes() + ").");
     floats = new float[options.dimensions()];
     VectorBlobs.read(options.type(), blob, 0, floats);
-    double squared = 0;
-    for (float number : floats) squared += (double) number * number;
+    double squared = VectorBlobs.squaredLength(floats);
     length = Math.sqrt(squared);
+    isRegular = VectorBlobs.isRegular(options.metric(), squared);
   }
 
   public int field() { return field; }
 
   public VectorOptions options() { return options; }
+
+  /** See {@link VectorBlobs#isRegular}. */
+  public boolean isRegular() { return isRegular; }
 
   /** Read only. */
   public float[] floats() { return floats; }

@@ -156,7 +156,8 @@ public final class LocalIndex {
   /** Never blocks. */
   public void submit(StoreQuery query) {
     Current seen = current;
-    if (seen != null && seen.upTo == lists.last()) environment.ports.queries().execute(() -> readIfCurrent(query, seen));
+    if (seen != null && seen.upTo == lists.last() && !seen.view.get().isSuperseded())
+      environment.ports.queries().execute(() -> readIfCurrent(query, seen));
     else await(query);
   }
 

@@ -1,0 +1,106 @@
+package io.vertikv.search.lucene;
+
+import io.vertikv.search.index.QueryBudget;
+import io.vertikv.search.index.QueryScope;
+import io.vertikv.search.index.SearchMatch;
+import io.vertikv.search.match.HeldDocuments;
+import io.vertikv.search.match.NearestDocuments;
+import io.vertikv.search.match.WordStatistics;
+import io.vertikv.search.query.SearchQuery;
+import io.vertikv.search.query.VectorProbe;
+import io.vertikv.search.vector.ScaledBytes;
+import io.vertikv.store.bytes.Bytes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** One query's work on a view: on each segment in turn, and on the documents in the heap. For one thread. */
+final class IndexSearch {
+  private final HeldDocuments.Schema schema;
+  private final RefreshedReader files;
+  private final HeldDocuments held;
+  private final QueryScope scope;
+  private final SearchQuery query;
+  private final List<SegmentSearch> segments = new ArrayList<>();
+  private final WordStatistics statistics;
+  private final Map<VectorProbe, byte[]> scaled = new HashMap<>();
+
+  /** @param visible for each segment of the files */
+  IndexSearch(HeldDocuments.Schema schema, RefreshedReader files, List<VisibleDocuments> visible, HeldDocuments held,
+      QueryScope scope, SearchQuery query) {
+    this.schema = schema;
+    this.files = files;
+    this.held = held;
+    this.scope = scope;
+    this.query = query;
+    long length = held.length();
+    for (int i = 0; i < visible.size(); i++) {
+      segments.add(new SegmentSearch(this, i, visible.get(i)));
+      length += files.segments().get(i).length();
+    }
+    statistics = new WordStatistics(query.formula(), files.reader().maxDoc() + held.count(), length,
+        this::documentsWith);
+  }
+
+  HeldDocuments.Schema schema() { return schema; }
+
+  RefreshedReader files() { return files; }
+
+  QueryBudget budget() { return scope.budget(); }
+
+  WordStatistics statistics() { return statistics; }
+
+  byte[] scaled(VectorProbe probe) { return scaled.computeIfAbsent(probe, _ -> ScaledBytes.of(probe.floats())); }
+
+  private long documentsWith(Bytes word) {
+    try {
+      long documents = held.countWith(word);
+      for (SegmentSearch segment : segments) documents += segment.documentsWith(word);
+      return documents;
+    } catch (IOException failure) {
+      throw LuceneFailures.of(failure);
+    }
+  }
+
+  void run(Consumer<SearchMatch> visitor) throws IOException {
+    if (query.nearest() != null) {
+      visitNearest(visitor);
+      return;
+    }
+    for (SegmentSearch segment : segments) {
+      if (segment.cursor(query.clause()) instanceof DocCursor cursor) visitAll(segment, cursor, visitor);
+      segment.endPass();
+    }
+    held.search(scope, query, statistics, visitor);
+  }
+
+  private void visitAll(SegmentSearch segment, DocCursor cursor, Consumer<SearchMatch> visitor) throws IOException {
+    SegmentMatch match = new SegmentMatch(schema.index(), segment, query, cursor);
+    VisibleDocuments visible = segment.visible();
+    QueryBudget budget = budget();
+    for (int doc = cursor.advance(0); doc != DocCursor.END; doc = cursor.advance(doc + 1)) {
+      budget.spend(1);
+      if (visible.get(doc)) visitor.accept(match.at(doc));
+    }
+  }
+
+  private void visitNearest(Consumer<SearchMatch> visitor) throws IOException {
+    if (query.nearest().count() == 0) return;
+    NearestDocuments nearest = new NearestDocuments(query.nearest().count(), budget());
+    new NearestSearch(schema.index(), segments, query, nearest).run();
+    held.offer(scope, query, statistics, nearest);
+    for (int i = 0; i < segments.size(); i++) {
+      SegmentSearch segment = segments.get(i);
+      int[] documents = nearest.of(i);
+      if (documents.length == 0) continue;
+      DocCursor cursor = query.formula().countsWords() ? segment.cursor(query.clause()) : null;
+      SegmentMatch match = new SegmentMatch(schema.index(), segment, query, cursor);
+      for (int doc : documents) visitor.accept(match.at(doc));
+      segment.endPass();
+    }
+    held.visit(scope, query, statistics, nearest, visitor);
+  }
+}

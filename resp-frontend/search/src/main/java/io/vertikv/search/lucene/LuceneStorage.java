@@ -1,0 +1,61 @@
+package io.vertikv.search.lucene;
+
+import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.search.index.IndexStorage;
+import io.vertikv.search.index.SearchIndex;
+import io.vertikv.search.index.SearchMemory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A folder for each index, named by its id. It uses no class of Lucene and starts no thread until an index is opened. */
+public final class LuceneStorage implements IndexStorage, AutoCloseable {
+  private final Path folder;
+  private final WriterBuffers buffers;
+  private final MergeThreads merges;
+
+  /** @param folder need not exist */
+  public LuceneStorage(Path folder, SearchMemory memory) {
+    this.folder = folder;
+    buffers = new WriterBuffers(memory);
+    merges = new MergeThreads(memory);
+  }
+
+  @Override
+  public SearchIndex open(IndexSpec definition) {
+    return LuceneIndex.open(definition, folderOf(definition.id()), buffers, merges);
+  }
+
+  private Path folderOf(long id) { return folder.resolve(HexFormat.of().toHexDigits(id)); }
+
+  @Override
+  public void discard(long id) {
+    Path own = folderOf(id);
+    if (!Files.exists(own)) return;
+    try (Stream<Path> files = Files.walk(own)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  @Override
+  public List<Long> ids() {
+    if (!Files.exists(folder)) return List.of();
+    try (Stream<Path> folders = Files.list(folder)) {
+      return folders.map(each -> each.getFileName().toString()).filter(name -> name.matches("[0-9a-f]{16}"))
+          .map(HexFormat::fromHexDigitsToLong).sorted().toList();
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  /** After the indexes are closed. */
+  @Override
+  public void close() { merges.close(); }
+}
