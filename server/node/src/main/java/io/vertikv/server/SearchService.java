@@ -2,7 +2,7 @@ package io.vertikv.server;
 
 import io.micrometer.core.instrument.Gauge;
 import io.vertikv.search.index.SearchMemory;
-import io.vertikv.search.naive.NaiveStorage;
+import io.vertikv.search.lucene.LuceneStorage;
 import io.vertikv.search.store.IndexStatus;
 import io.vertikv.search.store.SearchPorts;
 import io.vertikv.server.feature.SearchFeature;
@@ -25,14 +25,14 @@ final class SearchService implements Service {
   private static final Duration CLOSING_TIME = Duration.ofSeconds(60);
 
   private final NodeContext context;
-  private final NaiveStorage storage;
+  private final LuceneStorage storage;
   private final GrowingPool indexers;
   private final GrowingPool queries;
   private final SearchFeature feature;
 
   SearchService(NodeContext context, SearchMemory memory) {
     this.context = context;
-    storage = new NaiveStorage();
+    storage = new LuceneStorage(context.data().resolve(FOLDER), memory);
     indexers = new GrowingPool("index-", Math.max(INDEX_THREADS_MIN, context.config().server().eventLoops()),
         context.fatal());
     queries = new GrowingPool("query-", QUERY_THREADS_MAX, context.fatal());
@@ -73,6 +73,7 @@ final class SearchService implements Service {
     return committed.future().compose(_ -> context.vertx().executeBlocking(() -> {
       indexers.close();
       queries.close();
+      storage.close();
       return null;
     }));
   }
