@@ -1,5 +1,6 @@
 package io.vertikv.search.aggregate;
 
+import io.vertikv.redis.command.Args;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.pipeline.PipelineBuilder;
@@ -11,6 +12,7 @@ import io.vertikv.search.query.QueryOptions;
 final class AggregateOptions {
   /** Not for clients: a cursor adds it with a key's header and a count, to ask for so many rows behind that key. */
   static final String PAGE = "_PAGE";
+  static final int QUERY_AT = 2;
   private static final int DEFAULT_PAGE_ROWS = 1000;
   /** Also the default. */
   private static final int IDLE_MILLIS_MAX = 300_000;
@@ -24,7 +26,8 @@ final class AggregateOptions {
   /** Null: it is the first page, or there is no cursor. */
   byte[] after;
 
-  AggregateOptions(IndexSpec index, OptionWords words, QueryBudget budget) {
+  AggregateOptions(IndexSpec index, Args args, QueryBudget budget) {
+    OptionWords words = new OptionWords(args, QUERY_AT + 1);
     steps = new PipelineBuilder(index, budget);
     while (words.hasMore()) {
       budget.spend(1);
@@ -35,7 +38,7 @@ final class AggregateOptions {
         pageRows = StepWords.positive(words, PAGE);
       } else if (!(steps.read(words) || words.offer(query) || StepWords.readSetting(words, budget)
           || words.skip("WITHCOUNT") || words.skip("WITHOUTCOUNT")))
-        throw StepWords.unknown(words, "<main>");
+        throw StepWords.unknown(words, QUERY_AT, "<main>");
     }
   }
 

@@ -19,7 +19,6 @@ import io.vertikv.search.pipeline.PipelineRow;
 import io.vertikv.search.pipeline.RowOrder;
 import io.vertikv.search.pipeline.RowPipeline;
 import io.vertikv.search.pipeline.StoreScan;
-import io.vertikv.search.query.OptionWords;
 import io.vertikv.search.query.ScoreFormula;
 import io.vertikv.search.query.SearchParser;
 import io.vertikv.search.query.SearchQuery;
@@ -37,7 +36,6 @@ public final class AggregateRead implements IndexRead {
           "O(N) with N matching documents", "Loads, computes, filters, groups and sorts the documents that match a query."),
       AggregateRead::new);
 
-  private static final int FIRST_OPTION = 3;
   /** A page first searches a 4,096th of the database's keys, and then each time so many times more. */
   private static final long FIRST_WINDOW = RedisKeys.placeInDatabase(KeyHash.SLOTS / 4096, 0);
   private static final int WINDOW_GROWTH = 8;
@@ -54,12 +52,12 @@ public final class AggregateRead implements IndexRead {
   private AggregateRead(IndexSpec index, Args args, QueryBudget budget) {
     this.index = index;
     budget.keep(PipelineBuilder.heapBytesFor(args));
-    options = new AggregateOptions(index, new OptionWords(args, FIRST_OPTION), budget);
-    SearchQuery parsed = SearchParser.parse(index, args.bytes(2), options.query, budget::keep);
+    options = new AggregateOptions(index, args, budget);
+    SearchQuery parsed = SearchParser.parse(index, args.bytes(AggregateOptions.QUERY_AT), options.query, budget::keep);
     query = options.addsScores ? parsed : parsed.withoutScores();
     distanceSlots = query.distances().stream().mapToInt(distance -> options.steps.provide(distance.name(), true)).toArray();
     scoreSlot = options.addsScores ? options.steps.provide("__score", true) : -1;
-    RowPipeline whole = options.steps.build(options.query.dialect());
+    RowPipeline whole = options.steps.build(query.clause(), options.query.dialect());
     pagedLength = options.hasCursor && !ranksFirst() ? whole.unsortedLength() : OptionalLong.empty();
     pipeline = pagedLength.isPresent() ? whole.page(pageRows()) : whole;
   }

@@ -16,6 +16,7 @@ import java.util.function.ToLongFunction;
 /** The table of all functions, and those on numbers and places. StrictMath gives the same bits on all stores. */
 final class ExpressionFunctions {
   private static final int FORMAT_ARGUMENTS_MAX = 65_535;
+  private static final int MATCHED_TERMS_MAX = 100;
   private static final int POINT_BYTES_MAX = 128;
 
   private static final List<ExpressionFunction> TABLE = List.of(
@@ -39,6 +40,7 @@ final class ExpressionFunctions {
       of("split", 1, 3, StringOperations::split),
       of("to_number", 1, 1, StringOperations::toNumber),
       of("to_str", 1, 1, operands -> RowValue.of(operands.get(0).text())),
+      of("matched_terms", 0, 1, ExpressionFunctions::matchedTerms),
       of("timefmt", 1, 2, TimeFormat::format),
       of("parsetime", 2, 2, TimeReader::parse),
       calendar("minute", time -> time.truncatedTo(ChronoUnit.MINUTES).toEpochSecond(ZoneOffset.UTC)),
@@ -55,8 +57,6 @@ final class ExpressionFunctions {
 
   /** @throws CommandError there is none, or it takes another number of arguments */
   static ExpressionFunction named(String name, int arguments) {
-    if (name.equalsIgnoreCase("matched_terms"))
-      throw new CommandError("ERR the function matched_terms is not supported");
     ExpressionFunction function = TABLE.stream().filter(row -> row.name().equalsIgnoreCase(name)).findFirst()
         .orElseThrow(() -> new CommandError("Unknown function name '" + name + "'"));
     int min = function.argumentsMin();
@@ -67,13 +67,13 @@ final class ExpressionFunctions {
   }
 
   private static ExpressionFunction numeric(String name, DoubleUnaryOperator function) {
-    return of(name, 1, 1, operands -> RowValue.of(function.applyAsDouble(operands.get(0).number().orElse(Double.NaN))));
+    return of(name, 1, 1, operands -> RowValue.of(function.applyAsDouble(operands.get(0).operand().orElse(Double.NaN))));
   }
 
   /** Its argument is in seconds since 1970, and anything else gives null. */
   private static ExpressionFunction calendar(String name, ToLongFunction<LocalDateTime> function) {
     return of(name, 1, 1, operands -> {
-      double seconds = operands.get(0).number().orElse(Double.NaN);
+      double seconds = operands.get(0).operand().orElse(Double.NaN);
       LocalDateTime time = seconds < 0 ? null : TimeFormat.timeOf(seconds);
       return time == null ? RowValue.NULL : RowValue.of((double) function.applyAsLong(time));
     });
@@ -91,6 +91,15 @@ final class ExpressionFunctions {
     return arguments.get(arguments.getFirst().evaluate(run).isTrue() ? 1 : 2).evaluate(run);
   }
 
+  /** The reader puts all terms before the client's argument. */
+  private static RowValue matchedTerms(Operands operands) {
+    double wanted = operands.count() == 2 ? operands.get(1).number().orElse(0) : 0;
+    int count = wanted >= 1 && wanted <= MATCHED_TERMS_MAX ? (int) wanted : MATCHED_TERMS_MAX;
+    return operands.get(0) instanceof RowValue.Items(List<RowValue> terms) && !terms.isEmpty()
+        ? new RowValue.Items(List.copyOf(terms.subList(0, Math.min(count, terms.size()))))
+        : RowValue.NULL;
+  }
+
   /** Exact for the powers of two. */
   private static double log2(double value) {
     int exponent = Math.getExponent(value);
@@ -100,7 +109,7 @@ final class ExpressionFunctions {
 
   /** Each of the two places is one argument, or a longitude and a latitude. */
   private static RowValue distance(Operands operands) {
-    boolean firstIsPair = operands.count() == 4 || (operands.count() == 3 && operands.get(0).number().isPresent());
+    boolean firstIsPair = operands.count() == 4 || (operands.count() == 3 && operands.get(0).operand().isPresent());
     int second = firstIsPair ? 2 : 1;
     GeoPoint from = firstIsPair ? point(operands.get(0), operands.get(1)) : point(operands.get(0));
     GeoPoint to = operands.count() - second == 2

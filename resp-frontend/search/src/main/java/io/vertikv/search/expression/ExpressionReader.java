@@ -2,6 +2,7 @@ package io.vertikv.search.expression;
 
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -101,9 +102,12 @@ final class ExpressionReader {
       name.u8(byteAt(at));
     }
     if (name.length() == 0) throw syntaxError();
-    String text = new String(name.toByteArray(), StandardCharsets.UTF_8);
-    properties.putIfAbsent(text, properties.size());
-    return new ExpressionNode.Property(properties.get(text), name.toBytes());
+    return new ExpressionNode.Property(numberOf(new String(name.toByteArray(), StandardCharsets.UTF_8)), name.toBytes());
+  }
+
+  private int numberOf(String property) {
+    properties.putIfAbsent(property, properties.size());
+    return properties.get(property);
   }
 
   private ExpressionNode symbol() {
@@ -120,7 +124,10 @@ final class ExpressionReader {
       while (take(','));
       if (!take(')')) throw syntaxError();
     }
-    return new ExpressionNode.Call(ExpressionFunctions.named(name, arguments.size()), List.copyOf(arguments));
+    ExpressionFunction function = ExpressionFunctions.named(name, arguments.size());
+    if (function.name().equals("matched_terms"))
+      arguments.addFirst(new ExpressionNode.Property(numberOf(SearchExpression.MATCHED_TERMS), Bytes.utf8(name)));
+    return new ExpressionNode.Call(function, List.copyOf(arguments));
   }
 
   private boolean take(char symbol) {

@@ -43,7 +43,7 @@ enum InfixOperator {
   }
 
   private static double number(RowValue value) {
-    return value.number().orElseThrow(() -> new ExpressionFailure("Could not convert value to a number"));
+    return value.operand().orElseThrow(() -> new ExpressionFailure("Could not convert value to a number"));
   }
 
   /** C has 1 where Java has NaN. StrictMath gives the same bits on all stores. */
@@ -53,7 +53,7 @@ enum InfixOperator {
 
   private static boolean equal(RowValue left, RowValue right) {
     boolean numeric = left instanceof RowValue.Numeric || right instanceof RowValue.Numeric;
-    return (!numeric || (left.number().isPresent() && right.number().isPresent())) && compare(left, right) == 0;
+    return (!numeric || (left.operand().isPresent() && right.operand().isPresent())) && compare(left, right) == 0;
   }
 
   /** As in Redis: null is the least, a list counts as its first item, and NaN is equal to every number. */
@@ -71,7 +71,7 @@ enum InfixOperator {
   }
 
   private static double comparable(RowValue value) {
-    return value.number().orElseThrow(
+    return value.operand().orElseThrow(
         () -> new ExpressionFailure("Error converting string '" + ExpressionFailure.shown(value.text()) + "' to number"));
   }
 }

@@ -54,6 +54,11 @@ public sealed interface RowValue {
     };
   }
 
+  /** As {@link #number}, but an empty text is 0, as in the expressions of Redis Stack 7. */
+  default OptionalDouble operand() {
+    return plain() instanceof Text(Bytes bytes) && bytes.length() == 0 ? OptionalDouble.of(0) : number();
+  }
+
   /** Read only. Empty for a null or a list. */
   default byte[] text() {
     return switch (this) {

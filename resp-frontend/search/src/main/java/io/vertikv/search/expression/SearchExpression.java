@@ -15,6 +15,9 @@ public final class SearchExpression {
   /** An upper bound of the parsed form's heap, for each byte of the source. */
   public static final int HEAP_BYTES_PER_BYTE = 64;
 
+  /** The property that the function matched_terms reads, which is a list. No expression can name it, since it is empty. */
+  public static final String MATCHED_TERMS = "";
+
   /** The row for which an expression is evaluated. */
   @FunctionalInterface
   public interface Inputs {
@@ -59,7 +62,7 @@ public final class SearchExpression {
    */
   public boolean accepts(Function<String, RowValue> values) {
     try {
-      return evaluate(number -> values.apply(properties.get(number))).isTrue();
+      return evaluate(number -> properties.get(number).equals(MATCHED_TERMS) ? null : values.apply(properties.get(number))).isTrue();
     } catch (ExpressionFailure _) {
       return false;
     }

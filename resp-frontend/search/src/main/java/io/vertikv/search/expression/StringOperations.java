@@ -31,7 +31,8 @@ final class StringOperations {
     long offset = (int) operands.number(1);
     long length = (int) operands.number(2);
     byte[] text = operands.string(0);
-    int start = Math.clamp(offset < 0 ? text.length + offset : offset, 0, text.length);
+    // As in Redis, an offset before the beginning gives nothing.
+    int start = Math.abs(offset) > text.length ? text.length : (int) (offset < 0 ? text.length + offset : offset);
     int end = Math.clamp(length < 0 ? text.length + length : start + length, start, text.length);
     operands.run().make(end - start);
     return RowValue.of(Arrays.copyOfRange(text, start, end));

@@ -29,7 +29,7 @@ final class TimeFormat {
 
   static RowValue format(Operands operands) {
     byte[] pattern = operands.count() == 2 ? operands.string(1) : Bytes.utf8("%FT%TZ").array();
-    LocalDateTime time = timeOf(operands.get(0).number().orElse(Double.NaN));
+    LocalDateTime time = timeOf(operands.get(0).operand().orElse(Double.NaN));
     if (time == null || pattern.length > RESULT_BYTES_MAX) return RowValue.NULL;
     TimeFormat format = new TimeFormat(time);
     format.append(new String(pattern, StandardCharsets.ISO_8859_1));

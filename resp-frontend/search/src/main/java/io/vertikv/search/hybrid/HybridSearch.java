@@ -73,7 +73,7 @@ public final class HybridSearch implements IndexRead {
     vectorSlot = steps.provide(vectors.alias(), true);
     scoreSlot = fusion.alias() == null ? steps.provide(SCORE, !steps.hasLoad()) : steps.provide(fusion.alias(), true);
     steps.provideKey(!steps.hasLoad());
-    pipeline = steps.build(options.dialect());
+    pipeline = steps.build(textQuery.clause(), options.dialect());
   }
 
   /** Reads up to the word VSIM, and returns the alias of the text's score, or null. */

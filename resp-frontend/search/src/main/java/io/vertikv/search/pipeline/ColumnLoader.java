@@ -1,14 +1,12 @@
 package io.vertikv.search.pipeline;
 
-import io.vertikv.redis.index.IndexField;
-import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.search.document.KeyContents;
 import io.vertikv.search.document.LoadedValue;
 import io.vertikv.search.expression.RowValue;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.store.bytes.Bytes;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,27 +15,29 @@ final class ColumnLoader {
   /** Reading a key's rows takes about so many microseconds. */
   private static final int STEPS_PER_LOAD = 8;
 
-  private final IndexSpec index;
-  private final int dialect;
-  private final List<DocumentColumn> columns;
+  private final DocumentColumns columns;
   private final QueryScope scope;
+  /** Null until it is needed. */
+  private MatchedTerms terms;
   private long copiedBytes;
 
-  ColumnLoader(IndexSpec index, int dialect, List<DocumentColumn> columns, QueryScope scope) {
-    this.index = index;
-    this.dialect = dialect;
+  ColumnLoader(DocumentColumns columns, QueryScope scope) {
     this.columns = columns;
     this.scope = scope;
   }
 
   /** The values stay charged to the budget until {@link #release}. */
   void load(PipelineRow row) {
-    if (columns.isEmpty()) return;
-    scope.budget().spend((long) STEPS_PER_LOAD + columns.size());
-    KeyContents contents = new KeyContents(index, scope.rows(), row.key(), dialect);
-    for (DocumentColumn column : columns)
-      row.set(column.slot(),
-          column.source() == DocumentColumn.Source.ALL ? allOf(contents) : valueOf(contents.get(column.path())));
+    if (columns.all().isEmpty()) return;
+    scope.budget().spend((long) STEPS_PER_LOAD + columns.all().size());
+    KeyContents contents = new KeyContents(columns.index(), scope.rows(), row.key(), columns.dialect());
+    for (DocumentColumn column : columns.all())
+      row.set(column.slot(), switch (column.source()) {
+        case FIELD -> valueOf(contents.get(column.path()));
+        case ALL -> allOf(contents);
+        case TERMS -> termsOf(row.key());
+        case KEY, NUMBER, SORT_TEXT -> throw new IllegalStateException("in the index: " + column);
+      });
     scope.rows().execution().dropKept();
   }
 
@@ -48,19 +48,13 @@ final class ColumnLoader {
 
   private RowValue allOf(KeyContents contents) {
     List<RowValue> namesAndValues = new ArrayList<>();
-    contents.each((name, loaded) -> {
-      Bytes copiedName = copy(name);
-      RowValue value = valueOf(loaded);
-      namesAndValues.add(new RowValue.Text(copiedName));
-      namesAndValues.add(isNumeric(copiedName) && value.number().isPresent() ? RowValue.of(value.number().getAsDouble()) : value);
-    });
+    contents.each((name, loaded) -> namesAndValues.addAll(List.of(new RowValue.Text(copy(name)), valueOf(loaded))));
     return new RowValue.Items(namesAndValues);
   }
 
-  private boolean isNumeric(Bytes hashField) {
-    return index.keyType() == IndexSpec.KeyType.HASH
-        && index.field(new String(hashField.array(), StandardCharsets.UTF_8)) instanceof IndexField field
-        && field.type() == IndexField.Type.NUMERIC;
+  private RowValue termsOf(Key key) {
+    if (terms == null) terms = new MatchedTerms(columns.index(), columns.query(), scope);
+    return new RowValue.Items(terms.in(key).stream().<RowValue>map(term -> new RowValue.Text(copy(Slice.of(term.array())))).toList());
   }
 
   private RowValue valueOf(LoadedValue loaded) {

@@ -8,7 +8,7 @@ import io.vertikv.search.index.SearchMatch;
 /**
  * A property that comes from the document.
  *
- * @param path  of {@link KeyContents#get}; null for the source ALL
+ * @param path  of {@link KeyContents#get}; null for the sources ALL and TERMS
  * @param field the position in the schema, for the sources that are in the index
  */
 record DocumentColumn(int slot, Source source, String path, int field) {
@@ -21,10 +21,12 @@ record DocumentColumn(int slot, Source source, String path, int field) {
     /** From the key's rows. */
     FIELD,
     /** LOAD *, from the key's rows, as one list of names and values in turn. */
-    ALL
+    ALL,
+    /** The list for the function matched_terms, from the key's rows. */
+    TERMS
   }
 
-  boolean readsRows() { return source == Source.FIELD || source == Source.ALL; }
+  boolean readsRows() { return source == Source.FIELD || source == Source.ALL || source == Source.TERMS; }
 
   /** For a column that does not read rows. Null: the document has no value. */
   RowValue valueIn(Key key, SearchMatch match) {
@@ -35,7 +37,7 @@ record DocumentColumn(int slot, Source source, String path, int field) {
         yield Double.isNaN(number) ? null : RowValue.of(number);
       }
       case SORT_TEXT -> match.sortText(field) instanceof byte[] text ? RowValue.of(text) : null;
-      case FIELD, ALL -> throw new IllegalStateException("not in the index: " + this);
+      case FIELD, ALL, TERMS -> throw new IllegalStateException("not in the index: " + this);
     };
   }
 }

@@ -5,6 +5,7 @@ import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.search.expression.SearchExpression;
 import io.vertikv.search.index.QueryBudget;
+import io.vertikv.search.query.Clause;
 import io.vertikv.search.query.OptionWords;
 import io.vertikv.search.text.Letters;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +48,7 @@ public final class PipelineBuilder {
   private final List<PipelineStep> steps = new ArrayList<>();
   private Arrangement arrangement;
   private boolean hasLoad;
+  private boolean hasGroups;
   /** Null until {@link #build}. */
   private PropertyNames names;
 
@@ -90,11 +92,11 @@ public final class PipelineBuilder {
   public void provideKey(boolean shown) { unresolved.addFirst(() -> names.provideKey(shown)); }
 
   /** @throws CommandError a step reads a property that is not there */
-  public RowPipeline build(int dialect) {
+  public RowPipeline build(Clause query, int dialect) {
     names = new PropertyNames(index, dialect);
     provided.forEach(property -> names.provide(property.name, property.shown));
     unresolved.forEach(Runnable::run);
-    return new RowPipeline(names.columns(), names.width(), steps, names.outputs(), false);
+    return new RowPipeline(names.columns(query), names.width(), steps, names.outputs(), false);
   }
 
   private void load(OptionWords words) {
@@ -130,6 +132,8 @@ public final class PipelineBuilder {
   private void compute(byte[] source, String target) {
     budget.keep((long) SearchExpression.HEAP_BYTES_PER_BYTE * Math.min(source.length, SearchExpression.SOURCE_BYTES_MAX));
     SearchExpression expression = SearchExpression.parse(source);
+    if (hasGroups && expression.properties().contains(SearchExpression.MATCHED_TERMS))
+      throw new CommandError("ERR matched_terms is not supported after GROUPBY");
     unresolved.add(() -> {
       List<Integer> inputs = expression.properties().stream()
           .map(name -> names.slotOf(name, false, "Property `%s` not loaded nor in pipeline")).toList();
@@ -154,6 +158,7 @@ public final class PipelineBuilder {
       clauses.add(new ReduceClause(reducer, arguments, words.skip("AS") ? words.text("AS") : aliasOf(reducer, arguments)));
     }
     arrangement = null;
+    hasGroups = true;
     unresolved.add(() -> resolveGroup(keys, clauses));
   }
 

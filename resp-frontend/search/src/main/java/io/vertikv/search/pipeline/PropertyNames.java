@@ -3,6 +3,8 @@ package io.vertikv.search.pipeline;
 import io.vertikv.redis.index.IndexField;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.search.expression.SearchExpression;
+import io.vertikv.search.query.Clause;
 import io.vertikv.search.text.Letters;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
@@ -40,7 +42,7 @@ final class PropertyNames {
 
   int width() { return width; }
 
-  DocumentColumns columns() { return new DocumentColumns(index, dialect, List.copyOf(columns)); }
+  DocumentColumns columns(Clause query) { return new DocumentColumns(index, query, dialect, List.copyOf(columns)); }
 
   private int newSlot() {
     if (width == SLOTS_MAX) throw new CommandError("ERR a query may have at most " + SLOTS_MAX + " properties");
@@ -105,12 +107,17 @@ final class PropertyNames {
   int slotOf(String name, boolean loads, String refusal) {
     Named known = names.get(name);
     if (known != null) return known.slot;
+    if (name.equals(SearchExpression.MATCHED_TERMS) && !loads) {
+      columns.add(new DocumentColumn(define(name, false), DocumentColumn.Source.TERMS, null, -1));
+      return columns.getLast().slot();
+    }
     IndexField field = grouped ? null : index.field(name);
     boolean loaded = isHash && allSlot >= 0;
     boolean sortable = field != null && field.is(IndexField.Flag.SORTABLE);
     if (field == null || !(loads || loaded || sortable)) throw new CommandError(refusal.replace("%s", Letters.shown(name)));
     int slot = newSlot();
-    names.put(name, new Named(slot, true, sortable));
+    // LOAD * shows the field as it is stored.
+    names.put(name, new Named(slot, !loaded || !name.equals(field.identifier()), sortable));
     addColumn(name, slot, sortable && !loaded && (isHash || dialect < DIALECT_OF_ALL_MATCHES));
     return slot;
   }

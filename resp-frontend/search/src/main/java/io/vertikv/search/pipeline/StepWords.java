@@ -34,8 +34,11 @@ public final class StepWords {
   }
 
   /** The error for the next word. */
-  public static CommandError unknown(OptionWords words, String clause) {
-    int position = words.position();
+  public static CommandError unknown(OptionWords words, String clause) { return unknown(words, 0, clause); }
+
+  /** @param origin the position that the error calls 0 */
+  public static CommandError unknown(OptionWords words, int origin, String clause) {
+    int position = words.position() - origin;
     return new CommandError(
         "Unknown argument `" + Letters.shown(words.bytes(clause)) + "` at position " + position + " for " + clause);
   }

@@ -30,7 +30,7 @@ class AggregateReadTest {
   @Test
   void loadGivesWhatADocumentHas() {
     check("[2 {__key p:1 cost 10.5} {__key p:3 cost 20 note x}]", "red LOAD 5 @__key @price AS cost note");
-    check("[1 {price 10.5 twice 21 v 1 name red shoe brand Acme tags a,b}]",
+    check("[1 {twice 21 v 1 name red shoe brand Acme price 10.50 tags a,b}]",
         "`@price:[0 11]` LOAD * APPLY @price*2 AS twice APPLY 1 AS v");
     check("[4 {} {}]", "* LIMIT 0 2");
   }
@@ -86,6 +86,13 @@ class AggregateReadTest {
   }
 
   @Test
+  void matchedTermsAreThoseOfTheQueryThatADocumentHas() {
+    check("[3 {all [red shoe] one [red]} {all [blue shoe] one [blue]} {all [red] one [red]}]",
+        "`(red|blue|sho*) -scarf` VERBATIM APPLY matched_terms() AS all APPLY matched_terms(1) AS one");
+    check("[4 {none nil}]", "* LIMIT 0 1 APPLY matched_terms() AS none");
+  }
+
+  @Test
   void aJsonPathGivesItsFirstMatchOrFromDialectThreeAllMatches() {
     DividedIndex json = new DividedIndex("ON JSON SCHEMA $.n[*] AS n NUMERIC")
         .write("JSON.SET a $ {\"n\":[1,5],\"s\":\"x\"}", "JSON.SET b $ {\"n\":[1,2],\"s\":null}");
@@ -103,7 +110,7 @@ class AggregateReadTest {
 
   @Test
   void badStepsAreRefusedByName() {
-    check("Unknown argument `RETURN` at position 3 for <main>", "* RETURN 1 a");
+    check("Unknown argument `RETURN` at position 1 for <main>", "* RETURN 1 a");
     check("Bad arguments for GROUPBY: Unknown property `brand`. Did you mean `@brand`?", "* GROUPBY 1 brand");
     check("No such property `note`", "* GROUPBY 1 @note");
     check("No such reducer: median", "* GROUPBY 0 REDUCE median 0");

@@ -63,6 +63,7 @@ class SearchExpressionTest {
         @digits > 9            => 1
         @digits > '9'          => 0
         @digits + 1            => 11
+        '' + 1                 => 1
         @name == 1             => 0
         @name != 1             => 1
         @name < 1              => Error converting string 'Ada Lovelace' to number
@@ -113,6 +114,7 @@ class SearchExpressionTest {
         substr(@name, 4, 4)                    => Love
         substr(@name, -4, -1)                  => lac
         substr(@name, 100, 1)                  =>
+        substr(@name, -100, 1)                 =>
         contains('aabaabaab', 'aabaab')        => 2
         contains('abc', '')                    => 4
         startswith(@name, "Ada ")              => 1
