@@ -65,6 +65,9 @@ public final class ReplicaConnection {
 
   public boolean isVertikv() { return announced == RdbDialect.REDIS88; }
 
+  /** Or a later version. */
+  public boolean isRedis8() { return announced == RdbDialect.REDIS74; }
+
   public long acknowledgedOffset() { return acknowledgedOffset; }
 
   /** It has asked for the data. */

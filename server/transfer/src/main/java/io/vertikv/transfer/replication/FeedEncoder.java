@@ -7,6 +7,7 @@ import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.rdb.RdbWriter;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.redis.type.stream.StreamDiff;
+import io.vertikv.resp.replication.ReplicaConnection;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.transfer.copy.ExtraData;
 import io.vertikv.transfer.copy.RespLink;
@@ -20,6 +21,15 @@ import org.slf4j.LoggerFactory;
 
 /** Writes the command stream that follows the RDB file. For one thread. */
 final class FeedEncoder {
+  /** What kind of server the replica is. */
+  enum Receiver {
+    VERTIKV, REDIS_8, OTHER;
+
+    static Receiver of(ReplicaConnection replica) {
+      return replica.isVertikv() ? VERTIKV : replica.isRedis8() ? REDIS_8 : OTHER;
+    }
+  }
+
   /** A PING takes so many bytes beside an argument whose length has three digits. */
   private static final int PING_FRAME_BYTES = 22;
   static final int PADDING_BYTES_MIN = PING_FRAME_BYTES + 100;
@@ -36,7 +46,7 @@ final class FeedEncoder {
       redis.call('RESTORE', KEYS[2], math.max(deadline, 0), payload, 'REPLACE', 'ABSTTL')""";
 
   private final RdbDialect dialect;
-  private final boolean toVertikv;
+  private final Receiver receiver;
   private final ReplicaIndexes indexes;
   private final RdbWriter.DroppedTtls dropped;
   private final RdbExport.DroppedKeys droppedKeys;
@@ -46,10 +56,10 @@ final class FeedEncoder {
   private boolean warned;
   private boolean inBlock;
 
-  FeedEncoder(RdbDialect dialect, boolean toVertikv, RdbWriter.DroppedTtls dropped,
+  FeedEncoder(RdbDialect dialect, Receiver receiver, RdbWriter.DroppedTtls dropped,
       RdbExport.DroppedKeys droppedKeys, Set<ExtraData> leaveOut) {
     this.dialect = dialect;
-    this.toVertikv = toVertikv;
+    this.receiver = receiver;
     indexes = new ReplicaIndexes(droppedKeys);
     this.dropped = dropped;
     this.droppedKeys = droppedKeys;
@@ -62,6 +72,7 @@ final class FeedEncoder {
    * @param continues the next call has more of the same commit
    */
   void commit(List<WriteCommand> commands, boolean continues) throws IOException {
+    boolean toVertikv = receiver == Receiver.VERTIKV;
     List<WriteCommand> known = new ArrayList<>(commands.size());
     for (WriteCommand command : commands) {
       String name = command.name();
@@ -97,7 +108,9 @@ final class FeedEncoder {
       LOG.warn(
           "a replica gets the search index {} only if it has Redis' search module; check it with `vertikv compare`",
           KeyUnits.printable(command.words().get(1)));
-    encode(command);
+    // In Redis 8 the names without an underscore are those of clients, and one from a master crashes RediSearch 8.0.
+    String name = receiver == Receiver.REDIS_8 ? "_" + command.name() : command.name();
+    encode(WriteCommand.of(command.db(), name, command.words().subList(1, command.words().size())));
   }
 
   private static WriteCommand asScript(WriteCommand copy) {

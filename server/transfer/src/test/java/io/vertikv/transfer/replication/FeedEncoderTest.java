@@ -18,8 +18,8 @@ class FeedEncoderTest {
 
   private final List<String> omissions = new ArrayList<>();
 
-  private FeedEncoder encoder(boolean toVertikv) {
-    return new FeedEncoder(RdbDialect.AUTO, toVertikv, RdbExport.REFUSE_DROPPED_TTLS, omissions::add, Set.of());
+  private FeedEncoder encoder(FeedEncoder.Receiver receiver) {
+    return new FeedEncoder(RdbDialect.AUTO, receiver, RdbExport.REFUSE_DROPPED_TTLS, omissions::add, Set.of());
   }
 
   /** @param lines each is a database and a command */
@@ -33,7 +33,7 @@ class FeedEncoderTest {
 
   @Test
   void aRedisGetsDefinitionsAfterTheBlockOfTheirCommit() throws IOException {
-    FeedEncoder out = encoder(false);
+    FeedEncoder out = encoder(FeedEncoder.Receiver.OTHER);
     assertEquals("| MULTI | SELECT 0 | DEL a", sent(out, true, "0 DEL a", "0 " + CREATE));
     assertEquals("| SELECT 1 | DEL b | EXEC | SELECT 0 | " + CREATE, sent(out, false, "1 DEL b"));
     assertEquals("| FT._ALTERIFNX i SCHEMA ADD n TAG", sent(out, false, "0 FT._ALTERIFNX i SCHEMA ADD n TAG"));
@@ -42,7 +42,7 @@ class FeedEncoderTest {
 
   @Test
   void aRedisKeepsTheIndexesOfDatabaseZeroOverFlushesAndSwaps() throws IOException {
-    FeedEncoder out = encoder(false);
+    FeedEncoder out = encoder(FeedEncoder.Receiver.OTHER);
     sent(out, false, "0 " + CREATE);
     assertEquals("| SELECT 2 | FLUSHDB | SELECT 0 | " + CREATE, sent(out, false, "2 FLUSHDB"));
     assertEquals("| SWAPDB 2 3", sent(out, false, "-1 SWAPDB 2 3"));
@@ -56,8 +56,13 @@ class FeedEncoderTest {
   }
 
   @Test
+  void redis8GetsTheNamesThatItsOwnMastersSend() throws IOException {
+    assertEquals("| SELECT 0 | _" + CREATE, sent(encoder(FeedEncoder.Receiver.REDIS_8), false, "0 " + CREATE));
+  }
+
+  @Test
   void aVertikvGetsTheDefinitionsOfAllDatabasesWithinTheirCommit() throws IOException {
     assertEquals("| MULTI | SELECT 1 | DEL a | " + CREATE + " | EXEC",
-        sent(encoder(true), false, "1 DEL a", "1 " + CREATE));
+        sent(encoder(FeedEncoder.Receiver.VERTIKV), false, "1 DEL a", "1 " + CREATE));
   }
 }

@@ -67,7 +67,7 @@ class ReplicationOffsetsTest {
 
   @Test
   void paddingClosesAGapExactlyOrLeavesOneThatCanBeClosed() {
-    FeedEncoder out = new FeedEncoder(RdbDialect.AUTO, true, RdbExport.REFUSE_DROPPED_TTLS,
+    FeedEncoder out = new FeedEncoder(RdbDialect.AUTO, FeedEncoder.Receiver.VERTIKV, RdbExport.REFUSE_DROPPED_TTLS,
         RdbExport.REFUSE_DROPPED_KEYS, Set.of());
     for (int gap = 1; gap < 3_000; gap++) {
       out.pad(gap);
