@@ -66,17 +66,16 @@ class SearchCopiesTest {
 
   /** Database 2 has only an index. */
   private static void fill() throws IOException {
-    source.run("FT._CREATEIFNX books PREFIX 1 book: SCHEMA title TEXT", "FT._ALIASADDIFNX a books",
-        "FT._ALIASADDIFNX z books", "FT._ALTERIFNX books SCHEMA ADD year NUMERIC", "FT.SUGADD titles emma 2 PAYLOAD 7");
+    source.run("FT.CREATE books PREFIX 1 book: SCHEMA title TEXT", "FT.ALIASADD a books",
+        "FT.ALIASADD z books", "FT.ALTER books SCHEMA ADD year NUMERIC", "FT.SUGADD titles emma 2 PAYLOAD 7");
     for (int i = 0; i < DOCUMENTS; i++) source.call(0, "HSET", "book:" + i, "title", "story " + i, "year", i);
-    source.call(2, "FT._CREATEIFNX", "empty", "SCHEMA", "kind", "TAG");
+    source.call(2, "FT.CREATE", "empty", "SCHEMA", "kind", "TAG");
     source.call(0, "PING");
   }
 
   private static void change() throws IOException {
-    source.run("FT._CREATEIFNX years PREFIX 1 book: SCHEMA year NUMERIC", "FT._ALIASDELIFX z",
-        "FT._ALIASADDIFNX z years",
-        "FT._ALTERIFNX books SCHEMA ADD kind TAG", "HSET book:1 kind novel", "FT.SUGADD titles emil 1");
+    source.run("FT.CREATE years PREFIX 1 book: SCHEMA year NUMERIC", "FT.ALIASUPDATE z years",
+        "FT.ALTER books SCHEMA ADD kind TAG", "HSET book:1 kind novel", "FT.SUGADD titles emil 1");
   }
 
   private static ToolRun compare(int port, Object... options) {
@@ -87,7 +86,11 @@ class SearchCopiesTest {
 
   private static void assertCopied() throws IOException {
     compare(target.running().port()).expect(0, " 0 differences");
-    //SEARCH
+    target.call(0, "PING");
+    assertEquals("[1, book:7]", target.run("FT.SEARCH a @title:(stories)(7) NOCONTENT"));
+    assertEquals("[1, book:1]", target.run("FT.SEARCH books @kind:{novel} NOCONTENT"));
+    assertEquals("[" + DOCUMENTS + "]", target.run("FT.SEARCH z * LIMIT 0 0"));
+    assertEquals("[emma, 7, emil, nil]", target.run("FT.SUGGET titles em WITHPAYLOADS"));
   }
 
   private static void catchUp(BackedUpNode follower, BackedUpNode followed) throws IOException {
@@ -213,10 +216,10 @@ class SearchCopiesTest {
     change();
     catchUp(target, source);
     assertCopied();
-    assertHas(assertThrows(Refusal.class, () -> target.run("FT._DROPINDEXIFX books")).getMessage(), "READONLY");
+    assertHas(assertThrows(Refusal.class, () -> target.run("FT.DROPINDEX books")).getMessage(), "READONLY");
 
     target.ctl("switchover").expect(0);
-    target.call(2, "FT._DROPINDEXIFX", "empty");
+    target.call(2, "FT.DROPINDEX", "empty");
     target.call(0, "PING");
     catchUp(source, target);
     assertCopied();
