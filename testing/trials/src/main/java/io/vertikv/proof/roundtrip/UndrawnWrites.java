@@ -46,9 +46,12 @@ final class UndrawnWrites {
     for (String filter : List.of("BF", "CF")) loadChunks(filter);
     compact();
     indexes();
-    node.call("JSON.SET", "document", "$", "[\"a\",3]");
+    node.call("JSON.SET", "document", "$", "[\"a\",3,true]");
     send(List.of("JSON.STRAPPEND", "document", "$[0]", "\"b\""));
     send(List.of("JSON.NUMPOWBY", "document", "$[1]", "2"));
+    send(List.of("JSON.TOGGLE", "document", "$[2]"));
+    send(List.of("FUNCTION", "LOAD", "#!lua name=deleted\nredis.register_function('deleted', function() end)"));
+    send(List.of("FUNCTION", "DELETE", "deleted"));
     node.call("ACL", "SETUSER", "reader", "on", ">secret", "~k*", "+get");
     node.call("CONFIG", "SET", "slowlog-max-len", "77");
     node.call("CONFIG", "REWRITE");
