@@ -15,6 +15,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -50,6 +51,12 @@ public final class CatalogCommands {
       write(DELETE_ALIAS, 2, "alias", "FT.ALIASDEL, if the alias exists."),
       forCopies(CommandSpec.read(READ, 1, CATALOG, CatalogCommands::definitions)).doc(MODULE, "VertiKV", COMPLEXITY,
           "For copies: Returns the commands that create the database's indexes and aliases."));
+
+  /** A class of its own, so that a node without indexes does not look for them. */
+  private static final class Checks {
+    static final List<DefinitionCheck> ALL = ServiceLoader.load(DefinitionCheck.class, Checks.class.getClassLoader())
+        .stream().map(ServiceLoader.Provider::get).toList();
+  }
 
   private CatalogCommands() {}
 
@@ -100,9 +107,14 @@ public final class CatalogCommands {
   private static IndexCatalog create(Args args, IndexCatalog catalog, long newId) {
     IndexSpec index = IndexSpec.of(newId, IndexCatalog.name(args, 1), IndexCatalog.words(args, 2));
     IndexSpec present = catalog.find(index.name());
-    if (present == null) return catalog.with(index);
+    if (present == null) return catalog.with(checked(index));
     if (!includes(present, index)) throw new CommandError("an index of that name exists with another definition");
     return catalog;
+  }
+
+  private static IndexSpec checked(IndexSpec index) {
+    for (DefinitionCheck each : Checks.ALL) each.check(index);
+    return index;
   }
 
   /** Fields may have been added since. */
@@ -133,7 +145,7 @@ public final class CatalogCommands {
     IndexSpec index = existing(args, 1, catalog);
     List<Bytes> words = IndexCatalog.addedFields(args);
     boolean isRepeated = hasAll(index, new DefinitionParser(words).fields(index.keyType()));
-    return isRepeated ? catalog : catalog.with(index.withFields(newId, words));
+    return isRepeated ? catalog : catalog.with(checked(index.withFields(newId, words)));
   }
 
   /** Since RediSearch 2.2, a master sends a DEL for each document instead of DD. */

@@ -7,21 +7,16 @@ import io.vertikv.redis.command.Category;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.index.IndexCatalog;
-import io.vertikv.redis.index.IndexField;
 import io.vertikv.redis.index.IndexSpec;
-import io.vertikv.redis.json.path.JsonPath;
 import io.vertikv.redis.json.value.JsonWork;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.Slice;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.search.cluster.IndexQueries;
-import io.vertikv.search.expression.SearchExpression;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -129,16 +124,7 @@ final class DefinitionCommands {
 
   private static IndexSpec checked(Session session, Tx tx, IndexSpec index) {
     if (!IndexQueries.permits(session, index, false)) throw IndexQueries.NOT_PERMITTED;
-    if (index.rules().filter() != null) SearchExpression.parse(index.rules().filter());
-    if (index.keyType() == IndexSpec.KeyType.JSON) checkPaths(index, JsonWork.of(tx.execution()));
+    FilterAndPathCheck.check(index, JsonWork.of(tx.execution()));
     return index;
-  }
-
-  /** A malformed path would match nothing, and leave its field empty without an error. */
-  private static void checkPaths(IndexSpec index, JsonWork work) {
-    for (IndexField field : index.fields()) {
-      if (!JsonPath.of(Slice.of(field.identifier().getBytes(StandardCharsets.UTF_8)), work).isValid())
-        throw IndexCatalog.invalidPath(index, field);
-    }
   }
 }

@@ -270,10 +270,11 @@ class SearchCopiesTest {
     ByteWriter file = new ByteWriter();
     for (String line : List.of("_FT._CREATEIFNX old SCHEMA t TEXT", "_FT._ALIASADDIFNX a old",
         "FT._CREATEIFNX i SCHEMA t TEXT", "_FT._CREATEIFNX brief TEMPORARY 9 SCHEMA t TEXT", "_FT.ALIASUPDATE a i",
-        "SELECT 1", "_FT._DROPINDEXIFX old _FORCEKEEPDOCS", "_FT.SYNUPDATE i g car auto"))
+        "SELECT 1", "_FT._DROPINDEXIFX old _FORCEKEEPDOCS", "_FT.SYNUPDATE i g car auto",
+        "_FT._CREATEIFNX odd FILTER unknown(@t) SCHEMA t TEXT"))
       RespLink.encode(WriteCommand.of(0, List.of(line.split(" "))).words(), file);
     importing(Files.write(folder.resolve("appendonly.aof"), file.finish())).expect(4,
-        "\"brief\": ERR TEMPORARY is not supported", "'_FT.SYNUPDATE' cannot be replayed");
+        "\"brief\": ERR TEMPORARY is not supported", "'_FT.SYNUPDATE' cannot be replayed", "\"odd\": ERR ");
     assertEquals("[[FT._CREATEIFNX, i, SCHEMA, t, TEXT], [FT._ALIASADDIFNX, a, i]]", target.run("FT._DEFINITIONS"));
   }
 }
