@@ -42,7 +42,9 @@ public final class LocalIndex {
       Runnable paceChanged) {}
 
   /** @param upTo the last list that the view has */
-  private record Current(Counted<SearchView> view, long upTo, RangeSet pending) {}
+  private record Current(Counted<SearchView> view, long upTo, RangeSet pending, long validFromMillis) {
+    boolean holdsAt(long nowMillis) { return nowMillis >= validFromMillis && nowMillis <= view.get().fieldDeadlineMillis(); }
+  }
 
   private enum Ending {
     STOP, DROP
@@ -169,7 +171,7 @@ public final class LocalIndex {
     try (EngineSnapshot snapshot = environment.store.engine().snapshot()) {
       long nowMillis = environment.clock.wallMillis();
       // The number is read after the snapshot was taken, so the snapshot has no later list.
-      if (seen.upTo == lists.last() && damage == null && seen.view.get().fieldDeadlineMillis() >= nowMillis)
+      if (seen.upTo == lists.last() && damage == null && seen.holdsAt(nowMillis))
         read(query, seen.view.get(), snapshot, nowMillis, 1);
       else await(query);
     } finally {
@@ -275,6 +277,7 @@ public final class LocalIndex {
     Counted<EngineSnapshot> snapshot = new Counted<>(environment.store.engine().snapshot(), EngineSnapshot::close);
     try {
       boolean isComplete = follow(snapshot.get(), writtenUpTo, queries.isEmpty() ? ROUND_KEYS_MAX : Long.MAX_VALUE);
+      if (!queries.isEmpty()) open.restoreFields(environment.clock.wallMillis());
       KeyRange next = open.build().next(queries.stream().flatMap(query -> query.ranges().stream()).toList(),
           environment.arriving.get());
       if (next != null) open.buildSlice(next, snapshot.get());
@@ -342,7 +345,8 @@ public final class LocalIndex {
   private Counted<SearchView> publish(EngineSnapshot snapshot, long nowMillis) {
     dropView();
     Counted<SearchView> view = new Counted<>(open.view(snapshot, nowMillis), SearchView::close);
-    current = new Current(view, lists.doneUpTo(), new RangeSet(open.build().pending().ranges()));
+    current = new Current(view, lists.doneUpTo(), new RangeSet(open.build().pending().ranges()),
+        open.validFromMillis());
     return view;
   }
 
@@ -353,7 +357,8 @@ public final class LocalIndex {
     }
     if (!verifyDue) return;
     verifyDue = false;
-    Counted<SearchView> view = publish(snapshot, environment.clock.wallMillis());
+    // After a start the clock may be wrong.
+    Counted<SearchView> view = publish(snapshot, 0);
     OpenIndex verified = open;
     view.retain();
     environment.ports.queries().execute(() -> {

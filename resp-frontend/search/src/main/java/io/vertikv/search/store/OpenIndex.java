@@ -14,6 +14,7 @@ import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
+import io.vertikv.txn.ExpiryTime;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * methods block.
  *
  * <pre>
- * a commit's record: version u8 = 1 | the last list that it covers u64 | the ranges that are not built
+ * a commit's record: version u8 = 1 | the last list that it covers u64 | when it last left out expired fields u64 | the ranges that are not built
  * </pre>
  */
 final class OpenIndex implements AutoCloseable {
@@ -48,6 +49,8 @@ final class OpenIndex implements AutoCloseable {
   private volatile boolean closed;
   private boolean changed;
   private long committedUpTo = -1;
+  /** The latest time by which expired fields were left out of documents; 0: none were. */
+  private long expiredMillis;
 
   /** Takes the index over. */
   OpenIndex(IndexedKeys keys, LocalStore store, ChangeLists lists, SearchIndex index) {
@@ -63,6 +66,7 @@ final class OpenIndex implements AutoCloseable {
     ByteReader in = new ByteReader(index.committedRecord());
     in.expectVersion(VERSION, "commit of an index");
     committedUpTo = in.u64();
+    expiredMillis = in.u64();
     lists.resumeAfter(committedUpTo);
     build = new PendingBuild(keys, KeyRange.readList(in));
   }
@@ -117,10 +121,22 @@ final class OpenIndex implements AutoCloseable {
     }
   }
 
-  /** Returns a view in which no document rests on an expired field. */
+  /** Before this time, the documents may lack fields that have not expired. */
+  long validFromMillis() { return expiredMillis - ExpiryTime.FALL_MILLIS_MIN; }
+
+  /** Builds the index again if the clock was set back, since the rows still have the fields that only seemed expired. */
+  void restoreFields(long nowMillis) {
+    if (nowMillis >= validFromMillis()) return;
+    LOG.warn("index {} is built again, because the time has fallen since it left out expired fields", keys.spec().name());
+    keys.ranges().forEach(this::distrust);
+    expiredMillis = 0;
+  }
+
+  /** Returns a view in which no document rests on an expired field. @param nowMillis 0: nothing has expired */
   SearchView view(EngineSnapshot snapshot, long nowMillis) {
     SearchView view = index.view();
     if (view.fieldDeadlineMillis() >= nowMillis) return view;
+    expiredMillis = Math.max(expiredMillis, nowMillis);
     try (view) {
       for (Key key : view.withExpiredFields(nowMillis)) update(key.header(), snapshot, nowMillis);
     }
@@ -168,7 +184,7 @@ final class OpenIndex implements AutoCloseable {
     if (!changed && upTo == committedUpTo) return;
     // A power failure must not take back rows whose documents stay.
     if (store.syncsLater()) store.engine().flush();
-    ByteWriter record = new ByteWriter().u8(VERSION).u64(upTo);
+    ByteWriter record = new ByteWriter().u8(VERSION).u64(upTo).u64(expiredMillis);
     KeyRange.writeList(build.pending().ranges(), record);
     if (upTo != committedUpTo) IndexRecords.cover(store.engine(), keys.spec().id(), upTo);
     index.commit(record.finish());
