@@ -1,5 +1,6 @@
 package io.vertikv.search.cluster;
 
+import io.vertikv.search.store.LocalStore;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Backoff;
 import io.vertikv.store.loop.Loop;
@@ -39,10 +40,10 @@ final class LeaderBarriers {
   }
 
   /** Any thread. @param then gets the barriers that the store's leaders in the ranges have passed, on one of their loops or within this call */
-  static void pass(RegionHost replicas, List<KeyRange> ranges, Consumer<List<EngineBarrier>> then) {
+  static void pass(LocalStore store, List<KeyRange> ranges, Consumer<List<EngineBarrier>> then) {
     Map<Loop, Set<RegionHost.Hosted>> byLoop = new LinkedHashMap<>();
     for (KeyRange range : ranges)
-      for (RegionHost.Hosted replica : replicas.overlapping(range))
+      for (RegionHost.Hosted replica : store.replicas().overlapping(range))
         byLoop.computeIfAbsent(replica.loop(), _ -> new LinkedHashSet<>()).add(replica);
     Queue<EngineBarrier> all = new ConcurrentLinkedQueue<>();
     AtomicInteger missing = new AtomicInteger(byLoop.size() + 1);
@@ -50,13 +51,13 @@ final class LeaderBarriers {
       all.addAll(some);
       if (missing.decrementAndGet() == 0) then.accept(List.copyOf(all));
     };
-    byLoop.forEach((loop, ofLoop) -> loop.execute(() -> new LeaderBarriers(loop, join).begin(ofLoop)));
+    byLoop.forEach((loop, ofLoop) -> loop.execute(() -> new LeaderBarriers(loop, join).begin(ofLoop, store.prepared())));
     join.accept(List.of());
   }
 
-  private void begin(Set<RegionHost.Hosted> replicas) {
+  private void begin(Set<RegionHost.Hosted> replicas, EngineBarrier.Prepared prepared) {
     for (RegionHost.Hosted replica : replicas)
-      if (replica.executor().newBarrier(this::progressed) instanceof EngineBarrier barrier) waiting.add(barrier);
+      if (replica.executor().newBarrier(prepared, this::progressed) instanceof EngineBarrier barrier) waiting.add(barrier);
     look();
   }
 

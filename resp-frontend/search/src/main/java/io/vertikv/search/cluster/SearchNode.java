@@ -75,6 +75,9 @@ public final class SearchNode {
     return notices.isBehind(store) && indexes.all().stream().noneMatch(index -> index.lags() || index.builds());
   }
 
+  /** Any thread: for the simulator, which compares them with the rows. */
+  public List<LocalIndex> localIndexes() { return indexes.all(); }
+
   public Map<RequestKind, RequestDispatcher.RequestHandler> handlers() {
     return Map.of(RequestKind.SEARCH, server, RequestKind.INDEX_NOTICES, notices);
   }

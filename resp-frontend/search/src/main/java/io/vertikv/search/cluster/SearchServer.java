@@ -86,7 +86,7 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
       then.accept(answer);
     });
     if (underWay.incrementAndGet() > QUERIES_MAX) query.end(OVERLOADED);
-    else LeaderBarriers.pass(node.store().replicas(), request.wanted(), query::passed);
+    else LeaderBarriers.pass(node.store(), request.wanted(), query::passed);
   }
 
   /** The budget of a query's work on this node. */

@@ -42,6 +42,13 @@ public final class NaiveStorage implements IndexStorage {
   /** Forgets what was not committed. The indexes that are open can commit no more. */
   public synchronized void crash() { crashes++; }
 
+  /** A storage with the same commits, as in a copy of the folder. */
+  public synchronized NaiveStorage copy() {
+    NaiveStorage copy = new NaiveStorage();
+    copy.commits.putAll(commits);
+    return copy;
+  }
+
   private synchronized void store(long id, Commit commit, int crashesAtOpen) {
     if (crashes != crashesAtOpen) throw new UncheckedIOException(new IOException("the index was opened before a crash"));
     commits.put(id, commit);

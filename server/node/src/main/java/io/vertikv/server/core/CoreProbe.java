@@ -17,6 +17,7 @@ import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.apply.RegionMachine;
+import io.vertikv.txn.region.execute.EngineBarrier;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.merge.MergeHost;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -111,6 +112,8 @@ public interface CoreProbe {
   default ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return rounds; }
 
   default OperationReader reader(OperationReader reader) { return reader; }
+
+  default EngineBarrier.Prepared preparedTransactions(EngineBarrier.Prepared prepared) { return prepared; }
 
   default LeaderLogs leaderLogs(LeaderLogs logs) { return logs; }
 

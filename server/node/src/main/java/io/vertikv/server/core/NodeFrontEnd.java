@@ -20,6 +20,7 @@ import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.execute.EngineBarrier;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +87,8 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     NodePorts ports = store.ports();
     StoreStorage storage = ports.storage();
     return new LocalStore(storage.engine(), store.host(), storage.syncsLater(), ports.config().registration().gateway(),
-        () -> routing.replicas().led() > 0, storage.workers(), task -> afterApplies(ports, task));
+        () -> routing.replicas().led() > 0, storage.workers(), task -> afterApplies(ports, task),
+        probe.preparedTransactions(EngineBarrier.Prepared.ALL));
   }
 
   /** An apply thread reports a task without entries when the engine has all that the thread took before. */

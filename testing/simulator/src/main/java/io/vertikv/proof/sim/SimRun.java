@@ -3,6 +3,7 @@ package io.vertikv.proof.sim;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.fault.AimedFaults;
 import io.vertikv.proof.sim.fault.ChangedRowFault;
+import io.vertikv.proof.sim.fault.IndexFaults;
 import io.vertikv.proof.sim.fault.MachineFaults;
 import io.vertikv.proof.sim.fault.OlderCopies;
 import io.vertikv.proof.sim.fault.PlacementFaults;
@@ -26,6 +27,7 @@ import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.ledger.WatchedChanges;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimIndexStorage;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.SimFeature;
@@ -77,6 +79,7 @@ public final class SimRun {
   private final PlacementFaults placement;
   private final ReplicaLowering lowering;
   private final OlderCopies olderCopies;
+  private final IndexFaults indexFaults;
   private final ReplicaCount replicas;
   private final ChangedRowFault rows;
   /** Null unless the run is a sized one. */
@@ -106,6 +109,7 @@ public final class SimRun {
     lowering = new ReplicaLowering(cluster, random.of("lowering"));
     checks.add(_ -> lowering.check());
     olderCopies = new OlderCopies(cluster);
+    indexFaults = new IndexFaults(cluster, random.of("index faults"));
     replicas = new ReplicaCount(cluster);
     rows = new ChangedRowFault(cluster, random.of("changed rows"));
     checks.add(_ -> rows.check());
@@ -124,7 +128,8 @@ public final class SimRun {
     Queue<Throwable> logged = new ConcurrentLinkedQueue<>();
     return SilentLog.during(defect -> {
       // The consumers check what follows from it, and SimProbe checks each quarantine.
-      if (!WatchedChanges.isOverTheLimit(defect) && !(defect instanceof SafeQuarantine.BadData)) logged.add(defect);
+      if (!WatchedChanges.isOverTheLimit(defect) && !(defect instanceof SafeQuarantine.BadData)
+          && !SimIndexStorage.isInjected(defect)) logged.add(defect);
     }, () -> {
       if (plan.isIdle()) return new IdleRun(plan, logged).run();
       return plan.profile().has(SimFeature.SECOND_COPY)
@@ -173,6 +178,7 @@ public final class SimRun {
     aimed.leave();
     accidents.leave();
     olderCopies.leave();
+    indexFaults.leave();
     sick.leave();
     placement.leave();
     lowering.leave();

@@ -55,7 +55,9 @@ class SimRunTest {
       "TiKV client commits in two phases", "TiKV client commits in one phase", "TiKV client commits async",
       "TiKV client commits another client's lock", "TiKV client is refused an old snapshot",
       "TiKV client reads commits at a resolved timestamp",
-      "etcd client owns the election", "etcd client sees a lease expire", "etcd client resumes its watches");
+      "etcd client owns the election", "etcd client sees a lease expire", "etcd client resumes its watches",
+      "finds an index damaged", "cannot write an index", "resumes an index from its commit",
+      "has compared an index with its rows");
 
   @Test
   void theFirstSeedsHold() throws InterruptedException { allHold(1, QUICK_SEEDS); }
@@ -76,6 +78,13 @@ class SimRunTest {
       mustHold(more);
       totals.add(more.totals());
     }
+    // A seed changes few definitions of indexes, and there are many commands for that.
+    for (long seed = 1; seed <= SEEDS && unsent(totals).stream().anyMatch(name -> name.startsWith("FT.")); seed++) {
+      SeedSearch more = search(Stream.of(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false,
+          Set.of(SimFeature.SEARCH), EnumSet.allOf(SimFeature.class))));
+      mustHold(more);
+      totals.add(more.totals());
+    }
     SeedSearch fenced = search(
         LongStream.rangeClosed(1, FENCE_SEEDS)
             .mapToObj(seed -> SimPlan.of(seed, SimFeature.WRITE_FENCE, SimFeature.REGIONS)));
@@ -83,13 +92,17 @@ class SimRunTest {
     totals.add(fenced.totals());
     System.out.println(totals.text());
     assertEquals(List.of(), totals.pairs().empty());
-    assertEquals(List.of(), SimulatedCommandsTest.OF_OTHER_WORKLOADS.stream()
-        .filter(name -> totals.commands().stream().map(SimulatedCommandsTest::container).noneMatch(name::equals))
-        .toList());
+    assertEquals(List.of(), unsent(totals));
     Set<String> happened = totals.happened().keySet();
     assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
     for (RequestKind kind : RequestKind.values())
       assertTrue(happened.contains("gets a request of kind " + kind), () -> "no seed sent " + kind);
+  }
+
+  private static List<String> unsent(SimTotals totals) {
+    return SimulatedCommandsTest.OF_OTHER_WORKLOADS.stream()
+        .filter(name -> totals.commands().stream().map(SimulatedCommandsTest::container).noneMatch(name::equals))
+        .toList();
   }
 
   /** The checker has refused every other anomaly, or the seeds would not hold. */
@@ -120,6 +133,7 @@ class SimRunTest {
       108508938, PLACEMENT_RULE FRONT_END CRASHES
       108509160, GRACEFUL_STOPS FALSE_SUSPICIONS
       2283, SNAPSHOTS PLACEMENT
+      30, SEARCH SLOW_NETWORK CRASHES
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);
@@ -168,6 +182,13 @@ class SimRunTest {
       SimPlan plan = SimPlan.of(seed, SimFeature.REGIONS, SimFeature.KEYSPACE_EVENTS);
       assertEquals(SimRun.run(plan), SimRun.run(plan));
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void searchRepeatsToo() {
+    SimPlan plan = SimPlan.of(1, SimFeature.SEARCH, SimFeature.REGIONS, SimFeature.CRASHES);
+    assertEquals(SimRun.run(plan), SimRun.run(plan));
   }
 
   /** Few random runs of a cluster stay free of the faults after which the order is not promised. */

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertikv.proof.generate.CommandLines;
 import io.vertikv.proof.generate.IsolatedCommands;
 import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.search.command.SearchCommands;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Holds the simulator against the command table: a new command is simulated, or is named here with a reason. */
@@ -20,7 +23,9 @@ class SimulatedCommandsTest {
   static final List<String> OF_OTHER_WORKLOADS = names(
       """
           ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO INFO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE REPLAY
-          RESTORE-KEYS RETENTION ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE STANDBY SUBSCRIBE SWAPDB WAITAOF WATCH""");
+          RESTORE-KEYS RETENTION ROLLBACK SAVEPOINT SNAPSHOT SPUBLISH SSUBSCRIBE STANDBY SUBSCRIBE SWAPDB WAITAOF WATCH
+          FT.AGGREGATE FT.ALIASADD FT.ALIASDEL FT.ALIASUPDATE FT.ALTER FT.CREATE FT.DROP FT.DROPINDEX FT.INFO FT.SEARCH FT._LIST
+          FT._ALIASADDIFNX FT._ALIASDELIFX FT._ALTERIFNX FT._CREATEIFNX FT._DROPINDEXIFX""");
   private static final Map<String, List<String>> NOT_SIMULATED = Map.of(
       "they report or change the process, its sockets or its files, which a simulated store lacks", names("""
           ASKING BGSAVE CLUSTER COMMAND DEBUG LASTSAVE LATENCY LOLWUT MEMORY MODULE PLACEMENT RAW.LEADS ROLE SAVE
@@ -28,13 +33,12 @@ class SimulatedCommandsTest {
       "they need a connection to a Redis", names("MIGRATE PSYNC REPLCONF REPLICAOF SLAVEOF SYNC"),
       "it would delete the keys of all workloads; FLUSHDB takes the same path", names("FLUSHALL"),
       "they bypass the transactions of TiKV's workload", names("TIKV.DEL TIKV.DELRANGE TIKV.ROW TIKV.SCAN TIKV.SET"),
-      "they change the indexes of all workloads in a database", names("""
-          FT._ALIASADDIFNX FT._ALIASDELIFX FT._ALTERIFNX FT._CREATEIFNX FT._DEFINITIONS FT._DROPINDEXIFX"""),
+      "they reach the stores as FT.SEARCH does", names("FT.HYBRID FT.TAGVALS"),
       "only the runs with a second copy send it, and those do not list their commands", names("JOB"),
       "only the copy of WholeCopy gets it, which has no faults", names("RESTORE-PART"),
       "no workload has a check for them yet", names("""
-          ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO LOCK MONITOR PUBSUB PUNSUBSCRIBE QUIT RESET
-          SCRIPT SQL.LOGIN SQL.SESSION SQL.USERS SUNSUBSCRIBE UNSUBSCRIBE"""));
+          ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO FT.CURSOR FT._DEFINITIONS LOCK MONITOR PUBSUB
+          PUNSUBSCRIBE QUIT RESET SCRIPT SQL.LOGIN SQL.SESSION SQL.USERS SUNSUBSCRIBE UNSUBSCRIBE"""));
 
   private final CommandLines table = new CommandLines();
 
@@ -47,7 +51,8 @@ class SimulatedCommandsTest {
     List<String> named = new ArrayList<>(OF_OTHER_WORKLOADS);
     IsolatedCommands.names().stream().map(SimulatedCommandsTest::container).distinct().forEach(named::add);
     Collections.addAll(named, "MULTI", "EXEC", "DISCARD");
-    List<String> all = table.all().stream().map(line -> container(line.name())).distinct().sorted().toList();
+    List<String> all = Stream.concat(table.all().stream().map(line -> container(line.name())),
+        SearchCommands.TABLE.stream().map(CommandSpec::name)).distinct().sorted().toList();
     System.out.printf("the simulator sends %d of %d commands%n", named.size(), all.size());
     NOT_SIMULATED.values().forEach(named::addAll);
     assertEquals(List.of(), all.stream().filter(name -> !named.remove(name)).toList(), "neither simulated nor named");

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.copy;
 
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -22,6 +23,9 @@ final class CopiedBank {
   private static final String ACCOUNT = "account:";
   static final String FIRST_ACCOUNT = ACCOUNT + 0;
   private static final String RECORD = "transfer:";
+  /** In a run with search, each transfer also writes a hash with this prefix, and creates the index of them if there is none. */
+  private static final String DOCUMENT = "document:";
+  private static final String INDEX = "documents";
   private static final int CLIENTS = 2;
   private static final int AMOUNT_MAX = 30;
   /** On the fast clock of a process. */
@@ -106,13 +110,17 @@ final class CopiedBank {
     }
   }
 
-  private static List<WriteCommand> commands(Histories.Transfer transfer) {
+  private List<WriteCommand> commands(Histories.Transfer transfer) {
     List<WriteCommand> block = new ArrayList<>(List.of(WriteCommand.of(0, "MULTI")));
     if (transfer.amount() != 0) {
       block.add(WriteCommand.of(0, "DECRBY", ACCOUNT + transfer.from(), transfer.amount()));
       block.add(WriteCommand.of(0, "INCRBY", ACCOUNT + transfer.to(), transfer.amount()));
     }
     block.add(WriteCommand.of(0, "SET", RECORD + transfer.id(), transfer.amount()));
+    if (world.swarm.has(SimFeature.SEARCH)) {
+      block.add(WriteCommand.of(0, "FT._CREATEIFNX", INDEX, "PREFIX", 1, DOCUMENT, "SCHEMA", "amount", "NUMERIC"));
+      block.add(WriteCommand.of(0, "HSET", DOCUMENT + transfer.id(), "amount", transfer.amount()));
+    }
     block.add(WriteCommand.of(0, "EXEC"));
     return block;
   }
@@ -133,11 +141,27 @@ final class CopiedBank {
     for (int i = 0; i < records; i++) keys.add(RECORD + i);
     try (ClusterLink link = new ClusterLink(auditor.to(site, SILENCE_MILLIS), Duration.ZERO)) {
       List<RespReply> values = ReplyParts.items(link.call("MGET", keys));
+      if (world.swarm.has(SimFeature.SEARCH)) search(site, link, state(values), keys);
       return histories.transfers() > records ? Optional.empty() : Optional.of(state(values));
     } catch (IOException failure) {
       world.trace.remark("site " + site.name() + " answers no read: " + failure.getMessage());
       return Optional.empty();
     }
+  }
+
+  /** The index must have the transfers that were read before the query, and no others than are read after it. */
+  private void search(Site site, ClusterLink link, BankState before, List<String> keys) throws IOException {
+    if (before.records().isEmpty()) return;
+    List<RespReply> reply = ReplyParts.items(link.call("FT.SEARCH", INDEX, "*", "NOCONTENT", "LIMIT", 0, keys.size()));
+    BitSet found = new BitSet();
+    for (RespReply key : reply.subList(1, reply.size()))
+      found.set(Integer.parseInt(ReplyParts.text(key).substring(DOCUMENT.length())));
+    BankState after = state(ReplyParts.items(link.call("MGET", keys)));
+    BankState indexed = new BankState(List.of(), found.get(0, keys.size() - Histories.ACCOUNTS));
+    SimViolation.check(found.cardinality() == reply.size() - 1 && indexed.hasAllOf(before) && after.hasAllOf(indexed),
+        "site %s finds %s keys for the transfers %s, between reads of %s and of %s", site.name(), reply.size() - 1, found,
+        before.records(), after.records());
+    world.note("a site's index has its transfers", found.cardinality());
   }
 
   private BankState state(List<RespReply> values) throws IOException {

@@ -594,6 +594,25 @@ public enum Mutation {
   ETCD_COMPARISONS_IGNORED(SimFeature.ETCD),
   /** Range gives the newest key when it is asked for the oldest. */
   ETCD_NEWEST_CANDIDATE_WINS(SimFeature.ETCD),
+  /** Some lists of changed keys do not reach the engine. */
+  SEARCH_LISTS_LOST(SimFeature.SEARCH) {
+    @Override
+    public EngineBatch written(EngineBatch batch) { return SearchSabotage.withoutSomeLists(batch); }
+  },
+  /** The indexes are not told that a snapshot has replaced a range. */
+  SEARCH_SNAPSHOTS_NOT_LISTED(SimFeature.SEARCH, REGIONS, REPLICA_MOVES, PARTITIONS) {
+    @Override
+    public EngineBatch writtenDurably(EngineBatch batch) { return SearchSabotage.withoutLists(batch); }
+  },
+  /** A query does not wait for prepared transactions, whose clients may have their replies. */
+  SEARCH_PASSES_PREPARED_TRANSACTIONS(SimFeature.SEARCH, REGIONS),
+  /** A store says that its answer also covers the regions between those that it leads. */
+  SEARCH_GAPS_CLAIMED(SimFeature.SEARCH, REGIONS, LEADER_TRANSFERS) {
+    @Override
+    public RequestDispatcher.RequestHandler searchHandler(RequestDispatcher.RequestHandler handler) {
+      return SearchSabotage.claimingGaps(handler);
+    }
+  },
   /** MSET does not look at the write fence. */
   FENCE_NOT_CHECKED(SimFeature.WRITE_FENCE, SimFeature.REGIONS),
   /** A thread that sleeps until a timer, as the apply thread does while it gathers entries, is not woken earlier. */
@@ -643,6 +662,11 @@ public enum Mutation {
 
   public boolean skipsFlushAfter(EngineBatch batch) { return false; }
 
+  /** As the engine gets it. */
+  public EngineBatch written(EngineBatch batch) { return batch; }
+
+  public EngineBatch writtenDurably(EngineBatch batch) { return batch; }
+
   public Transport transport(Transport transport, long self, MutatedReplica.Finder cluster) { return transport; }
 
   public RaftConfig raft(RaftConfig config) { return config; }
@@ -684,6 +708,8 @@ public enum Mutation {
   public RequestDispatcher.RequestHandler relayHandler(RequestDispatcher.RequestHandler handler) { return handler; }
 
   public RequestDispatcher.RequestHandler directoryHandler(RequestDispatcher.RequestHandler handler) { return handler; }
+
+  public RequestDispatcher.RequestHandler searchHandler(RequestDispatcher.RequestHandler handler) { return handler; }
 
   /** As a front end knows it. */
   public CommandSpec command(CommandSpec command) {

@@ -143,7 +143,7 @@ public final class Sabotage {
   }
 
   /** All that is deleted, and of what is put that. */
-  private static void copy(EngineBatch from, EngineBatch to, BiPredicate<Family, byte[]> put) {
+  static void copy(EngineBatch from, EngineBatch to, BiPredicate<Family, byte[]> put) {
     from.forEach(new EngineBatch.Visitor() {
       @Override
       public void put(Family family, byte[] key, byte[] value) {

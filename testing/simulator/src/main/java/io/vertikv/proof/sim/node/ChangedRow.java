@@ -44,12 +44,12 @@ public final class ChangedRow {
     if (isPresent() && !Arrays.equals(original, engine.get(Family.WRITE, key, ReadTier.DISK))) original = null;
   }
 
-  /** @param scanned what scans read; the snapshot itself, unless the run has a mutation */
-  EngineSnapshot seenIn(EngineSnapshot snapshot, EngineReader scanned) {
-    return new Snapshot(snapshot, scanned, isPresent() ? Bytes.of(key) : null);
+  /** @param scanned what scans read; the snapshot itself, unless the run has a mutation. @param closed runs when it is closed */
+  EngineSnapshot seenIn(EngineSnapshot snapshot, EngineReader scanned, Runnable closed) {
+    return new Snapshot(snapshot, scanned, isPresent() ? Bytes.of(key) : null, closed);
   }
 
-  private record Snapshot(EngineSnapshot whole, EngineReader scanned, Bytes changed) implements EngineSnapshot {
+  private record Snapshot(EngineSnapshot whole, EngineReader scanned, Bytes changed, Runnable closed) implements EngineSnapshot {
     @Override
     public EngineCursor scan(FamilyRange place) {
       return new Rows(scanned.cursor(place.family(), place.range(), ReadTier.DISK), changed);
@@ -69,7 +69,10 @@ public final class ChangedRow {
     }
 
     @Override
-    public void close() { whole.close(); }
+    public void close() {
+      whole.close();
+      closed.run();
+    }
   }
 
   private record Rows(EngineCursor whole, Bytes changed) implements EngineCursor {

@@ -74,6 +74,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final Set<String> commands = new TreeSet<>();
   private final RandomGenerator notices;
   private final RandomGenerator loops;
+  private final RandomGenerator searchRandom;
   private final SimPrograms programs;
   private final Membership founders;
   private final SortedMap<Long, Long> homes = new TreeMap<>();
@@ -113,6 +114,7 @@ public final class SimCluster implements MutatedReplica.Finder {
     tikv = new SimTikvPort(this, random.of("tikv port"));
     notices = random.of("notices");
     loops = random.of("loops");
+    searchRandom = random.of("indexes");
     oracle = new SimOracle(time, random.of("oracle"), profile);
     SimLoop idle = new SimLoop(time, new SimClock(time, 1, 0), random.of("reference"), failure -> {});
     RandomGenerator clocks = random.of("clocks");
@@ -242,6 +244,9 @@ public final class SimCluster implements MutatedReplica.Finder {
   }
 
   void quarantined(long region) { quarantines.merge(region, 1, Integer::sum); }
+
+  /** For the workers and files of all nodes' indexes. */
+  RandomGenerator searchRandom() { return searchRandom; }
 
   boolean isCalm() { return calm; }
 

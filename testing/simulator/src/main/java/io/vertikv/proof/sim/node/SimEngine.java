@@ -54,6 +54,8 @@ public final class SimEngine implements Engine {
   private final ChangedRow changedRow;
   private boolean skipsFlush;
   private long pacedRate;
+  private boolean countsSnapshots;
+  private int countedSnapshots;
 
   SimEngine(SimStore store, RandomGenerator random, SimCluster cluster) {
     this.store = store;
@@ -123,13 +125,25 @@ public final class SimEngine implements Engine {
   @Override
   public EngineSnapshot snapshot() {
     EngineSnapshot snapshot = engine.snapshot();
-    return changedRow.seenIn(snapshot, mutation == Mutation.CHECKSUM_AT_WRONG_INDEX ? engine : snapshot);
+    int counted = countsSnapshots ? 1 : 0;
+    countedSnapshots += counted;
+    return changedRow.seenIn(snapshot, mutation == Mutation.CHECKSUM_AT_WRONG_INDEX ? engine : snapshot,
+        () -> countedSnapshots -= counted);
   }
+
+  /** Runs the task. Its snapshots are among the {@link #countedSnapshots} until they are closed. */
+  void countSnapshotsOf(Runnable task) {
+    countsSnapshots = true;
+    task.run();
+    countsSnapshots = false;
+  }
+
+  int countedSnapshots() { return countedSnapshots; }
 
   @Override
   public void write(EngineBatch batch) {
     skipsFlush = mutation.skipsFlushAfter(batch);
-    engine.write(batch);
+    engine.write(mutation.written(batch));
     scope.written(store, batch);
     changedRow.afterWrite();
   }
@@ -137,7 +151,7 @@ public final class SimEngine implements Engine {
   @Override
   public void writeDurably(EngineBatch batch) {
     skipsFlush = false;
-    engine.writeDurably(batch);
+    engine.writeDurably(mutation.writtenDurably(batch));
     scope.written(store, batch);
     changedRow.afterWrite();
   }

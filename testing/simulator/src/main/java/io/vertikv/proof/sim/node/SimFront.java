@@ -25,13 +25,10 @@ import io.vertikv.resp.session.handler.ReplicaWait;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.resp.shared.StoredConfig;
-import io.vertikv.search.naive.NaiveStorage;
-import io.vertikv.search.store.SearchPorts;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.server.feature.NodeFeatures;
-import io.vertikv.server.feature.SearchFeature;
 import io.vertikv.server.feature.UsersFeature;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
@@ -79,6 +76,7 @@ public final class SimFront {
   /** Without a clock: no script is slow by time. */
   private final Scripts scripts = new Scripts(() -> 0);
   private final List<SimConnection> connections = new ArrayList<>();
+  private final SimSearch search;
   private FrontLoop frontLoop;
   /** Null: the node has none. */
   private Shell shell;
@@ -94,17 +92,16 @@ public final class SimFront {
     loop.reportTo(cluster, node);
     loop.useClock(store.wallClock());
     transport = new SimTransport(store, loop, cluster);
+    search = new SimSearch(store, node);
   }
 
   void open(NodeCore core, ServiceOrder.Place waits) {
     UsersFeature users = new UsersFeature(null, node.frontRandom(), this::writeUsers, node.users(), access -> {});
     ConfigFeature config = new ConfigFeature(new ConfigCommands());
     if (cluster.shells() != null) shell = cluster.shells().of(store, core);
-    SearchFeature search = new SearchFeature(
-        new SearchPorts(new NaiveStorage(), store.workers(), store.workers(), 30_000, 60, 1_000));
     FrontEnd frontEnd = core.openFrontEnd(shell == null
-        ? NodeFeatures.all(new Administration(), users, config, scripts, new WithoutJobs(), search)
-        : NodeFeatures.all(shell, users, config, scripts, shell.jobs(), search));
+        ? NodeFeatures.all(new Administration(), users, config, scripts, new WithoutJobs(), search.feature())
+        : NodeFeatures.all(shell, users, config, scripts, shell.jobs(), search.feature()));
     // Scripts then travel both with and without the list of their audited calls.
     if (store.id() % 2 == 1) frontEnd.access().auditTo(SimFront::checkAudited);
     frontEnd.eviction().useMemory(EVICTION_BYTES);
@@ -172,6 +169,10 @@ public final class SimFront {
 
   Scripts scripts() { return scripts; }
 
+  public SimSearch search() { return search; }
+
+  boolean delaysWriters() { return frontLoop.frontEnd().writeDelays().isActive(); }
+
   SimTikvServer tikv() { return tikv; }
 
   /** A client connects. */
@@ -191,6 +192,7 @@ public final class SimFront {
       if (each.calls() > each.failed()) cluster.commands().add(each.name().toUpperCase(Locale.ROOT));
     }
     loop.die();
+    search.die();
     if (shell != null) shell.die();
     connections.forEach(SimConnection::breaks);
     if (tikv != null) tikv.breakConnections();

@@ -9,6 +9,7 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.acl.SharedUsers;
+import io.vertikv.search.naive.NaiveStorage;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
@@ -27,6 +28,7 @@ public final class SimNode {
   private final SimAilments ailments;
   private MemoryEngine engine = new MemoryEngine();
   private MemorySnapshots snapshots;
+  private SimIndexFolder indexes = new SimIndexFolder(new NaiveStorage());
   private Generations generations = Generations.NONE;
   private SimStore store;
   private int incarnation;
@@ -42,9 +44,10 @@ public final class SimNode {
   private byte[] users = SharedUsers.none();
 
   /** What a snapshot of the machine's volume holds. */
-  public record Folder(SimLogDevice device, MemoryEngine engine, MemorySnapshots snapshots, Generations generations) {
+  public record Folder(SimLogDevice device, MemoryEngine engine, MemorySnapshots snapshots, Generations generations,
+      SimIndexFolder indexes) {
     public Folder copy(RandomGenerator by) {
-      return new Folder(device.copy(by), engine.copy(), snapshots.copy(by), generations);
+      return new Folder(device.copy(by), engine.copy(), snapshots.copy(by), generations, indexes.copy());
     }
   }
 
@@ -99,6 +102,8 @@ public final class SimNode {
 
   MemorySnapshots snapshots() { return snapshots; }
 
+  SimIndexFolder indexes() { return indexes; }
+
   /** Whether the engine has neither the region's old state nor its new one, by the key of {@code RestoreMarker}. */
   public boolean isRestoring(long region) {
     return engine.get(Family.META, new ByteWriter().u8('s').u64(region).toByteArray(), ReadTier.DISK) != null;
@@ -119,15 +124,16 @@ public final class SimNode {
     };
   }
 
-  public Folder copyFolder(RandomGenerator by) { return new Folder(device, engine, snapshots, generations).copy(by); }
+  public Folder copyFolder(RandomGenerator by) { return new Folder(device, engine, snapshots, generations, indexes).copy(by); }
 
   /** While it is down. Returns the folder that it had. */
   public Folder swapFolder(Folder next) {
-    Folder last = new Folder(device, engine, snapshots, generations);
+    Folder last = new Folder(device, engine, snapshots, generations, indexes);
     device = next.device();
     engine = next.engine();
     snapshots = next.snapshots();
     generations = next.generations();
+    indexes = next.indexes();
     olderCopy = generations.own() < last.generations().own();
     refuses = false;
     return last;
@@ -229,5 +235,6 @@ public final class SimNode {
     if (power) device.restart();
     else device.restartProcess();
     engine = engine.crash(random);
+    indexes.commits().crash();
   }
 }

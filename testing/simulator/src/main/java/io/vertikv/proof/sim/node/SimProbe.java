@@ -23,6 +23,7 @@ import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.action.QuietRows;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.fanout.CounterReport;
 import io.vertikv.txn.lease.DatedLeases;
@@ -38,7 +39,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.RegionMachine;
-import io.vertikv.txn.action.QuietRows;
+import io.vertikv.txn.region.execute.EngineBarrier;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.merge.MergeAnswer;
 import io.vertikv.txn.region.merge.MergeEntry;
@@ -139,6 +140,7 @@ final class SimProbe implements CoreProbe {
     if (kind == RequestKind.QUIET_READ && cluster.has(SimFeature.AIMED_FAULTS))
       return cluster.faultPoints().delayable(store,
           mutation == Mutation.BUSY_REGIONS_READ_AS_QUIET ? alwaysQuiet(handler) : handler);
+    if (kind == RequestKind.SEARCH) return mutation.searchHandler(handler);
     if (kind == RequestKind.HISTORY) return mutation.historyHandler(handler);
     return kind == RequestKind.TIMESTAMPS ? faulty(cluster.timestamps().watch(store.id(), handler)) : handler;
   }
@@ -296,6 +298,11 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public CommittedChanges changes(CommittedChanges changes) { return mutation.changes(changes); }
+
+  @Override
+  public EngineBarrier.Prepared preparedTransactions(EngineBarrier.Prepared prepared) {
+    return mutation == Mutation.SEARCH_PASSES_PREPARED_TRANSACTIONS ? _ -> () -> true : prepared;
+  }
 
   @Override
   public LeaderLogs leaderLogs(LeaderLogs logs) { return mutation.leaderLogs(logs); }

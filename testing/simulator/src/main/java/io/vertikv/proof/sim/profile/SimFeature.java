@@ -72,6 +72,8 @@ public enum SimFeature {
   INFO(Kind.WORKLOAD, 25, FRONT_END),
   FILTERS(Kind.WORKLOAD, 25, FRONT_END),
   JSON(Kind.WORKLOAD, 25, FRONT_END),
+  /** Indexes and their queries. Some runs also damage the indexes' files, or fail their disks. */
+  SEARCH(Kind.WORKLOAD, 30, FRONT_END),
   CHANGE_FEED(Kind.WORKLOAD, 30, FRONT_END),
   SNAPSHOTS(Kind.WORKLOAD, 25, FRONT_END),
   RANGES(Kind.WORKLOAD, 25, FRONT_END),
@@ -191,7 +193,7 @@ public enum SimFeature {
   /** What each cluster of a run with {@link #SECOND_COPY} may have. None of these faults loses a commit. */
   public static final List<SimFeature> AT_COPY_SITES = List.of(FRONT_END, REGIONS, MERGES, CRASHES, POWER_CUTS,
       BLACKOUTS,
-      PARTITIONS, PAUSES, LEADER_TRANSFERS, FALSE_SUSPICIONS, LOOP_MOVES, COLD_READS);
+      PARTITIONS, PAUSES, LEADER_TRANSFERS, FALSE_SUSPICIONS, LOOP_MOVES, COLD_READS, SEARCH);
 
   /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * (Groce et al., "Swarm testing", 2012).
  */
 public final class Swarm {
-  /** One in this many runs with eviction may evict any key; one in this many with snapshots must keep them all. */
+  /** One in this many runs with eviction may evict any key; one in this many with snapshots must keep them all, or asked for search has no other workload. */
   private static final int RUNS_PER_VARIANT = 4;
   /** The documented causes of TOOOLD: an unreachable node, SWAPDB, and an old cluster version. */
   private static final Set<SimFeature> END_SNAPSHOTS = Set.of(SimFeature.PARTITIONS, SimFeature.PAUSES,
@@ -66,10 +66,13 @@ public final class Swarm {
         ? has(SimFeature.EVICTION)
         : forced.isEmpty() && isVariant(SimFeature.EVICTION) && !has(SimFeature.UPGRADE);
     if (snapshotsSurvive) absent.addAll(END_SNAPSHOTS);
+    // Beside many workloads, search gets few of the steps.
+    boolean searchIsAlone = forced.equals(Set.of(SimFeature.SEARCH, SimFeature.FRONT_END)) && isVariant(SimFeature.SEARCH);
     for (SimFeature each : SimFeature.values()) {
       boolean writes = each.kind() == SimFeature.Kind.HISTORY || each.kind() == SimFeature.Kind.WORKLOAD
           || each == SimFeature.SERVICE_CHECK;
       if (cacheIsAlone && writes && each != SimFeature.EVICTION) absent.add(each);
+      if (searchIsAlone && writes && each != SimFeature.SEARCH) absent.add(each);
       if (has(SimFeature.WRITE_FENCE) && (writes || each == SimFeature.UPGRADE)) absent.add(each);
     }
     draw(absent);

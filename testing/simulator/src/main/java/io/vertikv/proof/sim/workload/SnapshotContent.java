@@ -58,8 +58,9 @@ final class SnapshotContent {
     if (words.getFirst().startsWith("TIKV."))
       values.computeIfAbsent("tikv " + words.get(1), _ -> new ArrayList<>()).add(words.toString());
     if (words.getFirst().equals("FUNCTION")) values.put("all functions", words);
-    if (!words.getFirst().equals(KeyPart.COMMAND)) return;
     long database = ((WireReply.Number) ((WireReply.Items) command).values().getFirst()).value();
+    if (words.getFirst().startsWith("FT.")) values.put("catalog-" + database + " " + words.get(1), words);
+    if (!words.getFirst().equals(KeyPart.COMMAND)) return;
     List<String> value = values.computeIfAbsent(database + " " + words.get(1), _ -> new ArrayList<>());
     RdbValue part = RdbPayload.decode(words.get(4).getBytes(StandardCharsets.ISO_8859_1), Integer.MAX_VALUE);
     elements(part).forEach(value::add);

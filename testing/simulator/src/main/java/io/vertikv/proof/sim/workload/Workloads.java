@@ -42,6 +42,7 @@ import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
+import io.vertikv.proof.check.search.SearchWorkload;
 import io.vertikv.proof.sim.etcd.EtcdTraffic;
 import io.vertikv.proof.sim.fence.FenceWorkload;
 import io.vertikv.proof.sim.kernel.SimViolation;
@@ -121,10 +122,17 @@ public final class Workloads implements SimTraffic {
     online(SimFeature.NAMED_LOCKS, "SQL.LOGIN", _ -> new NamedLockClients(cluster.time()::nowNanos));
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
+    if (cluster.has(SimFeature.SEARCH)) startSearch();
     online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation));
     online(HOT_COLLECTIONS, "EVAL", _ -> new HotCollectionWorkload(Workloads::violation));
     online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,
         () -> note("has checked a streamed reply"), FaultProfile.REPLY_BYTES_MAX, cluster.profile().snapshotsMayEnd()));
+  }
+
+  private void startSearch() {
+    online(SimFeature.SEARCH, "FT.SEARCH", _ -> new SearchWorkload(Workloads::violation, new TrueExpiry(cluster),
+        () -> cluster.living().stream().map(node -> (int) node.id()).toList()));
+    running.add(new Running(SimFeature.SEARCH, new IndexAudit(cluster, running.getLast().traffic()::idle)));
   }
 
   /** True if a fault may keep a node from running its timers. */

@@ -28,6 +28,15 @@ public final class EngineBarrier {
     LOST
   }
 
+  /** The transactions that a barrier waits for. */
+  @FunctionalInterface
+  public interface Prepared {
+    Prepared ALL = leader -> leader.runner().preparedHaveEnded();
+
+    /** Says, when it is asked, whether those that are prepared at this call have ended. */
+    BooleanSupplier haveEnded(RegionExecutor leader);
+  }
+
   private static final long NO_BATCH = -1;
 
   private final RegionExecutor executor;
@@ -44,14 +53,14 @@ public final class EngineBarrier {
   private long batch = NO_BATCH;
 
   /** The replica must serve. @param progressed runs on the loop when {@link #advance} is worth a call; nothing tells of ended transactions */
-  EngineBarrier(RegionExecutor executor, RaftGroup group, Loop loop, Runnable progressed) {
+  EngineBarrier(RegionExecutor executor, RaftGroup group, Loop loop, Prepared prepared, Runnable progressed) {
     this.executor = executor;
     this.group = group;
     this.loop = loop;
     this.progressed = progressed;
     range = executor.region().range();
     term = group.term();
-    preparedHaveEnded = executor.runner().preparedHaveEnded();
+    preparedHaveEnded = prepared.haveEnded(executor);
     holdsRows = executor.applied().holdsRows(range);
     leads = !executor.reconfiguration().isClosing() && group.leaseHolds(loop.nanoTime());
     if (leads) return;

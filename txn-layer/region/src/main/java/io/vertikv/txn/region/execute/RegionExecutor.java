@@ -191,8 +191,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   }
 
   /** Null unless this replica serves. On the loop. */
-  public EngineBarrier newBarrier(Runnable progressed) {
-    return serving() ? new EngineBarrier(this, group, loop, progressed) : null;
+  public EngineBarrier newBarrier(EngineBarrier.Prepared prepared, Runnable progressed) {
+    return serving() ? new EngineBarrier(this, group, loop, prepared, progressed) : null;
   }
 
   void afterNextApply(Runnable task) {
