@@ -387,7 +387,12 @@ public final class LocalIndex {
     }
     SearchIndex index = environment.ports.storage().open(keys.spec());
     verifyDue = index.committedRecord() != null;
-    open = new OpenIndex(keys, environment.store, lists, index);
+    try {
+      open = new OpenIndex(keys, environment.store, lists, index);
+    } catch (MalformedBytes unreadable) {
+      index.close();
+      throw unreadable;
+    }
     failure = null;
   }
 

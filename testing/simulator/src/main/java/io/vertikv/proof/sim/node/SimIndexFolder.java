@@ -11,7 +11,7 @@ public final class SimIndexFolder {
 
   SimIndexFolder(NaiveStorage commits) { this.commits = commits; }
 
-  NaiveStorage commits() { return commits; }
+  public NaiveStorage commits() { return commits; }
 
   /** The ids of the indexes whose files are damaged. */
   Set<Long> damaged() { return damaged; }

@@ -102,7 +102,7 @@ public final class SimNode {
 
   MemorySnapshots snapshots() { return snapshots; }
 
-  SimIndexFolder indexes() { return indexes; }
+  public SimIndexFolder indexes() { return indexes; }
 
   /** Whether the engine has neither the region's old state nor its new one, by the key of {@code RestoreMarker}. */
   public boolean isRestoring(long region) {
