@@ -129,7 +129,8 @@ public final class SimRun {
     return SilentLog.during(defect -> {
       // The consumers check what follows from it, and SimProbe checks each quarantine.
       if (!WatchedChanges.isOverTheLimit(defect) && !(defect instanceof SafeQuarantine.BadData)
-          && !SimIndexStorage.isInjected(defect)) logged.add(defect);
+          && !SimIndexStorage.isInjected(defect))
+        logged.add(defect);
     }, () -> {
       if (plan.isIdle()) return new IdleRun(plan, logged).run();
       return plan.profile().has(SimFeature.SECOND_COPY)

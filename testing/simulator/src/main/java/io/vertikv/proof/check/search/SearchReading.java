@@ -43,9 +43,13 @@ final class SearchReading {
   record Filter(String text, Predicate<Fields> test) {
     static final Filter ALL = new Filter("*", _ -> true);
 
-    static Filter colour(String colour) { return new Filter("@c:{" + colour + "}", fields -> colour.equals(fields.colour())); }
+    static Filter colour(String colour) {
+      return new Filter("@c:{" + colour + "}", fields -> colour.equals(fields.colour()));
+    }
 
-    static Filter from(long version) { return new Filter("@v:[" + version + " +inf]", fields -> fields.version() >= version); }
+    static Filter from(long version) {
+      return new Filter("@v:[" + version + " +inf]", fields -> fields.version() >= version);
+    }
   }
 
   private final List<WrittenStates<SearchedValue>> keys;
@@ -58,7 +62,8 @@ final class SearchReading {
   /** Runs if the reply is complete and right. */
   private final Runnable served;
 
-  SearchReading(SearchedKeys keys, SearchedIndexes indexes, ExpiryJudge judge, Consumer<String> violation, Runnable served) {
+  SearchReading(SearchedKeys keys, SearchedIndexes indexes, ExpiryJudge judge, Consumer<String> violation,
+      Runnable served) {
     this.keys = keys.all();
     this.indexes = indexes.all();
     this.judge = judge;
@@ -70,13 +75,16 @@ final class SearchReading {
   }
 
   /** What was added after the request has had all its states since. */
-  private static int floor(int[] floors, int position) { return position < floors.length ? floors[position] : 0; }
+  private static int floor(int[] floors, int position) {
+    return position < floors.length ? floors[position] : 0;
+  }
 
   /** @param check returns whether the reply is complete */
   private OnlineWorkload.Question ask(List<String> command, Predicate<WireReply> check) {
     return new OnlineWorkload.Question(command, reply -> {
       if (reply.equals(TIMED_OUT)) return;
-      if (reply instanceof WireReply.Failure && !reply.equals(NO_INDEX)) violation.accept(command + " was answered " + reply);
+      if (reply instanceof WireReply.Failure && !reply.equals(NO_INDEX))
+        violation.accept(command + " was answered " + reply);
       else if (check.test(reply)) served.run();
     }, _ -> {});
   }
@@ -91,7 +99,8 @@ final class SearchReading {
           : Optional.of(new Fields(Long.parseLong(text(row.getFirst())),
               row.getLast() instanceof WireReply.Text(String colour) ? colour : null));
       int state = key.explain(keyFloors[position], value -> value.appearances(judge, askedNanos).contains(found));
-      if (state < 0) violation.accept(key.name() + " has " + found + ", and not one of " + key.from(keyFloors[position]));
+      if (state < 0)
+        violation.accept(key.name() + " has " + found + ", and not one of " + key.from(keyFloors[position]));
       key.observe(state);
       return true;
     });
@@ -145,7 +154,8 @@ final class SearchReading {
     List<WireReply> rows = items(reply).subList(1, items(reply).size());
     if (kind == Kind.INFO) return infoComplaint(definition, pairs(reply));
     if (kind == Kind.COUNT)
-      return countComplaint(definition, filter, rows.isEmpty() ? 0 : Long.parseLong(text(pairs(rows.getFirst()).get("count"))), false);
+      return countComplaint(definition, filter,
+          rows.isEmpty() ? 0 : Long.parseLong(text(pairs(rows.getFirst()).get("count"))), false);
     Map<String, Optional<Fields>> found = new TreeMap<>();
     for (int at = 0; at < rows.size(); at += kind == Kind.SEARCH ? 2 : 1) {
       String key = text(kind == Kind.ROWS ? pairs(rows.get(at)).get("__key") : rows.get(at));
@@ -155,12 +165,14 @@ final class SearchReading {
       if (found.put(key, fields) != null) return key + " is returned twice";
     }
     long total = number(items(reply).getFirst());
-    if (kind != Kind.ROWS && total != found.size()) return "the total is " + total + ", but the keys are " + found.keySet();
+    if (kind != Kind.ROWS && total != found.size())
+      return "the total is " + total + ", but the keys are " + found.keySet();
     return keysComplaint(definition, filter, found, isCertain);
   }
 
   /** @param found the fields of each returned key, if the reply has them */
-  private String keysComplaint(Definition definition, Filter filter, Map<String, Optional<Fields>> found, boolean isCertain) {
+  private String keysComplaint(Definition definition, Filter filter, Map<String, Optional<Fields>> found,
+      boolean isCertain) {
     for (int position = 0; position < keys.size(); position++) {
       WrittenStates<SearchedValue> key = keys.get(position);
       boolean isReturned = found.containsKey(key.name());
@@ -168,7 +180,8 @@ final class SearchReading {
       int state = key.explain(floor(keyFloors, position), value -> hits(definition, filter, key.name(), value)
           .anyMatch(hit -> hit.isPresent() == isReturned && (shown.isEmpty() || shown.equals(hit))));
       if (state < 0)
-        return key.name() + (isReturned ? " is returned" : " is missing") + shown.map(fields -> " as " + fields).orElse("")
+        return key.name() + (isReturned ? " is returned" : " is missing")
+            + shown.map(fields -> " as " + fields).orElse("")
             + ", though it was one of " + key.from(floor(keyFloors, position));
       if (isCertain) key.observe(state);
     }
@@ -206,7 +219,8 @@ final class SearchReading {
   }
 
   private static Fields fields(Map<String, WireReply> row) {
-    return new Fields(Long.parseLong(text(row.get("v"))), row.get("c") instanceof WireReply.Text(String colour) ? colour : null);
+    return new Fields(Long.parseLong(text(row.get("v"))),
+        row.get("c") instanceof WireReply.Text(String colour) ? colour : null);
   }
 
   private static Map<String, WireReply> pairs(WireReply reply) {

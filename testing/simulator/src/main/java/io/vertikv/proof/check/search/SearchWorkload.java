@@ -59,7 +59,9 @@ public final class SearchWorkload implements OnlineWorkload {
   }
 
   /** Whether the index is one of this workload, with the fields v and c. */
-  public static boolean isOwn(String index) { return index.startsWith(SearchedIndexes.NAME); }
+  public static boolean isOwn(String index) {
+    return index.startsWith(SearchedIndexes.NAME);
+  }
 
   @Override
   public int clients() { return CLIENTS; }
@@ -70,7 +72,8 @@ public final class SearchWorkload implements OnlineWorkload {
     if (!defining && indexes.settled() < (stopped ? 1 : 2)) return define(indexes.begin(true, random));
     if (stopped) return writing > 0 || defining ? null : lastRead(node);
     if (!defining && random.nextInt(REQUESTS_PER_DEFINITION) == 0) return define(indexes.begin(false, random));
-    boolean readsNow = indexes.settled() > 0 && (hasWritten.get(client) ? random.nextInt(3) > 0 : random.nextInt(3) == 0);
+    boolean readsNow = indexes.settled() > 0
+        && (hasWritten.get(client) ? random.nextInt(3) > 0 : random.nextInt(3) == 0);
     hasWritten.set(client, !readsNow);
     return readsNow ? read(random) : write(client, random);
   }
@@ -149,7 +152,8 @@ public final class SearchWorkload implements OnlineWorkload {
     if (choice == 1 && !keys.all().isEmpty()) return reading.key(random.nextInt(keys.all().size()));
     int index = random.nextInt(indexes.all().size());
     // Most abandoned names have no index.
-    if (random.nextInt(4) > 0) while (indexes.all().get(index).isAbandoned()) index = (index + 1) % indexes.all().size();
+    if (random.nextInt(4) > 0)
+      while (indexes.all().get(index).isAbandoned()) index = (index + 1) % indexes.all().size();
     Filter filter = switch (random.nextInt(4)) {
       case 0 -> Filter.colour(SearchedKeys.COLOURS.get(random.nextInt(SearchedKeys.COLOURS.size())));
       case 1 -> Filter.from(keys.lastVersion() - random.nextInt(RECENT_VERSIONS));
@@ -181,7 +185,8 @@ public final class SearchWorkload implements OnlineWorkload {
     for (int index : IntStream.range(0, indexes.all().size()).toArray()) {
       if (indexes.all().get(index).isAbandoned() || !indexes.all().get(index).last().exists()) continue;
       queries.add(new Due(0, reading -> reading.query(index, false, Kind.INFO, Filter.ALL)));
-      for (int node : nodes.get()) queries.add(new Due(node, reading -> reading.query(index, false, Kind.SEARCH, Filter.ALL)));
+      for (int node : nodes.get())
+        queries.add(new Due(node, reading -> reading.query(index, false, Kind.SEARCH, Filter.ALL)));
     }
     return new ArrayDeque<>(List.of(new ArrayList<>(rows), queries, new ArrayList<>(rows)));
   }
@@ -197,6 +202,7 @@ public final class SearchWorkload implements OnlineWorkload {
     String due = stages == null || stages.isEmpty()
         ? ""
         : "; last reads are due at the nodes " + stages.element().stream().map(Due::node).toList();
-    return "search: %,d writes acknowledged, %,d reads checked, %d writes under way%s".formatted(writes, reads, writing, due);
+    return "search: %,d writes acknowledged, %,d reads checked, %d writes under way%s".formatted(writes, reads, writing,
+        due);
   }
 }

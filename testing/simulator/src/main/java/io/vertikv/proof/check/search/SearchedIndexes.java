@@ -36,7 +36,9 @@ final class SearchedIndexes {
   List<WrittenStates<Definition>> all() { return all; }
 
   /** The indexes that exist for certain, and are not being changed. */
-  long settled() { return all.stream().filter(index -> index.isWritable() && index.last().exists()).count(); }
+  long settled() {
+    return all.stream().filter(index -> index.isWritable() && index.last().exists()).count();
+  }
 
   /** @param onlyCreates true: an index is added */
   Change begin(boolean onlyCreates, RandomGenerator random) {
@@ -51,11 +53,13 @@ final class SearchedIndexes {
     return switch (old.exists() ? random.nextInt(6) : 0) {
       case 0 -> create(index, random);
       case 1 -> begin(index, new Definition(old.type, old.prefixes, old.fields + 1, old.hasAlias),
-          any(random, "FT.ALTER %s", "FT._ALTERIFNX %s") + " SCHEMA ADD " + field(old.type, "x" + old.fields) + " TEXT");
+          any(random, "FT.ALTER %s", "FT._ALTERIFNX %s") + " SCHEMA ADD " + field(old.type, "x" + old.fields)
+              + " TEXT");
       case 2, 3 -> begin(index, new Definition(old.type, old.prefixes, old.fields, !old.hasAlias), old.hasAlias
           ? any(random, "FT.ALIASDEL", "FT._ALIASDELIFX") + " " + ALIAS + "%s"
           : any(random, "FT.ALIASADD", "FT.ALIASUPDATE", "FT._ALIASADDIFNX") + " " + ALIAS + "%1$s %1$s");
-      default -> begin(index, Definition.NONE, any(random, "FT.DROPINDEX %s", "FT.DROP %s KEEPDOCS", "FT._DROPINDEXIFX %s"));
+      default ->
+        begin(index, Definition.NONE, any(random, "FT.DROPINDEX %s", "FT.DROP %s KEEPDOCS", "FT._DROPINDEXIFX %s"));
     };
   }
 
@@ -65,14 +69,17 @@ final class SearchedIndexes {
     String definition = " %s ON " + type + " PREFIX " + prefixes.size() + " " + String.join(" ", prefixes) + " SCHEMA "
         + field(type, "v") + " NUMERIC SORTABLE " + field(type, "c") + " TAG";
     if (!index.last().exists())
-      return begin(index, new Definition(type, prefixes, 2, false), any(random, "FT.CREATE", "FT._CREATEIFNX") + definition);
+      return begin(index, new Definition(type, prefixes, 2, false),
+          any(random, "FT.CREATE", "FT._CREATEIFNX") + definition);
     return new Change(index, begin(index, index.last(), "FT.CREATE" + definition).command,
         new WireReply.Failure("Index already exists"));
   }
 
   private static String field(Type type, String name) { return type == Type.JSON ? "$." + name + " AS " + name : name; }
 
-  private static String any(RandomGenerator random, String... choices) { return choices[random.nextInt(choices.length)]; }
+  private static String any(RandomGenerator random, String... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
 
   /** @param command a format for the index's name */
   private static Change begin(WrittenStates<Definition> index, Definition next, String command) {

@@ -100,7 +100,8 @@ final class SearchedKeys {
       boolean onlyColour = isHash && kind == 0;
       long ttlMillis = random.nextInt(3) == 0 ? LONG_TTL_MILLIS : 1 + random.nextInt(SHORT_TTL_MILLIS_MAX);
       String ttl = Long.toString(ttlMillis);
-      write.commands.add(onlyColour ? List.of("HPEXPIRE", name, ttl, "FIELDS", "1", "c") : List.of("PEXPIRE", name, ttl));
+      write.commands
+          .add(onlyColour ? List.of("HPEXPIRE", name, ttl, "FIELDS", "1", "c") : List.of("PEXPIRE", name, ttl));
       key.begin(old.expiring(ttlMillis, judge.nowNanos(), onlyColour));
     } else if (kind < 4) {
       String version = Long.toString(++versions);

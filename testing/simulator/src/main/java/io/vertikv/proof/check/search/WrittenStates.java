@@ -28,7 +28,9 @@ final class WrittenStates<S> {
   S last() { return states.getLast(); }
 
   /** The states from this position on. */
-  List<S> from(int position) { return states.subList(Math.min(position, states.size()), states.size()); }
+  List<S> from(int position) {
+    return states.subList(Math.min(position, states.size()), states.size());
+  }
 
   boolean isWritable() { return !isBeingWritten && !isAbandoned; }
 
@@ -55,10 +57,13 @@ final class WrittenStates<S> {
 
   /** The position of the first state from that one on that explains a reply; -1: there is none. */
   int explain(int from, Predicate<S> explains) {
-    for (int position = from; position < states.size(); position++) if (explains.test(states.get(position))) return position;
+    for (int position = from; position < states.size(); position++)
+      if (explains.test(states.get(position))) return position;
     return -1;
   }
 
   /** A client has read this state, so no later read may show an earlier one. */
-  void observe(int position) { floor = Math.max(floor, position); }
+  void observe(int position) {
+    floor = Math.max(floor, position);
+  }
 }

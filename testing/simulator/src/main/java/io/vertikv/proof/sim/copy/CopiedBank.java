@@ -159,7 +159,8 @@ final class CopiedBank {
     BankState after = state(ReplyParts.items(link.call("MGET", keys)));
     BankState indexed = new BankState(List.of(), found.get(0, keys.size() - Histories.ACCOUNTS));
     SimViolation.check(found.cardinality() == reply.size() - 1 && indexed.hasAllOf(before) && after.hasAllOf(indexed),
-        "site %s finds %s keys for the transfers %s, between reads of %s and of %s", site.name(), reply.size() - 1, found,
+        "site %s finds %s keys for the transfers %s, between reads of %s and of %s", site.name(), reply.size() - 1,
+        found,
         before.records(), after.records());
     world.note("a site's index has its transfers", found.cardinality());
   }

@@ -40,7 +40,8 @@ final class SearchSabotage {
       ByteWriter out = new ByteWriter().u8(in.u8());
       List<KeyRange> covered = KeyRange.readList(in);
       KeyRange.writeList(
-          covered.isEmpty() ? covered : List.of(new KeyRange(covered.getFirst().start(), covered.getLast().end())), out);
+          covered.isEmpty() ? covered : List.of(new KeyRange(covered.getFirst().start(), covered.getLast().end())),
+          out);
       answer.accept(out.raw(in.rest()).toByteArray());
     });
   }

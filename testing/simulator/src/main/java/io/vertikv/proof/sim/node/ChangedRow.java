@@ -49,7 +49,8 @@ public final class ChangedRow {
     return new Snapshot(snapshot, scanned, isPresent() ? Bytes.of(key) : null, closed);
   }
 
-  private record Snapshot(EngineSnapshot whole, EngineReader scanned, Bytes changed, Runnable closed) implements EngineSnapshot {
+  private record Snapshot(EngineSnapshot whole, EngineReader scanned, Bytes changed,
+      Runnable closed) implements EngineSnapshot {
     @Override
     public EngineCursor scan(FamilyRange place) {
       return new Rows(scanned.cursor(place.family(), place.range(), ReadTier.DISK), changed);

@@ -53,7 +53,9 @@ public final class SimIndexStorage implements IndexStorage {
   }
 
   /** Some writes fail during this time. */
-  public void failFor(long nanos) { failsUntilNanos = store.cluster().time().nowNanos() + nanos; }
+  public void failFor(long nanos) {
+    failsUntilNanos = store.cluster().time().nowNanos() + nanos;
+  }
 
   int openViews() { return openViews; }
 

@@ -124,7 +124,9 @@ public final class SimNode {
     };
   }
 
-  public Folder copyFolder(RandomGenerator by) { return new Folder(device, engine, snapshots, generations, indexes).copy(by); }
+  public Folder copyFolder(RandomGenerator by) {
+    return new Folder(device, engine, snapshots, generations, indexes).copy(by);
+  }
 
   /** While it is down. Returns the folder that it had. */
   public Folder swapFolder(Folder next) {

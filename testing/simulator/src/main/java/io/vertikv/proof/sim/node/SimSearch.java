@@ -64,7 +64,8 @@ public final class SimSearch {
     if (storage.openViews() > indexes().size()) return "keeps " + storage.openViews() + " views";
     if (store.core().store().host().work().usedBytes() != 0) return "keeps work memory";
     if (store.front().delaysWriters()) return "delays writers";
-    if (indexes().stream().anyMatch(index -> index.lags() || index.builds())) return "has an index that lags or is being built";
+    if (indexes().stream().anyMatch(index -> index.lags() || index.builds()))
+      return "has an index that lags or is being built";
     return storage.ids().size() > indexes().size() ? "keeps the files of a dropped index" : "";
   }
 

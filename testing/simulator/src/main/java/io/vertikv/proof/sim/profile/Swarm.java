@@ -67,7 +67,8 @@ public final class Swarm {
         : forced.isEmpty() && isVariant(SimFeature.EVICTION) && !has(SimFeature.UPGRADE);
     if (snapshotsSurvive) absent.addAll(END_SNAPSHOTS);
     // Beside many workloads, search gets few of the steps.
-    boolean searchIsAlone = forced.equals(Set.of(SimFeature.SEARCH, SimFeature.FRONT_END)) && isVariant(SimFeature.SEARCH);
+    boolean searchIsAlone = forced.equals(Set.of(SimFeature.SEARCH, SimFeature.FRONT_END))
+        && isVariant(SimFeature.SEARCH);
     for (SimFeature each : SimFeature.values()) {
       boolean writes = each.kind() == SimFeature.Kind.HISTORY || each.kind() == SimFeature.Kind.WORKLOAD
           || each == SimFeature.SERVICE_CHECK;

@@ -28,7 +28,8 @@ final class FeedShares implements OnlineWorkload {
   private static final int SHARES_MAX = 3;
   private static final int COUNT_MAX = 200;
   private static final int BLOCK_MILLIS_MAX = 100;
-  private static final Pattern WITHOUT_KEY = Pattern.compile("FLUSHALL|FLUSHDB|SWAPDB|FUNCTION|FT\\._\\w+|\\w+\\.DELRANGE");
+  private static final Pattern WITHOUT_KEY = Pattern
+      .compile("FLUSHALL|FLUSHDB|SWAPDB|FUNCTION|FT\\._\\w+|\\w+\\.DELRANGE");
   private static final Pattern STAGED = Pattern.compile("COPY|RENAME|MOVE|\\w+STORE");
 
   /** What the reader of a share, or of the whole feed, has got. */

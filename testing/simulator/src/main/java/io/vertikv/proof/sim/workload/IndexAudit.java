@@ -79,7 +79,8 @@ final class IndexAudit implements SimTraffic {
   /** Returns what is still open. */
   private String audit(SimStore store) {
     SimSearch search = store.front().search();
-    List<LocalIndex> own = search.indexes().stream().filter(index -> SearchWorkload.isOwn(index.keys().spec().name())).toList();
+    List<LocalIndex> own = search.indexes().stream().filter(index -> SearchWorkload.isOwn(index.keys().spec().name()))
+        .toList();
     for (LocalIndex index : own) if (begun.add(index)) index.submit(new Comparison(store, index));
     return compared.containsAll(own) ? search.leftOver() : "has an index that answers no query";
   }
@@ -120,13 +121,15 @@ final class IndexAudit implements SimTraffic {
         return;
       }
       RangeSet wanted = new RangeSet(ranges());
-      List<KeyRange> held = new RangeSet(replicas.values().stream().flatMap(range -> wanted.within(range).stream()).toList())
+      List<KeyRange> held = new RangeSet(
+          replicas.values().stream().flatMap(range -> wanted.within(range).stream()).toList())
           .ranges();
       try (SearchIndex fresh = build(snapshot, nowMillis, held); SearchView expected = fresh.view()) {
         for (String query : QUERIES) {
           String right = answer(query, expected, snapshot, nowMillis, held);
           String found = answer(query, view, snapshot, nowMillis, held);
-          SimViolation.check(right.equals(found), "store %s answers %s of index %s with %s, but its rows say %s", store.id(),
+          SimViolation.check(right.equals(found), "store %s answers %s of index %s with %s, but its rows say %s",
+              store.id(),
               query, index.keys().spec().name(), found, right);
         }
       }
@@ -153,13 +156,15 @@ final class IndexAudit implements SimTraffic {
 
     /** The keys and their sort keys, which come from the index alone. */
     private String answer(String query, SearchView view, EngineSnapshot snapshot, long nowMillis, List<KeyRange> held) {
-      Args args = Args.of(0, Stream.of("FT.SEARCH", "index", query, "NOCONTENT", "WITHSORTKEYS", "SORTBY", "v", "LIMIT", "0", "10000")
-          .map(Work::bytes).toArray(byte[][]::new));
+      Args args = Args.of(0,
+          Stream.of("FT.SEARCH", "index", query, "NOCONTENT", "WITHSORTKEYS", "SORTBY", "v", "LIMIT", "0", "10000")
+              .map(Work::bytes).toArray(byte[][]::new));
       SearchMemory memory = store.front().search().memory();
       try (QueryBudget budget = new QueryBudget(memory, () -> 0, 1, () -> false)) {
         IndexRead read = SearchCommands.read(args).parser().parse(index.keys().spec(), args, budget);
         byte[] part = read.runAtStore(
-            new QueryScope(view, index.keys().db(), new SnapshotRows(snapshot, nowMillis, budget), held, false, 1, budget));
+            new QueryScope(view, index.keys().db(), new SnapshotRows(snapshot, nowMillis, budget), held, false, 1,
+                budget));
         ByteBuf reply = Unpooled.buffer();
         RespEncoder.write(read.merge(List.of(part), new IndexRead.Asker(2, "", memory), budget), 2, reply);
         return reply.toString(StandardCharsets.US_ASCII).replaceAll("\r\n(\\$\\d+\r\n)?", " ");
