@@ -128,7 +128,7 @@ final class SearchArguments {
     byte[] max = words.bytes("FILTER");
     Clause range = FieldClauses.between(field, bound(min, "lower"), isExcluded(min), bound(max, "upper"),
         isExcluded(max));
-    options.filter(field < 0 ? Clause.NOTHING : range);
+    options.filter(field < 0 ? Clause.nothing() : range);
   }
 
   private static boolean isExcluded(byte[] bound) { return bound.length > 0 && bound[0] == '('; }
@@ -145,7 +145,7 @@ final class SearchArguments {
     int field = fieldOf(words.text("GEOFILTER"), IndexField.Type.GEO);
     Clause circle = FieldClauses.circle(field, words.decimal("<lon>"), words.decimal("<lat>"), words.decimal("<radius>"),
         words.text("GEOFILTER"));
-    options.filter(field < 0 ? Clause.NOTHING : circle);
+    options.filter(field < 0 ? Clause.nothing() : circle);
   }
 
   /** -1: the schema has no such field of this type, so that no document passes its filter. */

@@ -9,8 +9,7 @@ import java.util.function.Consumer;
 
 /** A condition on documents. A {@code field} is a position in {@link IndexSpec#fields}. */
 public sealed interface Clause {
-  Clause EVERYTHING = new Everything();
-  Clause NOTHING = new Or(List.of());
+  static Clause nothing() { return new Or(List.of()); }
 
   record Everything() implements Clause {}
 

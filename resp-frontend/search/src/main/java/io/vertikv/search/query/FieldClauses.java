@@ -3,6 +3,7 @@ package io.vertikv.search.query;
 import io.vertikv.redis.index.IndexField;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.Numbers;
 import io.vertikv.redis.type.geo.GeoPoint;
 import io.vertikv.search.query.QueryToken.Kind;
 import io.vertikv.search.text.Letters;
@@ -56,7 +57,7 @@ public final class FieldClauses {
 
   /** Dialect 1 ignores a condition on an unknown field, and finds nothing in a field of another type. */
   private Clause ifFits(QueryToken name, IndexField.Type type, Clause clause) {
-    return check(name, type) ? clause : field(name) < 0 ? null : Clause.NOTHING;
+    return check(name, type) ? clause : field(name) < 0 ? null : Clause.nothing();
   }
 
   /** Behind the opening brace. */
@@ -90,6 +91,9 @@ public final class FieldClauses {
     boolean isSingle = !isFirstDialect && !first.isExcluded() && tokens.peek().isSign(']');
     QueryOperands.Bound second = isSingle ? first : operands.bound();
     if (tokens.skipSign(']')) {
+      if (first.value() > second.value() && check(name, IndexField.Type.NUMERIC))
+        throw new CommandError("Invalid numeric range (min > max): @" + Letters.shown(name.string()) + ":["
+            + shown(first.value()) + " " + shown(second.value()) + "]");
       return ifFits(name, IndexField.Type.NUMERIC,
           between(field, first.value(), first.isExcluded(), second.value(), second.isExcluded()));
     }
@@ -97,6 +101,10 @@ public final class FieldClauses {
     String unit = operands.string(operands.term());
     tokens.expectSign(']');
     return ifFits(name, IndexField.Type.GEO, circle(field, first.value(), second.value(), radius, unit));
+  }
+
+  private static String shown(double bound) {
+    return Double.isFinite(bound) ? String.format(Locale.ROOT, "%f", bound) : Numbers.text(bound);
   }
 
   Clause comparison(QueryToken name) {
@@ -114,11 +122,11 @@ public final class FieldClauses {
 
   public static Clause between(int field, double min, boolean withoutMin, double max, boolean withoutMax) {
     if (withoutMin && min == Double.POSITIVE_INFINITY || withoutMax && max == Double.NEGATIVE_INFINITY)
-      return Clause.NOTHING;
+      return Clause.nothing();
     // Adding 0 turns -0 into 0, as in documents.
     double from = (withoutMin ? Math.nextUp(min) : min) + 0.0;
     double to = (withoutMax ? Math.nextDown(max) : max) + 0.0;
-    return from > to ? Clause.NOTHING : new Clause.Between(field, from, to);
+    return from > to ? Clause.nothing() : new Clause.Between(field, from, to);
   }
 
   /** @throws CommandError a value is out of range */

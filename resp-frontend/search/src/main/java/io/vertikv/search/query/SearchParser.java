@@ -62,12 +62,12 @@ public final class SearchParser {
     SearchQuery.Nearest nearest = null;
     if (dialect > 1 && tokens.skip(Kind.ARROW)) {
       tokens.expectSign('[');
-      if (clause == null) clause = Clause.EVERYTHING;
+      if (clause == null) clause = new Clause.Everything();
       nearest = vectors.nearest(!(clause instanceof Clause.Everything));
     }
     tokens.expect(Kind.END);
     List<Clause> parts = new ArrayList<>(options.filters());
-    parts.addFirst(clause == null ? Clause.NOTHING : clause);
+    parts.addFirst(clause == null ? Clause.nothing() : clause);
     Clause whole = parts.size() == 1 ? parts.getFirst() : new Clause.And(parts, null);
     ClauseDepth.check(whole, 2 * DEPTH_MAX);
     return new SearchQuery(whole, nearest, vectors.distances(), options.formula());
@@ -92,7 +92,7 @@ public final class SearchParser {
 
   /** @param strength 0 if no operator precedes it */
   private Clause operand(int strength) {
-    if (strength == 0 && (dialect > 1 || depth == 1) && !isInField && tokens.skipSign('*')) return Clause.EVERYTHING;
+    if (strength == 0 && (dialect > 1 || depth == 1) && !isInField && tokens.skipSign('*')) return new Clause.Everything();
     if (tokens.skip(Kind.OPEN)) {
       Clause inner = expression(0);
       if (inner instanceof Clause.Everything && strength > 0) throw tokens.syntaxError();

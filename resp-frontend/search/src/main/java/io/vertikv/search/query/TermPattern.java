@@ -93,8 +93,11 @@ public sealed interface TermPattern {
   final class Fuzzy implements TermPattern {
     private final int[] letters;
     private final int edits;
+    /** Whether the empty value of a field with INDEXEMPTY counts as a term. */
+    private final boolean takesEmpty;
 
-    Fuzzy(byte[] word, int edits) {
+    Fuzzy(byte[] word, int edits, boolean takesEmpty) {
+      this.takesEmpty = takesEmpty;
       letters = Letters.of(word);
       this.edits = edits;
     }
@@ -124,7 +127,7 @@ public sealed interface TermPattern {
         }
         if (least > edits) return isText ? at - from : DIFFERS;
       }
-      return row[letters.length] <= edits ? FITS : DIFFERS;
+      return row[letters.length] <= edits && (takesEmpty || from < to) ? FITS : DIFFERS;
     }
   }
 }

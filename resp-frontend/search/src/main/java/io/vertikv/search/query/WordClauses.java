@@ -75,7 +75,7 @@ final class WordClauses {
   }
 
   Clause phrase(List<Clause> words) {
-    if (words.size() < 2) return words.isEmpty() ? Clause.NOTHING : words.getFirst();
+    if (words.size() < 2) return words.isEmpty() ? Clause.nothing() : words.getFirst();
     return new Clause.And(words, Proximity.EXACT);
   }
 
@@ -83,6 +83,6 @@ final class WordClauses {
     boolean skipStems = index.fields().stream()
         .anyMatch(field -> field.type() == IndexField.Type.TEXT && field.is(IndexField.Flag.WITHSUFFIXTRIE));
     TermPattern pattern = operands.pattern(false, skipStems);
-    return pattern == null ? Clause.NOTHING : new Clause.Words(pattern, fields);
+    return pattern == null ? Clause.nothing() : new Clause.Words(pattern, fields);
   }
 }
