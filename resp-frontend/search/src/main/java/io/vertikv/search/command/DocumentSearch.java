@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * FT.SEARCH. Each store sends its first {@code offset + limit} hits with their contents, or with KNN all its nearest. A store that answers alone
+ * FT.SEARCH. Each store sends its first {@code offset + limit} hits with their contents, or all its nearest if KNN is sorted by anything else. A store that answers alone
  * loads only the page.
  *
  * <pre>
@@ -64,8 +64,8 @@ final class DocumentSearch implements IndexRead {
   @Override
   public byte[] runAtStore(QueryScope scope) {
     long end = arguments.offset() + arguments.limit();
-    // Which of a store's nearest are among the nearest of all is known only at the merge.
-    long count = nearest != null && !scope.isWhole() ? nearest.count() : end;
+    // Only the merge knows which of a store's nearest are among the nearest of all.
+    long count = nearest != null && !scope.isWhole() && end > 0 && !isByDistance() ? nearest.count() : end;
     BestHits best = BestHits.of(index, scope, arguments.query(), arguments.order(), count);
     List<SearchHit> hits = best.hits();
     HitContents contents = new HitContents(index, arguments, scope);
@@ -73,11 +73,18 @@ final class DocumentSearch implements IndexRead {
         .varint(hits.size());
     for (int i = 0; i < hits.size(); i++) {
       write(hits.get(i), out);
-      boolean mayBeShown = end > 0 && (!scope.isWhole() || i >= arguments.offset());
+      boolean mayBeShown = !scope.isWhole() || i >= arguments.offset();
       out.u8(mayBeShown ? 1 : 0);
       if (mayBeShown) contents.write(hits.get(i), out);
     }
     return out.finish();
+  }
+
+  private boolean isByDistance() {
+    HitOrder order = arguments.order();
+    return order.sortBy() == null
+        ? arguments.query().formula() == ScoreFormula.NONE
+        : arguments.query().distanceNamed(order.sortBy()) == 0 && !order.isDescending();
   }
 
   private void write(SearchHit hit, ByteWriter out) {
@@ -117,8 +124,8 @@ final class DocumentSearch implements IndexRead {
       rows.addAll(in.list(count, this::read));
       in.expectEnd();
     }
-    if (nearest != null && total > nearest.count()) {
-      total = nearest.count();
+    if (nearest != null) total = Math.min(total, nearest.count());
+    if (nearest != null && rows.size() > nearest.count()) {
       rows.sort(Comparator.comparing(Row::hit, SearchHit.NEAREST_FIRST));
       rows.subList(nearest.count(), rows.size()).clear();
     }

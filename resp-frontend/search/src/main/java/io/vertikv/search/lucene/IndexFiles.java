@@ -75,8 +75,8 @@ final class IndexFiles implements Closeable {
       DirectoryReader reader = DirectoryReader.open(writer);
       opened.addFirst(reader);
       IndexFiles files = new IndexFiles(index, writer, reader);
-      opened.clear();
       writer.maybeMerge();
+      opened.clear();
       return files;
     } catch (IOException failure) {
       throw LuceneFailures.of(failure);

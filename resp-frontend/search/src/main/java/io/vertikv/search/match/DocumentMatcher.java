@@ -84,7 +84,7 @@ final class DocumentMatcher implements SearchMatch {
   private List<DocumentText.Occurrences> fitting(Clause.Words words) {
     List<DocumentText.Occurrences> fitting = new ArrayList<>();
     for (DocumentText.Occurrences term : document.text().terms()) {
-      budget.spend(1);
+      budget.spend(1 + term.term().length() / Byte.SIZE);
       if (words.pattern().fits(term.term()) && isIn(term, words.fields())) fitting.add(term);
     }
     return fitting;

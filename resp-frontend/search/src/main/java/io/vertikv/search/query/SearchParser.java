@@ -70,7 +70,9 @@ public final class SearchParser {
     parts.addFirst(clause == null ? Clause.nothing() : clause);
     Clause whole = parts.size() == 1 ? parts.getFirst() : new Clause.And(parts, null);
     ClauseDepth.check(whole, 2 * DEPTH_MAX);
-    return new SearchQuery(whole, nearest, vectors.distances(), options.formula());
+    // As in Redis, KNN without a filter has nothing to score.
+    boolean scores = nearest == null || !(whole instanceof Clause.Everything) || !options.formula().countsWords();
+    return new SearchQuery(whole, nearest, vectors.distances(), scores ? options.formula() : ScoreFormula.NONE);
   }
 
   /** Reads on while the next token binds more strongly than the operator on the left. */

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
@@ -63,7 +64,7 @@ public final class DividedIndex {
   }
 
   /** Words are divided by spaces, unless they are between backquotes. A word such as {@code <1,2>} is a vector of FLOAT32. */
-  static Args args(String command) {
+  public static Args args(String command) {
     return Args.of(0, WORD.matcher(command).results().map(word -> word.group(1) == null ? word.group() : word.group(1))
         .map(word -> word.matches("<.+>") ? vector(word) : word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new));
   }
@@ -94,7 +95,7 @@ public final class DividedIndex {
     }
   }
 
-  RespReply run(ReadCommand command, int stores, Args args, int protocol) {
+  public RespReply run(ReadCommand command, int stores, Args args, int protocol) {
     List<byte[]> parts = parts(command, stores, args).reversed();
     try (QueryBudget budget = budget()) {
       return command.parser().parse(definition, args, budget).merge(parts, new IndexRead.Asker(protocol, "", memory), budget);
@@ -102,7 +103,7 @@ public final class DividedIndex {
   }
 
   /** Each of several stores has two ranges, which are not adjacent. */
-  List<byte[]> parts(ReadCommand command, int stores, Args args) {
+  public List<byte[]> parts(ReadCommand command, int stores, Args args) {
     List<byte[]> parts = new ArrayList<>();
     for (int store = 0; store < stores; store++) {
       List<KeyRange> ranges = stores == 1
@@ -123,13 +124,15 @@ public final class DividedIndex {
 
   private QueryBudget budget() { return new QueryBudget(memory, new AtomicLong()::incrementAndGet, nanosMax, () -> false); }
 
-  static String shown(RespReply reply) {
+  public static String shown(RespReply reply) {
     return switch (reply) {
       case RespReply.Array(List<RespReply> items) -> "[" + shown(items) + "]";
       case RespReply.MapOf(List<RespReply> flat) -> "{" + shown(flat) + "}";
       case RespReply.Bulk(byte[] array, int offset, int length) -> new String(array, offset, length, StandardCharsets.UTF_8);
       case RespReply.Simple(String text) -> text;
       case RespReply.Int(long value) -> Long.toString(value);
+      case RespReply.SetOf(List<RespReply> items) -> "[" + shown(items) + "]";
+      case RespReply.Decimal(double value) -> String.format(Locale.ROOT, "%g", value);
       case RespReply.Nil _ -> "nil";
       default -> throw new AssertionError(reply);
     };
