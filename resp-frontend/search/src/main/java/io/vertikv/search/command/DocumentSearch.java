@@ -12,6 +12,7 @@ import io.vertikv.search.document.LoadedValue;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.match.BestHits;
+import io.vertikv.search.match.HitOrder;
 import io.vertikv.search.match.SearchHit;
 import io.vertikv.search.query.ScoreFormula;
 import io.vertikv.search.query.SearchQuery;
@@ -107,7 +108,9 @@ final class DocumentSearch implements IndexRead {
       default -> throw new MalformedBytes("unknown kind of sort value");
     };
     SearchHit hit = new SearchHit(name, score, distances, sortValue);
-    return in.u8() == 0 ? new Row(hit, null, null) : new Row(hit, ReplyCodec.readInPlace(in), ReplyCodec.readInPlace(in));
+    return in.u8() == 0
+        ? new Row(hit, null, null)
+        : new Row(hit, ReplyCodec.readInPlace(in), ReplyCodec.readInPlace(in));
   }
 
   @Override

@@ -81,7 +81,9 @@ final class ExcerptOptions {
     if (tags == null && summary == null || value.text() == null || value.all() != null) return value;
     budget.keep(value.text().length());
     byte[] text = value.text().toByteArray();
-    WordStemmer stemmer = field.is(IndexField.Flag.NOSTEM) ? null : stemmers.computeIfAbsent(language, WordStemmer::new);
+    WordStemmer stemmer = field.is(IndexField.Flag.NOSTEM)
+        ? null
+        : stemmers.computeIfAbsent(language, WordStemmer::new);
     List<Excerpts.Match> matches = matches(index, text, query, stemmer, budget);
     long perMatch = (tags == null ? 0L : tags.open().length() + tags.close().length())
         + (summary == null ? 0 : summary.separator().length());

@@ -75,7 +75,8 @@ final class SearchArguments {
     else if (words.skip("TIMEOUT")) readTimeout(words, budget);
     else if (words.skip("FORMAT")) readFormat(words);
     // The count is always exact.
-    else return words.skip("WITHCOUNT") || words.skip("WITHOUTCOUNT");
+    else
+      return words.skip("WITHCOUNT") || words.skip("WITHOUTCOUNT");
     return true;
   }
 
@@ -107,7 +108,9 @@ final class SearchArguments {
     if (offset > RESULTS_MAX) throw new CommandError("OFFSET exceeds maximum of " + RESULTS_MAX);
   }
 
-  private static long sizeOrNone(byte[] word) { return Numbers.isLong(word) ? Numbers.toLong(word, 0, word.length) : -1; }
+  private static long sizeOrNone(byte[] word) {
+    return Numbers.isLong(word) ? Numbers.toLong(word, 0, word.length) : -1;
+  }
 
   private static void readTimeout(OptionWords words, QueryBudget budget) {
     if (!words.hasMore()) throw new CommandError("Need argument for TIMEOUT");
@@ -143,7 +146,8 @@ final class SearchArguments {
   private void readGeoFilter(OptionWords words) {
     if (words.remaining() < GEO_WORDS) throw new CommandError("GEOFILTER requires 5 arguments");
     int field = fieldOf(words.text("GEOFILTER"), IndexField.Type.GEO);
-    Clause circle = FieldClauses.circle(field, words.decimal("<lon>"), words.decimal("<lat>"), words.decimal("<radius>"),
+    Clause circle = FieldClauses.circle(field, words.decimal("<lon>"), words.decimal("<lat>"),
+        words.decimal("<radius>"),
         words.text("GEOFILTER"));
     options.filter(field < 0 ? Clause.nothing() : circle);
   }

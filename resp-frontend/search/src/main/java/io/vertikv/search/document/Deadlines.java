@@ -10,5 +10,7 @@ public record Deadlines(long keyMillis, long fieldMillis) {
   public static final Deadlines NONE = new Deadlines(NEVER, NEVER);
 
   /** @param expireAtMillis 0: never */
-  static long orNever(long expireAtMillis) { return expireAtMillis == 0 ? NEVER : expireAtMillis; }
+  static long orNever(long expireAtMillis) {
+    return expireAtMillis == 0 ? NEVER : expireAtMillis;
+  }
 }

@@ -115,7 +115,9 @@ public final class DocumentText {
   public Collection<Occurrences> terms() { return terms.values(); }
 
   /** The positions of all terms. {@link #termAt} and {@link #positionAt} give them in order. */
-  public int count() { return sequence.size(); }
+  public int count() {
+    return sequence.size();
+  }
 
   public Bytes termAt(int which) { return sequence.get(which).term; }
 

@@ -77,10 +77,14 @@ public final class KeyContents {
   }
 
   /** The value of PAYLOAD_FIELD; null: there is none. */
-  public Slice payload() { return source == null ? null : source.property(index.rules().payloadField()); }
+  public Slice payload() {
+    return source == null ? null : source.property(index.rules().payloadField());
+  }
 
   /** That of the document's words. */
-  public String language() { return source == null ? index.rules().language() : source.language(index); }
+  public String language() {
+    return source == null ? index.rules().language() : source.language(index);
+  }
 
   private LoadedValue loaded(List<JsonValue> matches, JsonWork work) {
     if (matches.isEmpty()) return null;

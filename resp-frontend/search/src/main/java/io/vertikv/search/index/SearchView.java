@@ -38,7 +38,9 @@ public interface SearchView extends AutoCloseable {
   List<Key> withExpiredFields(long nowMillis);
 
   /** True: the index has rearranged its files since, so a new view would be faster and would let old files go. Must not block. */
-  default boolean isSuperseded() { return false; }
+  default boolean isSuperseded() {
+    return false;
+  }
 
   /** Reads all files and compares their checksums. @throws DamagedIndex if one differs */
   void verify();

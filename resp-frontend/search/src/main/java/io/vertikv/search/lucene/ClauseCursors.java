@@ -96,7 +96,8 @@ final class ClauseCursors {
 
   private DocCursor word(Bytes term, TermsEnum at, TextFields fields, boolean inPhrase) throws IOException {
     boolean scores = search.statistics().formula().countsWords();
-    boolean needsPositions = inPhrase || !search.layout().coversAll(fields) || scores && !search.layout().isUnweighted();
+    boolean needsPositions = inPhrase || !search.layout().coversAll(fields)
+        || scores && !search.layout().isUnweighted();
     search.keep(POSTINGS_BYTES);
     int flags = needsPositions ? PostingsEnum.POSITIONS : scores ? PostingsEnum.FREQS : PostingsEnum.NONE;
     return new WordCursor(search, term, at.postings(null, flags), fields);

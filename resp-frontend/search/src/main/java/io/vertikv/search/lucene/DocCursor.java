@@ -42,7 +42,9 @@ abstract class DocCursor {
   double score(int doc) throws IOException { return 0; }
 
   /** The rising places of the words by which that document meets the clause. */
-  int[] places(int doc) throws IOException { return NO_PLACES; }
+  int[] places(int doc) throws IOException {
+    return NO_PLACES;
+  }
 
   /** Has no better way to advance than to test each document. */
   abstract static class Scanning extends DocCursor {

@@ -108,7 +108,9 @@ final class IndexFiles implements Closeable {
   boolean isRefreshed() { return written.isEmpty(); }
 
   /** As of the last refresh; null: it had no document. */
-  DocumentFinder.Found find(Key key) throws IOException { return finder.find(key); }
+  DocumentFinder.Found find(Key key) throws IOException {
+    return finder.find(key);
+  }
 
   /** Null: it has no document. */
   Version version(Key key) throws IOException {
@@ -162,7 +164,8 @@ final class IndexFiles implements Closeable {
 
   void commit(byte[] record) throws IOException {
     writer.setLiveCommitData(
-        new TreeMap<>(Map.of(LAYOUT, LuceneLayout.VERSION, RECORD, Base64.getEncoder().encodeToString(record))).entrySet());
+        new TreeMap<>(Map.of(LAYOUT, LuceneLayout.VERSION, RECORD, Base64.getEncoder().encodeToString(record)))
+            .entrySet());
     writer.commit();
   }
 

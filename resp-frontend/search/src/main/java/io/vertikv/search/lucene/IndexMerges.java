@@ -23,7 +23,6 @@ final class IndexMerges extends MergeScheduler {
   private static final int BYTES_PER_LINK = 16;
   /** A query searches the graph of each segment, so an index with graphs keeps fewer. */
   private static final int GRAPHS_PER_TIER = 4;
-  private static final int FLOOR_MIB = 2;
   private static final double MIB = 1 << 20;
 
   private final MergeThreads threads;
@@ -43,7 +42,7 @@ final class IndexMerges extends MergeScheduler {
 
   /** No merge makes a graph that is too large for the heap. */
   MergePolicy policy() {
-    TieredMergePolicy policy = new TieredMergePolicy().setFloorSegmentMB(FLOOR_MIB);
+    TieredMergePolicy policy = new TieredMergePolicy();
     for (VectorOptions graph : graphs) {
       double bytes = (double) threads.graphBytesMax() / nodeBytes(graph) * SegmentVectors.storedBytes(graph);
       policy.setSegmentsPerTier(GRAPHS_PER_TIER)

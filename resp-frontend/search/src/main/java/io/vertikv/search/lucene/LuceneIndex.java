@@ -142,7 +142,9 @@ final class LuceneIndex implements SearchIndex, WriterBuffers.Holder {
   }
 
   /** While the writer has changes, a refresh will come anyway, and an early one would only make another small segment. */
-  private synchronized void dropMergedSegments() { if (files.isRefreshed()) makeRoom(); }
+  private synchronized void dropMergedSegments() {
+    if (files.isRefreshed()) makeRoom();
+  }
 
   @Override
   public void delete(KeyRange range) {

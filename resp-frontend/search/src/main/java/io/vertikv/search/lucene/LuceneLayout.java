@@ -173,7 +173,8 @@ final class LuceneLayout {
     if (options.algorithm() == VectorOptions.Algorithm.HNSW) {
       float[] vector = new float[options.dimensions()];
       VectorBlobs.read(options.type(), blobs, 0, vector);
-      if (blobs.length > options.blobBytes() || !VectorBlobs.isRegular(options.metric(), VectorBlobs.squaredLength(vector))) {
+      if (blobs.length > options.blobBytes()
+          || !VectorBlobs.isRegular(options.metric(), VectorBlobs.squaredLength(vector))) {
         fields.add(new StringField(OUTSIDE_GRAPH, mark(field), Field.Store.NO));
       } else if (SegmentVectors.isScaled(options)) {
         fields.add(new KnnByteVectorField(Part.GRAPH.of(field), ScaledBytes.of(vector), similarity(options)));

@@ -96,7 +96,8 @@ final class LuceneView implements SearchView {
     });
   }
 
-  private static Figures figures(IndexSegment segment, VisibleDocuments visible, QueryBudget budget) throws IOException {
+  private static Figures figures(IndexSegment segment, VisibleDocuments visible, QueryBudget budget)
+      throws IOException {
     BinaryDocValues failed = DocValues.getBinary(segment.reader(), LuceneLayout.FAILURE);
     long failures = 0;
     int last = -1;
@@ -109,7 +110,8 @@ final class LuceneView implements SearchView {
     BinaryDocValues reasons = DocValues.getBinary(segment.reader(), LuceneLayout.FAILURE);
     String why = last >= 0 && reasons.advanceExact(last) ? reasons.binaryValue().utf8ToString() : null;
     Terms words = Terms.getTerms(segment.reader(), LuceneLayout.TEXT);
-    return new Figures(visible.count(budget), failures, why, why == null ? null : segment.key(last).name(), words.size(),
+    return new Figures(visible.count(budget), failures, why, why == null ? null : segment.key(last).name(),
+        words.size(),
         words.getSumDocFreq(), segment.diskBytes());
   }
 

@@ -81,7 +81,9 @@ final class SegmentSearch {
   }
 
   /** Null: no document meets the clause. */
-  DocCursor cursor(Clause clause) throws IOException { return new ClauseCursors(this).of(clause, false); }
+  DocCursor cursor(Clause clause) throws IOException {
+    return new ClauseCursors(this).of(clause, false);
+  }
 
   /** Null: there are none. */
   ScorerSupplier candidates(Query query) throws IOException {

@@ -78,7 +78,9 @@ public final class BestHits {
 
   /** Decides for most documents without reading their names. */
   private boolean isBehind(SearchHit worst, SearchMatch match, double score, LoadedValue sortValue) {
-    int first = order.sortBy() == null ? Double.compare(worst.score(), score) : order.compare(sortValue, worst.sortValue());
+    int first = order.sortBy() == null
+        ? Double.compare(worst.score(), score)
+        : order.compare(sortValue, worst.sortValue());
     if (first != 0) return first > 0;
     return !order.hasNearest() && order.compareNames(match.name(), worst.name()) > 0;
   }

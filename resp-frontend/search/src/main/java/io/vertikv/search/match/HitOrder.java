@@ -15,7 +15,9 @@ public record HitOrder(String sortBy, boolean isDescending, boolean hasNearest) 
 
   @Override
   public int compare(SearchHit one, SearchHit other) {
-    int order = sortBy == null ? Double.compare(other.score(), one.score()) : compare(one.sortValue(), other.sortValue());
+    int order = sortBy == null
+        ? Double.compare(other.score(), one.score())
+        : compare(one.sortValue(), other.sortValue());
     if (order != 0) return order;
     return sortBy == null && hasNearest
         ? SearchHit.NEAREST_FIRST.compare(one, other)
@@ -30,7 +32,8 @@ public record HitOrder(String sortBy, boolean isDescending, boolean hasNearest) 
   int compare(LoadedValue one, LoadedValue other) {
     if (one == null || other == null) return Boolean.compare(one == null, other == null);
     int order;
-    if (one.number() != null && other.number() != null) order = Double.compare(one.number() + 0.0, other.number() + 0.0);
+    if (one.number() != null && other.number() != null)
+      order = Double.compare(one.number() + 0.0, other.number() + 0.0);
     else if (one.text() != null && other.text() != null) order = one.text().compareTo(other.text());
     else order = one.number() != null ? -1 : 1;
     return isDescending ? -Integer.signum(order) : order;

@@ -17,7 +17,8 @@ import java.util.List;
 public record SearchHit(Slice name, double score, List<Double> distances, LoadedValue sortValue) {
   /** The order of KNN. A merge keeps the first {@link SearchQuery.Nearest#count} of all stores. */
   public static final Comparator<SearchHit> NEAREST_FIRST = Comparator
-      .<SearchHit>comparingDouble(hit -> hit.distances.getFirst()).thenComparing(SearchHit::name, SearchHit::compareNames);
+      .<SearchHit>comparingDouble(hit -> hit.distances.getFirst())
+      .thenComparing(SearchHit::name, SearchHit::compareNames);
 
   /** Decides between equal hits, at every store alike. Shorter names come first, so that numbered keys are in order. */
   public static int compareNames(Slice one, Slice other) {

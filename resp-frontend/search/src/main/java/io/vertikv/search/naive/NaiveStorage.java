@@ -40,7 +40,9 @@ public final class NaiveStorage implements IndexStorage {
   public synchronized List<Long> ids() { return List.copyOf(commits.keySet()); }
 
   /** Forgets what was not committed. The indexes that are open can commit no more. */
-  public synchronized void crash() { crashes++; }
+  public synchronized void crash() {
+    crashes++;
+  }
 
   /** A storage with the same commits, as in a copy of the folder. */
   public synchronized NaiveStorage copy() {
@@ -50,7 +52,8 @@ public final class NaiveStorage implements IndexStorage {
   }
 
   private synchronized void store(long id, Commit commit, int crashesAtOpen) {
-    if (crashes != crashesAtOpen) throw new UncheckedIOException(new IOException("the index was opened before a crash"));
+    if (crashes != crashesAtOpen)
+      throw new UncheckedIOException(new IOException("the index was opened before a crash"));
     commits.put(id, commit);
   }
 

@@ -27,7 +27,9 @@ public sealed interface Clause {
 
   record Circle(int field, GeoPoint center, double meters) implements Clause {
     /** @param place a {@link GeoPoint#score} */
-    public boolean contains(double place) { return center.metersTo(GeoPoint.ofScore(place)) <= meters; }
+    public boolean contains(double place) {
+      return center.metersTo(GeoPoint.ofScore(place)) <= meters;
+    }
   }
 
   /** @param epsilon a graph is searched up to this share beyond the radius */

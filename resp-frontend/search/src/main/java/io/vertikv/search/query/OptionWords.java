@@ -22,7 +22,9 @@ public final class OptionWords {
   public boolean hasMore() { return position < args.count(); }
 
   /** Whether the next word is an integer. */
-  public boolean hasInteger() { return hasMore() && Numbers.isLong(args.bytes(position)); }
+  public boolean hasInteger() {
+    return hasMore() && Numbers.isLong(args.bytes(position));
+  }
 
   public int remaining() { return args.count() - position; }
 

@@ -48,7 +48,9 @@ final class QueryLexer {
   void expectSign(char sign) { if (!skipSign(sign)) throw syntaxError(); }
 
   /** The first byte behind the next token that is no space; 0: there is none. */
-  int byteAfterNext() { return byteAt(spaceEnd(at)); }
+  int byteAfterNext() {
+    return byteAt(spaceEnd(at));
+  }
 
   /** At the next token. */
   CommandError syntaxError() {

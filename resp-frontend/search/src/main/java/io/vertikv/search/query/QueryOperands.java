@@ -78,7 +78,9 @@ final class QueryOperands {
     return new TermPattern.Infix(Bytes.of(text), token.is(Kind.SUFFIX), skipStems);
   }
 
-  TermPattern fuzzy(int edits) { return new TermPattern.Fuzzy(limited(word(term(), false)), edits, options.dialect() > 1); }
+  TermPattern fuzzy(int edits) {
+    return new TermPattern.Fuzzy(limited(word(term(), false)), edits, options.dialect() > 1);
+  }
 
   private static byte[] limited(byte[] pattern) {
     if (pattern.length > PATTERN_BYTES_MAX)

@@ -49,8 +49,9 @@ public final class QueryOptions {
     else if (words.skip("LANGUAGE")) readLanguage(words.text("LANGUAGE").toLowerCase(Locale.ROOT));
     else if (words.skip("SCORER")) formula = ScoreFormula.named(words.text("SCORER"));
     else if (words.skip("INFIELDS")) inFields = words.countedTexts("INFIELDS");
-    else if (words.skip("INKEYS")) filter(new Clause.Named(
-        words.counted("INKEYS").stream().map(Bytes::of).collect(Collectors.toCollection(LinkedHashSet::new))));
+    else if (words.skip("INKEYS"))
+      filter(new Clause.Named(
+          words.counted("INKEYS").stream().map(Bytes::of).collect(Collectors.toCollection(LinkedHashSet::new))));
     return words.position();
   }
 
@@ -96,7 +97,9 @@ public final class QueryOptions {
   }
 
   /** That of the query's words. */
-  public String language(IndexSpec index) { return language == null ? index.rules().language() : language; }
+  public String language(IndexSpec index) {
+    return language == null ? index.rules().language() : language;
+  }
 
   List<Clause> filters() { return filters; }
 

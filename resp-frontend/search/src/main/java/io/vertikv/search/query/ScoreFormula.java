@@ -58,7 +58,9 @@ public enum ScoreFormula {
   }
 
   /** Of two alternatives that are both met. */
-  public double ofEither(double one, double other) { return this == DISMAX ? Math.max(one, other) : one + other; }
+  public double ofEither(double one, double other) {
+    return this == DISMAX ? Math.max(one, other) : one + other;
+  }
 
   /** @param given the document's own score, from SCORE or SCORE_FIELD */
   public double total(double sum, double given, IntSupplier length, IntSupplier highestFrequency) {

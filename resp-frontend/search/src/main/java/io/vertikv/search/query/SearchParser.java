@@ -94,7 +94,8 @@ public final class SearchParser {
 
   /** @param strength 0 if no operator precedes it */
   private Clause operand(int strength) {
-    if (strength == 0 && (dialect > 1 || depth == 1) && !isInField && tokens.skipSign('*')) return new Clause.Everything();
+    if (strength == 0 && (dialect > 1 || depth == 1) && !isInField && tokens.skipSign('*'))
+      return new Clause.Everything();
     if (tokens.skip(Kind.OPEN)) {
       Clause inner = expression(0);
       if (inner instanceof Clause.Everything && strength > 0) throw tokens.syntaxError();

@@ -25,7 +25,9 @@ public record SearchQuery(Clause clause, Nearest nearest, List<Distance> distanc
   }
 
   /** The same hits, all with the score 0, which takes less time. */
-  public SearchQuery withoutScores() { return new SearchQuery(clause, nearest, distances, ScoreFormula.NONE); }
+  public SearchQuery withoutScores() {
+    return new SearchQuery(clause, nearest, distances, ScoreFormula.NONE);
+  }
 
   /** The position of a name in {@link #distances}; -1: it is none of them. */
   public int distanceNamed(String name) {

@@ -46,7 +46,8 @@ final class VectorClauses {
     tokens.expectSign(']');
     if (radius < 0)
       throw new CommandError(
-          "Error parsing vector similarity query: negative radius (" + Numbers.text(radius) + ") given in a range query");
+          "Error parsing vector similarity query: negative radius (" + Numbers.text(radius)
+              + ") given in a range query");
     return new Clause.Ball(probe, radius, probe.options().epsilon());
   }
 

@@ -66,7 +66,8 @@ public final class Excerpts {
       Fragment fragment = best.get(i);
       long reach = (long) Math.max(0, summary.words() - fragment.otherWords()) / 2 * BYTES_PER_WORD;
       int from = (int) Math.max(fragment.start() - reach, i == 0 ? 0 : best.get(i - 1).end());
-      int last = (int) Math.min(fragment.end() + reach, i + 1 == best.size() ? text.length - 1 : best.get(i + 1).start());
+      int last = (int) Math.min(fragment.end() + reach,
+          i + 1 == best.size() ? text.length - 1 : best.get(i + 1).start());
       int to = summary.words() > fragment.otherWords() ? wordEndBefore(text, last, fragment.end()) : fragment.end();
       out.raw(withSingleSpaces(marked(text, wordStartBehind(text, from, fragment.start()), to, fragment.matches(),
           tags == null ? Tags.NONE : tags))).raw(summary.separator().array());

@@ -14,8 +14,9 @@ class DocumentSearchTest {
   private static final String STORY = "Hello world, the quick brown foxes jump over the lazy dog. Nothing to see here at all but many"
       + " words one two three four five six seven eight nine ten eleven twelve and a fox again at the very end of it";
 
-  private final DividedIndex hashes = new DividedIndex("PAYLOAD_FIELD p SCHEMA t TEXT u TEXT SORTABLE n NUMERIC g TAG l GEO"
-      + " v VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2")
+  private final DividedIndex hashes = new DividedIndex(
+      "PAYLOAD_FIELD p SCHEMA t TEXT u TEXT SORTABLE n NUMERIC g TAG l GEO"
+          + " v VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2")
       .write("HSET a t `" + STORY + "` u `Big Fox` n 1.50 g Ab,C v <0,0> p pay l 2.35,48.85",
           "HSET b t small u `A cat` n 0.1234567890123456 g b v <0,1>", "HSET c x 1");
 
@@ -49,7 +50,8 @@ class DocumentSearchTest {
         "jumping NOCONTENT", "[1 a]",
         "jumping VERBATIM", "[0]",
         "`the fox` NOSTOPWORDS", "[0]",
-        "`*=>[KNN 2 @v $b]` PARAMS 2 b <0,3> DIALECT 2 RETURN 2 g __v_score", "[2 b {__v_score 4 g b} a {__v_score 9 g Ab,C}]",
+        "`*=>[KNN 2 @v $b]` PARAMS 2 b <0,3> DIALECT 2 RETURN 2 g __v_score",
+        "[2 b {__v_score 4 g b} a {__v_score 9 g Ab,C}]",
         "`@v:[VECTOR_RANGE 4 $b]=>{$YIELD_DISTANCE_AS: d} | @g:{c}` PARAMS 2 b <0,3> DIALECT 2 SORTBY d RETURN 1 d",
         "[2 b {d 4} a {}]");
   }
@@ -69,8 +71,10 @@ class DocumentSearchTest {
     check("fox HIGHLIGHT FIELDS 1 u TAGS < > RETURN 2 u g", "[1 a {u Big <Fox> g Ab,C}]",
         "fox SUMMARIZE LEN 3 FRAGS 2 SEPARATOR | HIGHLIGHT RETURN 2 t u",
         "[1 a {t <b>foxes</b> jump|a <b>fox</b> again| u <b>Fox</b>|}]",
-        "fox SUMMARIZE FIELDS 1 t LEN 4 RETURN 2 t u", "[1 a {t brown foxes jump over... and a fox again at...  u Big Fox}]",
-        "@u:big SUMMARIZE LEN 4 RETURN 1 t", "[1 a {t Hello world, the quick brown foxes jump over the lazy dog. Nothing to see}]",
+        "fox SUMMARIZE FIELDS 1 t LEN 4 RETURN 2 t u",
+        "[1 a {t brown foxes jump over... and a fox again at...  u Big Fox}]",
+        "@u:big SUMMARIZE LEN 4 RETURN 1 t",
+        "[1 a {t Hello world, the quick brown foxes jump over the lazy dog. Nothing to see}]",
         "`sma* -cat*` HIGHLIGHT", "[0]",
         "`sma* -@t:cat` HIGHLIGHT RETURN 2 t u DIALECT 2", "[1 b {t <b>small</b> u A cat}]");
   }
@@ -94,7 +98,8 @@ class DocumentSearchTest {
     DividedIndex index = new DividedIndex("ON JSON SCHEMA $.t[*] AS t TEXT $.g AS g TAG INDEXMISSING $.n AS n NUMERIC"
         + " $.v[*] AS v VECTOR FLAT 6 TYPE FLOAT16 DIM 2 DISTANCE_METRIC L2")
         .write("JSON.SET a $ `{\"t\":[\"red fish\",\"blue\"],\"g\":\"x, y\",\"n\":[7,2]}`",
-            "JSON.SET b $ {\"g\":true,\"n\":5,\"v\":[[9,9],[0,1]]}", "JSON.SET c $ {\"n\":\"5\"}", "JSON.SET d $ {\"n\":null}");
+            "JSON.SET b $ {\"g\":true,\"n\":5,\"v\":[[9,9],[0,1]]}", "JSON.SET c $ {\"n\":\"5\"}",
+            "JSON.SET d $ {\"n\":null}");
     check(index, "@g:{true} SORTBY n", "[1 b {n 5 $ {\"g\":true,\"n\":5,\"v\":[[9,9],[0,1]]}}]",
         "`@g:{x\\,\\ y}` RETURN 4 t $.n AS m", "[1 a {t red fish m [7,2]}]",
         "`@n:[1 2]` RETURN 2 t n DIALECT 3", "[1 a {t [\"red fish\",\"blue\"] n [[7,2]]}]",
@@ -106,8 +111,10 @@ class DocumentSearchTest {
 
   @Test
   void theFilterAndTheLanguageFieldDecideWhatIsIndexed() {
-    DividedIndex index = new DividedIndex("FILTER @n>1&&startswith(@__key,'k') LANGUAGE_FIELD lang SCHEMA t TEXT n NUMERIC")
-        .write("HSET k1 n 1 t Kinder", "HSET k2 n 2 t Kinder lang German", "HSET k3 n 3 t Kinder", "HSET x n 4", "HSET k5 t x");
+    DividedIndex index = new DividedIndex(
+        "FILTER @n>1&&startswith(@__key,'k') LANGUAGE_FIELD lang SCHEMA t TEXT n NUMERIC")
+        .write("HSET k1 n 1 t Kinder", "HSET k2 n 2 t Kinder lang German", "HSET k3 n 3 t Kinder", "HSET x n 4",
+            "HSET k5 t x");
     check(index, "* NOCONTENT", "[2 k2 k3]", "kindern LANGUAGE german", "[1 k2 {n 2 t Kinder}]");
     check(index.write("HSET k2 n 0"), "* NOCONTENT", "[1 k3]");
   }
@@ -133,7 +140,8 @@ class DocumentSearchTest {
   void resp3HasMaps() {
     assertEquals("{attributes [] format STRING results [{id c score 1.00000 extra_attributes {x 1} values []}]"
         + " total_results 3 warning []}",
-        DividedIndex.shown(hashes.run(DocumentSearch.COMMAND, 2, DividedIndex.args("FT.SEARCH i * WITHSCORES LIMIT 2 1"), 3)));
+        DividedIndex
+            .shown(hashes.run(DocumentSearch.COMMAND, 2, DividedIndex.args("FT.SEARCH i * WITHSCORES LIMIT 2 1"), 3)));
   }
 
   @Test
@@ -146,11 +154,15 @@ class DocumentSearchTest {
 
   @Test
   void theBytesOfAStoresPartArePinned() {
-    assertEquals("02" + "0000000000000000" + "02" + "0162" + "0000000000000000" + "4010000000000000" + "02056120636174" + "00"
-        + "0161" + "0000000000000000" + "4022000000000000" + "020762696720666f78" + "01" + "0403706179" + "0c02040167040441622c43",
+    assertEquals(
+        "02" + "0000000000000000" + "02" + "0162" + "0000000000000000" + "4010000000000000" + "02056120636174" + "00"
+            + "0161" + "0000000000000000" + "4022000000000000" + "020762696720666f78" + "01" + "0403706179"
+            + "0c02040167040441622c43",
         part(DocumentSearch.COMMAND,
-        "FT.SEARCH i `*=>[KNN 2 @v $b]` PARAMS 2 b <0,3> DIALECT 2 SORTBY u RETURN 1 g LIMIT 1 1 WITHPAYLOADS"));
-    assertEquals("01" + "3ff0000000000000" + "01" + "0161" + "3ff0000000000000" + "013ff8000000000000" + "01" + "05" + "0c00", part(DocumentSearch.COMMAND, "FT.SEARCH i @g:{c} SORTBY n NOCONTENT WITHSCORES"));
+            "FT.SEARCH i `*=>[KNN 2 @v $b]` PARAMS 2 b <0,3> DIALECT 2 SORTBY u RETURN 1 g LIMIT 1 1 WITHPAYLOADS"));
+    assertEquals(
+        "01" + "3ff0000000000000" + "01" + "0161" + "3ff0000000000000" + "013ff8000000000000" + "01" + "05" + "0c00",
+        part(DocumentSearch.COMMAND, "FT.SEARCH i @g:{c} SORTBY n NOCONTENT WITHSCORES"));
     assertEquals("02616201620163", part(TagValues.COMMAND, "FT.TAGVALS i g"));
   }
 
@@ -160,7 +172,8 @@ class DocumentSearchTest {
 
   @Test
   void theDialectsBindOperatorsDifferently() {
-    DividedIndex index = new DividedIndex("SCHEMA t TEXT u TEXT").write("HSET 1 t red", "HSET 2 t fish", "HSET 3 t `red fish`",
+    DividedIndex index = new DividedIndex("SCHEMA t TEXT u TEXT").write("HSET 1 t red", "HSET 2 t fish",
+        "HSET 3 t `red fish`",
         "HSET 4 t red u fish", "HSET 5 t blue");
     check(index, "`-red fish` NOCONTENT", "[3 1 2 5]",
         "`-red fish` NOCONTENT DIALECT 2", "[1 2]",
@@ -180,7 +193,8 @@ class DocumentSearchTest {
     List<String> finding = List.of("14", "neil", "foo_bar", "a\\-b", "über", "\"one two\"", "(two one)=>{$slop: 0}",
         "(one three)=>{$slop: 1; $inorder: true}", "fo*", "*bar", "*o_b*", "w'?b*r'", "%uber%", "%%%thr%%%", "$p",
         "@g:{new york}", "@g:{\"x@y.z\"}", "@g:{x\\@*}", "@n==0", "@n:[-$n $n]");
-    List<String> missing = List.of("foo", "b", "the", "\"two one\"", "(one three)=>{$slop: 0}", "(two one)=>{$inorder: true}",
+    List<String> missing = List.of("foo", "b", "the", "\"two one\"", "(one three)=>{$slop: 0}",
+        "(two one)=>{$inorder: true}",
         "f*", "w'?b'", "%tow%", "@g:{york}", "@n:[(0 1]", "@n!=0");
     for (String query : finding) check(index, "`" + query + "` NOCONTENT DIALECT 2 PARAMS 4 p TWO n 1", "[1 k]");
     for (String query : missing) check(index, "`" + query + "` DIALECT 2", "[0]");

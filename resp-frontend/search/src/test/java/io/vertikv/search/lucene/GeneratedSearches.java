@@ -21,7 +21,8 @@ final class GeneratedSearches {
       + " %sg TAG SEPARATOR , %sh TAG CASESENSITIVE INDEXEMPTY INDEXMISSING SORTABLE %sn NUMERIC %sl GEO"
       + " %sv VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC IP %sx VECTOR HNSW 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2";
   private static final List<String> NAMES = List.of("t", "u", "w", "g", "h", "n", "l", "v", "x");
-  private static final List<String> WORDS = List.of("run", "running", "runs", "apple", "apples", "happy", "happily", "cat",
+  private static final List<String> WORDS = List.of("run", "running", "runs", "apple", "apples", "happy", "happily",
+      "cat",
       "cats", "dog", "the", "Über", "übel", "12", "foo_bar", "hello", "help", "world");
   private static final List<String> TAGS = List.of("a", "b", "ab", "abc", "Ab", "zed", "");
   /** So few that a graph is never used, whose answers may differ. */
@@ -62,7 +63,8 @@ final class GeneratedSearches {
     if (kind == 4) return new Object[]{"HPEXPIRE", key, 1 + below(40), "FIELDS", 1, any(NAMES)};
     if (kind == 5) return new Object[]{"HDEL", key, any(NAMES)};
     List<Object> words = new ArrayList<>(List.of("HSET", key, "other", below(3)));
-    for (String name : kind == 6 ? List.<String>of() : NAMES) if (below(2) == 0) Collections.addAll(words, name, value(name));
+    for (String name : kind == 6 ? List.<String>of() : NAMES)
+      if (below(2) == 0) Collections.addAll(words, name, value(name));
     if (kind == 7) Collections.addAll(words, "s", below(4) / 4.0);
     return words.toArray();
   }
@@ -89,7 +91,8 @@ final class GeneratedSearches {
       };
       int kind = below(10);
       if (kind < 8)
-        members.add("\"" + name + "\":" + (kind == 0 ? "null" : kind < 3 ? "[" + several(1, 3, ",", one) + "]" : one.get()));
+        members.add(
+            "\"" + name + "\":" + (kind == 0 ? "null" : kind < 3 ? "[" + several(1, 3, ",", one) + "]" : one.get()));
     }
     return "{" + String.join(",", members) + "}";
   }
@@ -129,8 +132,10 @@ final class GeneratedSearches {
     return switch (below(depth == 0 ? 7 : 13)) {
       case 0, 1 -> text(depth);
       case 2 -> "@" + any("t", "u", "w", "t|u") + ":(" + text(depth) + ")";
-      case 3 -> "@" + any("g", "h") + ":{" + several(1, 3, "|", () -> any("a", "Ab", "zed", "ab*", "*bc", "w'?b*'")) + "}";
-      case 4 -> any("@n:[" + any("", "(") + -below(6) + " " + any("", "(") + below(6) + "]", "@n>1.5", "@n!=0", "@n:[2]");
+      case 3 ->
+        "@" + any("g", "h") + ":{" + several(1, 3, "|", () -> any("a", "Ab", "zed", "ab*", "*bc", "w'?b*'")) + "}";
+      case 4 ->
+        any("@n:[" + any("", "(") + -below(6) + " " + any("", "(") + below(6) + "]", "@n>1.5", "@n!=0", "@n:[2]");
       case 5 -> "@l:[0.5 0.5 " + (1 + below(70)) + " km]";
       case 6 -> any("ismissing(@h)", "ismissing(@w)", "@h:{\"\"}", "@w:\"\"", "@x:[VECTOR_RANGE " + below(20) + " $b]");
       case 7 -> "-(" + clause(depth - 1) + ")";

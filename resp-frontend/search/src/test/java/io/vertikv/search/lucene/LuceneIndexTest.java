@@ -165,7 +165,8 @@ class LuceneIndexTest {
   @Test
   @Tag("slow")
   void manyIndexesShareAThirdOfTheMemory() {
-    for (int id = 1; id <= 12; id++) fixture.indexes.add(storage.open(IndexFixture.definition(id, "SCHEMA t TEXT g TAG")));
+    for (int id = 1; id <= 12; id++)
+      fixture.indexes.add(storage.open(IndexFixture.definition(id, "SCHEMA t TEXT g TAG")));
     for (int i = 0; i < 300; i++) fixture.write("HSET", "k" + i, "g", i + "x".repeat(2000), "t", "word");
     assertTrue(memory.mostTaken() > memory.bytesMax() / 4 && memory.mostTaken() <= memory.bytesMax() / 3,
         memory.mostTaken() + " bytes");

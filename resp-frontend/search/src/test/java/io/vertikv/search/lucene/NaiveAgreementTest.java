@@ -102,7 +102,8 @@ class NaiveAgreementTest {
         write(round == 0 || searches.below(8) == 0 ? 700 : searches.below(30));
         disturb();
         reindexExpiredFields();
-        try (SearchView naive = fixture.indexes.getFirst().view(); SearchView lucene = fixture.indexes.getLast().view()) {
+        try (SearchView naive = fixture.indexes.getFirst().view();
+            SearchView lucene = fixture.indexes.getLast().view()) {
           // Neither view may see these.
           write(searches.below(5));
           for (int i = 0; i < QUERIES_PER_ROUND; i++) compare(naive, lucene);
@@ -137,7 +138,8 @@ class NaiveAgreementTest {
       List<Set<Key>> expired = new ArrayList<>();
       for (SearchIndex index : fixture.indexes) {
         try (SearchView view = index.view()) {
-          expired.add(new HashSet<>(view.fieldDeadlineMillis() < nowMillis ? view.withExpiredFields(nowMillis) : List.of()));
+          expired.add(
+              new HashSet<>(view.fieldDeadlineMillis() < nowMillis ? view.withExpiredFields(nowMillis) : List.of()));
         }
         expired.getLast().forEach(key -> index.update(key, fixture.rows));
       }

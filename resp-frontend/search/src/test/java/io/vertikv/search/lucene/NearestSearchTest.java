@@ -84,8 +84,11 @@ class NearestSearchTest {
     for (VectorOptions.NumberType type : VectorOptions.NumberType.values()) {
       String rest = " 6 TYPE " + type + " DIM 32768 DISTANCE_METRIC ";
       IndexFixture fixture = new IndexFixture(
-          "SCHEMA v AS l VECTOR HNSW" + rest + "L2 v AS i VECTOR FLAT" + rest + "IP v AS c VECTOR HNSW" + rest + "COSINE");
-      try (LuceneStorage storage = new LuceneStorage(folder.resolve(type.name()), new IndexFixture.LimitedMemory(64 << 20));
+          "SCHEMA v AS l VECTOR HNSW" + rest + "L2 v AS i VECTOR FLAT" + rest + "IP v AS c VECTOR HNSW" + rest
+              + "COSINE");
+      try (
+          LuceneStorage storage = new LuceneStorage(folder.resolve(type.name()),
+              new IndexFixture.LimitedMemory(64 << 20));
           SearchIndex index = fixture.open(storage)) {
         fixture.write("HSET", "k", "v", blob(type, 3, 4));
         fixture.write("HSET", "zeros", "v", blob(type, 0, 0));
