@@ -98,6 +98,8 @@
             <arg>-J-XX:Tier4MinInvocationThreshold=6000</arg>
             <arg>-J-XX:Tier4CompileThreshold=150000</arg>
             <arg>-J-Xms2g</arg>
+            <arg>--add-modules=jdk.incubator.vector</arg>
+            <arg>-Xlint:-incubating</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <!-- Its warnings fail the build too. Off are matters of taste, and what is done here on purpose: ordinals on the

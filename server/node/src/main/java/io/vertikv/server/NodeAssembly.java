@@ -99,8 +99,9 @@ public final class NodeAssembly implements NodeServices {
         replication.standbyWatch().primaryAccess());
     JobsFeature jobs = new JobsFeature(jobService);
     SearchService search = new SearchService(context, LocalStore.memoryOf(store.core().store().host()));
+    VectorGraphsService graphs = new VectorGraphsService(context, LocalStore.memoryOf(store.core().store().host()));
     FrontEnd frontEnd = store.core().openFrontEnd(
-        NodeFeatures.all(adminCommands, users.feature(), directives, scripts, jobs, search.feature()));
+        NodeFeatures.all(adminCommands, users.feature(), directives, scripts, jobs, search.feature(), graphs.feature()));
     users.serve(frontEnd.access(), store);
     admin.guardWith(frontEnd.access());
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());
@@ -123,6 +124,7 @@ public final class NodeAssembly implements NodeServices {
     services.add(new ScriptService(context.vertx(), scripts));
     services.add(store);
     services.add(search);
+    services.add(graphs);
     services.add(InsightService.open(context, store, frontEnd, jobService::status, search::indexes, admin));
     SupportPages.serve(context, store, frontEnd, directives::shown, admin);
     services.add(users);

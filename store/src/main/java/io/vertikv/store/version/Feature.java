@@ -102,6 +102,8 @@ public enum Feature {
   SQL_SIGNALS(28),
   /** SQL servers hold leases on the schema, and lock rows in the rows' regions. */
   SQL_LEASES(28),
+  /** Keys may hold vector sets. */
+  VECTOR_SETS(29),
   /** A database may have a catalog of indexes, and stores answer queries for the regions that they lead. */
   SEARCH(29);
 

@@ -20,8 +20,6 @@ public final class MissingCommands {
           "Nodes join with `--join`; `vertikv ctl` changes members and leaders."),
       group("module|load module|loadex module|unload", "Modules are C libraries for Redis' own memory."),
       group("pfdebug pfselftest", "They test Redis' own code."),
-      group("vadd vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem vsetattr vsim",
-          "Vector sets are a module. The modules for search, time series, CMS, Top-K and t-digest are missing too."),
       group("ft.explain ft.explaincli ft.profile", "They show the plans and iterators of Redis' own search engine."),
       group("ft.spellcheck ft.dictadd ft.dictdel ft.dictdump",
           "There is no spelling correction. Fuzzy words and FT.SUGGET FUZZY tolerate typing errors."),

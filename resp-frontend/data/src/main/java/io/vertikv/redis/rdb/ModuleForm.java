@@ -21,6 +21,9 @@ public interface ModuleForm {
     void write(byte[] part, ModuleOutput out);
 
     default void end(ModuleOutput out) {}
+
+    /** The memory that it holds of the parts that it was shown. */
+    default long heldBytes() { return 0; }
   }
 
   ValueType tag();
@@ -46,4 +49,13 @@ public interface ModuleForm {
   }
 
   Joiner joiner();
+
+  /** Compares by parts, because servers compress and frame the same value differently. @throws BadPayload as {@link #cut} */
+  default boolean areEqual(RdbValue.OfModule one, RdbValue.OfModule other) { return checksum(one) == checksum(other); }
+
+  private long checksum(RdbValue.OfModule value) {
+    long[] checksum = {-1};
+    ModuleInput.cut(value, this, part -> checksum[0] = nextChecksum(checksum[0], part));
+    return checksum[0];
+  }
 }

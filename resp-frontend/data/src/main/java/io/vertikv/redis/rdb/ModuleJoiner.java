@@ -26,6 +26,9 @@ public final class ModuleJoiner implements ValueJoiner {
   public void measure(RdbValue part) { joiner.measure(((RdbValue.ModulePiece) part).bytes()); }
 
   @Override
+  public long heldBytes() { return joiner.heldBytes(); }
+
+  @Override
   public int code() { return RdbDecoder.MODULE_2; }
 
   @Override

@@ -57,7 +57,7 @@ public final class StreamedPayload {
 
   /** The groups and producers of a stream stay in memory, because Redis' form lists pending entries twice. */
   public long heldBytes() {
-    return heldBytes;
+    return heldBytes + counter.heldBytes() + writer.heldBytes();
   }
 
   /** Is then shown each part once more, and returns the next bytes of the payload. */

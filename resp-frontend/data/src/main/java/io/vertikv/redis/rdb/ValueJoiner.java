@@ -18,6 +18,9 @@ public interface ValueJoiner {
   /** Its type in an RDB, once all parts are measured. */
   int code();
 
+  /** The memory that a module's form holds of the parts that were measured. */
+  default long heldBytes() { return 0; }
+
   byte[] begin();
 
   byte[] write(RdbValue part);

@@ -1,6 +1,8 @@
 package io.vertikv.search.vector;
 
 import java.io.IOException;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.codecs.KnnVectorsReader;
 import org.apache.lucene.codecs.KnnVectorsWriter;
@@ -51,11 +53,14 @@ public abstract sealed class GraphFormat extends KnnVectorsFormat {
   public static final class Scaled extends GraphFormat {
     /** For reading, which needs no parameters. */
     public Scaled() {
-      this(1, 1);
+      this(1, 1, () -> false);
     }
 
-    Scaled(int links, int buildEffort) {
-      super("VertikvScaled1", new KernelScorer(_ -> ScaledBytes::score), links, buildEffort, SMALL_SEGMENTS);
+    Scaled(int links, int buildEffort, BooleanSupplier isCancelled) {
+      super("VertikvScaled1", new KernelScorer(_ -> (a, b) -> {
+        if (isCancelled.getAsBoolean()) throw new CancellationException();
+        return ScaledBytes.score(a, b);
+      }), links, buildEffort, SMALL_SEGMENTS);
     }
   }
 

@@ -3,10 +3,12 @@ package io.vertikv.search.vector;
 import java.io.IOException;
 import java.util.function.Function;
 import org.apache.lucene.codecs.hnsw.FlatVectorsScorer;
+import org.apache.lucene.codecs.lucene95.HasIndexSlice;
 import org.apache.lucene.index.ByteVectorValues;
 import org.apache.lucene.index.FloatVectorValues;
 import org.apache.lucene.index.KnnVectorValues;
 import org.apache.lucene.index.VectorSimilarityFunction;
+import org.apache.lucene.store.RandomAccessInput;
 import org.apache.lucene.util.VectorUtil;
 import org.apache.lucene.util.hnsw.RandomVectorScorer;
 import org.apache.lucene.util.hnsw.RandomVectorScorerSupplier;
@@ -91,7 +93,45 @@ final class KernelScorer implements FlatVectorsScorer {
     };
   }
 
-  private static final class FloatScorer extends UpdateableRandomVectorScorer.AbstractUpdateableRandomVectorScorer {
+  /**
+   * A search waits mostly for memory. So it first reads a little of all neighbors that it is about to score, and the
+   * processor fetches them together.
+   */
+  private abstract static class BulkScorer extends UpdateableRandomVectorScorer.AbstractUpdateableRandomVectorScorer {
+    private static final int STRIDE_BYTES = 128;
+    /** The processor finds the rest by itself. */
+    private static final int TOUCHED_BYTES_MAX = 1024;
+
+    /** Null: the vectors are on the heap. */
+    private final RandomAccessInput file;
+    private final int vectorBytes;
+    /** Keeps the compiler from dropping the reads. */
+    int touched;
+
+    BulkScorer(KnnVectorValues vectors) {
+      super(vectors);
+      file = vectors instanceof HasIndexSlice stored && stored.getSlice() instanceof RandomAccessInput slice
+          ? slice
+          : null;
+      vectorBytes = vectors.getVectorByteLength();
+    }
+
+    /** Reads at an offset in bytes. */
+    abstract int touchOnHeap(int node, int offset) throws IOException;
+
+    @Override
+    public float bulkScore(int[] nodes, float[] scores, int count) throws IOException {
+      int sum = 0;
+      for (int offset = 0; offset < Math.min(vectorBytes, TOUCHED_BYTES_MAX); offset += STRIDE_BYTES) {
+        for (int i = 0; i < count; i++)
+          sum += file == null ? touchOnHeap(nodes[i], offset) : file.readByte((long) nodes[i] * vectorBytes + offset);
+      }
+      touched = sum;
+      return super.bulkScore(nodes, scores, count);
+    }
+  }
+
+  private static final class FloatScorer extends BulkScorer {
     private final FloatVectorValues vectors;
     private final Score<float[]> score;
     private final float[] target;
@@ -101,6 +141,11 @@ final class KernelScorer implements FlatVectorsScorer {
       this.vectors = vectors;
       this.score = score;
       this.target = target;
+    }
+
+    @Override
+    int touchOnHeap(int node, int offset) throws IOException {
+      return Float.floatToRawIntBits(vectors.vectorValue(node)[offset / Float.BYTES]);
     }
 
     @Override
@@ -114,7 +159,7 @@ final class KernelScorer implements FlatVectorsScorer {
     }
   }
 
-  private static final class ByteScorer extends UpdateableRandomVectorScorer.AbstractUpdateableRandomVectorScorer {
+  private static final class ByteScorer extends BulkScorer {
     private final ByteVectorValues vectors;
     private final Score<byte[]> score;
     private final byte[] target;
@@ -124,6 +169,11 @@ final class KernelScorer implements FlatVectorsScorer {
       this.vectors = vectors;
       this.score = score;
       this.target = target;
+    }
+
+    @Override
+    int touchOnHeap(int node, int offset) throws IOException {
+      return vectors.vectorValue(node)[offset];
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.vertikv.search.vector;
 
 import static jdk.incubator.vector.VectorOperators.ADD;
 import static jdk.incubator.vector.VectorOperators.ASHR;
+import static jdk.incubator.vector.VectorOperators.B2S;
 import static jdk.incubator.vector.VectorOperators.LSHL;
 
 import jdk.incubator.vector.ByteVector;
@@ -16,11 +17,14 @@ import jdk.incubator.vector.VectorSpecies;
  */
 final class SimdKernels implements Kernels {
   private static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
-  private static final VectorSpecies<Byte> BYTES = ByteVector.SPECIES_PREFERRED;
+  private static final VectorSpecies<Short> SHORTS = ShortVector.SPECIES_PREFERRED;
+  /** As many as there are shorts. */
+  private static final VectorSpecies<Byte> BYTES = VectorSpecies.of(byte.class,
+      jdk.incubator.vector.VectorShape.forBitSize(Math.max(Long.SIZE, SHORTS.vectorBitSize() / 2)));
   private static final VectorSpecies<Integer> INTS = IntVector.SPECIES_PREFERRED;
 
   static int registerBits() {
-    return BYTES.vectorBitSize();
+    return SHORTS.vectorBitSize();
   }
 
   @Override
@@ -55,19 +59,15 @@ final class SimdKernels implements Kernels {
     return sum;
   }
 
-  /** Widens by shifts within each lane, which all instruction sets have, and which are faster than conversions. */
+  /** A product of two bytes fits into a short. Shifts then add both shorts of each int, which is faster than a conversion. */
   @Override
   public int dot(byte[] a, byte[] b, int length) {
     IntVector sums = IntVector.zero(INTS);
     int i = 0;
     for (; i <= length - BYTES.length(); i += BYTES.length()) {
-      ShortVector x = ByteVector.fromArray(BYTES, a, i).reinterpretAsShorts();
-      ShortVector y = ByteVector.fromArray(BYTES, b, i).reinterpretAsShorts();
-      IntVector odd = x.lanewise(ASHR, 8).mul(y.lanewise(ASHR, 8)).reinterpretAsInts();
-      IntVector even = x.lanewise(LSHL, 8).lanewise(ASHR, 8).mul(y.lanewise(LSHL, 8).lanewise(ASHR, 8))
-          .reinterpretAsInts();
-      sums = sums.add(odd.lanewise(ASHR, 16).add(odd.lanewise(LSHL, 16).lanewise(ASHR, 16))
-          .add(even.lanewise(ASHR, 16).add(even.lanewise(LSHL, 16).lanewise(ASHR, 16))));
+      IntVector products = ByteVector.fromArray(BYTES, a, i).convertShape(B2S, SHORTS, 0)
+          .mul(ByteVector.fromArray(BYTES, b, i).convertShape(B2S, SHORTS, 0)).reinterpretAsInts();
+      sums = sums.add(products.lanewise(ASHR, 16).add(products.lanewise(LSHL, 16).lanewise(ASHR, 16)));
     }
     int sum = sums.reduceLanes(ADD);
     for (; i < length; i++) sum += a[i] * b[i];

@@ -1,5 +1,6 @@
 package io.vertikv.search.vector;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -15,15 +16,18 @@ public final class VectorCodec extends Lucene104Codec {
   private static final Logger ADVICE = Logger
       .getLogger("org.apache.lucene.internal.vectorization.VectorizationProvider");
 
-  static {
-    ADVICE.setLevel(Level.SEVERE);
-  }
 
   private final Function<String, KnnVectorsFormat> formats;
 
   /** @param formats gives {@link #hnsw} or {@link #flat} for the name of a vector field */
   public VectorCodec(Function<String, KnnVectorsFormat> formats) {
     this.formats = formats;
+    prepare();
+  }
+
+  /** Call it before reading an index without having made a codec. */
+  public static void prepare() {
+    ADVICE.setLevel(Level.SEVERE);
   }
 
   /** A graph with M = {@code links}. Values outside of Lucene's bounds are taken as the nearest bound. */
@@ -38,7 +42,12 @@ public final class VectorCodec extends Lucene104Codec {
 
   /** As {@link #hnsw}, for byte vectors that {@link ScaledBytes} made. The score is {@code (1 + cosine) / 2}. */
   public static KnnVectorsFormat scaledHnsw(int links, int buildEffort) {
-    return new GraphFormat.Scaled(links, buildEffort);
+    return scaledHnsw(links, buildEffort, () -> false);
+  }
+
+  /** @param isCancelled once it is true, the building of a graph ends with a {@code CancellationException} */
+  public static KnnVectorsFormat scaledHnsw(int links, int buildEffort, BooleanSupplier isCancelled) {
+    return new GraphFormat.Scaled(links, buildEffort, isCancelled);
   }
 
   @Override

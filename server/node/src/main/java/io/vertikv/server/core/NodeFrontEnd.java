@@ -53,8 +53,9 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     this.routing = routing;
     probe = ports.probe();
     Databases databases = new Databases(config.resp().databases());
-    List<CommandSpec> commands = features.stream().flatMap(each -> each.commands(databases).stream())
-        .map(probe::command).toList();
+    List<CommandSpec> commands = features.stream().flatMap(each -> each.commands(databases).stream()).toList();
+    for (NodeFeature feature : features) commands = feature.refine(commands);
+    commands = commands.stream().map(probe::command).toList();
     Map<String, SessionCommand> handlers = new HashMap<>();
     features.forEach(each -> handlers.putAll(each.sessionCommands()));
     FrontPorts frontPorts = FrontPorts.of(ports.version()::supports, routing.room(), routing::routes)

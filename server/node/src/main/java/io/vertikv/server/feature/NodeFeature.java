@@ -19,6 +19,9 @@ public interface NodeFeature {
   /** Its rows of the command table. */
   default List<CommandSpec> commands(Databases databases) { return List.of(); }
 
+  /** Returns the rows of all features, with other handlers where it changes how a command runs. */
+  default List<CommandSpec> refine(List<CommandSpec> table) { return table; }
+
   /** The handlers of its session commands, by name. */
   default Map<String, SessionCommand> sessionCommands() {
     return Map.of();

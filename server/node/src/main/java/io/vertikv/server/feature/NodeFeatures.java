@@ -16,10 +16,10 @@ public final class NodeFeatures {
 
   /** @param administration the commands that need facts of the process or sockets, such as INFO and MIGRATE. @param jobs needs threads too */
   public static List<NodeFeature> all(NodeFeature administration, UsersFeature users, ConfigFeature config,
-      Scripts scripts, NodeFeature jobs, SearchFeature search) {
+      Scripts scripts, NodeFeature jobs, SearchFeature search, VectorGraphsFeature graphs) {
     return List.of(new Data(), administration, users, config, new PubSubFeature(), new KeyspaceEventsFeature(),
         new ScriptsFeature(scripts), new TrackingFeature(), new ClientPauseFeature(), new SqlSignalsFeature(), jobs,
-        search);
+        search, graphs);
   }
 
   /** Connections, transactions and the data types. */

@@ -3,7 +3,6 @@ package io.vertikv.transfer.compare;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.rdb.BadPayload;
 import io.vertikv.redis.rdb.ModuleForm;
-import io.vertikv.redis.rdb.ModuleInput;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.reply.RespReply;
@@ -65,26 +64,24 @@ record KeyCheck(ComparedSide source, ComparedSide target, byte[] key, long toler
     };
   }
 
-  /** By its parts, because servers compress and frame the same value differently. Both payloads are held in memory. */
+  /** Both payloads are held in memory. */
   private CheckStep ofModule(String type, long bytes) {
     ModuleForm form = DataTypes.module(type);
     if (form == null) return new Differs("the type " + shown(type) + " cannot be compared");
     return Read.both(List.of("DUMP", key), bytes, (left, right) -> {
       try {
-        return checksum(form, left) == checksum(form, right) ? CheckStep.SAME : new Differs("the values differ");
+        return form.areEqual(dumped(left), dumped(right)) ? CheckStep.SAME : new Differs("the values differ");
       } catch (BadPayload bad) {
         return new Differs("the value cannot be compared: " + bad.getMessage());
       }
     });
   }
 
-  private static long checksum(ModuleForm form, RespReply dump) throws IOException {
+  private static RdbValue.OfModule dumped(RespReply dump) throws IOException {
     if (!(dump instanceof RespReply.Bulk)
         || !(RdbPayload.decode(ReplyParts.bytes(dump), Integer.MAX_VALUE) instanceof RdbValue.OfModule value))
       throw BadPayload.content("it was replaced meanwhile");
-    long[] checksum = {-1};
-    ModuleInput.cut(value, form, part -> checksum[0] = form.nextChecksum(checksum[0], part));
-    return checksum[0];
+    return value;
   }
 
   private static String shown(String type) { return ReplyValues.name(type.getBytes(StandardCharsets.UTF_8)); }

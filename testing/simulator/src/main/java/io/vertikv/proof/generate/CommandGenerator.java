@@ -23,7 +23,7 @@ public final class CommandGenerator {
 
   private static final Set<String> NEWER_OPTIONS = Set.of("IFEQ", "IFNE", "IFDEQ", "IFDNE", "NOVALUES", "KEEPREF",
       "DELREF", "ACKED", "CLAIM");
-  private static final Set<String> COUNTS = Set.of("numkeys", "numfields", "numids", "num-vertices");
+  private static final Set<String> COUNTS = Set.of("numkeys", "numfields", "numids", "num-vertices", "dimensions");
 
   private final Random random;
   private final boolean newer;
@@ -55,7 +55,8 @@ public final class CommandGenerator {
     words.begin(line.command());
     sequence(line.command().doc().arguments(), drawn);
     // One that waits could be spoiled so that it waits for ever, and one on users so that it names another user.
-    if (words.chance(SPOILED) && words.maySpoil() && line.command().waits() == null && !name.startsWith("ACL|"))
+    // A spoiled vector would be rounded, and Redis writes the names of those commands in upper case in its errors.
+    if (words.chance(SPOILED) && words.maySpoil() && !VectorWords.concerns(name) && line.command().waits() == null && !name.startsWith("ACL|"))
       spoil(drawn, own);
     TestCommand request = TestCommand.of(drawn);
     boolean plain = drawn.stream().allMatch(word -> word.matches("[!-~]+"));
@@ -136,7 +137,7 @@ public final class CommandGenerator {
 
   private int times(Argument argument) {
     if (name.startsWith("XREAD") && announced == 0) announced = words.chance(0.7) ? 1 : 2; // as many ids as keys
-    boolean counted = argument.name().matches("weight|id|field") || argument.type() == Argument.Type.KEY
+    boolean counted = argument.name().matches("weight|id|field|component") || argument.type() == Argument.Type.KEY
         || argument.type() == Argument.Type.BLOCK;
     if (announced > 0 && counted) return announced;
     if (name.equals("PFADD") && words.chance(0.1)) return 1 + random.nextInt(SKETCHED);

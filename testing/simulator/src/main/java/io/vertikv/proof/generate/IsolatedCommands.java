@@ -61,6 +61,7 @@ public final class IsolatedCommands {
   }
 
   private static String family(CommandLine line) {
+    if (VectorWords.concerns(line.name())) return "vector sets";
     CommandSpec.Group group = line.command().doc().group();
     return group == CommandSpec.Group.MODULE ? line.name().substring(0, line.name().indexOf('.')) : group.name();
   }

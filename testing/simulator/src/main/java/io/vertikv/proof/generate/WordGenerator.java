@@ -204,6 +204,7 @@ public final class WordGenerator {
   }
 
   private static Function<WordGenerator, String> ofModule(String command, String argument) {
+    if (VectorWords.concerns(command)) return VectorWords.of(argument);
     if (SuggestionWords.concerns(command)) return SuggestionWords.of(argument);
     return JsonWords.concerns(command) ? JsonWords.of(argument) : FilterWords.of(command, argument);
   }

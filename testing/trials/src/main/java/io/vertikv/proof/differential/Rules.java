@@ -24,6 +24,9 @@ public final class Rules {
     rule(rules, CommandScope.ALL, ReplyEquivalence.DRAWN, "chance chooses", "SPOP", "SRANDMEMBER", "HRANDFIELD",
         "ZRANDMEMBER",
         "RANDOMKEY");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.ANY_ORDER, "equally near elements come in any order", "VSIM");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.DRAWN, "chance chooses", "VRANDMEMBER");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.FORM, "every server has its own graph", "VINFO", "VLINKS");
     rule(rules, CommandScope.ALL, ReplyEquivalence.SORTED, "BY something without * takes the elements as they come",
         "SORT", "SORT_RO");
     rule(rules, CommandScope.ALL, ReplyEquivalence.KEYS_NAMED, "a key may be named like an option", "COMMAND|GETKEYS");

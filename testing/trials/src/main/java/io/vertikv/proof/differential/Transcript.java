@@ -63,6 +63,7 @@ record Transcript(List<Pipeline> pipelines, List<List<Value>> replies) {
         case "ReJSON-RL" -> TestCommand.of("JSON.GET", key);
         case "MBbloom--" -> TestCommand.of("BF.SCANDUMP", key, "1");
         case "MBbloomCF" -> TestCommand.of("CF.SCANDUMP", key, "1");
+        case "vectorset" -> TestCommand.of("VSIM", key, "ELE", "1", "WITHSCORES", "WITHATTRIBS");
         case "trietype0" -> TestCommand.of("FT.SUGGET", key, "", "MAX", "1000", "WITHSCORES", "WITHPAYLOADS");
         default -> TestCommand.of("GET", key);
       });

@@ -18,7 +18,7 @@ public enum GrownValue {
   STRING("string"), SPARSE_STRING("string"), HYPERLOGLOG("string"), HASH("hash"), EXPIRING_HASH("hash"), LIST("list"),
   SET("set"), SORTED_SET("zset"), STREAM("stream"), STREAM_GROUPS("stream"), JSON_ARRAY("ReJSON-RL"),
   JSON_OBJECT("ReJSON-RL"), JSON_STRING("ReJSON-RL"), BLOOM("MBbloom--"), CUCKOO("MBbloomCF"), RAW_KEYS(""),
-  SUGGESTIONS("trietype0"),
+  SUGGESTIONS("trietype0"), VECTORS("vectorset"),
   FUNCTIONS(""), WIDE_HASH("hash"), WIDE_LIST("list"), WIDE_SET("set"), WIDE_SORTED_SET("zset"), WIDE_STREAM("stream"),
   WIDE_RAW_KEY("");
 
@@ -95,6 +95,7 @@ public enum GrownValue {
       case JSON_STRING -> List.of("JSON.SET @ $ " + DOCUMENT.formatted("\"\""));
       case BLOOM -> List.of("BF.RESERVE @ 0.01 " + bytes * 2L / 3);
       case CUCKOO -> List.of("CF.RESERVE @ " + bytes, "CF.INSERT @ ITEMS 1 2 3 4 5 i1 i2 i3");
+      case VECTORS -> List.of("VADD @ VALUES 4 2 2 2 2 1", "VADD @ VALUES 4 2 -2 2 2 2 SETATTR {}", "VADD @ VALUES 4 0 0 0 1 3");
       case SUGGESTIONS -> List.of("FT.SUGADD @ a 1 PAYLOAD p", "FT.SUGADD @ ab 1", "FT.SUGADD @ 1 -1");
       case STRING, SPARSE_STRING, HYPERLOGLOG, RAW_KEYS, FUNCTIONS, WIDE_RAW_KEY -> List.of();
     };
@@ -104,7 +105,7 @@ public enum GrownValue {
   /** The commands that add the bytes from that offset on. */
   private List<List<String>> piece(String key, int offset, int bytes) {
     int width = isWide() ? bytes : switch (this) {
-      case STREAM_GROUPS, RAW_KEYS, BLOOM, CUCKOO, SUGGESTIONS, HYPERLOGLOG -> BLOCK_BYTES;
+      case STREAM_GROUPS, RAW_KEYS, BLOOM, CUCKOO, SUGGESTIONS, VECTORS, HYPERLOGLOG -> BLOCK_BYTES;
       default -> ELEMENT_BYTES;
     };
     // Ids must rise, also when the pieces get smaller.
@@ -138,6 +139,9 @@ public enum GrownValue {
       case JSON_STRING -> List.of(List.of("JSON.STRAPPEND", key, "$.data", '"' + filled(offset, bytes) + "\\n\""));
       case BLOOM -> all.with(List.of("BF.MADD", key), n -> List.of("item" + n));
       case CUCKOO -> all.with(List.of("CF.INSERT", key, "ITEMS"), n -> List.of(n + "a", n + "b", n + "c", n + "d"));
+      case VECTORS -> IntStream.range(first, first + count)
+          .mapToObj(n -> List.of("VADD", key, "VALUES", "4", "0", "" + (1 << n % 20), "0", "0", "e" + n, "SETATTR", element.apply(n)))
+          .toList();
       case SUGGESTIONS -> IntStream.range(first, first + count)
           .mapToObj(n -> List.of("FT.SUGADD", key, "text" + n, "" + n, "PAYLOAD", element.apply(n))).toList();
       case RAW_KEYS, WIDE_RAW_KEY -> all.with(List.of("RAW.MSET"), n -> List.of(key + ":" + n, element.apply(n)));

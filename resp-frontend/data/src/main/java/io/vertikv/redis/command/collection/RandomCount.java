@@ -11,7 +11,7 @@ import java.util.List;
  * How many random elements SRANDMEMBER, HRANDFIELD and ZRANDMEMBER are asked for: positive for different ones, negative
  * for that many with repetitions. Redis repeats until its memory is full; here an answer is bounded.
  */
-record RandomCount(long value) {
+public record RandomCount(long value) {
   /** As many as an answer of its own could have been sent as arguments. */
   static final int REPEATS_MAX = 1 << 20;
   /** What repetition may swell a reply to: a bulk string's own limit. */
@@ -28,12 +28,12 @@ record RandomCount(long value) {
     if (value < -QUICK_MAX) tx.execution().takeTime();
   }
 
-  boolean zero() { return value == 0; }
+  public boolean zero() { return value == 0; }
 
-  boolean repeats() { return value < 0; }
+  public boolean repeats() { return value < 0; }
 
   /** How many, where it {@link #repeats}. */
-  int repetitions() {
+  public int repetitions() {
     if (value < -REPEATS_MAX) throw CommandError.OUT_OF_RANGE;
     return (int) -value;
   }

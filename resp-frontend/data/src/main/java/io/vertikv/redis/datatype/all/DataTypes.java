@@ -8,6 +8,8 @@ import io.vertikv.redis.datatype.core.SetType;
 import io.vertikv.redis.datatype.core.SortedSetType;
 import io.vertikv.redis.datatype.core.StreamType;
 import io.vertikv.redis.datatype.core.StringType;
+import io.vertikv.redis.datatype.graph.GraphedType;
+import io.vertikv.redis.datatype.graph.VectorGraphs;
 import io.vertikv.redis.filter.BloomType;
 import io.vertikv.redis.filter.CuckooType;
 import io.vertikv.redis.json.JsonType;
@@ -17,11 +19,15 @@ import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.suggest.SuggestionType;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.vector.VectorSetType;
 import io.vertikv.store.version.Feature;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The list of data types, and the ways to find one. */
 public final class DataTypes {
+  public static final GraphedType VECTORS = new VectorSetType();
   public static final List<DataType> ALL = List.of(
       new StringType(),
       new HashType(),
@@ -32,7 +38,8 @@ public final class DataTypes {
       new BloomType(),
       new CuckooType(),
       new JsonType(),
-      new SuggestionType());
+      new SuggestionType(),
+      VECTORS);
 
   private static final DataType[] BY_CODE = byCode();
 
@@ -76,6 +83,13 @@ public final class DataTypes {
   public static List<CommandSpec> commands() {
     return ALL.stream().flatMap(type -> type.commands().stream().map(command -> gated(command, type.feature())))
         .toList();
+  }
+
+  /** The same table, but searches for vectors use the graphs of a node. */
+  public static List<CommandSpec> withGraphs(List<CommandSpec> table, VectorGraphs graphs) {
+    Map<String, CommandSpec> own = VECTORS.commands(graphs).stream()
+        .collect(Collectors.toMap(CommandSpec::name, command -> gated(command, VECTORS.feature())));
+    return table.stream().map(command -> own.getOrDefault(command.name(), command)).toList();
   }
 
   private static CommandSpec gated(CommandSpec command, Feature feature) {

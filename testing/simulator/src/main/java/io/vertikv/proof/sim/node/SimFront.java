@@ -25,11 +25,13 @@ import io.vertikv.resp.session.handler.ReplicaWait;
 import io.vertikv.resp.session.stats.Statistics;
 import io.vertikv.resp.shared.SharedRecord;
 import io.vertikv.resp.shared.StoredConfig;
+import io.vertikv.search.graph.GraphPorts;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.NodeFeature;
 import io.vertikv.server.feature.NodeFeatures;
 import io.vertikv.server.feature.UsersFeature;
+import io.vertikv.server.feature.VectorGraphsFeature;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.tikv.service.TikvCalls;
@@ -52,6 +54,9 @@ public final class SimFront {
   private static final int USERS_WRITE_MICROS_MAX = 20_000;
   /** So little that the written rows sometimes overflow it. */
   private static final int EVICTION_BYTES = 16 << 10;
+  /** More than the generated commands put into a set, because their replies must be exact. */
+  private static final int GRAPH_SIZE_MIN = 8;
+  private static final int GRAPH_BACKLOG_MAX = 20;
 
   /** What a server adds to a node's core, in place of the few server commands that a simulated node has otherwise. */
   public interface Shell extends NodeFeature {
@@ -99,9 +104,11 @@ public final class SimFront {
     UsersFeature users = new UsersFeature(null, node.frontRandom(), this::writeUsers, node.users(), access -> {});
     ConfigFeature config = new ConfigFeature(new ConfigCommands());
     if (cluster.shells() != null) shell = cluster.shells().of(store, core);
+    VectorGraphsFeature graphs = new VectorGraphsFeature(
+        new GraphPorts(node.graphs(), store.workers(), GRAPH_SIZE_MIN, GRAPH_BACKLOG_MAX));
     FrontEnd frontEnd = core.openFrontEnd(shell == null
-        ? NodeFeatures.all(new Administration(), users, config, scripts, new WithoutJobs(), search.feature())
-        : NodeFeatures.all(shell, users, config, scripts, shell.jobs(), search.feature()));
+        ? NodeFeatures.all(new Administration(), users, config, scripts, new WithoutJobs(), search.feature(), graphs)
+        : NodeFeatures.all(shell, users, config, scripts, shell.jobs(), search.feature(), graphs));
     // Scripts then travel both with and without the list of their audited calls.
     if (store.id() % 2 == 1) frontEnd.access().auditTo(SimFront::checkAudited);
     frontEnd.eviction().useMemory(EVICTION_BYTES);

@@ -41,6 +41,7 @@ public final class SimNode {
   private boolean olderCopy;
   private boolean lost;
   private long predecessor;
+  private final MemoryGraphs graphs = new MemoryGraphs();
   private byte[] users = SharedUsers.none();
 
   /** What a snapshot of the machine's volume holds. */
@@ -160,6 +161,8 @@ public final class SimNode {
   public void diskFull(boolean full) {
     diskFull = full;
   }
+
+  MemoryGraphs graphs() { return graphs; }
 
   /** Its copy of the users. */
   byte[] users() { return users; }

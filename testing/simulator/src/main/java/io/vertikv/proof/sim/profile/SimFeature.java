@@ -74,6 +74,7 @@ public enum SimFeature {
   JSON(Kind.WORKLOAD, 25, FRONT_END),
   /** Indexes and their queries. Some runs also damage the indexes' files, or fail their disks. */
   SEARCH(Kind.WORKLOAD, 30, FRONT_END),
+  VECTOR_SETS(Kind.WORKLOAD, 25, FRONT_END),
   CHANGE_FEED(Kind.WORKLOAD, 30, FRONT_END),
   SNAPSHOTS(Kind.WORKLOAD, 25, FRONT_END),
   RANGES(Kind.WORKLOAD, 25, FRONT_END),

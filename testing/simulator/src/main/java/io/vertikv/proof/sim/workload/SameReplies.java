@@ -32,7 +32,7 @@ final class SameReplies {
       // These see the keys of other workloads.
       case "SCAN", "RANDOMKEY" -> true;
       // The caller looks the members up.
-      case "SRANDMEMBER", "HRANDFIELD", "ZRANDMEMBER" -> size(one) == size(other);
+      case "SRANDMEMBER", "HRANDFIELD", "ZRANDMEMBER", "VRANDMEMBER", "VINFO" -> size(one) == size(other);
       // A payload holds the deadlines of fields and the times of consumers.
       case "DUMP" -> one instanceof WireReply.Text(String left) && other instanceof WireReply.Text(String right)
           && payloadsAlike(decode(left), decode(right));

@@ -41,6 +41,7 @@ import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
+import io.vertikv.proof.check.online.VectorWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
 import io.vertikv.proof.check.search.SearchWorkload;
 import io.vertikv.proof.sim.etcd.EtcdTraffic;
@@ -108,6 +109,7 @@ public final class Workloads implements SimTraffic {
         _ -> new InfoWorkload(Workloads::violation, cluster.time()::nowNanos, !stallsLoops()));
     online(FILTERS, "EVAL|BF.INSERT", _ -> new FilterWorkload(Workloads::violation));
     online(JSON, "EVAL", _ -> new JsonWorkload(Workloads::violation));
+    online(SimFeature.VECTOR_SETS, "VADD|VSIM", _ -> new VectorWorkload(Workloads::violation));
     online(RANGES, "COMMIT",
         _ -> new RangeWorkload(Workloads::violation, what -> note(what.label()), snapshotsMayEnd));
   }

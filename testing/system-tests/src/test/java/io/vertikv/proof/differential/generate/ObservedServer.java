@@ -41,6 +41,7 @@ final class ObservedServer implements AutoCloseable {
       Map.entry('c', List.of("CF.INSERT KEY ITEMS 1 2 3", "CF.LOADCHUNK KEY 50 VALUE")),
       Map.entry('j', List.of("JSON.SET KEY $ {\"a\":[\"VALUE\",1],\"b\":{\"VALUE\":true},\"c\":\"VALUE\"}")),
       Map.entry('u', List.of("FT.SUGADD KEY ab 1 PAYLOAD VALUE", "FT.SUGADD KEY VALUE 1")),
+      Map.entry('v', List.of("VADD KEY VALUES 4 2 2 2 2 1 SETATTR VALUE", "VADD KEY VALUES 4 2 2 -2 2 VALUE")),
       Map.entry('s', List.of("SET KEY VALUE")),
       Map.entry('w', List.of("SET KEY VALUE")),
       Map.entry('h', List.of("HSET KEY f1 VALUE f2 VALUE 1 1 VALUE 2")),
@@ -53,7 +54,7 @@ final class ObservedServer implements AutoCloseable {
           "XREADGROUP GROUP g1 c1 COUNT 1 STREAMS KEY >")));
 
   private final TestServer server = TestServer.start();
-  private final List<String> keys = new ArrayList<>(List.of("w_1", "w_2", "w_3", "b1", "c1", "j1", "j2", "u1"));
+  private final List<String> keys = new ArrayList<>(List.of("w_1", "w_2", "w_3", "b1", "c1", "j1", "j2", "u1", "v1"));
   private final Map<String, Set<Touch>> touched = new HashMap<>();
   private final Runnable restore;
 

@@ -102,6 +102,11 @@ public final class RoundGenerator {
     return new RoundGenerator(seed, 0, Theme.FILTERS, commands).draw();
   }
 
+  /** For a Redis 8, which always has vector sets. */
+  public static Round vectors(long seed, CommandLines commands) {
+    return new RoundGenerator(seed, 0, Theme.VECTORS, commands).draw();
+  }
+
   private Round draw() {
     int clients = 1 + random.nextInt(CLIENTS_MAX);
     List<Pipeline> pipelines = new ArrayList<>();
@@ -228,8 +233,8 @@ public final class RoundGenerator {
   }
 
   private void block(List<TestCommand> into) {
-    // In Redis, a write to a filter breaks a WATCH even if it changes nothing.
-    if (words.chance(0.3) && (ours || theme != Theme.FILTERS)) into.add(TestCommand.of("WATCH", words.anyKey()));
+    // In Redis, a write to a filter or a vector set breaks a WATCH even if it changes nothing.
+    if (words.chance(0.3) && (ours || theme != Theme.FILTERS && theme != Theme.VECTORS)) into.add(TestCommand.of("WATCH", words.anyKey()));
     if (words.chance(0.1)) into.add(command());
     if (words.chance(0.1)) comeAndGo(into);
     into.add(TestCommand.of("MULTI"));

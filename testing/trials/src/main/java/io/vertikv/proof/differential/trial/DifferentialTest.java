@@ -148,6 +148,7 @@ public final class DifferentialTest {
 
   private Round draw(Match match) {
     if (filters && seed() % 2 != 0) return RoundGenerator.filters(seed(), commands);
+    if (plan.newer() && seed() % 4 == 2) return RoundGenerator.vectors(seed(), commands);
     if (plan.newer()) return RoundGenerator.newer(seed(), commands);
     return RoundGenerator.round(seed(), match.hasRedis() ? OURS : OURS_WITHOUT_REDIS, commands);
   }

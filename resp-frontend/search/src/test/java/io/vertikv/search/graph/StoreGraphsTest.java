@@ -1,0 +1,251 @@
+package io.vertikv.search.graph;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.datatype.graph.GraphedValue;
+import io.vertikv.redis.datatype.graph.VectorGraphs;
+import io.vertikv.redis.memory.DataTable;
+import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyEntry;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.resp.session.WriteDelays;
+import io.vertikv.search.graph.SegmentRuns.Run;
+import io.vertikv.search.index.SearchMemory;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.mvcc.CommitRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Lucene's graphs beside an engine in memory. Tasks run when the test says so. */
+class StoreGraphsTest implements SearchMemory {
+  private static final Key KEY = new Key(0, new byte[]{'k'});
+
+  @TempDir
+  Path folder;
+  private final MemoryTx tx = new MemoryTx();
+  private final MemoryEngine engine = new MemoryEngine();
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final WriteDelays delays = new WriteDelays();
+  private StoreGraphs graphs;
+  private long takenBytes;
+  private boolean hasMemory = true;
+
+  @Override
+  public boolean take(long bytes) {
+    if (hasMemory) takenBytes += bytes;
+    return hasMemory;
+  }
+
+  @Override
+  public void giveBack(long bytes) { takenBytes -= bytes; }
+
+  @Override
+  public long bytesMax() { return 64 << 20; }
+
+  @BeforeEach
+  void start() {
+    graphs = new StoreGraphs(new StoreGraphs.Host(engine, _ -> true, tasks::add, (_, damage) -> {
+      throw damage;
+    }), new GraphPorts(new GraphFolders(folder, this), tasks::add, 10, 30), delays);
+  }
+
+  @AfterEach
+  void stop() {
+    graphs.stop(graphs::close);
+    assertEquals(0, takenBytes);
+  }
+
+  private void run(Object... words) {
+    Args args = Args.of(0, WriteCommand.of(0, words).words().toArray(byte[][]::new));
+    DataTable.COMMANDS.find(args).handler().run(tx, args);
+  }
+
+  /** Gives the engine the rows of the commands so far. */
+  private void apply() {
+    EngineBatch batch = new EngineBatch();
+    List<byte[]> followed = new ArrayList<>();
+    batch.deleteRange(Family.WRITE, RedisKeys.all(KEY));
+    ByteWriter head = new ByteWriter();
+    CommitRecord.head(1, head);
+    try (Cursor rows = tx.scan(RedisKeys.all(KEY), Direction.FORWARD)) {
+      while (rows.next()) {
+        batch.put(Family.WRITE, rows.key(), head.followedBy(rows.value()));
+        if (graphs.follows(Span.whole(rows.key()), Span.whole(rows.value()))) followed.add(rows.key());
+      }
+    }
+    tx.commit();
+    graphs.applied(followed, List.of(), batch);
+    engine.write(batch);
+    batch.clear();
+  }
+
+  private static float[] vector(int number) {
+    Random random = new Random(number * 7919L);
+    float[] values = new float[16];
+    for (int i = 0; i < values.length; i++) values[i] = (float) random.nextGaussian();
+    return values;
+  }
+
+  private void add(int from, int until) {
+    for (int i = from; i < until; i++) {
+      float[] values = vector(i);
+      run("VADD", "k", "VALUES", 16, IntStream.range(0, 16).mapToObj(at -> values[at]).toList(), i, "EF", 20);
+    }
+    apply();
+  }
+
+  private void pass(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      graphs.everySecond();
+      while (!tasks.isEmpty()) tasks.remove().run();
+    }
+  }
+
+  private GraphedValue value() { return DataTypes.VECTORS.outline(KEY, KeyEntry.of(tx, KEY).header()); }
+
+  private List<Long> storedIds() {
+    List<Long> ids = new ArrayList<>();
+    try (Cursor rows = tx.scan(DataTypes.VECTORS.vectorsAfter(value(), 0), Direction.FORWARD)) {
+      while (rows.next()) ids.add(DataTypes.VECTORS.idOf(rows.key()));
+    }
+    return ids;
+  }
+
+  private void assertComplete() {
+    assertTrue(graphs.has(value()));
+    VectorGraphs.Candidates all = graphs.nearest(value(), vector(0), 999);
+    assertEquals(storedIds(), Arrays.stream(all.ids()).sorted().boxed().toList());
+    assertEquals(value().lastId(), all.lastId());
+    assertEquals(0, graphs.backlog());
+  }
+
+  private List<Path> files(String ending) throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(Files::isRegularFile).filter(file -> file.toString().endsWith(ending)).toList();
+    }
+  }
+
+  @Test
+  void aLargeSetIsSearchedAcrossSegmentsWhichMergeWhenItRests() throws IOException {
+    add(0, 9);
+    pass(1);
+    assertEquals(0, graphs.count());
+    add(9, 800);
+    pass(1);
+    add(800, 1000);
+    pass(1);
+    for (int segments : List.of(2, 1)) {
+      assertEquals(segments, files(".si").size());
+      List<Long> ids = storedIds();
+      for (int i = 0; i < 1000; i += 37) assertEquals(ids.get(i), graphs.nearest(value(), vector(i), 50).ids()[0]);
+      pass(3);
+    }
+  }
+
+  @Test
+  void removedVectorsLeaveTheGraphWhichOlderStatesThenCannotUse() {
+    add(0, 40);
+    pass(1);
+    GraphedValue before = value();
+    run("VREM", "k", 7);
+    apply();
+    pass(4);
+    assertComplete();
+    assertNull(graphs.nearest(before, vector(7), 1));
+  }
+
+  @Test
+  void aRestartKeepsAnIntactGraphAndRebuildsADamagedOne() throws IOException {
+    add(0, 40);
+    pass(1);
+    List<Path> intact = files("");
+    stop();
+    hasMemory = false;
+    start();
+    pass(1);
+    assertComplete();
+    assertEquals(intact, files(""));
+    stop();
+    hasMemory = true;
+    byte[] bytes = Files.readAllBytes(files(".cfs").getFirst());
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(files(".cfs").getFirst(), bytes);
+    start();
+    pass(1);
+    assertFalse(graphs.has(value()));
+    pass(6);
+    assertComplete();
+  }
+
+  @Test
+  void theGraphOfASetThatIsReplacedOrGoneIsDeleted() throws IOException {
+    add(0, 40);
+    pass(1);
+    run("DEL", "k");
+    add(50, 70);
+    assertNull(graphs.nearest(value(), vector(0), 1));
+    pass(4);
+    assertComplete();
+    stop();
+    run("DEL", "k");
+    apply();
+    start();
+    pass(31);
+    assertEquals(List.of(), files(""));
+    assertEquals(0, graphs.count());
+  }
+
+  @Test
+  void writersWaitWhileTheBacklogIsLongAndNoRowIsReadDuringASnapshot() {
+    add(0, 20);
+    pass(1);
+    hasMemory = false;
+    add(20, 60);
+    pass(1);
+    assertTrue(delays.await(List.of(KEY.header()), () -> {}));
+    hasMemory = true;
+    graphs.beforeSnapshot(RedisKeys.databases(), () -> {});
+    pass(2);
+    assertEquals(40, graphs.backlog());
+    graphs.afterSnapshot(RedisKeys.databases(), true);
+    pass(1);
+    assertFalse(delays.isActive());
+    assertComplete();
+  }
+
+  @Test
+  void aMergeMustGrowItsLargestSegmentAndFitIntoMemory() {
+    int[] sizes = {1000, 30, 30, 30, 30};
+    assertEquals(new Run(1, 5, 120), SegmentRuns.choose(sizes, sizes, 9999, false));
+    assertEquals(new Run(0, 5, 1120), SegmentRuns.choose(sizes, sizes, 9999, true));
+    assertEquals(new Run(1, 5, 120), SegmentRuns.choose(sizes, sizes, 1050, true));
+    assertNull(SegmentRuns.choose(new int[]{1000, 30}, new int[]{1200, 30}, 9999, true));
+    assertEquals(new Run(0, 1, 1000), SegmentRuns.choose(new int[]{1000}, new int[]{2000}, 9999, false));
+  }
+}
