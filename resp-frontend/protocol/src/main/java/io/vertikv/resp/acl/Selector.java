@@ -174,7 +174,7 @@ final class Selector {
 
   /** A pattern that ends with a wildcard star and matches the prefix also matches all that may follow it. */
   boolean allowsPrefix(byte[] prefix, int access) {
-    return allKeys || keys.stream().anyMatch(
+    return allowsAllKeys(access) || keys.stream().anyMatch(
         pattern -> (pattern.access & access) == access && endsWithStar(pattern.text) && pattern.glob.matches(prefix));
   }
 

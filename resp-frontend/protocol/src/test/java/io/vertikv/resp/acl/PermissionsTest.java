@@ -115,6 +115,20 @@ class PermissionsTest {
     return Stream.of(line.substring(line.indexOf("id=")).split(" ")).map(field -> field.split("=")[0]).toList();
   }
 
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource(textBlock = """
+      %R~*,    '',  false, true
+      %R~*,    '',  true,  false
+      %W~*,    '',  false, false
+      %R~a*,   '',  false, false
+      %R~a*,   ab,  false, true
+      ~ab,     ab,  false, false
+      """)
+  void aPrefixNeedsAPatternForAllOfItsKeys(String rule, String prefix, boolean writes, boolean isAllowed) {
+    User user = User.named(catalog, "u", 0).with(List.of(rule, "+@all"));
+    assertEquals(isAllowed, user.mayUsePrefix(prefix.getBytes(UTF_8), writes));
+  }
+
   private User read(String file) {
     return UserText.read("users.acl", file.getBytes(UTF_8), name -> User.named(catalog, name, 0)).firstEntry()
         .getValue();

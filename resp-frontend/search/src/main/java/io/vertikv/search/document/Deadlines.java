@@ -7,7 +7,6 @@ package io.vertikv.search.document;
  */
 public record Deadlines(long keyMillis, long fieldMillis) {
   public static final long NEVER = Long.MAX_VALUE;
-  public static final Deadlines NONE = new Deadlines(NEVER, NEVER);
 
   /** @param expireAtMillis 0: never */
   static long orNever(long expireAtMillis) {

@@ -292,7 +292,8 @@ public final class LocalIndex {
   }
 
   private boolean follow(EngineSnapshot snapshot, long writtenUpTo, long keysMax) {
-    if (current != null && current.upTo != lists.last()) dropView();
+    // A superseded view keeps merged files on the disk, also while no query comes.
+    if (current != null && (current.upTo != lists.last() || current.view.get().isSuperseded())) dropView();
     long[] done = {0};
     long[] sinceNanos = {environment.clock.nanoTime()};
     return open.follow(snapshot, writtenUpTo, count -> {
