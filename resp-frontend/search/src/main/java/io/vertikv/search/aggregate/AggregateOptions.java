@@ -7,6 +7,7 @@ import io.vertikv.search.pipeline.PipelineBuilder;
 import io.vertikv.search.pipeline.StepWords;
 import io.vertikv.search.query.OptionWords;
 import io.vertikv.search.query.QueryOptions;
+import io.vertikv.store.bytes.Bytes;
 
 /** The arguments of FT.AGGREGATE after the query. */
 final class AggregateOptions {
@@ -23,8 +24,8 @@ final class AggregateOptions {
   boolean hasCursor;
   int pageRows = DEFAULT_PAGE_ROWS;
   int idleMillis = IDLE_MILLIS_MAX;
-  /** Null: it is the first page, or there is no cursor. */
-  byte[] after;
+  /** The header of the last key of the page before; empty: there is none. */
+  Bytes after = Bytes.EMPTY;
 
   AggregateOptions(IndexSpec index, Args args, QueryBudget budget) {
     OptionWords words = new OptionWords(args, QUERY_AT + 1);
@@ -34,7 +35,7 @@ final class AggregateOptions {
       if (words.skip("ADDSCORES")) addsScores = true;
       else if (words.skip("WITHCURSOR")) readCursor(words);
       else if (hasCursor && words.skip(PAGE)) {
-        after = words.bytes(PAGE);
+        after = Bytes.of(words.bytes(PAGE));
         pageRows = StepWords.positive(words, PAGE);
       } else if (!(steps.read(words) || words.offer(query) || StepWords.readSetting(words, budget)
           || words.skip("WITHCOUNT") || words.skip("WITHOUTCOUNT")))

@@ -5,13 +5,13 @@ import static io.vertikv.redis.command.CommandSpec.Group.MODULE;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.search.command.IndexRead;
 import io.vertikv.search.command.ReadCommand;
 import io.vertikv.search.expression.RowValue;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
+import io.vertikv.search.index.SearchMatch;
 import io.vertikv.search.pipeline.BestRows;
 import io.vertikv.search.pipeline.PipelineBuilder;
 import io.vertikv.search.pipeline.PipelineResult;
@@ -23,8 +23,6 @@ import io.vertikv.search.query.ScoreFormula;
 import io.vertikv.search.query.SearchParser;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.bytes.KeyRange;
-import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -35,10 +33,6 @@ public final class AggregateRead implements IndexRead {
       ReadCommand.spec("FT.AGGREGATE", -3).syntax("index query [option...]").doc(MODULE, "8.0.0",
           "O(N) with N matching documents", "Loads, computes, filters, groups and sorts the documents that match a query."),
       AggregateRead::new);
-
-  /** A page first searches a 4,096th of the database's keys, and then each time so many times more. */
-  private static final long FIRST_WINDOW = RedisKeys.placeInDatabase(KeyHash.SLOTS / 4096, 0);
-  private static final int WINDOW_GROWTH = 8;
 
   private final IndexSpec index;
   private final AggregateOptions options;
@@ -77,38 +71,42 @@ public final class AggregateRead implements IndexRead {
   public byte[] runAtStore(QueryScope scope) {
     if (ranksFirst()) {
       BestRows ranking = ranking(scope.budget());
-      search(scope, ranking::add);
+      scope.view().search(scope, query, match -> ranking.add(rowOf(scope, match)));
       return pipeline.partOf(List.of(ranking), scope);
     }
     StoreScan scan = new StoreScan(pipeline, scope);
-    if (pagedLength.isPresent()) searchPage(scope, scan);
-    else search(scope, scan::add);
+    scope.view().search(scope, query,
+        pagedLength.isPresent() ? new PageSearch(scope, scan) : match -> scan.add(rowOf(scope, match)));
     return scan.finish();
   }
 
-  private void search(QueryScope scope, Consumer<PipelineRow> rows) {
-    scope.view().search(scope, query, match -> {
-      PipelineRow row = pipeline.rowOf(scope.db(), match);
-      if (options.addsScores) row.set(scoreSlot, RowValue.of(match.score()));
-      for (int i = 0; i < distanceSlots.length; i++)
-        if (match.distance(i) instanceof Double distance) row.set(distanceSlots[i], RowValue.of(distance.doubleValue()));
-      rows.accept(row);
-    });
+  private PipelineRow rowOf(QueryScope scope, SearchMatch match) {
+    PipelineRow row = pipeline.rowOf(scope.db(), match);
+    if (options.addsScores) row.set(scoreSlot, RowValue.of(match.score()));
+    for (int i = 0; i < distanceSlots.length; i++)
+      if (match.distance(i) instanceof Double distance) row.set(distanceSlots[i], RowValue.of(distance.doubleValue()));
+    return row;
   }
 
-  /** Searches growing windows of keys until the page is full. If each page visited all hits, an export would take quadratic time. */
-  private void searchPage(QueryScope scope, StoreScan scan) {
-    KeyRange database = RedisKeys.database(scope.db());
-    byte[] start = options.after == null ? database.start() : Arrays.copyOf(options.after, options.after.length + 1);
-    long end = RedisKeys.placeAt(start);
-    for (long width = FIRST_WINDOW; end < RedisKeys.placeInDatabase(KeyHash.SLOTS, 0) && !scan.isComplete(); width *= WINDOW_GROWTH) {
-      end += width;
-      KeyRange window = new KeyRange(start,
-          RedisKeys.databaseFrom(scope.db(), (int) Math.min(end >>> Integer.SIZE, KeyHash.SLOTS), end).start());
-      List<KeyRange> ranges = scope.ranges().stream().map(window::intersect).filter(range -> !range.isEmpty()).toList();
-      if (!ranges.isEmpty())
-        search(new QueryScope(scope.view(), scope.db(), scope.rows(), ranges, false, scope.built(), scope.budget()), scan::add);
-      start = window.end();
+  /** Each page visits all hits, so it passes over most of them by one number of the index. */
+  private final class PageSearch implements Consumer<SearchMatch> {
+    private final QueryScope scope;
+    private final StoreScan scan;
+    private final long placeMin = RedisKeys.placeAt(options.after.array());
+    private long placeMax = Long.MAX_VALUE;
+
+    PageSearch(QueryScope scope, StoreScan scan) {
+      this.scope = scope;
+      this.scan = scan;
+    }
+
+    @Override
+    public void accept(SearchMatch match) {
+      long place = match.place();
+      if (place < placeMin || place > placeMax) return;
+      PipelineRow row = rowOf(scope, match);
+      if (row.place().compareTo(options.after) > 0) scan.add(row);
+      if (scan.lastKept() instanceof PipelineRow last) placeMax = RedisKeys.placeAt(last.place().array());
     }
   }
 

@@ -1,6 +1,8 @@
 package io.vertikv.search.index;
 
 import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.search.query.SearchQuery;
 
@@ -8,6 +10,13 @@ import io.vertikv.search.query.SearchQuery;
 public interface SearchMatch {
   /** The name of its key, in an array that is used again. */
   Slice name();
+
+  /** The {@link RedisKeys#placeInDatabase} of its key. An index may have it without reading the name. */
+  default long place() {
+    Slice name = name();
+    return RedisKeys.placeInDatabase(KeyHash.slot(name.array(), name.offset(), name.length()),
+        KeyHash.position(name.array(), name.offset(), name.length()));
+  }
 
   double score();
 

@@ -24,6 +24,7 @@ final class SegmentMatch implements SearchMatch {
   private final IntSupplier length = this::length;
   private final IntSupplier highestFrequency = this::highestFrequency;
   private BinaryDocValues names;
+  private NumericDocValues places;
   private NumericDocValues scores;
   private NumericDocValues frequencies;
   private int doc;
@@ -51,6 +52,17 @@ final class SegmentMatch implements SearchMatch {
       if (!names.advanceExact(doc)) throw new IllegalStateException("a document has no name");
       BytesRef name = names.binaryValue();
       return new Slice(name.bytes, name.offset, name.length);
+    } catch (IOException failure) {
+      throw LuceneFailures.of(failure);
+    }
+  }
+
+  @Override
+  public long place() {
+    try {
+      if (places == null) places = DocValues.getNumeric(search.reader(), LuceneLayout.PLACE);
+      if (!places.advanceExact(doc)) throw new IllegalStateException("a document has no place");
+      return places.longValue() << Short.SIZE >>> Short.SIZE;
     } catch (IOException failure) {
       throw LuceneFailures.of(failure);
     }

@@ -22,7 +22,9 @@ public final class BestRows {
 
   RowOrder order() { return order; }
 
-  boolean isFull() { return worstFirst.size() == capacity; }
+  private boolean isFull() { return worstFirst.size() == capacity; }
+
+  PipelineRow lastIfFull() { return isFull() ? worstFirst.peek() : null; }
 
   boolean wouldKeep(PipelineRow row) { return !isFull() || (capacity > 0 && order.compare(row, worstFirst.peek()) < 0); }
 

@@ -52,8 +52,8 @@ public final class StoreScan {
     return true;
   }
 
-  /** True: no row with a later place can get into the result. */
-  public boolean isComplete() { return selectsByPlace && best.isFull(); }
+  /** The row behind whose place no row can get into the result; null: there is none so far. */
+  public PipelineRow lastKept() { return selectsByPlace ? best.lastIfFull() : null; }
 
   /** The part for {@link RowPipeline#merge}. */
   public byte[] finish() {
