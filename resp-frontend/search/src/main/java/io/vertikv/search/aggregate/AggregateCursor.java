@@ -24,10 +24,12 @@ record AggregateCursor(Owner owner, CursorRows.Source source, Args command, long
   /** The cursor behind the first page of these rows. */
   static AggregateCursor open(Owner owner, Args command, CursorRows first) {
     boolean asks = first.rowsLeft() > 0;
-    List<RespReply> unread = first.rows().subList(Math.min(first.source().pageRows(), first.rows().size()), first.rows().size());
+    List<RespReply> unread = first.rows().subList(Math.min(first.source().pageRows(), first.rows().size()),
+        first.rows().size());
     long commandBytes = asks ? 2 * command.totalBytes() + (long) Long.BYTES * command.count() : 0;
     return new AggregateCursor(owner, first.source(), asks ? command.compact() : null, first.total(),
-        asks ? List.of() : unread, first.rowsLeft(), first.lastKey(), OVERHEAD_BYTES + first.heapBytes() + commandBytes);
+        asks ? List.of() : unread, first.rowsLeft(), first.lastKey(),
+        OVERHEAD_BYTES + first.heapBytes() + commandBytes);
   }
 
   boolean belongsTo(Owner asker) {
@@ -39,7 +41,8 @@ record AggregateCursor(Owner owner, CursorRows.Source source, Args command, long
 
   /** As in Redis, the COUNT of a read holds for the later ones too. */
   AggregateCursor withPageRows(int count) {
-    return new AggregateCursor(owner, new CursorRows.Source(source.indexId(), source.indexName(), count, source.idleMillis()),
+    return new AggregateCursor(owner,
+        new CursorRows.Source(source.indexId(), source.indexName(), count, source.idleMillis()),
         command, total, unread, rowsLeft, lastKey, heapBytes);
   }
 
@@ -53,7 +56,8 @@ record AggregateCursor(Owner owner, CursorRows.Source source, Args command, long
   /** The query for the next page. It names the index itself, since an alias may have moved. */
   Args nextQuery() {
     List<byte[]> words = new ArrayList<>();
-    for (int i = 0; i < command.count(); i++) words.add(i == 1 ? Bytes.utf8(source.indexName()).array() : command.bytes(i));
+    for (int i = 0; i < command.count(); i++)
+      words.add(i == 1 ? Bytes.utf8(source.indexName()).array() : command.bytes(i));
     words.addAll(List.of(Bytes.utf8(AggregateOptions.PAGE).array(), lastKey.array(),
         Numbers.text(Math.min(source.pageRows(), rowsLeft))));
     return Args.of(command.db(), words.toArray(byte[][]::new));

@@ -31,7 +31,8 @@ import java.util.function.Consumer;
 public final class AggregateRead implements IndexRead {
   public static final ReadCommand COMMAND = new ReadCommand(
       ReadCommand.spec("FT.AGGREGATE", -3).syntax("index query [option...]").doc(MODULE, "8.0.0",
-          "O(N) with N matching documents", "Loads, computes, filters, groups and sorts the documents that match a query."),
+          "O(N) with N matching documents",
+          "Loads, computes, filters, groups and sorts the documents that match a query."),
       AggregateRead::new);
 
   private final IndexSpec index;
@@ -49,7 +50,8 @@ public final class AggregateRead implements IndexRead {
     options = new AggregateOptions(index, args, budget);
     SearchQuery parsed = SearchParser.parse(index, args.bytes(AggregateOptions.QUERY_AT), options.query, budget::keep);
     query = options.addsScores ? parsed : parsed.withoutScores();
-    distanceSlots = query.distances().stream().mapToInt(distance -> options.steps.provide(distance.name(), true)).toArray();
+    distanceSlots = query.distances().stream().mapToInt(distance -> options.steps.provide(distance.name(), true))
+        .toArray();
     scoreSlot = options.addsScores ? options.steps.provide("__score", true) : -1;
     RowPipeline whole = options.steps.build(query.clause(), options.query.dialect());
     pagedLength = options.hasCursor && !ranksFirst() ? whole.unsortedLength() : OptionalLong.empty();
@@ -59,7 +61,9 @@ public final class AggregateRead implements IndexRead {
   private long pageRows() { return Math.min(options.pageRows, pagedLength.orElseThrow()); }
 
   /** True: no step can run before the hits of all stores are known, since they decide which are the nearest, or the highest score. */
-  private boolean ranksFirst() { return query.nearest() != null || query.formula() == ScoreFormula.BM25STD_NORM; }
+  private boolean ranksFirst() {
+    return query.nearest() != null || query.formula() == ScoreFormula.BM25STD_NORM;
+  }
 
   private BestRows ranking(QueryBudget budget) {
     return query.nearest() != null
@@ -118,7 +122,8 @@ public final class AggregateRead implements IndexRead {
     CursorRows.Source source = new CursorRows.Source(index.id(), index.name(), options.pageRows, options.idleMillis);
     if (pagedLength.isEmpty()) return CursorRows.whole(source, result.total(), rows).toReply();
     long rowsLeft = rows.size() < pageRows() ? 0 : pagedLength.getAsLong() - rows.size();
-    return CursorRows.page(source, rows, rowsLeft, rows.isEmpty() ? Bytes.EMPTY : result.rows().getLast().place()).toReply();
+    return CursorRows.page(source, rows, rowsLeft, rows.isEmpty() ? Bytes.EMPTY : result.rows().getLast().place())
+        .toReply();
   }
 
   private PipelineResult mergeRanked(List<byte[]> parts, QueryBudget budget) {

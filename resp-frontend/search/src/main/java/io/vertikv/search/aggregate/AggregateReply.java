@@ -13,7 +13,8 @@ final class AggregateReply {
 
   /** @param rows maps of names and values */
   static RespReply of(long total, List<RespReply> rows, int protocol) {
-    if (protocol == 2) return RespReply.array(Stream.concat(Stream.of(RespReply.integer(total)), rows.stream()).toList());
+    if (protocol == 2)
+      return RespReply.array(Stream.concat(Stream.of(RespReply.integer(total)), rows.stream()).toList());
     List<RespReply> results = rows.stream()
         .map(row -> RespReply.map(List.of(PROPERTIES, row, VALUES, RespReply.EMPTY_ARRAY))).toList();
     return RespReply.map(List.of(

@@ -22,7 +22,8 @@ import java.util.random.RandomGenerator;
 
 /** FT.AGGREGATE and FT.CURSOR for the sessions of one node. Each is called on its session's loop, answers there, and does not throw. */
 public final class CursorCommands {
-  public static final CommandSpec SPEC = ReadCommand.spec("FT.CURSOR", -4).syntax("<READ | DEL | GC> index cursor [COUNT count]")
+  public static final CommandSpec SPEC = ReadCommand.spec("FT.CURSOR", -4)
+      .syntax("<READ | DEL | GC> index cursor [COUNT count]")
       .doc(MODULE, "8.0.0", "O(N) with N rows read", "Reads the next rows of an aggregation, or deletes its cursor.");
 
   private static final RespReply DROPPED = RespReply.error("The index was dropped while the cursor was idle");
@@ -49,7 +50,8 @@ public final class CursorCommands {
 
   private RespReply open(Session session, AggregateCursor cursor, CursorRows first) {
     try {
-      RespReply page = pageOf(session, first.total(), first.rows().subList(0, first.rows().size() - cursor.unread().size()));
+      RespReply page = pageOf(session, first.total(),
+          first.rows().subList(0, first.rows().size() - cursor.unread().size()));
       long id = cursor.isAtEnd() ? 0 : cursors.add(cursor, session.loop().nanoTime());
       return RespReply.array(page, RespReply.integer(id));
     } catch (CommandError refusal) {
@@ -114,7 +116,9 @@ public final class CursorCommands {
     private RespReply permission(IndexCatalog catalog) {
       IndexSpec index = catalog.find(cursor.source().indexName());
       if (index == null || index.id() != cursor.source().indexId()) return DROPPED;
-      return IndexQueries.permits(session, index, false) ? RespReply.OK : RespReply.error(IndexQueries.NOT_PERMITTED.text());
+      return IndexQueries.permits(session, index, false)
+          ? RespReply.OK
+          : RespReply.error(IndexQueries.NOT_PERMITTED.text());
     }
 
     private void checked(RespReply permission) {

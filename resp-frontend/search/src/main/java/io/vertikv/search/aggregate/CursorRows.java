@@ -38,9 +38,11 @@ record CursorRows(Source source, long total, List<RespReply> rows, long heapByte
   }
 
   RespReply toReply() {
-    byte[] state = new ByteWriter().u64(source.indexId).text(source.indexName).u32(source.pageRows).u32(source.idleMillis)
+    byte[] state = new ByteWriter().u64(source.indexId).text(source.indexName).u32(source.pageRows)
+        .u32(source.idleMillis)
         .u64(total).u64(heapBytes).u64(rowsLeft).sized(lastKey.array()).toByteArray();
-    return new RespReply.Attributed(List.of(RespReply.simple("cursor"), RespReply.bulk(state)), new RespReply.Array(rows));
+    return new RespReply.Attributed(List.of(RespReply.simple("cursor"), RespReply.bulk(state)),
+        new RespReply.Array(rows));
   }
 
   /** Null: the reply is an error, or that of a query without a cursor. */

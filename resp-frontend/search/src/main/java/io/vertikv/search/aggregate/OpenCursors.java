@@ -47,7 +47,8 @@ final class OpenCursors {
       throw new CommandError("ERR there is no room for this cursor: all cursors may hold a quarter of memory.work");
     heapBytes += cursor.heapBytes();
     long id;
-    do id = random.nextInt(1, Integer.MAX_VALUE);
+    do
+      id = random.nextInt(1, Integer.MAX_VALUE);
     while (entries.containsKey(id));
     entries.put(id, new Entry());
     endRead(id, cursor, nowNanos);
@@ -89,5 +90,7 @@ final class OpenCursors {
     return idle.size();
   }
 
-  private static boolean isIdle(Entry entry, long nowNanos) { return !entry.isBeingRead && nowNanos - entry.deadlineNanos > 0; }
+  private static boolean isIdle(Entry entry, long nowNanos) {
+    return !entry.isBeingRead && nowNanos - entry.deadlineNanos > 0;
+  }
 }

@@ -67,7 +67,8 @@ final class ExpressionFunctions {
   }
 
   private static ExpressionFunction numeric(String name, DoubleUnaryOperator function) {
-    return of(name, 1, 1, operands -> RowValue.of(function.applyAsDouble(operands.get(0).operand().orElse(Double.NaN))));
+    return of(name, 1, 1,
+        operands -> RowValue.of(function.applyAsDouble(operands.get(0).operand().orElse(Double.NaN))));
   }
 
   /** Its argument is in seconds since 1970, and anything else gives null. */
@@ -129,6 +130,8 @@ final class ExpressionFunctions {
     String[] parts = text.length > POINT_BYTES_MAX
         ? new String[0]
         : new String(text, StandardCharsets.ISO_8859_1).split("[ ,] *", 2);
-    return parts.length == 2 ? point(RowValue.of(parts[0]), RowValue.of(parts[1])) : new GeoPoint(Double.NaN, Double.NaN);
+    return parts.length == 2
+        ? point(RowValue.of(parts[0]), RowValue.of(parts[1]))
+        : new GeoPoint(Double.NaN, Double.NaN);
   }
 }

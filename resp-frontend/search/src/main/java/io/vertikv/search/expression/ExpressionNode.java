@@ -17,8 +17,9 @@ sealed interface ExpressionNode {
     public RowValue evaluate(ExpressionRun run) {
       RowValue value = run.property(number);
       if (value != null) return value;
-      throw new ExpressionFailure("Could not find the value for a parameter name, consider using EXISTS if applicable for "
-          + ExpressionFailure.shown(name.array()));
+      throw new ExpressionFailure(
+          "Could not find the value for a parameter name, consider using EXISTS if applicable for "
+              + ExpressionFailure.shown(name.array()));
     }
   }
 

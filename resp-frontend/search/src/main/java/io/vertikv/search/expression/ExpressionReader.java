@@ -64,7 +64,8 @@ final class ExpressionReader {
     if (isDigit(byteAt(unsigned))) return number(unsigned);
     if (follows("inf", unsigned) && wordEnd(unsigned) == unsigned + 3) {
       at = unsigned + 3;
-      return new ExpressionNode.Constant(RowValue.of(first == '-' ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY));
+      return new ExpressionNode.Constant(
+          RowValue.of(first == '-' ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY));
     }
     if (isLetter(first)) return symbol();
     throw syntaxError();
@@ -102,7 +103,8 @@ final class ExpressionReader {
       name.u8(byteAt(at));
     }
     if (name.length() == 0) throw syntaxError();
-    return new ExpressionNode.Property(numberOf(new String(name.toByteArray(), StandardCharsets.UTF_8)), name.toBytes());
+    return new ExpressionNode.Property(numberOf(new String(name.toByteArray(), StandardCharsets.UTF_8)),
+        name.toBytes());
   }
 
   private int numberOf(String property) {
@@ -120,7 +122,8 @@ final class ExpressionReader {
     }
     List<ExpressionNode> arguments = new ArrayList<>();
     if (!take(')')) {
-      do arguments.add(expression(0));
+      do
+        arguments.add(expression(0));
       while (take(','));
       if (!take(')')) throw syntaxError();
     }
@@ -149,7 +152,9 @@ final class ExpressionReader {
   }
 
   /** -1 after the end. */
-  private int byteAt(int position) { return position < source.length ? source[position] & 0xFF : -1; }
+  private int byteAt(int position) {
+    return position < source.length ? source[position] & 0xFF : -1;
+  }
 
   private int digitsEnd(int start) {
     int end = start;

@@ -20,7 +20,9 @@ enum InfixOperator {
   boolean compares() { return precedence == EQUAL.precedence; }
 
   /** True: the right operand is not evaluated. */
-  boolean isDecidedBy(RowValue left) { return this == OR ? left.isTrue() : this == AND && !left.isTrue(); }
+  boolean isDecidedBy(RowValue left) {
+    return this == OR ? left.isTrue() : this == AND && !left.isTrue();
+  }
 
   /** @param left plain, like {@code right} */
   RowValue apply(RowValue left, RowValue right) {
@@ -72,6 +74,7 @@ enum InfixOperator {
 
   private static double comparable(RowValue value) {
     return value.operand().orElseThrow(
-        () -> new ExpressionFailure("Error converting string '" + ExpressionFailure.shown(value.text()) + "' to number"));
+        () -> new ExpressionFailure(
+            "Error converting string '" + ExpressionFailure.shown(value.text()) + "' to number"));
   }
 }

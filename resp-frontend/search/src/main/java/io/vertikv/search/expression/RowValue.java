@@ -32,7 +32,9 @@ public sealed interface RowValue {
   static RowValue of(String text) { return new Text(Bytes.utf8(text)); }
 
   /** The value to compute with; never {@link Matches}. */
-  default RowValue plain() { return this instanceof Matches matches ? matches.first : this; }
+  default RowValue plain() {
+    return this instanceof Matches matches ? matches.first : this;
+  }
 
   default boolean isTrue() {
     return switch (this) {

@@ -40,7 +40,9 @@ public final class SearchExpression {
   }
 
   /** @throws CommandError it is no expression, or exceeds a limit */
-  public static SearchExpression parse(String source) { return parse(source.getBytes(StandardCharsets.UTF_8)); }
+  public static SearchExpression parse(String source) {
+    return parse(source.getBytes(StandardCharsets.UTF_8));
+  }
 
   /** @throws CommandError it is no expression, or exceeds a limit */
   public static SearchExpression parse(byte[] source) {
@@ -50,10 +52,14 @@ public final class SearchExpression {
   }
 
   /** The names that it reads, without the {@code @}, each once. */
-  public List<String> properties() { return properties; }
+  public List<String> properties() {
+    return properties;
+  }
 
   /** @throws CommandError the row lacks a property, or a value has the wrong type */
-  public RowValue evaluate(Inputs inputs) { return root.evaluate(new ExpressionRun(inputs)); }
+  public RowValue evaluate(Inputs inputs) {
+    return root.evaluate(new ExpressionRun(inputs));
+  }
 
   /**
    * For the FILTER of FT.CREATE, where an expression that fails leaves the key out of the index.
@@ -62,7 +68,9 @@ public final class SearchExpression {
    */
   public boolean accepts(Function<String, RowValue> values) {
     try {
-      return evaluate(number -> properties.get(number).equals(MATCHED_TERMS) ? null : values.apply(properties.get(number))).isTrue();
+      return evaluate(
+          number -> properties.get(number).equals(MATCHED_TERMS) ? null : values.apply(properties.get(number)))
+          .isTrue();
     } catch (ExpressionFailure _) {
       return false;
     }

@@ -90,8 +90,8 @@ final class StringOperations {
   /** Divides at each byte of the second argument, strips those of the third, and drops empty items. */
   static RowValue split(Operands operands) {
     byte[] text = operands.string(0);
-    BitSet separators = setOf(operands.count() > 1 ? operands.string(1) : new byte[] {','});
-    BitSet stripped = setOf(operands.count() > 2 ? operands.string(2) : new byte[] {' '});
+    BitSet separators = setOf(operands.count() > 1 ? operands.string(1) : new byte[]{','});
+    BitSet stripped = setOf(operands.count() > 2 ? operands.string(2) : new byte[]{' '});
     List<RowValue> items = new ArrayList<>();
     for (int at = 0; at < text.length && items.size() < SPLIT_ITEMS_MAX; at++) {
       int start = at;
@@ -115,6 +115,7 @@ final class StringOperations {
   static RowValue toNumber(Operands operands) {
     RowValue value = operands.get(0);
     return RowValue.of(value.number().orElseThrow(
-        () -> new ExpressionFailure("to_number: cannot convert string '" + ExpressionFailure.shown(value.text()) + "'")));
+        () -> new ExpressionFailure(
+            "to_number: cannot convert string '" + ExpressionFailure.shown(value.text()) + "'")));
   }
 }

@@ -54,7 +54,8 @@ final class TimeReader {
       if (Character.isWhitespace(next)) skipSpaces();
       else if (next != '%') expect(next);
       else {
-        do i++;
+        do
+          i++;
         while (i < pattern.length() && "-_0^#EO".indexOf(pattern.charAt(i)) >= 0);
         if (i == pattern.length()) failed = true;
         else convert(pattern.charAt(i));

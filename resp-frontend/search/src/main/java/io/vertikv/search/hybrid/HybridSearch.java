@@ -129,7 +129,8 @@ public final class HybridSearch implements IndexRead {
     return pipeline.partOf(rankings, scope);
   }
 
-  private void rank(QueryScope scope, SearchQuery query, int slot, ToDoubleFunction<SearchMatch> value, BestRows ranking) {
+  private void rank(QueryScope scope, SearchQuery query, int slot, ToDoubleFunction<SearchMatch> value,
+      BestRows ranking) {
     scope.view().search(scope, query, match -> {
       PipelineRow row = pipeline.rowOf(scope.db(), match);
       row.set(slot, RowValue.of(value.applyAsDouble(match)));
@@ -141,10 +142,12 @@ public final class HybridSearch implements IndexRead {
   public RespReply merge(List<byte[]> parts, Asker asker, QueryBudget budget) {
     List<BestRows> rankings = rankings(budget);
     parts.forEach(part -> pipeline.readPart(part, rankings));
-    PipelineResult result = pipeline.run(combine(rankings.getFirst().sorted(), rankings.getLast().sorted(), budget), budget);
+    PipelineResult result = pipeline.run(combine(rankings.getFirst().sorted(), rankings.getLast().sorted(), budget),
+        budget);
     return RespReply.map(List.of(
         RespReply.simple("total_results"), RespReply.integer(result.total()),
-        RespReply.simple("results"), RespReply.array(result.rows().stream().map(row -> pipeline.replyOf(row, budget)).toList()),
+        RespReply.simple("results"),
+        RespReply.array(result.rows().stream().map(row -> pipeline.replyOf(row, budget)).toList()),
         RespReply.simple("warnings"), RespReply.EMPTY_ARRAY));
   }
 

@@ -29,7 +29,8 @@ record RankFusion(boolean isLinear, int window, double constant, double alpha, d
     Double alpha = null;
     Double beta = null;
     String alias = null;
-    for (OptionWords options = StepWords.of(words.hasInteger() ? words.counted(method) : List.of()); options.hasMore();) {
+    for (OptionWords options = StepWords.of(words.hasInteger() ? words.counted(method) : List.of()); options
+        .hasMore();) {
       if (options.skip("WINDOW")) window = StepWords.positive(options, "WINDOW");
       else if (options.skip("YIELD_SCORE_AS")) alias = options.text("YIELD_SCORE_AS");
       else if (!isLinear && options.skip("CONSTANT")) constant = StepWords.decimal(options, "CONSTANT");
@@ -38,14 +39,17 @@ record RankFusion(boolean isLinear, int window, double constant, double alpha, d
       else throw StepWords.unknown(options, method);
     }
     if (constant < 0) throw new CommandError("Bad arguments for CONSTANT: Value is outside acceptable bounds");
-    if ((alpha == null) != (beta == null)) throw new CommandError("Missing value for " + (alpha == null ? "ALPHA" : "BETA"));
+    if ((alpha == null) != (beta == null))
+      throw new CommandError("Missing value for " + (alpha == null ? "ALPHA" : "BETA"));
     if (alias == null && words.skip("YIELD_SCORE_AS")) alias = words.text("YIELD_SCORE_AS");
     return new RankFusion(isLinear, window, constant, alpha == null ? DEFAULT.alpha : alpha,
         beta == null ? DEFAULT.beta : beta, alias);
   }
 
   /** What a document gets for its place in the text's ranking. @param rank from 1 */
-  double ofText(int rank, double score) { return isLinear ? alpha * score : 1 / (constant + rank); }
+  double ofText(int rank, double score) {
+    return isLinear ? alpha * score : 1 / (constant + rank);
+  }
 
   double ofVector(int rank, double similarity) { return isLinear ? beta * similarity : 1 / (constant + rank); }
 }

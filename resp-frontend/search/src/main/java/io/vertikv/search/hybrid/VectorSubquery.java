@@ -104,7 +104,9 @@ final class VectorSubquery {
   String alias() { return alias; }
 
   /** How many of the nearest documents are ranked. */
-  int ranked(int window) { return radius == null ? Math.min(count, window) : window; }
+  int ranked(int window) {
+    return radius == null ? Math.min(count, window) : window;
+  }
 
   /** Its only distance is that to the vector. */
   SearchQuery query(QueryOptions options, int window, QueryBudget budget) {
@@ -117,8 +119,10 @@ final class VectorSubquery {
     List<SearchQuery.Distance> distance = List
         .of(new SearchQuery.Distance(field.name(), probe, radius == null ? Double.POSITIVE_INFINITY : radius));
     if (radius == null)
-      return new SearchQuery(clause, new SearchQuery.Nearest(probe, ranked(window), effort), distance, ScoreFormula.NONE);
-    return new SearchQuery(new Clause.And(List.of(new Clause.Ball(probe, radius, epsilon), clause), null), null, distance,
+      return new SearchQuery(clause, new SearchQuery.Nearest(probe, ranked(window), effort), distance,
+          ScoreFormula.NONE);
+    return new SearchQuery(new Clause.And(List.of(new Clause.Ball(probe, radius, epsilon), clause), null), null,
+        distance,
         ScoreFormula.NONE);
   }
 

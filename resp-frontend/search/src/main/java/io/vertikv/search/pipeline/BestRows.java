@@ -26,7 +26,9 @@ public final class BestRows {
 
   PipelineRow lastIfFull() { return isFull() ? worstFirst.peek() : null; }
 
-  boolean wouldKeep(PipelineRow row) { return !isFull() || (capacity > 0 && order.compare(row, worstFirst.peek()) < 0); }
+  boolean wouldKeep(PipelineRow row) {
+    return !isFull() || (capacity > 0 && order.compare(row, worstFirst.peek()) < 0);
+  }
 
   /** The row must not change until {@link #sorted}. */
   public void add(PipelineRow row) {

@@ -54,7 +54,8 @@ final class ColumnLoader {
 
   private RowValue termsOf(Key key) {
     if (terms == null) terms = new MatchedTerms(columns.index(), columns.query(), scope);
-    return new RowValue.Items(terms.in(key).stream().<RowValue>map(term -> new RowValue.Text(copy(Slice.of(term.array())))).toList());
+    return new RowValue.Items(
+        terms.in(key).stream().<RowValue>map(term -> new RowValue.Text(copy(Slice.of(term.array())))).toList());
   }
 
   private RowValue valueOf(LoadedValue loaded) {

@@ -88,7 +88,8 @@ final class GroupTable {
   }
 
   List<PipelineRow> rows(int width) {
-    budget.keep(groups.size() * (PipelineRow.heapBytes(width) + (long) RowValue.OVERHEAD_BYTES * step.reductions().size()));
+    budget.keep(
+        groups.size() * (PipelineRow.heapBytes(width) + (long) RowValue.OVERHEAD_BYTES * step.reductions().size()));
     List<PipelineRow> rows = new ArrayList<>(groups.size());
     for (Members group : groups.values()) {
       budget.spend(1);

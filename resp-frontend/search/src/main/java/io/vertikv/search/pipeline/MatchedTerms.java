@@ -34,7 +34,8 @@ final class MatchedTerms {
     scope.budget().spend(text.terms().size());
     for (Clause clause : wanted) {
       scope.budget().spend(clause instanceof Clause.Words ? text.terms().size() : 1);
-      if (clause instanceof Clause.Word(Bytes term, TextFields fields) && occurs(text.get(term), fields)) found.add(term);
+      if (clause instanceof Clause.Word(Bytes term, TextFields fields) && occurs(text.get(term), fields))
+        found.add(term);
       if (clause instanceof Clause.Words(TermPattern pattern, TextFields fields))
         for (DocumentText.Occurrences term : text.terms())
           if (pattern.fits(term.term()) && occurs(term, fields)) found.add(term.term());
@@ -43,6 +44,7 @@ final class MatchedTerms {
   }
 
   private boolean occurs(DocumentText.Occurrences term, TextFields fields) {
-    return term != null && IntStream.range(0, term.count()).anyMatch(i -> reader.layout().isIn(term.position(i), fields));
+    return term != null
+        && IntStream.range(0, term.count()).anyMatch(i -> reader.layout().isIn(term.position(i), fields));
   }
 }

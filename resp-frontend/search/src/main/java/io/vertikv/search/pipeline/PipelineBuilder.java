@@ -58,7 +58,9 @@ public final class PipelineBuilder {
   }
 
   /** An upper bound for the copies that parsing makes of a command's words. Expressions and the query are charged apart. */
-  public static long heapBytesFor(Args args) { return COPIES * args.totalBytes() + (long) HEAP_BYTES_PER_WORD * args.count(); }
+  public static long heapBytesFor(Args args) {
+    return COPIES * args.totalBytes() + (long) HEAP_BYTES_PER_WORD * args.count();
+  }
 
   /** Takes a step, if the next word begins one. */
   public boolean read(OptionWords words) {
@@ -89,7 +91,9 @@ public final class PipelineBuilder {
   }
 
   /** Lets the steps read {@code __key} without a LOAD. */
-  public void provideKey(boolean shown) { unresolved.addFirst(() -> names.provideKey(shown)); }
+  public void provideKey(boolean shown) {
+    unresolved.addFirst(() -> names.provideKey(shown));
+  }
 
   /** @throws CommandError a step reads a property that is not there */
   public RowPipeline build(Clause query, int dialect) {
@@ -130,7 +134,8 @@ public final class PipelineBuilder {
 
   /** @param target null: it is a FILTER */
   private void compute(byte[] source, String target) {
-    budget.keep((long) SearchExpression.HEAP_BYTES_PER_BYTE * Math.min(source.length, SearchExpression.SOURCE_BYTES_MAX));
+    budget
+        .keep((long) SearchExpression.HEAP_BYTES_PER_BYTE * Math.min(source.length, SearchExpression.SOURCE_BYTES_MAX));
     SearchExpression expression = SearchExpression.parse(source);
     if (hasGroups && expression.properties().contains(SearchExpression.MATCHED_TERMS))
       throw new CommandError("ERR matched_terms is not supported after GROUPBY");
@@ -155,7 +160,8 @@ public final class PipelineBuilder {
     while (words.skip("REDUCE")) {
       String reducer = words.text("REDUCE");
       List<byte[]> arguments = words.counted(Letters.shown(reducer));
-      clauses.add(new ReduceClause(reducer, arguments, words.skip("AS") ? words.text("AS") : aliasOf(reducer, arguments)));
+      clauses
+          .add(new ReduceClause(reducer, arguments, words.skip("AS") ? words.text("AS") : aliasOf(reducer, arguments)));
     }
     arrangement = null;
     hasGroups = true;
@@ -170,7 +176,8 @@ public final class PipelineBuilder {
 
   private void resolveGroup(List<String> keys, List<ReduceClause> clauses) {
     List<Integer> slots = keys.stream().map(key -> names.slotOf(key, true, "No such property `%s`")).toList();
-    List<Reduction> reductions = clauses.stream().map(clause -> Reducers.parse(clause.reducer, StepWords.of(clause.arguments), names))
+    List<Reduction> reductions = clauses.stream()
+        .map(clause -> Reducers.parse(clause.reducer, StepWords.of(clause.arguments), names))
         .toList();
     steps.add(new PipelineStep.Grouping(slots, reductions, names.width()));
     names.beginGroups();
@@ -187,7 +194,8 @@ public final class PipelineBuilder {
       if (!properties.isEmpty() && criteria.skip("ASC")) arrangement.descending.clear(properties.size() - 1);
       else if (!properties.isEmpty() && criteria.skip("DESC")) arrangement.descending.set(properties.size() - 1);
       else properties.add(sortProperty(criteria.text("SORTBY")));
-      if (properties.size() > CRITERIA_MAX) throw new CommandError("Cannot sort by more than " + CRITERIA_MAX + " fields");
+      if (properties.size() > CRITERIA_MAX)
+        throw new CommandError("Cannot sort by more than " + CRITERIA_MAX + " fields");
     }
     if (!words.skip("MAX")) return;
     long max = words.size("MAX");

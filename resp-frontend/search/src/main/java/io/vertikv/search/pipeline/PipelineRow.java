@@ -28,7 +28,9 @@ public final class PipelineRow {
   Key key() { return key; }
 
   /** Decides ties, and differs between all rows of a step. It is made from a document's key, or is the rank that a step gave the row. */
-  public Bytes place() { return place; }
+  public Bytes place() {
+    return place;
+  }
 
   /** Null: the row lacks the property. */
   public RowValue get(int slot) { return values[slot]; }

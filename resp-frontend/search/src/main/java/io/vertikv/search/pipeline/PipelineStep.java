@@ -25,7 +25,8 @@ sealed interface PipelineStep {
   record Grouping(List<Integer> keys, List<Reduction> reductions, int firstTarget) implements PipelineStep {
     @Override
     public List<Integer> inputs() {
-      return Stream.concat(keys.stream(), reductions.stream().flatMap(reduction -> reduction.inputs().stream())).toList();
+      return Stream.concat(keys.stream(), reductions.stream().flatMap(reduction -> reduction.inputs().stream()))
+          .toList();
     }
   }
 
@@ -36,7 +37,9 @@ sealed interface PipelineStep {
     long end() { return offset + count; }
 
     /** True for a LIMIT that returns rows and has no SORTBY. */
-    boolean isUnsortedLimit() { return order.criteria().isEmpty() && count > 0 && count < ALL.count; }
+    boolean isUnsortedLimit() {
+      return order.criteria().isEmpty() && count > 0 && count < ALL.count;
+    }
 
     @Override
     public List<Integer> inputs() { return order.criteria().stream().map(RowOrder.Criterion::slot).toList(); }

@@ -57,7 +57,8 @@ final class PropertyNames {
   }
 
   int defineOnce(String name, boolean shown) {
-    if (names.containsKey(name)) throw new CommandError("Property `" + Letters.shown(name) + "` specified more than once");
+    if (names.containsKey(name))
+      throw new CommandError("Property `" + Letters.shown(name) + "` specified more than once");
     return define(name, shown);
   }
 
@@ -114,7 +115,8 @@ final class PropertyNames {
     IndexField field = grouped ? null : index.field(name);
     boolean loaded = isHash && allSlot >= 0;
     boolean sortable = field != null && field.is(IndexField.Flag.SORTABLE);
-    if (field == null || !(loads || loaded || sortable)) throw new CommandError(refusal.replace("%s", Letters.shown(name)));
+    if (field == null || !(loads || loaded || sortable))
+      throw new CommandError(refusal.replace("%s", Letters.shown(name)));
     int slot = newSlot();
     // LOAD * shows the field as it is stored.
     names.put(name, new Named(slot, !loaded || !name.equals(field.identifier()), sortable));

@@ -15,7 +15,9 @@ public record RowOrder(List<Criterion> criteria, boolean reversesTies) implement
 
   public record Criterion(int slot, boolean descending) {}
 
-  public static RowOrder by(int slot, boolean descending) { return new RowOrder(List.of(new Criterion(slot, descending)), false); }
+  public static RowOrder by(int slot, boolean descending) {
+    return new RowOrder(List.of(new Criterion(slot, descending)), false);
+  }
 
   @Override
   public int compare(PipelineRow a, PipelineRow b) {

@@ -59,10 +59,14 @@ public final class RowPipeline {
   PipelineStep splitStep() { return split < steps.size() ? steps.get(split) : PipelineStep.Arrange.ALL; }
 
   /** Reads the columns among these slots. */
-  ColumnLoader loaderOf(BitSet slots, QueryScope scope) { return columns.loader(slots, scope); }
+  ColumnLoader loaderOf(BitSet slots, QueryScope scope) {
+    return columns.loader(slots, scope);
+  }
 
   /** The slots that a store needs to find its groups or best rows. */
-  BitSet slotsToSelect() { return inputsOf(steps.subList(0, Math.min(split + 1, steps.size()))); }
+  BitSet slotsToSelect() {
+    return inputsOf(steps.subList(0, Math.min(split + 1, steps.size())));
+  }
 
   /** The slots of the rows that a store sends. */
   BitSet slotsToSend() { return slotsFrom(split); }
@@ -205,7 +209,8 @@ public final class RowPipeline {
       RowValue value = row.get(output.slot);
       if (value != null && output.name != null) properties.put(output.name, value);
       else if (value instanceof RowValue.Items(List<RowValue> items))
-        for (int i = 0; i < items.size(); i += 2) properties.putIfAbsent(Bytes.of(items.get(i).text()), items.get(i + 1));
+        for (int i = 0; i < items.size(); i += 2)
+          properties.putIfAbsent(Bytes.of(items.get(i).text()), items.get(i + 1));
     }
     budget.keep(RowValue.OVERHEAD_BYTES * (2L + properties.size()));
     List<RespReply> flat = new ArrayList<>(2 * properties.size());

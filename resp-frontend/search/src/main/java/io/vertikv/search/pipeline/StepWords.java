@@ -12,7 +12,9 @@ import java.util.List;
 public final class StepWords {
   private StepWords() {}
 
-  public static OptionWords of(List<byte[]> words) { return new OptionWords(Args.of(0, words.toArray(byte[][]::new)), 0); }
+  public static OptionWords of(List<byte[]> words) {
+    return new OptionWords(Args.of(0, words.toArray(byte[][]::new)), 0);
+  }
 
   /** Takes the name of a property, with or without its {@code @}. */
   static String property(OptionWords words, String option) {
@@ -34,7 +36,9 @@ public final class StepWords {
   }
 
   /** The error for the next word. */
-  public static CommandError unknown(OptionWords words, String clause) { return unknown(words, 0, clause); }
+  public static CommandError unknown(OptionWords words, String clause) {
+    return unknown(words, 0, clause);
+  }
 
   /** @param origin the position that the error calls 0 */
   public static CommandError unknown(OptionWords words, int origin, String clause) {

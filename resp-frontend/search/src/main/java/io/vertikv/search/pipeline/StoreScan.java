@@ -53,7 +53,9 @@ public final class StoreScan {
   }
 
   /** The row behind whose place no row can get into the result; null: there is none so far. */
-  public PipelineRow lastKept() { return selectsByPlace ? best.lastIfFull() : null; }
+  public PipelineRow lastKept() {
+    return selectsByPlace ? best.lastIfFull() : null;
+  }
 
   /** The part for {@link RowPipeline#merge}. */
   public byte[] finish() {

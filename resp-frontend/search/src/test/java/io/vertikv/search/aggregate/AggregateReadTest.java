@@ -13,15 +13,17 @@ import org.junit.jupiter.api.Test;
 
 class AggregateReadTest {
   private final DividedIndex shop = new DividedIndex(
-      "SCHEMA name TEXT brand TAG SORTABLE price NUMERIC tags TAG v VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2").write(
+      "SCHEMA name TEXT brand TAG SORTABLE price NUMERIC tags TAG v VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2")
+      .write(
           "HSET p:1 name `red shoe` brand Acme price 10.50 tags a,b v <1>",
           "HSET p:2 name `blue shoe` brand acme price 30 tags b v <2>",
           "HSET p:3 name `red red hat` brand Best price 20 tags b,c v <3> note x",
           "HSET p:4 name scarf v <4>");
 
   private static void check(DividedIndex index, String expected, String queryAndSteps) {
-    for (int stores : new int[] {1, 3})
-      assertEquals(expected, index.ask(AggregateRead.COMMAND, stores, "FT.AGGREGATE i " + queryAndSteps), queryAndSteps);
+    for (int stores : new int[]{1, 3})
+      assertEquals(expected, index.ask(AggregateRead.COMMAND, stores, "FT.AGGREGATE i " + queryAndSteps),
+          queryAndSteps);
     assertEquals(0, index.memory.taken);
   }
 
@@ -81,7 +83,8 @@ class AggregateReadTest {
 
   @Test
   void scoresAreAddedOnRequest() {
-    check("[2 {__score 2 __key p:3} {__score 1 __key p:1}]", "red SCORER DISMAX ADDSCORES LOAD 1 __key SORTBY 2 @__score DESC");
+    check("[2 {__score 2 __key p:3} {__score 1 __key p:1}]",
+        "red SCORER DISMAX ADDSCORES LOAD 1 __key SORTBY 2 @__score DESC");
     check("[1 {__score 1 __key p:3}]", "red SCORER BM25STD.NORM ADDSCORES LOAD 1 __key FILTER @__score==1");
   }
 
@@ -104,8 +107,10 @@ class AggregateReadTest {
 
   @Test
   void resp3HasAMapWithTheTotal() {
-    assertEquals("{attributes [] format STRING results [{extra_attributes {name scarf} values []}] total_results 1 warning []}",
-        DividedIndex.shown(shop.run(AggregateRead.COMMAND, 1, DividedIndex.args("FT.AGGREGATE i scarf LOAD 1 name"), 3)));
+    assertEquals(
+        "{attributes [] format STRING results [{extra_attributes {name scarf} values []}] total_results 1 warning []}",
+        DividedIndex
+            .shown(shop.run(AggregateRead.COMMAND, 1, DividedIndex.args("FT.AGGREGATE i scarf LOAD 1 name"), 3)));
   }
 
   @Test
@@ -153,7 +158,8 @@ class AggregateReadTest {
     String command = "FT.AGGREGATE i * GROUPBY 0 REDUCE COUNT_DISTINCT 1 n AS exact REDUCE COUNT_DISTINCTISH 1 n AS about "
         + "REDUCE QUANTILE 2 n 0.99 AS tail";
     String whole = many.ask(AggregateRead.COMMAND, 1, command);
-    List<Long> numbers = Pattern.compile("\\d+").matcher(whole).results().map(match -> Long.valueOf(match.group())).toList();
+    List<Long> numbers = Pattern.compile("\\d+").matcher(whole).results().map(match -> Long.valueOf(match.group()))
+        .toList();
 
     assertEquals(whole, many.ask(AggregateRead.COMMAND, 5, command));
     assertEquals(10_000, numbers.get(1));
@@ -163,13 +169,14 @@ class AggregateReadTest {
 
   @Test
   void theBytesOfAPartArePinned() {
-    assertEquals("0101010700000003703a3302403400000000000003017800040103017801", part("hat LOAD 3 price note none APPLY split(@note) AS list APPLY NULL AS nothing"));
+    assertEquals("0101010700000003703a3302403400000000000003017800040103017801",
+        part("hat LOAD 3 price note none APPLY split(@note) AS list APPLY NULL AS nothing"));
     assertEquals("0101030462657374010140340000000000000000000000000000403400000000000001403400"
         + "000000000000000000000000000001403400000000000001010da619203954bbfd0401030462"
         + "6573740700000003703a33030462657374000123b83cfb20546899030462657374", part("""
-        hat GROUPBY 1 @brand REDUCE COUNT 0 REDUCE SUM 1 price REDUCE MAX 1 price REDUCE STDDEV 1 price
-        REDUCE QUANTILE 2 price 1 REDUCE COUNT_DISTINCT 1 brand REDUCE TOLIST 1 brand REDUCE FIRST_VALUE 1 brand
-        REDUCE RANDOM_SAMPLE 2 brand 1"""));
+            hat GROUPBY 1 @brand REDUCE COUNT 0 REDUCE SUM 1 price REDUCE MAX 1 price REDUCE STDDEV 1 price
+            REDUCE QUANTILE 2 price 1 REDUCE COUNT_DISTINCT 1 brand REDUCE TOLIST 1 brand REDUCE FIRST_VALUE 1 brand
+            REDUCE RANDOM_SAMPLE 2 brand 1"""));
   }
 
   private String part(String queryAndSteps) {

@@ -15,13 +15,16 @@ import org.junit.jupiter.api.Test;
 /** Generated pipelines have the same result on one store as on several. The documents have many equal values, and lack some. */
 class DividedAggregationTest {
   private static final int PIPELINES = 600;
-  private static final List<String> QUERIES = List.of("*", "red", "`red|blue` ADDSCORES", "`@n:[2 7]`", "`*=>[KNN 25 @v $q]`",
-      "`blue=>[KNN 7 @v $q AS d]`", "`@v:[VECTOR_RANGE 4 $q]=>{$YIELD_DISTANCE_AS: d}`", "red ADDSCORES SCORER BM25STD.NORM");
+  private static final List<String> QUERIES = List.of("*", "red", "`red|blue` ADDSCORES", "`@n:[2 7]`",
+      "`*=>[KNN 25 @v $q]`",
+      "`blue=>[KNN 7 @v $q AS d]`", "`@v:[VECTOR_RANGE 4 $q]=>{$YIELD_DISTANCE_AS: d}`",
+      "red ADDSCORES SCORER BM25STD.NORM");
   /** {@code #} stands for a property. None fails: a store may meet a failing row that the others' rows would have displaced. */
   private static final List<String> EXPRESSIONS = List.of("exists(#)", "case(exists(#), #, NULL)",
       "case(exists(#), floor(abs(#) / 2), 1)", "case(exists(#), split(to_str(#), 'e '), split(''))",
       "exists(#) && strlen(to_str(#)) != 3", "case(exists(#), upper(#), 'none')");
-  private static final List<String> REDUCERS = List.of("COUNT 0", "SUM 1 #", "AVG 1 #", "MIN 1 #", "MAX 1 #", "TOLIST 1 #",
+  private static final List<String> REDUCERS = List.of("COUNT 0", "SUM 1 #", "AVG 1 #", "MIN 1 #", "MAX 1 #",
+      "TOLIST 1 #",
       "COUNT_DISTINCT 1 #", "COUNT_DISTINCTISH 1 #", "QUANTILE 2 # 0.3", "FIRST_VALUE 1 #", "FIRST_VALUE 4 # BY # DESC",
       "RANDOM_SAMPLE 2 # 3");
 
@@ -34,7 +37,8 @@ class DividedAggregationTest {
   DividedAggregationTest() {
     for (int i = 0; i < 150; i++)
       index.write("HSET k" + i + " t `" + any(List.of("red", "blue", "red blue", "red red green")) + "` v <"
-          + random.nextInt(8) + "> f " + random.nextInt(1000) / 7.0 + (random.nextInt(5) == 0 ? "" : " n " + random.nextInt(10))
+          + random.nextInt(8) + "> f " + random.nextInt(1000) / 7.0
+          + (random.nextInt(5) == 0 ? "" : " n " + random.nextInt(10))
           + (random.nextInt(5) == 0 ? "" : " g " + any(List.of("One", "one", "two", "three"))));
   }
 
@@ -54,7 +58,8 @@ class DividedAggregationTest {
   @Test
   void theHybridResultDoesNotDependOnTheStores() {
     for (int i = 0; i < PIPELINES / 6; i++) {
-      String command = "FT.HYBRID i SEARCH " + any(List.of("red", "blue|green", "* SCORER BM25STD.NORM")) + " VSIM @v <3> "
+      String command = "FT.HYBRID i SEARCH " + any(List.of("red", "blue|green", "* SCORER BM25STD.NORM"))
+          + " VSIM @v <3> "
           + any(List.of("", "KNN 2 K 15 FILTER blue", "RANGE 2 RADIUS 4")) + " COMBINE "
           + any(List.of("RRF", "LINEAR")) + " 4 WINDOW " + (1 + random.nextInt(40)) + " YIELD_SCORE_AS s" + steps();
       String whole = index.ask(HybridSearch.COMMAND, 1, command);
@@ -66,11 +71,13 @@ class DividedAggregationTest {
   @Test
   void thePagesOfACursorHaveEachRowOnce() {
     for (int i = 0; i < 60; i++) {
-      String command = "FT.AGGREGATE i " + any(QUERIES) + any(List.of(" LOAD 1 __key", " LOAD 2 __key f FILTER @f<40", steps()))
+      String command = "FT.AGGREGATE i " + any(QUERIES)
+          + any(List.of(" LOAD 1 __key", " LOAD 2 __key f FILTER @f<40", steps()))
           + " PARAMS 2 q <3> DIALECT 2";
       if (command.contains("LIMIT") || command.contains("FIRST_VALUE")) continue;
       int stores = 1 + random.nextInt(4);
-      List<RespReply> all = ((RespReply.Array) index.run(AggregateRead.COMMAND, 1, DividedIndex.args(command), 2)).items();
+      List<RespReply> all = ((RespReply.Array) index.run(AggregateRead.COMMAND, 1, DividedIndex.args(command), 2))
+          .items();
       assertEquals(sorted(all.subList(1, all.size())),
           sorted(read(command + " WITHCURSOR COUNT " + (1 + random.nextInt(30)), stores)), command);
     }
@@ -97,7 +104,9 @@ class DividedAggregationTest {
     return rows;
   }
 
-  private static List<String> sorted(List<RespReply> rows) { return rows.stream().map(DividedIndex::shown).sorted().toList(); }
+  private static List<String> sorted(List<RespReply> rows) {
+    return rows.stream().map(DividedIndex::shown).sorted().toList();
+  }
 
   private String steps() {
     properties = new ArrayList<>(List.of("@t", "@g", "@n", "@f"));
@@ -112,8 +121,9 @@ class DividedAggregationTest {
           isSorted = false;
         }
         case 3 -> {
-          if (!isSorted) steps.append(" SORTBY 4 " + any(properties) + " DESC " + any(properties) + any(List.of(" ASC", " DESC"))
-              + " MAX " + random.nextInt(50));
+          if (!isSorted)
+            steps.append(" SORTBY 4 " + any(properties) + " DESC " + any(properties) + any(List.of(" ASC", " DESC"))
+                + " MAX " + random.nextInt(50));
           isSorted = true;
         }
         default -> {
@@ -128,7 +138,8 @@ class DividedAggregationTest {
 
   private String grouping() {
     List<String> keys = Stream.generate(() -> any(properties)).limit(random.nextInt(3)).distinct().toList();
-    List<String> reducers = Stream.generate(() -> filled(" REDUCE " + any(REDUCERS))).limit(1 + random.nextInt(3)).toList();
+    List<String> reducers = Stream.generate(() -> filled(" REDUCE " + any(REDUCERS))).limit(1 + random.nextInt(3))
+        .toList();
     properties = new ArrayList<>(keys);
     StringBuilder step = new StringBuilder(" GROUPBY " + keys.size() + " " + String.join(" ", keys));
     for (String reducer : reducers) step.append(reducer).append(alias());

@@ -66,7 +66,8 @@ public final class DividedIndex {
   /** Words are divided by spaces, unless they are between backquotes. A word such as {@code <1,2>} is a vector of FLOAT32. */
   public static Args args(String command) {
     return Args.of(0, WORD.matcher(command).results().map(word -> word.group(1) == null ? word.group() : word.group(1))
-        .map(word -> word.matches("<.+>") ? vector(word) : word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new));
+        .map(word -> word.matches("<.+>") ? vector(word) : word.getBytes(StandardCharsets.UTF_8))
+        .toArray(byte[][]::new));
   }
 
   private static byte[] vector(String word) {
@@ -98,7 +99,8 @@ public final class DividedIndex {
   public RespReply run(ReadCommand command, int stores, Args args, int protocol) {
     List<byte[]> parts = parts(command, stores, args).reversed();
     try (QueryBudget budget = budget()) {
-      return command.parser().parse(definition, args, budget).merge(parts, new IndexRead.Asker(protocol, "", memory), budget);
+      return command.parser().parse(definition, args, budget).merge(parts, new IndexRead.Asker(protocol, "", memory),
+          budget);
     }
   }
 
@@ -122,13 +124,16 @@ public final class DividedIndex {
         RedisKeys.databaseFrom(0, (which + 1) * KeyHash.SLOTS / shares, 0).start());
   }
 
-  private QueryBudget budget() { return new QueryBudget(memory, new AtomicLong()::incrementAndGet, nanosMax, () -> false); }
+  private QueryBudget budget() {
+    return new QueryBudget(memory, new AtomicLong()::incrementAndGet, nanosMax, () -> false);
+  }
 
   public static String shown(RespReply reply) {
     return switch (reply) {
       case RespReply.Array(List<RespReply> items) -> "[" + shown(items) + "]";
       case RespReply.MapOf(List<RespReply> flat) -> "{" + shown(flat) + "}";
-      case RespReply.Bulk(byte[] array, int offset, int length) -> new String(array, offset, length, StandardCharsets.UTF_8);
+      case RespReply.Bulk(byte[] array, int offset, int length) ->
+        new String(array, offset, length, StandardCharsets.UTF_8);
       case RespReply.Simple(String text) -> text;
       case RespReply.Int(long value) -> Long.toString(value);
       case RespReply.SetOf(List<RespReply> items) -> "[" + shown(items) + "]";
@@ -138,5 +143,7 @@ public final class DividedIndex {
     };
   }
 
-  private static String shown(List<RespReply> items) { return String.join(" ", items.stream().map(DividedIndex::shown).toList()); }
+  private static String shown(List<RespReply> items) {
+    return String.join(" ", items.stream().map(DividedIndex::shown).toList());
+  }
 }

@@ -10,12 +10,13 @@ class HybridSearchTest {
   private static final String SEARCH = "SEARCH red SCORER DISMAX ";
 
   private final DividedIndex index = new DividedIndex("SCHEMA t TEXT g TAG "
-      + "v VECTOR HNSW 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2 p VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC IP").write(
+      + "v VECTOR HNSW 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2 p VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC IP")
+      .write(
           "HSET a t `red red red` g x v <9> p <1>", "HSET b t `red red` g y v <1> p <-1>", "HSET c t blue g x v <0>",
           "HSET d t blue g y v <3>");
 
   private void check(String expected, String words) {
-    for (int stores : new int[] {1, 3})
+    for (int stores : new int[]{1, 3})
       assertEquals(expected, index.ask(HybridSearch.COMMAND, stores, "FT.HYBRID i " + words), words);
   }
 
@@ -27,7 +28,8 @@ class HybridSearchTest {
   void reciprocalRanksAreAddedByDefault() {
     checkRows(3, "{__score 0.0322580645161 __key b} {__score 0.016393442623 __key a} {__score 0.016393442623 __key c}",
         SEARCH + "VSIM @v $q KNN 4 K 2 EF_RUNTIME 50 PARAMS 2 q <0>");
-    checkRows(2, "{__score 0.5 __key a} {__score 0.5 __key c}", SEARCH + "VSIM @v <0> COMBINE RRF 4 CONSTANT 1 WINDOW 1");
+    checkRows(2, "{__score 0.5 __key a} {__score 0.5 __key c}",
+        SEARCH + "VSIM @v <0> COMBINE RRF 4 CONSTANT 1 WINDOW 1");
   }
 
   @Test
@@ -48,7 +50,8 @@ class HybridSearchTest {
   void laterStepsSeeTheCombinedRows() {
     checkRows(4, "{g x}", SEARCH + "VSIM @v <0> LOAD 1 @g LIMIT 1 1");
     checkRows(1, "{g y n 2 m 4}",
-        SEARCH + "VSIM @v <0> LOAD 1 @g GROUPBY 1 @g REDUCE COUNT 0 AS n APPLY @n*2 AS m SORTBY 2 @g DESC FILTER @g=='y'");
+        SEARCH
+            + "VSIM @v <0> LOAD 1 @g GROUPBY 1 @g REDUCE COUNT 0 AS n APPLY @n*2 AS m SORTBY 2 @g DESC FILTER @g=='y'");
   }
 
   @Test
@@ -59,6 +62,7 @@ class HybridSearchTest {
     check("No such parameter `q`", SEARCH + "VSIM @v $q");
     check("Missing value for BETA", SEARCH + "VSIM @v <0> COMBINE LINEAR 2 ALPHA 1");
     check("WITHCURSOR is not supported in FT.HYBRID", SEARCH + "VSIM @v <0> WITHCURSOR");
-    check("Vector expressions are not allowed in FT.HYBRID SEARCH", "SEARCH `*=>[KNN 1 @v $q]` VSIM @v $q PARAMS 2 q <0>");
+    check("Vector expressions are not allowed in FT.HYBRID SEARCH",
+        "SEARCH `*=>[KNN 1 @v $q]` VSIM @v $q PARAMS 2 q <0>");
   }
 }

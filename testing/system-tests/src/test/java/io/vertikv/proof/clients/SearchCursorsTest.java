@@ -54,7 +54,8 @@ class SearchCursorsTest {
     String page = client.ask(PAGED.replace(" i ", " a "));
     client.ask("FT.ALIASDEL a");
     for (int round = 0;; round++) {
-      Pattern.compile("n (\\d+)").matcher(page).results().forEach(match -> numbers.add(Integer.valueOf(match.group(1))));
+      Pattern.compile("n (\\d+)").matcher(page).results()
+          .forEach(match -> numbers.add(Integer.valueOf(match.group(1))));
       if (idIn(page).equals("0")) break;
       client.ask("DEL d:new" + round);
       client.ask("HSET d:new" + (round + 1) + " n 100");
