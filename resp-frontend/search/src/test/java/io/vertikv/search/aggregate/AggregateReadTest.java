@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class AggregateReadTest {
   private final DividedIndex shop = new DividedIndex(
-      "SCHEMA name TEXT brand TAG SORTABLE price NUMERIC tags TAG v VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2")
+      "SCHEMA name TEXT brand TAG SORTABLE price NUMERIC tags TAG "
+          + "v VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC L2")
       .write(
           "HSET p:1 name `red shoe` brand Acme price 10.50 tags a,b v <1>",
           "HSET p:2 name `blue shoe` brand acme price 30 tags b v <2>",
@@ -108,7 +109,8 @@ class AggregateReadTest {
   @Test
   void resp3HasAMapWithTheTotal() {
     assertEquals(
-        "{attributes [] format STRING results [{extra_attributes {name scarf} values []}] total_results 1 warning []}",
+        "{attributes [] format STRING results [{extra_attributes {name scarf} values []}] "
+            + "total_results 1 warning []}",
         DividedIndex
             .shown(shop.run(AggregateRead.COMMAND, 1, DividedIndex.args("FT.AGGREGATE i scarf LOAD 1 name"), 3)));
   }

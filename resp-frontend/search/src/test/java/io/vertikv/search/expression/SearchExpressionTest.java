@@ -131,23 +131,23 @@ class SearchExpressionTest {
 
   @Test
   void timesAreInUtc() {
-    check(
-        """
-            timefmt(1709210096)                                    => 2024-02-29T12:34:56Z
-            timefmt(1709210096, '%c|%j|%-m|%I%p|%U %V %W|%^B|%q')  => Thu Feb 29 12:34:56 2024|060|2|12PM|08 09 09|FEBRUARY|%q
-            timefmt(inf)                                           => null
-            parsetime('2024-02-29T12:34:56Z', '%FT%TZ')            => 1709210096
-            parsetime('29 february 24 12:34:56 PM', '%d %b %y %r') => 1709210096
-            parsetime('2024060', '%Y%j')                           => 1709164800
-            parsetime('1709210096 +01:00', '%s %z')                => 1709210096
-            parsetime('2024-13-01', '%F')                          => null
-            format('%s %s', minute(1709210096), hour(1709210096))  => 1709210040 1709208000
-            format('%s %s', day(1709210096), month(1709210096))    => 1709164800 1706745600
-            format('%s %s', year(1709210096), monthofyear(1709210096))     => 2024 1
-            format('%s %s', dayofyear(1709210096), dayofmonth(1709210096)) => 59 29
-            dayofweek(1709210096)                                  => 4
-            day(-1)                                                => null
-            """);
+    check("""
+        timefmt(1709210096)                                    => 2024-02-29T12:34:56Z
+        timefmt(1709210096, '%j|%-m|%I%p|%U %V %W|%^B|%q')     => 060|2|12PM|08 09 09|FEBRUARY|%q
+        timefmt(1709210096, '%c')                              => Thu Feb 29 12:34:56 2024
+        timefmt(inf)                                           => null
+        parsetime('2024-02-29T12:34:56Z', '%FT%TZ')            => 1709210096
+        parsetime('29 february 24 12:34:56 PM', '%d %b %y %r') => 1709210096
+        parsetime('2024060', '%Y%j')                           => 1709164800
+        parsetime('1709210096 +01:00', '%s %z')                => 1709210096
+        parsetime('2024-13-01', '%F')                          => null
+        format('%s %s', minute(1709210096), hour(1709210096))  => 1709210040 1709208000
+        format('%s %s', day(1709210096), month(1709210096))    => 1709164800 1706745600
+        format('%s %s', year(1709210096), monthofyear(1709210096))     => 2024 1
+        format('%s %s', dayofyear(1709210096), dayofmonth(1709210096)) => 59 29
+        dayofweek(1709210096)                                  => 4
+        day(-1)                                                => null
+        """);
   }
 
   @Test

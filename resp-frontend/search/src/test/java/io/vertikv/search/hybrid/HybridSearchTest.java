@@ -35,7 +35,8 @@ class HybridSearchTest {
   @Test
   void aLinearScoreWeighsTheTextsScoreAndTheSimilarity() {
     checkRows(3, "{near 1 both 10 __key c} {text 2 near 0.5 both 7 __key b} {text 3 both 3 __key a}", SEARCH
-        + "YIELD_SCORE_AS text VSIM @v <0> RANGE 2 RADIUS 1 YIELD_SCORE_AS near COMBINE LINEAR 6 ALPHA 1 BETA 10 YIELD_SCORE_AS both");
+        + "YIELD_SCORE_AS text VSIM @v <0> RANGE 2 RADIUS 1 YIELD_SCORE_AS near "
+        + "COMBINE LINEAR 6 ALPHA 1 BETA 10 YIELD_SCORE_AS both");
     checkRows(2, "{s 1 __score 0.7 __key a} {s 0 __score 0 __key b}",
         "SEARCH none VSIM @p <1> KNN 4 K 5 YIELD_SCORE_AS s COMBINE LINEAR");
   }

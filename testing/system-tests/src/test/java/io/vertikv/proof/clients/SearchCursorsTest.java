@@ -16,7 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The parts of FT.AGGREGATE, FT.CURSOR and FT.HYBRID that need a session. */
 @ExtendWith(NodeExtension.class)
 class SearchCursorsTest {
-  private static final String CREATE = "FT.CREATE i PREFIX 1 d: SCHEMA n NUMERIC v VECTOR FLAT 6 TYPE INT8 DIM 1 DISTANCE_METRIC L2";
+  private static final String CREATE = "FT.CREATE i PREFIX 1 d: SCHEMA n NUMERIC "
+      + "v VECTOR FLAT 6 TYPE INT8 DIM 1 DISTANCE_METRIC L2";
   private static final String PAGED = "FT.AGGREGATE i * LOAD 1 n WITHCURSOR COUNT 2";
   private static final String HELD = "FT.AGGREGATE i * SORTBY 1 @n MAX 5 WITHCURSOR COUNT 2";
   private static final int KEYS = 20;
