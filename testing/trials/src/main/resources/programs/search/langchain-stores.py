@@ -59,8 +59,9 @@ def semantic_cache():
 
 
 def chat_history():
-    writer, reader = (RedisChatMessageHistory("user-1", url, key_prefix=f"{NAME}-chat:", index_name=f"{NAME}-chat")
-                      for url in URLS)
+    # In RESP3, FT.INFO has a map where this class expects a list, as in Redis.
+    writer, reader = (RedisChatMessageHistory("user-1", url, key_prefix=f"{NAME}-chat:", index_name=f"{NAME}-chat",
+                                              protocol=2) for url in URLS)
     for count, text in enumerate(TEXTS, 1):
         writer.add_user_message(text)
         check("messages", TEXTS[:count], [message.content for message in reader.messages])

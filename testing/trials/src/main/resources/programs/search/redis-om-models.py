@@ -26,7 +26,7 @@ class Customer(HashModel, index=True):
         global_key_prefix = NAME
 
 
-class Address(EmbeddedJsonModel):
+class Address(EmbeddedJsonModel, index=True):
     city: str = Field(index=True)
 
 
