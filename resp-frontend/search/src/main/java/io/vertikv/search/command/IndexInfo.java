@@ -11,6 +11,8 @@ import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchView;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,9 +48,14 @@ final class IndexInfo implements IndexRead {
   private IndexInfo(IndexSpec index) { this.index = index; }
 
   /** A status line as in Redis, unless the text cannot be one. */
-  static RespReply text(String text) {
-    return text.chars().allMatch(each -> each >= ' ' && each <= '~') ? RespReply.simple(text) : RespReply.bulk(text);
+  static RespReply text(String text) { return isPrintable(text) ? RespReply.simple(text) : RespReply.bulk(text); }
+
+  private static RespReply prefix(Bytes prefix) {
+    String text = new String(prefix.array(), StandardCharsets.ISO_8859_1);
+    return isPrintable(text) ? RespReply.simple(text) : RespReply.bulk(prefix.array());
   }
+
+  private static boolean isPrintable(String text) { return text.chars().allMatch(each -> each >= ' ' && each <= '~'); }
 
   @Override
   public byte[] runAtStore(QueryScope scope) {
@@ -98,7 +105,7 @@ final class IndexInfo implements IndexRead {
   private RespReply definition() {
     IndexSpec.Rules rules = index.rules();
     return new Fields().text("key_type", index.keyType().name())
-        .put("prefixes", RespReply.array(index.prefixes().stream().map(prefix -> RespReply.bulk(prefix.array())).toList()))
+        .put("prefixes", RespReply.array(index.prefixes().stream().map(IndexInfo::prefix).toList()))
         .text("filter", rules.filter()).text("default_language", rules.language().equals("english") ? null : rules.language())
         .text("language_field", rules.languageField()).decimal("default_score", rules.score())
         .text("score_field", rules.scoreField()).text("payload_field", rules.payloadField()).map();
