@@ -94,7 +94,8 @@ final class DefinitionParser {
 
   private List<String> stopWords() {
     return limited(words.counted("STOPWORDS"), STOP_WORDS_MAX, "stop words").stream()
-        .map(word -> SchemaWords.text(word.array(), "a stop word").toLowerCase(Locale.ROOT)).distinct().sorted().toList();
+        .map(word -> SchemaWords.text(word.array(), "a stop word").toLowerCase(Locale.ROOT)).distinct().sorted()
+        .toList();
   }
 
   private static String language(String given) {
@@ -180,7 +181,7 @@ final class DefinitionParser {
     while (given.remaining() > 0) {
       if (given.skip("TYPE")) type = given.constant(of.apply("TYPE"), VectorOptions.NumberType.values());
       else if (given.skip("DIM")) dimensions = given.integer(of.apply("DIM"), 1, VectorOptions.DIMENSIONS_MAX);
-      else if (given.skip("DISTANCE_METRIC")) 
+      else if (given.skip("DISTANCE_METRIC"))
         metric = given.constant(of.apply("DISTANCE_METRIC"), VectorOptions.Metric.values());
       else if (given.skip("INITIAL_CAP")) given.count(of.apply("INITIAL_CAP"));
       else if (given.skip("BLOCK_SIZE")) given.count(of.apply("BLOCK_SIZE"));
@@ -188,7 +189,9 @@ final class DefinitionParser {
       else if (isGraph && given.skip("EF_CONSTRUCTION")) buildEffort = effort(given, of.apply("EF_CONSTRUCTION"));
       else if (isGraph && given.skip("EF_RUNTIME")) searchEffort = effort(given, of.apply("EF_RUNTIME"));
       else if (isGraph && given.skip("EPSILON")) epsilon = given.decimal(of.apply("EPSILON"), 0, Double.MAX_VALUE);
-      else throw new CommandError("Bad arguments for algorithm " + algorithm + ": " + SchemaWords.shown(given.text("an attribute")));
+      else
+        throw new CommandError(
+            "Bad arguments for algorithm " + algorithm + ": " + SchemaWords.shown(given.text("an attribute")));
     }
     String lacking = type == null ? "TYPE" : dimensions == 0 ? "DIM" : metric == null ? "DISTANCE_METRIC" : null;
     if (lacking != null)

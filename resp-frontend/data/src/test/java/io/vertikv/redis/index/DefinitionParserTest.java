@@ -23,7 +23,8 @@ class DefinitionParserTest {
   private static String error(String line) { return assertThrows(CommandError.class, () -> parse(line)).text(); }
 
   private static String fields(int count, String type) {
-    return IntStream.range(0, count).mapToObj(at -> " f" + at + " " + type).collect(Collectors.joining("", "SCHEMA", ""));
+    return IntStream.range(0, count).mapToObj(at -> " f" + at + " " + type)
+        .collect(Collectors.joining("", "SCHEMA", ""));
   }
 
   @Test
@@ -127,7 +128,8 @@ class DefinitionParserTest {
     assertEquals(1024, parse(fields(1024, "TAG")).fields().size());
     assertEquals("ERR an index is limited to 1024 fields", error(fields(1025, "TAG")));
     assertEquals("ERR an index is limited to 128 TEXT fields", error(fields(129, "TEXT")));
-    assertEquals("Bad arguments for vector similarity FLAT index `DIM`: Value is outside acceptable bounds (at most 32768)",
+    assertEquals(
+        "Bad arguments for vector similarity FLAT index `DIM`: Value is outside acceptable bounds (at most 32768)",
         error("SCHEMA v VECTOR FLAT 2 DIM 32769"));
   }
 

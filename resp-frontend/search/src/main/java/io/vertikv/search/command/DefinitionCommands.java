@@ -56,7 +56,8 @@ final class DefinitionCommands {
         "FT.DROPINDEX", (session, args) -> drop(session, args, hasOption(args, "DD")),
         "FT.DROP", (session, args) -> drop(session, args, !hasOption(args, "KEEPDOCS")),
         "FT.ALIASADD", (session, args) -> alias(session, args, false),
-        "FT.ALIASUPDATE", (session, args) -> alias(session, args, true), "FT.ALIASDEL", DefinitionCommands::deleteAlias);
+        "FT.ALIASUPDATE", (session, args) -> alias(session, args, true), "FT.ALIASDEL",
+        DefinitionCommands::deleteAlias);
   }
 
   private static RespReply create(Session session, Args args) {

@@ -41,14 +41,17 @@ final class IndexInfo implements IndexRead {
     static Part decode(byte[] bytes) {
       ByteReader in = new ByteReader(bytes);
       return new Part(Double.longBitsToDouble(in.u64()),
-          new SearchView.Figures(in.varint(), in.varint(), in.text(), in.sized(), in.varint(), in.varint(), in.varint()));
+          new SearchView.Figures(in.varint(), in.varint(), in.text(), in.sized(), in.varint(), in.varint(),
+              in.varint()));
     }
   }
 
   private IndexInfo(IndexSpec index) { this.index = index; }
 
   /** A status line as in Redis, unless the text cannot be one. */
-  static RespReply text(String text) { return isPrintable(text) ? RespReply.simple(text) : RespReply.bulk(text); }
+  static RespReply text(String text) {
+    return isPrintable(text) ? RespReply.simple(text) : RespReply.bulk(text);
+  }
 
   private static RespReply prefix(Bytes prefix) {
     String text = new String(prefix.array(), StandardCharsets.ISO_8859_1);
@@ -70,7 +73,8 @@ final class IndexInfo implements IndexRead {
   @Override
   public RespReply merge(List<byte[]> encoded, Asker asker, QueryBudget budget) {
     List<Part> parts = encoded.stream().map(Part::decode).toList();
-    ToLongFunction<ToLongFunction<SearchView.Figures>> sum = figure -> parts.stream().map(Part::figures).mapToLong(figure)
+    ToLongFunction<ToLongFunction<SearchView.Figures>> sum = figure -> parts.stream().map(Part::figures)
+        .mapToLong(figure)
         .sum();
     long documents = sum.applyAsLong(SearchView.Figures::documents);
     long failures = sum.applyAsLong(SearchView.Figures::failures);
@@ -81,7 +85,8 @@ final class IndexInfo implements IndexRead {
         .put("index_options", RespReply.array(index.options().stream()
             .filter(option -> option != IndexSpec.Option.SKIPINITIALSCAN).map(option -> text(option.name())).toList()))
         .put("index_definition", definition())
-        .put("attributes", RespReply.array(index.fields().stream().map(field -> attribute(field, asker.protocol())).toList()))
+        .put("attributes",
+            RespReply.array(index.fields().stream().map(field -> attribute(field, asker.protocol())).toList()))
         .count("num_docs", documents).count("max_doc_id", documents)
         .count("num_terms", parts.stream().mapToLong(part -> part.figures.terms()).max().orElseThrow())
         .count("num_records", records).decimal("inverted_sz_mb", diskMib).decimal("vector_index_sz_mb", 0)
@@ -106,7 +111,8 @@ final class IndexInfo implements IndexRead {
     IndexSpec.Rules rules = index.rules();
     return new Fields().text("key_type", index.keyType().name())
         .put("prefixes", RespReply.array(index.prefixes().stream().map(IndexInfo::prefix).toList()))
-        .text("filter", rules.filter()).text("default_language", rules.language().equals("english") ? null : rules.language())
+        .text("filter", rules.filter())
+        .text("default_language", rules.language().equals("english") ? null : rules.language())
         .text("language_field", rules.languageField()).decimal("default_score", rules.score())
         .text("score_field", rules.scoreField()).text("payload_field", rules.payloadField()).map();
   }
@@ -138,7 +144,8 @@ final class IndexInfo implements IndexRead {
         .findFirst();
     return new Fields().count("indexing failures", failures)
         .text("last indexing error", failed.map(SearchView.Figures::lastError).orElse(NONE))
-        .put("last indexing error key", failed.map(each -> RespReply.bulk(each.lastErrorKey())).orElse(RespReply.bulk(NONE)))
+        .put("last indexing error key",
+            failed.map(each -> RespReply.bulk(each.lastErrorKey())).orElse(RespReply.bulk(NONE)))
         .map();
   }
 
@@ -152,7 +159,9 @@ final class IndexInfo implements IndexRead {
     }
 
     /** @param value null: the field is left out */
-    Fields text(String name, String value) { return value == null ? this : put(name, IndexInfo.text(value)); }
+    Fields text(String name, String value) {
+      return value == null ? this : put(name, IndexInfo.text(value));
+    }
 
     Fields count(String name, long value) { return put(name, RespReply.integer(value)); }
 
