@@ -3,6 +3,7 @@ package io.vertikv.proof;
 import io.vertikv.proof.benchmark.BenchmarkCommand;
 import io.vertikv.proof.benchmark.DistanceCommand;
 import io.vertikv.proof.benchmark.GoYcsbCommand;
+import io.vertikv.proof.benchmark.SearchBenchCommand;
 import io.vertikv.proof.benchmark.YcsbCommand;
 import io.vertikv.proof.chaos.AwayCommand;
 import io.vertikv.proof.chaos.BankCommand;
@@ -13,6 +14,7 @@ import io.vertikv.proof.chaos.HotCommand;
 import io.vertikv.proof.chaos.ManyCommand;
 import io.vertikv.proof.chaos.MonitoringCommand;
 import io.vertikv.proof.chaos.RollingCommand;
+import io.vertikv.proof.chaos.SearchChaosCommand;
 import io.vertikv.proof.chaos.UpgradeCommand;
 import io.vertikv.proof.chaos.busy.BusyCommand;
 import io.vertikv.proof.chaos.large.RenameTrialCommand;
@@ -39,6 +41,7 @@ import io.vertikv.proof.programs.SentinelTrialCommand;
 import io.vertikv.proof.pushdown.PushDownCommand;
 import io.vertikv.proof.roundtrip.RoundTripCommand;
 import io.vertikv.proof.scale.ScaleCommand;
+import io.vertikv.proof.search.SearchScaleCommand;
 import io.vertikv.proof.sim.SimCommand;
 import io.vertikv.proof.sql.PgDumpCommand;
 import io.vertikv.proof.sql.PgbenchCommand;
@@ -95,12 +98,12 @@ public final class ProofMain {
         new SqlSchedulesCommand(),
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand(),
-        new CopiesCommand());
+        new CopiesCommand(), new SearchChaosCommand(), new SearchBenchCommand(), new SearchScaleCommand());
   }
 
   private static String alias(String trial) {
     return switch (trial) {
-      case "sim", "chaos" -> trial;
+      case "sim", "chaos", "search-chaos", "search-bench" -> trial;
       case "growth", "oracle", "scale", "compare" -> trial + "-bench";
       default -> trial + "-test";
     };

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** Faults, drawn from the seed, for so long; then everything is healed and judged. */
 public final class ChaosTrial {
@@ -71,8 +70,7 @@ public final class ChaosTrial {
       nemesis.close();
     }
     if (nemesis.failure() != null) return stage.giveUp(nemesis.failure());
-    stage.say("faults: %s", nemesis.struck().entrySet().stream()
-        .map(each -> each.getValue() + " " + each.getKey().option()).collect(Collectors.joining(", ")));
+    stage.say("faults: %s", nemesis.struckText());
     service.awaitAllServed(gapMax);
     stage.say("longest gap in service at a healthy node: %s", service.longestGap());
     return stage.finish(service.problem(gapMax).stream().toList());

@@ -89,6 +89,10 @@ final class TrialRun implements AutoCloseable {
     for (SideKind kind : kinds) sides.add(kind.start(cluster.endpoints(), plan.load()));
   }
 
+  void add(SideLoad started) {
+    sides.add(started);
+  }
+
   ChaosCluster cluster() { return cluster; }
 
   Meter meter() { return load.meter(); }

@@ -71,6 +71,7 @@ final class UpgradeTrial {
     int before = version(founders.getFirst());
     ChaosNode last = founders.getLast();
     tables.create(last);
+    UpgradedIndex.writeDocuments(last);
     for (ChaosNode node : founders.subList(0, founders.size() - 1)) {
       restart(node, newer, "upgraded");
       if (node == founders.getFirst()) join(all.getLast());
@@ -85,6 +86,10 @@ final class UpgradeTrial {
     }
     tables.useTogether(founders.getFirst());
     stage.say("SQL sessions of both programs have worked on one table");
+    if (before < Feature.SEARCH.since()) {
+      UpgradedIndex.expectRefusals(founders.getFirst());
+      stage.say("an upgraded node refuses indexes and vector sets");
+    }
     restart(last, newer, "upgraded, the last one");
     for (ChaosNode node : all)
       await(node.name() + " knows of cluster version " + Feature.NEWEST,
@@ -93,6 +98,8 @@ final class UpgradeTrial {
     merge(last);
     tables.useUpgraded(last);
     stage.say("the tables have the catalog of this program");
+    UpgradedIndex.expectAnswers(all);
+    stage.say("every node searches the hashes of the earlier program, and a new vector set");
     if (shape.lease()) expectLease(last);
     if (before < Feature.NEWEST) refuse(founders.getFirst());
     else restart(founders.getFirst(), older, "downgraded: no format is new");

@@ -33,14 +33,19 @@ public enum FaultKind {
   /** A round trip to a victim takes {@link #LONG_ROUND_TRIP_MILLIS}. */
   LONG_DELAY(4_000, 16_000),
   /** The victims get a tenth of a processor. */
-  STARVED(4_000, 16_000);
+  STARVED(4_000, 16_000),
+  /** SIGKILL; the victims start again without the files of their search indexes. */
+  LOST_INDEX(200, 2_000),
+  /** SIGTERM, which commits the search indexes; the victims start again with one wrong byte in those files. */
+  DAMAGED_INDEX(200, 2_000);
 
   public static final int LONG_ROUND_TRIP_MILLIS = 340;
   /** The kinds that need the preloaded library. */
   public static final List<FaultKind> PRELOADED = List.of(SLOW_DISK, HANGING_DISK, CLOCK_STEP);
 
-  /** All but the one that stops the whole cluster. */
-  public static final List<FaultKind> USUAL = Stream.of(values()).filter(kind -> kind != ALL_DOWN).toList();
+  /** All but the one that stops the whole cluster, and those that need an index. */
+  public static final List<FaultKind> USUAL = Stream.of(values())
+      .filter(kind -> kind != ALL_DOWN && kind != LOST_INDEX && kind != DAMAGED_INDEX).toList();
 
   private final int leastMillis;
   private final int mostMillis;

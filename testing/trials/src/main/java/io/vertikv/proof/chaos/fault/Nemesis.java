@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.cluster.FaultSwitches;
+import io.vertikv.proof.chaos.cluster.IndexDamage;
 import io.vertikv.proof.chaos.cluster.Starvation;
 import io.vertikv.proof.chaos.service.ServiceProbes;
 import java.io.IOException;
@@ -13,9 +14,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Carries out the strikes of a schedule, one after the other, and undoes each before the next: so no two of them take a
@@ -31,6 +34,7 @@ public final class Nemesis implements AutoCloseable {
   private final CountDownLatch leave = new CountDownLatch(1);
   private final Thread thread;
   private final MergeChurn merges;
+  private final Random damage;
   private volatile String present = "";
   private volatile RuntimeException failure;
 
@@ -38,6 +42,7 @@ public final class Nemesis implements AutoCloseable {
     this.cluster = cluster;
     this.service = service;
     this.schedule = schedule;
+    this.damage = new Random(seed);
     this.merges = new MergeChurn(cluster, seed, failed -> failure = failed);
     this.thread = Thread.ofPlatform().name("nemesis").unstarted(this::run);
   }
@@ -61,7 +66,10 @@ public final class Nemesis implements AutoCloseable {
   }
 
   /** How often which fault was done, once it has left. */
-  public Map<FaultKind, Integer> struck() { return struck; }
+  public String struckText() {
+    return struck.entrySet().stream().map(each -> each.getValue() + " " + each.getKey().option())
+        .collect(Collectors.joining(", "));
+  }
 
   /** Returns when everything is well again. */
   @Override
@@ -111,6 +119,8 @@ public final class Nemesis implements AutoCloseable {
     service.faultBegins(present, strike.kind().leavesVictimsServing() ? List.of() : victims);
     switch (strike.kind()) {
       case KILL, ALL_DOWN -> kill(victims, strike);
+      case LOST_INDEX -> loseIndexes(victims, strike);
+      case DAMAGED_INDEX -> damageIndexes(victims, strike);
       case PAUSE -> pause(victims, strike);
       case PARTITION -> partition(victims, strike);
       case SLOW_NETWORK -> slowNetwork(victims, strike);
@@ -142,6 +152,26 @@ public final class Nemesis implements AutoCloseable {
 
   private void kill(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {
     for (ChaosNode victim : victims) victim.kill();
+    startLater(victims, strike);
+  }
+
+  private void loseIndexes(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {
+    for (ChaosNode victim : victims) {
+      victim.kill();
+      IndexDamage.deleteAll(victim.data());
+    }
+    startLater(victims, strike);
+  }
+
+  private void damageIndexes(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {
+    for (ChaosNode victim : victims) {
+      victim.stop();
+      IndexDamage.changeByte(victim.data(), damage);
+    }
+    startLater(victims, strike);
+  }
+
+  private void startLater(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {
     left(strike.lastMillis());
     for (ChaosNode victim : victims) victim.start();
     for (ChaosNode victim : victims) victim.awaitReady();

@@ -28,6 +28,7 @@ record Strike(FaultKind kind, List<Integer> victims, boolean atLeader, Cut cut, 
       case SLOW_DISK, SLOW_NETWORK -> " by " + slowMillis + " ms";
       case CLOCK_STEP -> " by " + stepMillis / 1000 + " s";
       case KILL, PAUSE, RESET, DISK_FULL, ALL_DOWN, MERGE, HANGING_DISK, LONG_DELAY, STARVED -> "";
+      case LOST_INDEX, DAMAGED_INDEX -> "";
     };
     return kind.option() + how + " of node " + nodes + (leader ? " (leader)" : "");
   }

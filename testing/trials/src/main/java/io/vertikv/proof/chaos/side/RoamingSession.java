@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** A connection to one node, and to the next one when that is gone. For one thread; any may {@link #close} it. */
-final class RoamingSession implements AutoCloseable {
+public final class RoamingSession implements AutoCloseable {
   private static final int AWAY_MILLIS = 50;
 
   private final Endpoints endpoints;
@@ -15,16 +15,16 @@ final class RoamingSession implements AutoCloseable {
   private int node;
   private volatile LoadSession session;
 
-  RoamingSession(Endpoints endpoints, LoadSession.Opener opener, int home) {
+  public RoamingSession(Endpoints endpoints, LoadSession.Opener opener, int home) {
     this.endpoints = endpoints;
     this.opener = opener;
     this.node = home % endpoints.nodes();
   }
 
-  int node() { return node; }
+  public int node() { return node; }
 
   /** False when nobody is there; then another node is next. */
-  boolean connected() throws InterruptedException {
+  public boolean connected() throws InterruptedException {
     if (session != null) return true;
     try {
       session = opener.open(endpoints.port(node));
@@ -37,7 +37,7 @@ final class RoamingSession implements AutoCloseable {
   }
 
   /** Only when {@link #connected}. After an exception nobody knows whether it has happened. */
-  WireReply ask(List<String> command) throws IOException {
+  public WireReply ask(List<String> command) throws IOException {
     LoadSession open = session;
     if (open == null) throw new IOException("closed");
     try {

@@ -1,0 +1,35 @@
+package io.vertikv.proof.benchmark;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class SearchBenchTest {
+  @Test
+  void theTrueNeighboursAreNearestByAngleAndNotByLength() {
+    byte[][] stored = new byte[30][];
+    for (int i = 0; i < stored.length; i++) stored[i] = new byte[]{(byte) (i < 10 ? 20 : 200), (byte) (i < 10 ? 0 : i)};
+    FashionImages images = new FashionImages(stored, new byte[][]{{(byte) 200, 0}});
+    assertEquals(1, images.recall(0, IntStream.range(0, 10).mapToObj(i -> "images:" + i).toList()));
+    assertEquals(0.2, images.recall(0, List.of("0", "0", "9", "10", "29")));
+  }
+
+  @Test
+  void aRatioBelowItsFloorFailsUnlessItsRowIsOnlyShown() {
+    StringWriter printed = new StringWriter();
+    SearchBenchReport report = new SearchBenchReport(new PrintWriter(printed));
+    Figure redis = new Figure("Redis", 1000, 1);
+    report.judge("VSIM", SearchBenchReport.QUERIES, new Figure("VertiKV", 500, 1), redis);
+    report.show("whole load", new Figure("VertiKV", 1, 1), redis);
+    assertTrue(report.print());
+    report.judge("VADD", SearchBenchReport.INSERTS, new Figure("VertiKV", 390, 1), redis);
+    assertFalse(report.print());
+    assertTrue(printed.toString().contains("VADD: 0.39, with the floor 0.40 and the goal 1.00: MISSED"), printed::toString);
+  }
+}
