@@ -9,22 +9,26 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Damages the search indexes of a node that is down. */
+/** Damages the search indexes and the graphs of vector sets of a node that is down. */
 public final class IndexDamage {
   /** In a node's data folder. */
   public static final String FOLDER = "search";
+  private static final List<String> FOLDERS = List.of(FOLDER, "graphs");
 
   private IndexDamage() {}
 
   public static void deleteAll(Path data) throws IOException {
-    if (Files.exists(data.resolve(FOLDER))) Folders.delete(data.resolve(FOLDER));
+    for (String name : FOLDERS) if (Files.exists(data.resolve(name))) Folders.delete(data.resolve(name));
   }
 
-  /** Changes one byte of one file, if the node has any. */
+  /** Changes one byte of one file in each of the two folders, if it has any. */
   public static void changeByte(Path data, RandomGenerator random) throws IOException {
-    if (!Files.exists(data.resolve(FOLDER))) return;
+    for (String name : FOLDERS) if (Files.exists(data.resolve(name))) changeByteIn(data.resolve(name), random);
+  }
+
+  private static void changeByteIn(Path folder, RandomGenerator random) throws IOException {
     List<Path> files;
-    try (Stream<Path> all = Files.walk(data.resolve(FOLDER))) {
+    try (Stream<Path> all = Files.walk(folder)) {
       files = all.filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0).sorted().toList();
     }
     if (files.isEmpty()) return;
