@@ -101,7 +101,8 @@ public final class NodeAssembly implements NodeServices {
     SearchService search = new SearchService(context, LocalStore.memoryOf(store.core().store().host()));
     VectorGraphsService graphs = new VectorGraphsService(context, LocalStore.memoryOf(store.core().store().host()));
     FrontEnd frontEnd = store.core().openFrontEnd(
-        NodeFeatures.all(adminCommands, users.feature(), directives, scripts, jobs, search.feature(), graphs.feature()));
+        NodeFeatures.all(adminCommands, users.feature(), directives, scripts, jobs, search.feature(),
+            graphs.feature()));
     users.serve(frontEnd.access(), store);
     admin.guardWith(frontEnd.access());
     if (cluster != null) cluster.admitThrough(store, frontEnd.access());

@@ -12,7 +12,8 @@ final class Runtimes {
   /** jdk.jcmd, jdk.jfr and the agent are for whoever has to look into a running server. */
   private static final String MODULES = String.join(",", "java.base", "java.instrument", "java.logging",
       "java.management", "java.naming",
-      "java.net.http", "java.security.jgss", "java.sql", "java.xml", "jdk.incubator.vector", "jdk.jcmd", "jdk.jfr", "jdk.management",
+      "java.net.http", "java.security.jgss", "java.sql", "java.xml", "jdk.incubator.vector", "jdk.jcmd", "jdk.jfr",
+      "jdk.management",
       "jdk.management.agent",
       "jdk.net", "jdk.unsupported", "jdk.zipfs");
 

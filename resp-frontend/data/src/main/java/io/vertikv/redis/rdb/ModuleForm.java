@@ -51,7 +51,9 @@ public interface ModuleForm {
   Joiner joiner();
 
   /** Compares by parts, because servers compress and frame the same value differently. @throws BadPayload as {@link #cut} */
-  default boolean areEqual(RdbValue.OfModule one, RdbValue.OfModule other) { return checksum(one) == checksum(other); }
+  default boolean areEqual(RdbValue.OfModule one, RdbValue.OfModule other) {
+    return checksum(one) == checksum(other);
+  }
 
   private long checksum(RdbValue.OfModule value) {
     long[] checksum = {-1};

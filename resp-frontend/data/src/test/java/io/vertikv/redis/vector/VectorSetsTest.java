@@ -92,7 +92,8 @@ class VectorSetsTest {
     assertEquals("01" + "01020010c801" + id + "010100", HEX.formatHex(header(KEY).own().rest()));
     List<String> rows = new ArrayList<>();
     try (Cursor all = tx.scan(RedisKeys.elements(KEY, header(KEY).generation()), Direction.FORWARD)) {
-      while (all.next()) rows.add(HEX.formatHex(RedisKeys.withinPart(KEY, all.key())) + " " + HEX.formatHex(all.value()));
+      while (all.next())
+        rows.add(HEX.formatHex(RedisKeys.withinPart(KEY, all.key())) + " " + HEX.formatHex(all.value()));
     }
     assertEquals(List.of("0178 01" + id + "00", "020000000000000000 0178", "03" + id + " 01" + element), rows);
     assertEquals("0101020010c801" + element, HEX.formatHex(type.readPiece(tx, KEY, header(KEY), new byte[0]).bytes()));
@@ -103,8 +104,9 @@ class VectorSetsTest {
   @Test
   void aPayloadOfRedisIsReadWithoutItsGraph() {
     // Redis 8.8's DUMP after VADD r REDUCE 2 VALUES 3 1 2 3 x.
-    run("RESTORE", "c", 0, HEX.parseHex("0781bde72da2bb1eb400020202010250010201020305c30f18043acd133f3ae0050300bf200f003f"
-        + "05017805027f2a02060201028001000000020002200200" + "02813f72dce84069b1e9000e00fcfce6db0fcb4e2f"));
+    run("RESTORE", "c", 0,
+        HEX.parseHex("0781bde72da2bb1eb400020202010250010201020305c30f18043acd133f3ae0050300bf200f003f"
+            + "05017805027f2a02060201028001000000020002200200" + "02813f72dce84069b1e9000e00fcfce6db0fcb4e2f"));
     run("VADD", "k", "REDUCE", 2, "VALUES", 3, 1, 2, 3, "x");
     assertTrue(type.areEqual(dump(KEY), dump(COPY)));
   }
@@ -140,12 +142,14 @@ class VectorSetsTest {
       Quantization quantization = Quantization.of(i % 3);
       int dimensions = 1 + random.nextInt(70);
       boolean projects = random.nextBoolean();
-      VectorShape shape = new VectorShape(quantization, dimensions, projects ? dimensions + random.nextInt(9) : 0, 16, 1);
+      VectorShape shape = new VectorShape(quantization, dimensions, projects ? dimensions + random.nextInt(9) : 0, 16,
+          1);
       Embedding original = quantization.encode(vector(dimensions));
       Embedding copy = new VectorArgument(VectorChanges.input(shape, original), 0).encode(shape, projects);
       assertEquals(original.norm(), copy.norm(), original.norm() * 1e-5, shape.toString());
       assertEquals(original.range(), copy.range(), 1e-5);
-      if (quantization == Quantization.NOQUANT) assertEquals(0, quantization.distance(original, copy, dimensions), 1e-6);
+      if (quantization == Quantization.NOQUANT)
+        assertEquals(0, quantization.distance(original, copy, dimensions), 1e-6);
       else assertEquals(original.unit(), copy.unit(), shape.toString());
     }
   }
@@ -176,8 +180,10 @@ class VectorSetsTest {
 
   @Test
   void aDeepFilterAndDeepAttributesNeedNoStack() {
-    run("VADD", "k", "VALUES", 1, 1, "x", "SETATTR", "{\"deep\":" + "[".repeat(99_999) + "]".repeat(99_999) + ",\"a\":1}");
-    assertEquals(List.of("x"), names("VSIM", "k", "ELE", "x", "FILTER", "(".repeat(99_999) + ".a" + ")".repeat(99_999)));
+    run("VADD", "k", "VALUES", 1, 1, "x", "SETATTR",
+        "{\"deep\":" + "[".repeat(99_999) + "]".repeat(99_999) + ",\"a\":1}");
+    assertEquals(List.of("x"),
+        names("VSIM", "k", "ELE", "x", "FILTER", "(".repeat(99_999) + ".a" + ")".repeat(99_999)));
     assertEquals(List.of(), names("VSIM", "k", "ELE", "x", "FILTER", ".deep"));
     assertThrows(CommandError.class, () -> run("VSIM", "k", "ELE", "x", "FILTER", "1+".repeat(1 << 19) + "1"));
   }
@@ -188,7 +194,8 @@ class VectorSetsTest {
     long lastId = set.outline().lastId();
     Map<Long, Embedding> vectors = new TreeMap<>();
     try (Cursor rows = tx.scan(set.rows().vectorsAfter(0), Direction.FORWARD)) {
-      while (rows.next()) vectors.put(VectorRows.idOf(rows.key()), VectorRows.decode(rows.value(), set.shape()).vector());
+      while (rows.next())
+        vectors.put(VectorRows.idOf(rows.key()), VectorRows.decode(rows.value(), set.shape()).vector());
     }
     commands = new CommandTable(type.commands(new VectorGraphs() {
       @Override

@@ -77,13 +77,9 @@ final class LocalGraph {
     isWritten = true;
   }
 
-  boolean isWritten() {
-    return isWritten;
-  }
+  boolean isWritten() { return isWritten; }
 
-  boolean isDue() {
-    return now() >= retryTick && (isWritten || damage != null || now() >= dueTick);
-  }
+  boolean isDue() { return now() >= retryTick && (isWritten || damage != null || now() >= dueTick); }
 
   /** A search wants the graph. False: it is not ready, and a visit is due. */
   boolean use() {

@@ -213,7 +213,8 @@ final class LuceneGraph implements StoredGraph {
     @Override
     public void add(long id, float[] direction) {
       attempt(() -> writer.addDocument(List.of(new NumericDocValuesField(GraphReader.ID, id),
-          new KnnByteVectorField(GraphReader.VECTOR, ScaledBytes.of(direction), VectorSimilarityFunction.DOT_PRODUCT))));
+          new KnnByteVectorField(GraphReader.VECTOR, ScaledBytes.of(direction),
+              VectorSimilarityFunction.DOT_PRODUCT))));
     }
 
     @Override

@@ -66,7 +66,8 @@ public final class StoreGraphs implements VectorGraphs, RowObserver {
     this.host = host;
     this.ports = ports;
     this.delays = delays;
-    surroundings = new LocalGraph.Surroundings(new CommittedVectors(host.engine(), host.hasReplica()), ports, ticks::get,
+    surroundings = new LocalGraph.Surroundings(new CommittedVectors(host.engine(), host.hasReplica()), ports,
+        ticks::get,
         () -> stopped, host.damagedRows());
     ports.storage().headers().forEach(this::graphOf);
   }

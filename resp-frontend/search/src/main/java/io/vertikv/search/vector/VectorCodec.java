@@ -16,7 +16,6 @@ public final class VectorCodec extends Lucene104Codec {
   private static final Logger ADVICE = Logger
       .getLogger("org.apache.lucene.internal.vectorization.VectorizationProvider");
 
-
   private final Function<String, KnnVectorsFormat> formats;
 
   /** @param formats gives {@link #hnsw} or {@link #flat} for the name of a vector field */

@@ -102,11 +102,14 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
       @Override
       public void applied(List<LogEntry> entries) { if (--missing[0] == 0) task.run(); }
     };
-    for (Loop loop : ports.links().loops()) ports.storage().apply(loop).submit(counter, ports.links().home(), List.of());
+    for (Loop loop : ports.links().loops())
+      ports.storage().apply(loop).submit(counter, ports.links().home(), List.of());
   }
 
   /** See {@link NodeFeature#isReadyToLead}. */
-  boolean isReadyToLead(long store) { return features.stream().allMatch(feature -> feature.isReadyToLead(store)); }
+  boolean isReadyToLead(long store) {
+    return features.stream().allMatch(feature -> feature.isReadyToLead(store));
+  }
 
   FrontEnd frontEnd() { return frontEnd; }
 

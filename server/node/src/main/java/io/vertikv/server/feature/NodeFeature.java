@@ -20,7 +20,9 @@ public interface NodeFeature {
   default List<CommandSpec> commands(Databases databases) { return List.of(); }
 
   /** Returns the rows of all features, with other handlers where it changes how a command runs. */
-  default List<CommandSpec> refine(List<CommandSpec> table) { return table; }
+  default List<CommandSpec> refine(List<CommandSpec> table) {
+    return table;
+  }
 
   /** The handlers of its session commands, by name. */
   default Map<String, SessionCommand> sessionCommands() {
@@ -47,5 +49,7 @@ public interface NodeFeature {
   default void connected(long store) {}
 
   /** Any thread. False: placement's transfers of a leadership to the other store are refused, because clients would have to wait there. */
-  default boolean isReadyToLead(long store) { return true; }
+  default boolean isReadyToLead(long store) {
+    return true;
+  }
 }

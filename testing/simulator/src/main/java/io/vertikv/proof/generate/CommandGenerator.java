@@ -56,7 +56,8 @@ public final class CommandGenerator {
     sequence(line.command().doc().arguments(), drawn);
     // One that waits could be spoiled so that it waits for ever, and one on users so that it names another user.
     // A spoiled vector would be rounded, and Redis writes the names of those commands in upper case in its errors.
-    if (words.chance(SPOILED) && words.maySpoil() && !VectorWords.concerns(name) && line.command().waits() == null && !name.startsWith("ACL|"))
+    if (words.chance(SPOILED) && words.maySpoil() && !VectorWords.concerns(name) && line.command().waits() == null
+        && !name.startsWith("ACL|"))
       spoil(drawn, own);
     TestCommand request = TestCommand.of(drawn);
     boolean plain = drawn.stream().allMatch(word -> word.matches("[!-~]+"));

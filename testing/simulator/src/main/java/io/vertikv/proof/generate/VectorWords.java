@@ -38,7 +38,9 @@ public final class VectorWords {
   }
 
   /** Null if these commands have no such argument. */
-  static Function<WordGenerator, String> of(String argument) { return NAMED.get(argument); }
+  static Function<WordGenerator, String> of(String argument) {
+    return NAMED.get(argument);
+  }
 
   /** Along one axis. */
   private static String blob(WordGenerator draw) {

@@ -95,7 +95,8 @@ public enum GrownValue {
       case JSON_STRING -> List.of("JSON.SET @ $ " + DOCUMENT.formatted("\"\""));
       case BLOOM -> List.of("BF.RESERVE @ 0.01 " + bytes * 2L / 3);
       case CUCKOO -> List.of("CF.RESERVE @ " + bytes, "CF.INSERT @ ITEMS 1 2 3 4 5 i1 i2 i3");
-      case VECTORS -> List.of("VADD @ VALUES 4 2 2 2 2 1", "VADD @ VALUES 4 2 -2 2 2 2 SETATTR {}", "VADD @ VALUES 4 0 0 0 1 3");
+      case VECTORS ->
+        List.of("VADD @ VALUES 4 2 2 2 2 1", "VADD @ VALUES 4 2 -2 2 2 2 SETATTR {}", "VADD @ VALUES 4 0 0 0 1 3");
       case SUGGESTIONS -> List.of("FT.SUGADD @ a 1 PAYLOAD p", "FT.SUGADD @ ab 1", "FT.SUGADD @ 1 -1");
       case STRING, SPARSE_STRING, HYPERLOGLOG, RAW_KEYS, FUNCTIONS, WIDE_RAW_KEY -> List.of();
     };
@@ -140,7 +141,8 @@ public enum GrownValue {
       case BLOOM -> all.with(List.of("BF.MADD", key), n -> List.of("item" + n));
       case CUCKOO -> all.with(List.of("CF.INSERT", key, "ITEMS"), n -> List.of(n + "a", n + "b", n + "c", n + "d"));
       case VECTORS -> IntStream.range(first, first + count)
-          .mapToObj(n -> List.of("VADD", key, "VALUES", "4", "0", "" + (1 << n % 20), "0", "0", "e" + n, "SETATTR", element.apply(n)))
+          .mapToObj(n -> List.of("VADD", key, "VALUES", "4", "0", "" + (1 << n % 20), "0", "0", "e" + n, "SETATTR",
+              element.apply(n)))
           .toList();
       case SUGGESTIONS -> IntStream.range(first, first + count)
           .mapToObj(n -> List.of("FT.SUGADD", key, "text" + n, "" + n, "PAYLOAD", element.apply(n))).toList();

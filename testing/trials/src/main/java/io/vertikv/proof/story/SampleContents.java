@@ -42,7 +42,8 @@ final class SampleContents {
       new Sample(
           "JSON.SET document $ {\"a\":[" + many(i -> "" + i).replace(' ', ',') + "]}|JSON.ARRAPPEND document $.a 1",
           "JSON.GET document"),
-      new Sample("VADD vectors VALUES 2 3 4 a SETATTR {}|VADD vectors VALUES 2 1 0 b", "VSIM vectors ELE a WITHSCORES WITHATTRIBS"),
+      new Sample("VADD vectors VALUES 2 3 4 a SETATTR {}|VADD vectors VALUES 2 1 0 b",
+          "VSIM vectors ELE a WITHSCORES WITHATTRIBS"),
       new Sample("FT.SUGADD words hello 2 PAYLOAD p|FT.SUGADD words help 1", "FT.SUGGET words he WITHPAYLOADS"),
       new Sample("BF.ADD bloom a|CF.ADD cuckoo a", "BF.MEXISTS bloom a b|CF.MEXISTS cuckoo a b"));
 

@@ -64,7 +64,8 @@ final class MemoryGraphs implements GraphStorage {
 
         @Override
         public void add(long id, float[] direction) {
-          if (!next.isEmpty() && id <= next.lastKey()) throw new IllegalStateException("the id " + id + " does not rise");
+          if (!next.isEmpty() && id <= next.lastKey())
+            throw new IllegalStateException("the id " + id + " does not rise");
           next.put(id, direction);
         }
 

@@ -234,7 +234,8 @@ public final class RoundGenerator {
 
   private void block(List<TestCommand> into) {
     // In Redis, a write to a filter or a vector set breaks a WATCH even if it changes nothing.
-    if (words.chance(0.3) && (ours || theme != Theme.FILTERS && theme != Theme.VECTORS)) into.add(TestCommand.of("WATCH", words.anyKey()));
+    if (words.chance(0.3) && (ours || theme != Theme.FILTERS && theme != Theme.VECTORS))
+      into.add(TestCommand.of("WATCH", words.anyKey()));
     if (words.chance(0.1)) into.add(command());
     if (words.chance(0.1)) comeAndGo(into);
     into.add(TestCommand.of("MULTI"));
