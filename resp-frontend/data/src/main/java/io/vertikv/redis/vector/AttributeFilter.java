@@ -39,7 +39,7 @@ final class AttributeFilter {
         }
         case FilterOperator operator -> {
           FilterValue right = values.pop();
-          FilterValue left = operator.operands() == 1 ? FilterValue.NULL : values.pop();
+          FilterValue left = operator.operands() == 1 ? new FilterValue.Null() : values.pop();
           execution.spend(left.weight() * right.weight() / STEPS_PER_ROW);
           yield operator.apply(left, right);
         }

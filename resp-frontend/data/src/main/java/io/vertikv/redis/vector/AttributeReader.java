@@ -76,7 +76,7 @@ final class AttributeReader {
     return switch (word) {
       case "true" -> FilterValue.of(true);
       case "false" -> FilterValue.of(false);
-      case "null" -> FilterValue.NULL;
+      case "null" -> new FilterValue.Null();
       default -> {
         double number = FilterValue.parse(word);
         yield Double.isNaN(number) ? null : new FilterValue.Num(number);

@@ -91,7 +91,7 @@ final class FilterCompiler {
 
   private FilterValue nullValue() {
     at += "null".length();
-    return FilterValue.NULL;
+    return new FilterValue.Null();
   }
 
   private AttributeFilter.Selector selector() {

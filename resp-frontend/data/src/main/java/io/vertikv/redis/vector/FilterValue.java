@@ -6,8 +6,6 @@ import java.util.List;
 
 /** A value in a FILTER expression. Texts hold one char for each byte. True and false are the numbers 1 and 0. */
 sealed interface FilterValue extends AttributeFilter.Step {
-  FilterValue NULL = new Null();
-
   record Num(double value) implements FilterValue {}
 
   record Text(String value) implements FilterValue {}
