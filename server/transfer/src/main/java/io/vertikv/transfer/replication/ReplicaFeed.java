@@ -148,7 +148,8 @@ final class ReplicaFeed {
     omission = "";
     marker = 0;
     cursor = CommitCursor.NONE;
-    out = new FeedEncoder(dialect, FeedEncoder.Receiver.of(replica), this::noteDroppedTtls, this::noteOmission, node.leaveOut());
+    out = new FeedEncoder(dialect, FeedEncoder.Receiver.of(replica), this::noteDroppedTtls, this::noteOmission,
+        node.leaveOut());
     try (ReplicationOffsets.Position opened = offsets.open(id, () -> LockSupport.unpark(thread))) {
       position = opened;
       replica.onAcknowledged(position::acknowledge);

@@ -15,9 +15,12 @@ import java.util.List;
  * <pre>
  * record:  index*
  * index:   name | flags | field* | rule | [stop word*] | [(term | group*)*] | timeout | alias*
- * field:   name | path? (since 18) | type | options | sort number | [text number | weight] | [tag flags | separator] | [vector] | [system]
- * rule:    key type | prefix* | filter? | language field? | score field? | payload field? | score | language | index all (since 24)
- * vector:  blob bytes (since 20) | algorithm | [inner algorithm | threshold] | type | dimensions | metric | multi (since 21) | its own
+ * field:   name | path? (since 18) | type | options | sort number
+ *          | [text number | weight] | [tag flags | separator] | [vector] | [system]
+ * rule:    key type | prefix* | filter? | language field? | score field? | payload field?
+ *          | score | language | index all (since 24)
+ * vector:  blob bytes (since 20) | algorithm | [inner algorithm | threshold]
+ *          | type | dimensions | metric | multi (since 21) | its own
  * </pre>
  */
 final class RdbIndexForm {
