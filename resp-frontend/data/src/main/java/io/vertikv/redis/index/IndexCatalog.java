@@ -65,10 +65,14 @@ public record IndexCatalog(long revision, SortedMap<String, IndexSpec> indexes,
   }
 
   /** For a definition or a revision. A counter would repeat after a flush. */
-  public static long newId(Tx tx) { return tx.random().nextLong(1, Long.MAX_VALUE); }
+  public static long newId(Tx tx) {
+    return tx.random().nextLong(1, Long.MAX_VALUE);
+  }
 
   /** @param db as stored */
-  public static IndexCatalog read(Tx tx, int db) { return decode(tx.get(RedisKeys.catalog(db))); }
+  public static IndexCatalog read(Tx tx, int db) {
+    return decode(tx.get(RedisKeys.catalog(db)));
+  }
 
   /** @param row null: absent */
   public static long revisionOf(byte[] row) { return row == null ? 0 : body(row).u64(); }
@@ -125,7 +129,9 @@ public record IndexCatalog(long revision, SortedMap<String, IndexSpec> indexes,
   }
 
   /** By its name or an alias; null: there is none. */
-  public IndexSpec find(String name) { return indexes.get(aliases.getOrDefault(name, name)); }
+  public IndexSpec find(String name) {
+    return indexes.get(aliases.getOrDefault(name, name));
+  }
 
   /** Adds the index, or replaces the one of its name. */
   public IndexCatalog with(IndexSpec index) {

@@ -276,7 +276,9 @@ public final class RedisKeys {
   }
 
   /** True for a {@link #catalog}, among all keys that are stored. */
-  public static boolean isCatalog(byte[] bytes) { return isCatalog(bytes, 0, bytes.length); }
+  public static boolean isCatalog(byte[] bytes) {
+    return isCatalog(bytes, 0, bytes.length);
+  }
 
   public static boolean isCatalog(byte[] bytes, int offset, int length) {
     return length == CATALOG_BYTES && bytes[offset + SLOT_AT] == CATALOG_SLOT && bytes[offset] == DATA;

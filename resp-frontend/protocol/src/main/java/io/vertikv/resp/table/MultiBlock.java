@@ -39,7 +39,9 @@ public final class MultiBlock {
   public boolean spoiled() { return spoiled; }
 
   /** True if it has a command that {@link CommandSpec.Trait#FOLLOWS_BLOCK}. */
-  public boolean hasFollower() { return hasFollower; }
+  public boolean hasFollower() {
+    return hasFollower;
+  }
 
   public List<Queued> commands() { return commands; }
 

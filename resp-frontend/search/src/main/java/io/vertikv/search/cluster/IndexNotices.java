@@ -80,7 +80,9 @@ final class IndexNotices implements RequestDispatcher.RequestHandler {
   }
 
   /** Any thread: whether queries would have to wait if the other store led more regions. */
-  boolean isBehind(long store) { return others.containsKey(store); }
+  boolean isBehind(long store) {
+    return others.containsKey(store);
+  }
 
   /** A store without leaders answers no query, so its backlog delays no writer. */
   private Pace pace() {
@@ -115,7 +117,8 @@ final class IndexNotices implements RequestDispatcher.RequestHandler {
     byte[] notice = new Notice(told, catalogs.revisions()).encode();
     for (long store : stores)
       transport.request(store, notice, node.home().nanoTime() + VALID_NANOS,
-          new ReplyCallbacks(_ -> {}, failure -> LOG.debug("store {} may lack a notice of indexes: {}", store, failure)));
+          new ReplyCallbacks(_ -> {},
+              failure -> LOG.debug("store {} may lack a notice of indexes: {}", store, failure)));
     transport.flush();
   }
 

@@ -101,7 +101,9 @@ public final class IndexQueries {
     }
 
     /** Runs the task if the copy is current. */
-    final void validate(Runnable task) { survey(null, Args.of(0), _ -> task.run()); }
+    final void validate(Runnable task) {
+      survey(null, Args.of(0), _ -> task.run());
+    }
 
     /** @param keys null: only the catalog is asked for */
     final void survey(IndexedKeys keys, Args args, Consumer<List<SearchAnswer.Result>> covered) {

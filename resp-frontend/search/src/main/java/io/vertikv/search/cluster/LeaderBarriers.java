@@ -51,13 +51,15 @@ final class LeaderBarriers {
       all.addAll(some);
       if (missing.decrementAndGet() == 0) then.accept(List.copyOf(all));
     };
-    byLoop.forEach((loop, ofLoop) -> loop.execute(() -> new LeaderBarriers(loop, join).begin(ofLoop, store.prepared())));
+    byLoop
+        .forEach((loop, ofLoop) -> loop.execute(() -> new LeaderBarriers(loop, join).begin(ofLoop, store.prepared())));
     join.accept(List.of());
   }
 
   private void begin(Set<RegionHost.Hosted> replicas, EngineBarrier.Prepared prepared) {
     for (RegionHost.Hosted replica : replicas)
-      if (replica.executor().newBarrier(prepared, this::progressed) instanceof EngineBarrier barrier) waiting.add(barrier);
+      if (replica.executor().newBarrier(prepared, this::progressed) instanceof EngineBarrier barrier)
+        waiting.add(barrier);
     look();
   }
 

@@ -39,7 +39,9 @@ record SearchAnswer(List<KeyRange> covered, Catalog catalog, Result result) {
   record Merged(RespReply reply) implements Result {}
 
   /** An answer that covers no range. */
-  static SearchAnswer of(Result result) { return new SearchAnswer(List.of(), null, result); }
+  static SearchAnswer of(Result result) {
+    return new SearchAnswer(List.of(), null, result);
+  }
 
   byte[] encode() {
     ByteWriter out = new ByteWriter().u8(VERSION);

@@ -68,7 +68,9 @@ public final class SearchNode {
   public IndexQueries queries() { return queries; }
 
   /** Any thread. */
-  public List<IndexStatus> indexes() { return indexes.all().stream().map(LocalIndex::status).toList(); }
+  public List<IndexStatus> indexes() {
+    return indexes.all().stream().map(LocalIndex::status).toList();
+  }
 
   /** Any thread: true if an index of the other store lags or is being built, and none of this store. */
   public boolean isAheadOf(long store) {
@@ -76,7 +78,9 @@ public final class SearchNode {
   }
 
   /** Any thread: for the simulator, which compares them with the rows. */
-  public List<LocalIndex> localIndexes() { return indexes.all(); }
+  public List<LocalIndex> localIndexes() {
+    return indexes.all();
+  }
 
   public Map<RequestKind, RequestDispatcher.RequestHandler> handlers() {
     return Map.of(RequestKind.SEARCH, server, RequestKind.INDEX_NOTICES, notices);
@@ -96,5 +100,7 @@ public final class SearchNode {
   }
 
   /** Ends the queries, and commits the indexes. Before the engine is closed. @param then runs on any thread */
-  public void stop(Runnable then) { indexes.stop(then); }
+  public void stop(Runnable then) {
+    indexes.stop(then);
+  }
 }

@@ -27,7 +27,8 @@ record SearchRequest(int db, long index, boolean isAll, long millis, List<KeyRan
         .varint(millis);
     KeyRange.writeList(wanted, out);
     out.varint(args.count());
-    for (int i = 0; i < args.count(); i++) out.varint(args.length(i)).raw(args.buffer(), args.offset(i), args.length(i));
+    for (int i = 0; i < args.count(); i++)
+      out.varint(args.length(i)).raw(args.buffer(), args.offset(i), args.length(i));
     return out.finish();
   }
 

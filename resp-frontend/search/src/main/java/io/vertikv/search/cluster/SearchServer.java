@@ -121,7 +121,8 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
     }
 
     private void refreshed(CommandError failure) {
-      if (!submit()) end(failure == null && !indexes.isStopped() ? new SearchAnswer.Outdated() : new SearchAnswer.Nothing());
+      if (!submit())
+        end(failure == null && !indexes.isStopped() ? new SearchAnswer.Outdated() : new SearchAnswer.Nothing());
     }
 
     private boolean submit() {
@@ -204,7 +205,8 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
       if (index == null || scope.ranges().isEmpty()) return new SearchAnswer.Nothing();
       IndexRead read = command.parser().parse(index.keys().spec(), request.args(), scope.budget());
       byte[] part = read.runAtStore(scope);
-      if (asker != null && scope.isWhole()) return new SearchAnswer.Merged(read.merge(List.of(part), asker, scope.budget()));
+      if (asker != null && scope.isWhole())
+        return new SearchAnswer.Merged(read.merge(List.of(part), asker, scope.budget()));
       if (part.length > PART_BYTES_MAX) throw PART_TOO_LARGE;
       return new SearchAnswer.Part(part);
     }

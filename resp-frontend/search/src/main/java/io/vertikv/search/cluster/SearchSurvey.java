@@ -105,7 +105,8 @@ final class SearchSurvey {
 
   private void ask(Set<Long> stores) {
     long millis = Math.max(1, millisLeft());
-    SearchRequest request = new SearchRequest(whole.db(), refusal == null ? whole.index() : 0, results.isEmpty(), millis,
+    SearchRequest request = new SearchRequest(whole.db(), refusal == null ? whole.index() : 0, results.isEmpty(),
+        millis,
         missing.ranges(), whole.args());
     stores.removeAll(asked);
     asked.addAll(stores);
@@ -146,7 +147,8 @@ final class SearchSurvey {
     asked.remove(store);
     if (!isOver && answer != null) take(answer);
     if (isOver || !asked.isEmpty()) return;
-    if (loop.nanoTime() - beganNanos > LEADER_WAIT_NANOS && backoff.millis() >= PAUSE_MILLIS_MAX) fail(NO_LEADER.text());
+    if (loop.nanoTime() - beganNanos > LEADER_WAIT_NANOS && backoff.millis() >= PAUSE_MILLIS_MAX)
+      fail(NO_LEADER.text());
     else askAgainAfter(backoff.nextMillis());
   }
 

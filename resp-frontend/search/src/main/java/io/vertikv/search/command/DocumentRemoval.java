@@ -47,7 +47,9 @@ final class DocumentRemoval {
       index = catalog.find(name);
       db = CatalogTransaction.database(session);
       if (index == null) return RespReply.error(IndexCatalog.UNKNOWN_INDEX.text());
-      return IndexQueries.permits(session, index, true) ? RespReply.OK : RespReply.error(IndexQueries.NOT_PERMITTED.text());
+      return IndexQueries.permits(session, index, true)
+          ? RespReply.OK
+          : RespReply.error(IndexQueries.NOT_PERMITTED.text());
     }, reply -> {
       if (reply instanceof RespReply.Failure) then.accept(reply);
       else search();
@@ -95,7 +97,8 @@ final class DocumentRemoval {
   /** Any other error would tell the client that nothing was done. */
   private void end(RespReply reply) {
     then.accept(deleted > 0 && reply instanceof RespReply.Failure(String reason)
-        ? RespReply.error(ErrorKind.UNKNOWN.text(deleted + " documents were deleted before the command failed: " + reason))
+        ? RespReply
+            .error(ErrorKind.UNKNOWN.text(deleted + " documents were deleted before the command failed: " + reason))
         : reply);
   }
 }

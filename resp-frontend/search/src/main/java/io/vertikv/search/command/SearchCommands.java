@@ -54,7 +54,8 @@ public final class SearchCommands {
           (session, args) -> inTurn(session, then -> queries.get().run(session, args, session.protocol(), then)));
     code.put("FT.AGGREGATE", (session, args) -> inTurn(session, then -> cursors.get().aggregate(session, args, then)));
     code.put("FT.CURSOR", (session, args) -> inTurn(session, then -> cursors.get().cursor(session, args, then)));
-    code.put("FT.HYBRID", (session, args) -> inTurn(session, then -> HybridSearch.run(queries.get(), session, args, then)));
+    code.put("FT.HYBRID",
+        (session, args) -> inTurn(session, then -> HybridSearch.run(queries.get(), session, args, then)));
     code.put(LIST.name(), (session, _) -> inTurn(session,
         then -> queries.get().withCatalog(session, catalog -> names(session, catalog), then)));
     return code;
@@ -71,7 +72,8 @@ public final class SearchCommands {
   }
 
   private static RespReply names(Session session, IndexCatalog catalog) {
-    return RespReply.set(catalog.indexes().values().stream().filter(index -> IndexQueries.permits(session, index, false))
-        .map(index -> IndexInfo.text(index.name())).toList());
+    return RespReply
+        .set(catalog.indexes().values().stream().filter(index -> IndexQueries.permits(session, index, false))
+            .map(index -> IndexInfo.text(index.name())).toList());
   }
 }

@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.parallel.Execution;
 
 /**
  * The fields of one hit, as Redis loads them for a reply. What is read is reported to the execution of the rows, so a caller that loads many
- * hits calls {@link Execution#dropKept} after each.
+ * hits calls {@code Execution.dropKept} after each.
  */
 public final class KeyContents {
   /** The name under which a whole JSON document is returned. */

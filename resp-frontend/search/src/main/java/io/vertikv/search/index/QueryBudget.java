@@ -49,7 +49,9 @@ public final class QueryBudget implements AutoCloseable {
   }
 
   /** For a library that asks by itself. Does not throw. */
-  public boolean isOver() { return nanoTime.getAsLong() - deadlineNanos > 0 || cancelled.getAsBoolean(); }
+  public boolean isOver() {
+    return nanoTime.getAsLong() - deadlineNanos > 0 || cancelled.getAsBoolean();
+  }
 
   /** Call it before allocating what grows with the data or the arguments. */
   public void keep(long bytes) {

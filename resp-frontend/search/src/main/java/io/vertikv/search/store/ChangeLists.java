@@ -90,10 +90,14 @@ final class ChangeLists {
   long last() { return last; }
 
   /** Any thread: a snapshot that is taken after this call has all lists up to the result. */
-  synchronized long writtenUpTo() { return unwritten.isEmpty() ? last : unwritten.first() - 1; }
+  synchronized long writtenUpTo() {
+    return unwritten.isEmpty() ? last : unwritten.first() - 1;
+  }
 
   /** Any thread: about how many keys are listed and not done. The lists of an earlier run do not count. */
-  synchronized long backlog() { return backlog; }
+  synchronized long backlog() {
+    return backlog;
+  }
 
   long doneUpTo() { return doneUpTo; }
 

@@ -17,7 +17,9 @@ final class Counted<T> {
   T get() { return value; }
 
   /** False: it was closed already. */
-  boolean retain() { return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0; }
+  boolean retain() {
+    return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+  }
 
   void release() { if (references.decrementAndGet() == 0) close.accept(value); }
 }

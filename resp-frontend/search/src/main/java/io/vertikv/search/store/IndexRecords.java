@@ -67,7 +67,9 @@ final class IndexRecords {
   }
 
   /** Blocks. A crash may bring the rows back, and the index is then dropped again. */
-  static void remove(Engine engine, long id) { engine.write(new EngineBatch().deleteRange(Family.META, all(id))); }
+  static void remove(Engine engine, long id) {
+    engine.write(new EngineBatch().deleteRange(Family.META, all(id)));
+  }
 
   /** Reads the definitions, and removes lists whose definition a crash has kept from being written. Blocks. */
   static List<IndexedKeys> recover(Engine engine) {

@@ -43,7 +43,9 @@ public final class LocalIndex {
 
   /** @param upTo the last list that the view has */
   private record Current(Counted<SearchView> view, long upTo, RangeSet pending, long validFromMillis) {
-    boolean holdsAt(long nowMillis) { return nowMillis >= validFromMillis && nowMillis <= view.get().fieldDeadlineMillis(); }
+    boolean holdsAt(long nowMillis) {
+      return nowMillis >= validFromMillis && nowMillis <= view.get().fieldDeadlineMillis();
+    }
   }
 
   private enum Ending {
@@ -139,7 +141,9 @@ public final class LocalIndex {
   void stop(Runnable then) { end(Ending.STOP, then); }
 
   /** Deletes the index, whose keys no apply thread lists any more. */
-  void drop(Runnable then) { end(Ending.DROP, then); }
+  void drop(Runnable then) {
+    end(Ending.DROP, then);
+  }
 
   private void end(Ending how, Runnable then) {
     synchronized (this) {
@@ -331,8 +335,9 @@ public final class LocalIndex {
         });
       }
     }
-    refuseLate(queries, query -> "the index is being built (" + (int) (100 * PendingBuild.builtShare(pending, query.ranges()))
-        + " % at one node); see FT.INFO");
+    refuseLate(queries,
+        query -> "the index is being built (" + (int) (100 * PendingBuild.builtShare(pending, query.ranges()))
+            + " % at one node); see FT.INFO");
   }
 
   private void refuseLate(List<StoreQuery> queries, Function<StoreQuery, String> reason) {

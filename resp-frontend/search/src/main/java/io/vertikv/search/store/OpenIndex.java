@@ -122,12 +122,15 @@ final class OpenIndex implements AutoCloseable {
   }
 
   /** Before this time, the documents may lack fields that have not expired. */
-  long validFromMillis() { return expiredMillis - ExpiryTime.FALL_MILLIS_MIN; }
+  long validFromMillis() {
+    return expiredMillis - ExpiryTime.FALL_MILLIS_MIN;
+  }
 
   /** Builds the index again if the clock was set back, since the rows still have the fields that only seemed expired. */
   void restoreFields(long nowMillis) {
     if (nowMillis >= validFromMillis()) return;
-    LOG.warn("index {} is built again, because the time has fallen since it left out expired fields", keys.spec().name());
+    LOG.warn("index {} is built again, because the time has fallen since it left out expired fields",
+        keys.spec().name());
     keys.ranges().forEach(this::distrust);
     expiredMillis = 0;
   }

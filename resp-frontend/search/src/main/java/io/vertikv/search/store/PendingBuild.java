@@ -35,8 +35,10 @@ final class PendingBuild {
   /** The share of the ranges that is not pending. Keys lie in hash order, so a range has keys in proportion to its places. */
   static double builtShare(RangeSet pending, List<KeyRange> ranges) {
     if (!pending.overlapsAny(ranges)) return 1;
-    double missing = ranges.stream().flatMap(range -> pending.within(range).stream()).mapToDouble(PendingBuild::places).sum();
-    return Math.min(Math.nextDown(1f), 1 - missing / Math.max(1, ranges.stream().mapToDouble(PendingBuild::places).sum()));
+    double missing = ranges.stream().flatMap(range -> pending.within(range).stream()).mapToDouble(PendingBuild::places)
+        .sum();
+    return Math.min(Math.nextDown(1f),
+        1 - missing / Math.max(1, ranges.stream().mapToDouble(PendingBuild::places).sum()));
   }
 
   private static double places(KeyRange range) {

@@ -32,7 +32,9 @@ public final class SnapshotRows extends ReadOnlyTx {
   }
 
   /** Where the last read began, for the report of a failure; null: there was none. */
-  public byte[] lastRow() { return lastRow; }
+  public byte[] lastRow() {
+    return lastRow;
+  }
 
   @Override
   protected byte[] stored(byte[] key) {

@@ -35,7 +35,9 @@ class RangeSetTest {
     }
   }
 
-  private static KeyRange range(int from, int to) { return new KeyRange(new byte[]{(byte) from}, new byte[]{(byte) to}); }
+  private static KeyRange range(int from, int to) {
+    return new KeyRange(new byte[]{(byte) from}, new byte[]{(byte) to});
+  }
 
   private static List<KeyRange> ranges(BitSet bits) {
     List<KeyRange> ranges = new ArrayList<>();

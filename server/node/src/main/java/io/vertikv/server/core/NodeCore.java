@@ -91,7 +91,9 @@ public final class NodeCore {
     damagedTables = new DamagedTables(store.host(), store.quarantine(), quarantine);
     checks = openChecks(quarantine);
     loops.openFound();
-    placement = peer == null ? null : new StorePlacement(store, loops, peer, reads, health, probes, this::progresses, this::isReadyToLead);
+    placement = peer == null
+        ? null
+        : new StorePlacement(store, loops, peer, reads, health, probes, this::progresses, this::isReadyToLead);
     catchUp = placement == null ? null : new StoreCatchUp(store, loops, placement, probes);
     leases = placement == null ? null : new LeaseRecordService(store, loops, peer, placement);
     boolean streams = placement != null && routing != null && !ports.member().isAlone()

@@ -32,7 +32,9 @@ public final class SearchFeature implements NodeFeature {
   public List<CommandSpec> commands(Databases databases) { return SearchCommands.TABLE; }
 
   @Override
-  public Map<String, SessionCommand> sessionCommands() { return SearchCommands.code(() -> node.queries(), () -> cursors); }
+  public Map<String, SessionCommand> sessionCommands() {
+    return SearchCommands.code(() -> node.queries(), () -> cursors);
+  }
 
   @Override
   public void attach(FrontEnd frontEnd, FeatureHost host) {
@@ -60,5 +62,7 @@ public final class SearchFeature implements NodeFeature {
   public boolean isReadyToLead(long store) { return !node.isAheadOf(store); }
 
   /** Any thread. See {@link SearchNode#stop}. */
-  public void stop(Runnable then) { home.execute(() -> node.stop(then)); }
+  public void stop(Runnable then) {
+    home.execute(() -> node.stop(then));
+  }
 }

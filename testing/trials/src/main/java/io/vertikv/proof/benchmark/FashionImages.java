@@ -42,7 +42,8 @@ final class FashionImages {
   }
 
   private static byte[][] images(Path file, int count) throws IOException {
-    try (DataInputStream in = new DataInputStream(new BufferedInputStream(new GZIPInputStream(Files.newInputStream(file))))) {
+    try (DataInputStream in = new DataInputStream(
+        new BufferedInputStream(new GZIPInputStream(Files.newInputStream(file))))) {
       if (in.readInt() != MAGIC || in.readInt() < count || in.readInt() * in.readInt() != DIMENSIONS)
         throw new TrialFailed(file + " does not hold " + count + " images of " + DIMENSIONS + " pixels");
       byte[][] images = new byte[count][DIMENSIONS];

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Locale;
 
 /** {@code vertikv trial search-bench}. */
-@Command(name = "search-bench", header = "Measure vector and text search on one node, beside the vector sets of Redis 8.",
+@Command(name = "search-bench",
+    header = "Measure vector and text search on one node, beside the vector sets of Redis 8.",
     description = "One node with 16 regions and Redis sync every write. Both index Fashion-MNIST, and are queried with the lowest "
         + "effort that finds 95 %% of the ten nearest images. Needs redis-server 8 on the PATH, and Debian's dataset-fashion-mnist "
         + "and wordnet-base. Fails if a ratio is below its floor.")
@@ -34,7 +35,8 @@ public final class SearchBenchCommand extends TrialCommand {
       description = "How many images are stored. Default: ${DEFAULT-VALUE}.")
   private int vectors;
 
-  @Option(names = "--definitions", paramLabel = "N", description = "How many texts are stored at most. Default: all of WordNet.")
+  @Option(names = "--definitions", paramLabel = "N",
+      description = "How many texts are stored at most. Default: all of WordNet.")
   private int definitions = Integer.MAX_VALUE;
 
   @Option(names = "--no-quantization", description = "Both servers get VADD with NOQUANT.")
@@ -62,7 +64,8 @@ public final class SearchBenchCommand extends TrialCommand {
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
-    for (String part : parts) check(List.of(SET, INDEX, TEXT).contains(part), "--only: there is no " + part + "; --help names them");
+    for (String part : parts)
+      check(List.of(SET, INDEX, TEXT).contains(part), "--only: there is no " + part + "; --help names them");
     checkRange("--vectors", vectors, VECTORS_MIN, FashionImages.IMAGES_MAX);
     checkAtLeast("--definitions", definitions, 1);
     checkRange("--rounds", rounds, 1, ROUNDS_MAX);
@@ -92,9 +95,11 @@ public final class SearchBenchCommand extends TrialCommand {
   private boolean measure(Contenders servers, SearchBenchReport report) throws IOException, InterruptedException {
     SearchTurns turns = new SearchTurns(rounds, seconds, warmUpSeconds);
     Contender node = servers.withPassword(Competitor.thisBuild(), ProductionRun.SHAPE);
-    report.note("One node with " + ProductionRun.SHAPE + "; each server syncs every write; medians of " + rounds + " turns");
+    report.note(
+        "One node with " + ProductionRun.SHAPE + "; each server syncs every write; medians of " + rounds + " turns");
     if (wantsVectors()) {
-      Contender redis = servers.withPassword(Competitor.peer(PeerProgram.REDIS_8.installed().orElseThrow()), ProductionRun.SHAPE);
+      Contender redis = servers.withPassword(Competitor.peer(PeerProgram.REDIS_8.installed().orElseThrow()),
+          ProductionRun.SHAPE);
       List<String> flags = noQuantization ? List.of("NOQUANT") : List.of();
       List<VectorCollection> ours = new ArrayList<>();
       if (parts.contains(SET)) ours.add(new VectorCollection(node, true, "set", flags, List.of()));

@@ -26,7 +26,8 @@ final class SearchBenchReport {
   }
 
   void progress(String title, Figure turn) {
-    out.printf(Locale.ROOT, "  %s, %s: %,.0f a second, %,.0f µs of CPU each%n", turn.name(), title, turn.value(), turn.cpuMicros());
+    out.printf(Locale.ROOT, "  %s, %s: %,.0f a second, %,.0f µs of CPU each%n", turn.name(), title, turn.value(),
+        turn.cpuMicros());
   }
 
   /** A line for the table's preface. */
@@ -46,14 +47,16 @@ final class SearchBenchReport {
   boolean print() {
     out.println();
     BenchmarkTable table = new BenchmarkTable(out, String.join(System.lineSeparator(), notes));
-    for (Result each : results) table.add(each.title, BenchmarkTable.Unit.PER_SECOND, List.of(each.ours, each.baseline));
+    for (Result each : results)
+      table.add(each.title, BenchmarkTable.Unit.PER_SECOND, List.of(each.ours, each.baseline));
     out.println();
     boolean met = true;
     for (Result each : results) {
       if (each.bounds == null) continue;
       double ratio = each.ours.value() / each.baseline.value();
       String verdict = ratio >= each.bounds.floor ? "floor met" : "MISSED";
-      out.printf(Locale.ROOT, "%s: %.2f, with the floor %.2f and the goal %.2f: %s%n", each.title, ratio, each.bounds.floor,
+      out.printf(Locale.ROOT, "%s: %.2f, with the floor %.2f and the goal %.2f: %s%n", each.title, ratio,
+          each.bounds.floor,
           each.bounds.goal, ratio >= each.bounds.goal ? "goal met" : verdict);
       met &= ratio >= each.bounds.floor;
     }

@@ -38,18 +38,21 @@ final class TextBench {
     for (String file : FILES) lines.addAll(Files.readAllLines(folder.resolve(file), StandardCharsets.ISO_8859_1));
     definitions = lines.stream().filter(line -> line.contains(SEPARATOR))
         .map(line -> line.substring(line.indexOf(SEPARATOR) + SEPARATOR.length()).strip()).limit(countMax).toList();
-    List<String> all = definitions.stream().flatMap(text -> WORD.matcher(text).results()).map(MatchResult::group).toList();
+    List<String> all = definitions.stream().flatMap(text -> WORD.matcher(text).results()).map(MatchResult::group)
+        .toList();
     if (all.isEmpty()) throw new TrialFailed(folder + " has no definitions of WordNet");
     words = random.ints(QUERIES, 0, all.size()).mapToObj(all::get).toList();
   }
 
   void measure(SearchTurns turns, SearchBenchReport report) throws IOException, InterruptedException {
     node.ask("FT.CREATE", INDEX, "PREFIX", "1", INDEX + ":", "SCHEMA", "text", "TEXT");
-    new ParallelClients(node.port(), node.login(), LOADING_CLIENTS).send(0, definitions.size(), number -> write(number, ""));
+    new ParallelClients(node.port(), node.login(), LOADING_CLIENTS).send(0, definitions.size(),
+        number -> write(number, ""));
     try (RespWire wire = node.login().connect(node.port())) {
       SearchWire.awaitDocuments(wire, INDEX, definitions.size());
     }
-    report.note(String.format(Locale.ROOT, "%,d definitions; each query returns the best ten for one word", definitions.size()));
+    report.note(String.format(Locale.ROOT, "%,d definitions; each query returns the best ten for one word",
+        definitions.size()));
     turn(turns.warmUpSeconds(), this::query);
     turn(turns.warmUpSeconds(), this::writeAndQuery);
     List<Figure> alone = new ArrayList<>();
@@ -61,7 +64,8 @@ final class TextBench {
       report.progress("pairs of a write and a text query", alternating.getLast());
     }
     Figure baseline = SearchTurns.median(alone);
-    report.judge("pairs of a write and a text query a second", SearchBenchReport.ALTERNATING, SearchTurns.median(alternating),
+    report.judge("pairs of a write and a text query a second", SearchBenchReport.ALTERNATING,
+        SearchTurns.median(alternating),
         new Figure("queries alone", baseline.value(), baseline.cpuMicros()));
   }
 

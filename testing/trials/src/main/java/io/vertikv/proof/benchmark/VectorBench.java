@@ -60,7 +60,8 @@ final class VectorBench {
     for (VectorCollection each : all) each.create();
     for (int round = 0; round < turns.rounds(); round++) {
       for (VectorCollection each : all) {
-        Inserted part = insert(each, images.count() * round / turns.rounds(), images.count() * (round + 1) / turns.rounds());
+        Inserted part = insert(each, images.count() * round / turns.rounds(),
+            images.count() * (round + 1) / turns.rounds());
         parts.computeIfAbsent(each, _ -> new ArrayList<>()).add(part);
         report.progress(each.insertTitle(), part.indexed);
       }
@@ -72,7 +73,8 @@ final class VectorBench {
         parts.get(each).stream().mapToLong(Inserted::cpuNanos).sum());
     VectorCollection redis = all.getLast();
     for (VectorCollection each : all.subList(0, all.size() - 1)) {
-      report.judge("inserts a second by " + each.insertTitle(), SearchBenchReport.INSERTS, median.apply(each), median.apply(redis));
+      report.judge("inserts a second by " + each.insertTitle(), SearchBenchReport.INSERTS, median.apply(each),
+          median.apply(redis));
       report.show("  the whole load, until the server is idle", whole.apply(each), whole.apply(redis));
     }
   }
@@ -87,7 +89,8 @@ final class VectorBench {
     long indexedNanos = System.nanoTime() - beganNanos;
     SearchTurns.awaitIdle(server);
     long cpuNanos = server.cpuNanos() - cpuBefore;
-    return new Inserted(SearchTurns.figure(server, to - from, indexedNanos, cpuNanos), System.nanoTime() - beganNanos, cpuNanos);
+    return new Inserted(SearchTurns.figure(server, to - from, indexedNanos, cpuNanos), System.nanoTime() - beganNanos,
+        cpuNanos);
   }
 
   private void queries(List<VectorCollection> all) throws IOException, InterruptedException {
@@ -118,7 +121,8 @@ final class VectorBench {
   }
 
   private Figure query(Tuned tuned, double seconds) throws InterruptedException {
-    List<List<String>> commands = images.queries().stream().map(vector -> tuned.collection.query(vector, tuned.effort)).toList();
+    List<List<String>> commands = images.queries().stream().map(vector -> tuned.collection.query(vector, tuned.effort))
+        .toList();
     Figure figure = SearchTurns.rate(tuned.collection.server(), CLIENTS, seconds, (wire, number) -> {
       int found = SearchWire.names(SearchWire.ask(wire, commands.get(number % commands.size()))).size();
       if (found != FashionImages.NEIGHBOURS) throw new TrialFailed("a query has found " + found + " neighbours");
@@ -133,8 +137,9 @@ final class VectorBench {
     int enough = FashionImages.NEIGHBOURS;
     for (double recall = recall(collection, enough); recall < RECALL_MIN; recall = recall(collection, enough)) {
       if (enough > EFFORT_MAX)
-        throw new TrialFailed(String.format(Locale.ROOT, "%s of %s has a recall of only %.3f with the effort %d; try --no-quantization",
-            collection.queryTitle(), collection.server().name(), recall, enough));
+        throw new TrialFailed(
+            String.format(Locale.ROOT, "%s of %s has a recall of only %.3f with the effort %d; try --no-quantization",
+                collection.queryTitle(), collection.server().name(), recall, enough));
       tooLow = enough;
       enough *= 2;
     }
@@ -152,7 +157,8 @@ final class VectorBench {
     double sum = 0;
     try (RespWire wire = collection.server().login().connect(collection.server().port())) {
       for (int i = 0; i < images.queries().size(); i++)
-        sum += images.recall(i, SearchWire.names(SearchWire.ask(wire, collection.query(images.queries().get(i), effort))));
+        sum += images.recall(i,
+            SearchWire.names(SearchWire.ask(wire, collection.query(images.queries().get(i), effort))));
     }
     return sum / images.queries().size();
   }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param insertFlags further words of VADD
  * @param queryFlags further words of VSIM
  */
-record VectorCollection(Contender server, boolean isSet, String name, List<String> insertFlags, List<String> queryFlags) {
+record VectorCollection(Contender server, boolean isSet, String name, List<String> insertFlags,
+    List<String> queryFlags) {
   VectorCollection named(String other) {
     return new VectorCollection(server, isSet, other, insertFlags, queryFlags);
   }
@@ -41,8 +42,11 @@ record VectorCollection(Contender server, boolean isSet, String name, List<Strin
 
   void create() throws IOException {
     if (isSet) return;
-    server.ask(SearchWire.command("FT.CREATE " + name + " PREFIX 1 " + name + ": SCHEMA vector VECTOR HNSW 10 TYPE FLOAT32 DIM "
-        + FashionImages.DIMENSIONS + " DISTANCE_METRIC COSINE M 16 EF_CONSTRUCTION 200").toArray(String[]::new));
+    server
+        .ask(SearchWire
+            .command("FT.CREATE " + name + " PREFIX 1 " + name + ": SCHEMA vector VECTOR HNSW 10 TYPE FLOAT32 DIM "
+                + FashionImages.DIMENSIONS + " DISTANCE_METRIC COSINE M 16 EF_CONSTRUCTION 200")
+            .toArray(String[]::new));
   }
 
   void drop() throws IOException {
@@ -59,7 +63,9 @@ record VectorCollection(Contender server, boolean isSet, String name, List<Strin
   List<String> query(String vector, int effort) {
     int count = FashionImages.NEIGHBOURS;
     return isSet
-        ? joined(List.of("VSIM", name, "FP32", vector, "COUNT", Integer.toString(count), "EF", Integer.toString(effort)), queryFlags)
+        ? joined(
+            List.of("VSIM", name, "FP32", vector, "COUNT", Integer.toString(count), "EF", Integer.toString(effort)),
+            queryFlags)
         : List.of("FT.SEARCH", name, "*=>[KNN " + count + " @vector $centre EF_RUNTIME " + effort + "]", "PARAMS", "2",
             "centre", vector, "NOCONTENT", "DIALECT", "2");
   }

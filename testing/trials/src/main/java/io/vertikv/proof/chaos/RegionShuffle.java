@@ -47,7 +47,8 @@ final class RegionShuffle {
       List<Long> stores = regions.get(region).stores;
       admin.changeOnce("regions/transfer?id=" + region + "&store=" + stores.get(random.nextInt(stores.size())));
       if (steps % STEPS_PER_RULE == 0)
-        admin.changeOnce("rules/put?name=away&all=true&force=true&on=node!%3Dn" + steps / STEPS_PER_RULE % cluster.nodes().size());
+        admin.changeOnce(
+            "rules/put?name=away&all=true&force=true&on=node!%3Dn" + steps / STEPS_PER_RULE % cluster.nodes().size());
       steps++;
       return true;
     } catch (IOException | DecodeException unanswered) {

@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** {@code vertikv trial search-chaos}. */
-@Command(name = "search-chaos", header = "Write and search at all nodes of a cluster under faults, and check every answer.",
+@Command(name = "search-chaos",
+    header = "Write and search at all nodes of a cluster under faults, and check every answer.",
     description = "Clients write hashes, JSON and a large vector set, and query them with FT.SEARCH, FT.AGGREGATE and VSIM. "
         + "Leaders and replicas move all the time, for which the cluster has one more node. No query may miss a write that was "
         + "acknowledged before it began, or return a deleted or doubled key. At the end, every node's answers must equal the rows.")
@@ -22,7 +23,8 @@ public final class SearchChaosCommand extends ClusterTrialCommand {
   private static final List<FaultKind> POSSIBLE = Stream.of(FaultKind.values())
       .filter(kind -> kind != FaultKind.DISK_FULL && !FaultKind.PRELOADED.contains(kind)).toList();
 
-  @Option(names = "--minutes", paramLabel = "M", defaultValue = "2", description = "How long. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--minutes", paramLabel = "M", defaultValue = "2",
+      description = "How long. Default: ${DEFAULT-VALUE}.")
   private double minutes;
 
   @Option(names = "--faults", paramLabel = "KINDS", split = ",", defaultValue = "kill,merge,lost-index,damaged-index",

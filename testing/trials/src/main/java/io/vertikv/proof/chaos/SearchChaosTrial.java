@@ -39,7 +39,8 @@ final class SearchChaosTrial {
       throws IOException, InterruptedException {
     LoadPlan load = plan.load();
     TrialPlan quiet = new TrialPlan(plan.shape(), plan.nodes(), plan.mainClass(), plan.settings(),
-        new LoadPlan(OTHER_CLIENTS, OTHER_REQUESTS_PER_SECOND, load.workloads(), load.eraMillis(), load.seed(), load.folder()),
+        new LoadPlan(OTHER_CLIENTS, OTHER_REQUESTS_PER_SECOND, load.workloads(), load.eraMillis(), load.seed(),
+            load.folder()),
         plan.opener(), plan.folder(), plan.again());
     return TrialRun.play(quiet, 1, out, stage -> {
       stage.say("search under faults, seed %d: %d nodes and a spare one, %d clients, in %s", load.seed(), plan.nodes(),
@@ -52,7 +53,8 @@ final class SearchChaosTrial {
     stage.open();
     stage.cluster().startSpares();
     // Placement must not take seconds to go on after a kill.
-    new PlacementRequests(stage.cluster()).change("config?resend-millis=500&patrol-millis=1000&collect-millis-max=1000");
+    new PlacementRequests(stage.cluster())
+        .change("config?resend-millis=500&patrol-millis=1000&collect-millis-max=1000");
     SearchClients clients = SearchClients.start(stage.cluster().endpoints(), load);
     stage.add(clients);
     try (ServiceProbes service = new ServiceProbes(stage.cluster(), PROBE_PAUSE, 1)) {
@@ -73,7 +75,8 @@ final class SearchChaosTrial {
   private void watch(Nemesis nemesis, SearchClients clients, Duration duration) throws InterruptedException {
     long beganNanos = System.nanoTime();
     long shownNanos = beganNanos;
-    while (System.nanoTime() - beganNanos < duration.toNanos() && nemesis.failure() == null && stage.problems().isEmpty()) {
+    while (System.nanoTime() - beganNanos < duration.toNanos() && nemesis.failure() == null
+        && stage.problems().isEmpty()) {
       if (shuffle.step()) Thread.sleep(STEP_MILLIS);
       else Thread.sleep(STEP_MILLIS / 5);
       if (System.nanoTime() - shownNanos < PROGRESS_NANOS) continue;

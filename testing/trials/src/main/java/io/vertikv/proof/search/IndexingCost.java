@@ -21,7 +21,8 @@ final class IndexingCost {
 
   enum Documents {
     TEXT("text, tags and numbers", "text TEXT tag TAG number NUMERIC"),
-    HNSW("HNSW of " + DIMENSIONS + " dimensions", "vector VECTOR HNSW 6 TYPE FLOAT32 DIM " + DIMENSIONS + " DISTANCE_METRIC L2");
+    HNSW("HNSW of " + DIMENSIONS + " dimensions",
+        "vector VECTOR HNSW 6 TYPE FLOAT32 DIM " + DIMENSIONS + " DISTANCE_METRIC L2");
 
     private final String title;
     private final String schema;
@@ -56,8 +57,10 @@ final class IndexingCost {
 
   private boolean judge(String how, int count, long fewNanos, long manyNanos) {
     double ratio = (double) manyNanos / fewNanos;
-    out.printf(Locale.ROOT, "%s, %s: %,d documents take %.2f s of CPU and %,d take %.2f s, which is %.1f times of at most %.0f: %s%n",
-        kind.title, how, count, fewNanos / 1e9, FACTOR * count, manyNanos / 1e9, ratio, RATIO_MAX, ratio <= RATIO_MAX ? "met" : "MISSED");
+    out.printf(Locale.ROOT,
+        "%s, %s: %,d documents take %.2f s of CPU and %,d take %.2f s, which is %.1f times of at most %.0f: %s%n",
+        kind.title, how, count, fewNanos / 1e9, FACTOR * count, manyNanos / 1e9, ratio, RATIO_MAX,
+        ratio <= RATIO_MAX ? "met" : "MISSED");
     return ratio <= RATIO_MAX;
   }
 
@@ -84,10 +87,12 @@ final class IndexingCost {
 
   /** A word's frequency is about inverse to its rank, as in a language. */
   private List<String> write(String key, int document) {
-    if (kind == Documents.HNSW) return List.of("HSET", key, "vector", SearchWire.blob(SearchWire.randomVector(document, DIMENSIONS)));
+    if (kind == Documents.HNSW)
+      return List.of("HSET", key, "vector", SearchWire.blob(SearchWire.randomVector(document, DIMENSIONS)));
     SplittableRandom random = new SplittableRandom(document);
     String text = random.doubles(WORDS_PER_TEXT).mapToObj(share -> "w" + (int) Math.pow(WORDS, share))
         .collect(Collectors.joining(" "));
-    return List.of("HSET", key, "text", text, "tag", "t" + random.nextInt(TAGS), "number", Integer.toString(random.nextInt()));
+    return List.of("HSET", key, "text", text, "tag", "t" + random.nextInt(TAGS), "number",
+        Integer.toString(random.nextInt()));
   }
 }

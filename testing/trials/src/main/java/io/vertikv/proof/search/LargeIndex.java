@@ -41,15 +41,17 @@ final class LargeIndex {
   /** @throws TrialFailed an answer is wrong */
   void run() throws IOException, InterruptedException {
     try (RespWire wire = node.connect()) {
-      SearchWire.ask(wire, SearchWire.command("FT.CREATE " + INDEX + " PREFIX 1 " + INDEX + ": SCHEMA number NUMERIC tag TAG "
-          + "text TEXT vector VECTOR FLAT 6 TYPE FLOAT32 DIM " + DIMENSIONS + " DISTANCE_METRIC L2"));
+      SearchWire.ask(wire,
+          SearchWire.command("FT.CREATE " + INDEX + " PREFIX 1 " + INDEX + ": SCHEMA number NUMERIC tag TAG "
+              + "text TEXT vector VECTOR FLAT 6 TYPE FLOAT32 DIM " + DIMENSIONS + " DISTANCE_METRIC L2"));
       fill(wire);
       for (int query = 0; query < VECTOR_QUERIES; query++) {
         expectNearest(wire, query, "*", _ -> true);
         expectNearest(wire, query, "(@tag:{t3})", document -> document % TAGS == 3);
       }
       expectMatches(wire, "w7", document -> document % WORDS == 7);
-      expectMatches(wire, "@tag:{t4} (w11|w12)", document -> document % TAGS == 4 && (document % WORDS == 11 || document % WORDS == 12));
+      expectMatches(wire, "@tag:{t4} (w11|w12)",
+          document -> document % TAGS == 4 && (document % WORDS == 11 || document % WORDS == 12));
       expectMatches(wire, "@number:[" + (documents - 20) + " +inf]", document -> document >= documents - 20);
       int nearest = nearest(0, _ -> true).getFirst();
       SearchWire.ask(wire, List.of("DEL", INDEX + ":" + nearest));
@@ -57,7 +59,8 @@ final class LargeIndex {
       expectNearest(wire, 0, "*", document -> document != nearest);
     }
     long bytes = node.indexBytes();
-    out.printf(Locale.ROOT, "all answers were right; the index has %,.0f MiB of files, %.2f times the node's memory%n", bytes / MIB,
+    out.printf(Locale.ROOT, "all answers were right; the index has %,.0f MiB of files, %.2f times the node's memory%n",
+        bytes / MIB,
         (double) bytes / node.memoryBytes());
   }
 
@@ -66,7 +69,8 @@ final class LargeIndex {
     for (int step = 0; step < STEPS; step++) {
       int to = (int) ((step + 1L) * documents / STEPS);
       node.clients().send((int) ((long) step * documents / STEPS), to, this::write);
-      out.printf(Locale.ROOT, "%5.0f s  %,d documents, %,.0f MiB of index files%n", (System.nanoTime() - beganNanos) / 1e9, to,
+      out.printf(Locale.ROOT, "%5.0f s  %,d documents, %,.0f MiB of index files%n",
+          (System.nanoTime() - beganNanos) / 1e9, to,
           node.indexBytes() / MIB);
     }
     SearchWire.awaitDocuments(wire, INDEX, documents);
@@ -81,7 +85,8 @@ final class LargeIndex {
       for (int i = 0; i < DIMENSIONS; i++) sum += (double) (vector[i] - centre[i]) * (vector[i] - centre[i]);
       distances[query][document] = sum;
     }
-    return List.of("HSET", INDEX + ":" + document, "number", Integer.toString(document), "tag", "t" + document % TAGS, "text",
+    return List.of("HSET", INDEX + ":" + document, "number", Integer.toString(document), "tag", "t" + document % TAGS,
+        "text",
         "a document about w" + document % WORDS, "vector", SearchWire.blob(vector));
   }
 
@@ -106,6 +111,7 @@ final class LargeIndex {
     long beganNanos = System.nanoTime();
     List<Integer> found = SearchWire.names(SearchWire.ask(wire, command)).stream().map(SearchWire::numberOf).toList();
     if (!found.equals(expected)) throw new TrialFailed(query + " finds " + found + ", not " + expected);
-    out.printf(Locale.ROOT, "%,8.0f ms  %s: %d documents%n", (System.nanoTime() - beganNanos) / 1e6, query, found.size());
+    out.printf(Locale.ROOT, "%,8.0f ms  %s: %d documents%n", (System.nanoTime() - beganNanos) / 1e6, query,
+        found.size());
   }
 }

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** {@code vertikv trial search-scale}. */
-@Command(name = "search-scale", header = "Serve an index that is larger than a node's memory, and measure how indexing grows.",
+@Command(name = "search-scale",
+    header = "Serve an index that is larger than a node's memory, and measure how indexing grows.",
     description = "The part large fills a flat index of vectors with 4,096 dimensions, and checks its answers. It needs about four "
         + "times --index-mib on the disk. The parts text and hnsw fail if ten times the documents take more than fifteen times "
         + "the node's CPU to index. Each part has a new node. Only on Linux.")

@@ -30,6 +30,7 @@ class SearchBenchTest {
     assertTrue(report.print());
     report.judge("VADD", SearchBenchReport.INSERTS, new Figure("VertiKV", 390, 1), redis);
     assertFalse(report.print());
-    assertTrue(printed.toString().contains("VADD: 0.39, with the floor 0.40 and the goal 1.00: MISSED"), printed::toString);
+    assertTrue(printed.toString().contains("VADD: 0.39, with the floor 0.40 and the goal 1.00: MISSED"),
+        printed::toString);
   }
 }

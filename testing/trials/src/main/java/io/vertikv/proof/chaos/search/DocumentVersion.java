@@ -8,7 +8,8 @@ import java.util.List;
 final class DocumentVersion {
   static final int DIMENSIONS = 8;
   static final List<String> TAGS = List.of("red", "green", "blue", "black", "white", "yellow", "grey");
-  static final List<String> WORDS = List.of("falcon", "walnut", "copper", "island", "violin", "garden", "pepper", "tunnel");
+  static final List<String> WORDS = List.of("falcon", "walnut", "copper", "island", "violin", "garden", "pepper",
+      "tunnel");
 
   private final int document;
   private final int version;

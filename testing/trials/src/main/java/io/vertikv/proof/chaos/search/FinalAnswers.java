@@ -36,7 +36,8 @@ final class FinalAnswers {
           }
         }
         long counted = count(wire, data);
-        if (counted != existing) problem.accept(where + "the count is " + counted + ", and " + existing + " rows exist");
+        if (counted != existing)
+          problem.accept(where + "the count is " + counted + ", and " + existing + " rows exist");
       }
     }
     return String.format(Locale.ROOT, "%s: the answers of %d nodes were compared with %,d rows", data.title(),
@@ -53,7 +54,8 @@ final class FinalAnswers {
             ? DocumentVersion.written(document, 0).deleted()
             : DocumentVersion.written(document, SearchedData.versionIn(reply));
         List<DocumentVersion> possible = writes.possible(document, writes.now(), writes.now());
-        if (possible.stream().noneMatch(state -> row.exists() ? state.exists() && state.version() == row.version() : !state.exists()))
+        if (possible.stream()
+            .noneMatch(state -> row.exists() ? state.exists() && state.version() == row.version() : !state.exists()))
           problem.accept(data.title() + ": the row of document " + document + " is " + row + ", not " + possible);
         rows.add(row);
       }
@@ -64,7 +66,8 @@ final class FinalAnswers {
   /** A vector set is asked for all its elements, since VCARD does not use the index. */
   private static long count(RespWire wire, SearchedData data) throws IOException, InterruptedException {
     if (data != SearchedData.VECTOR_SET)
-      return WireReply.number(SearchWire.field(SearchWire.askPatiently(wire, List.of("FT.INFO", data.title())), "num_docs"));
+      return WireReply
+          .number(SearchWire.field(SearchWire.askPatiently(wire, List.of("FT.INFO", data.title())), "num_docs"));
     return SearchWire.names(SearchWire.askPatiently(wire, List.of("VSIM", data.title(), "FP32",
         DocumentVersion.written(0, 0).blob(), "COUNT", Integer.toString(data.documents())))).size();
   }

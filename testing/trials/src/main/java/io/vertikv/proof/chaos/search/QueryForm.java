@@ -50,7 +50,8 @@ enum QueryForm {
   private static List<String> nearest(SearchedData data, String filter, DocumentVersion sought) {
     String effort = data == SearchedData.JSON ? " EF_RUNTIME " + EFFORT : "";
     return List.of("FT.SEARCH", data.title(),
-        filter + "=>[KNN " + AnswerCheck.NEAREST + " @vector $centre" + effort + " AS distance]", "PARAMS", "2", "centre",
+        filter + "=>[KNN " + AnswerCheck.NEAREST + " @vector $centre" + effort + " AS distance]", "PARAMS", "2",
+        "centre",
         sought.blob(), "RETURN", "2", "version", "distance", "DIALECT", "2");
   }
 

@@ -150,7 +150,8 @@ public final class SearchClients implements SideLoad {
         return;
       }
       form.violation(sought, reply, ledger, began, ledger.now()).ifPresent(violation -> problem(
-          "%s at node %d, at %s: %s %s".formatted(data.title(), session.node() + 1, Instant.now(), form.title(), violation)));
+          "%s at node %d, at %s: %s %s".formatted(data.title(), session.node() + 1, Instant.now(), form.title(),
+              violation)));
       answered.incrementAndGet(form.ordinal());
     } catch (IOException broken) {
       count(command, "the connection was lost");

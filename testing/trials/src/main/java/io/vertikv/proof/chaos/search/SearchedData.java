@@ -39,8 +39,9 @@ enum SearchedData {
     return switch (this) {
       case HASHES -> Optional.of(SearchWire.command(
           on.formatted("HASH") + "id NUMERIC SORTABLE version NUMERIC tag TAG body TEXT vector VECTOR FLAT" + vector));
-      case JSON -> Optional.of(SearchWire.command(on.formatted("JSON") + "$.id AS id NUMERIC $.version AS version NUMERIC "
-          + "$.tag AS tag TAG $.body AS body TEXT $.vector AS vector VECTOR HNSW" + vector));
+      case JSON ->
+        Optional.of(SearchWire.command(on.formatted("JSON") + "$.id AS id NUMERIC $.version AS version NUMERIC "
+            + "$.tag AS tag TAG $.body AS body TEXT $.vector AS vector VECTOR HNSW" + vector));
       case VECTOR_SET -> Optional.empty();
     };
   }
@@ -51,10 +52,12 @@ enum SearchedData {
     String body = "The " + state.word() + " is here.";
     return switch (this) {
       case HASHES -> SearchWire.command(
-          "HSET %s id %d version %d tag %s".formatted(name, state.document(), state.version(), state.tag()), "body", body,
+          "HSET %s id %d version %d tag %s".formatted(name, state.document(), state.version(), state.tag()), "body",
+          body,
           "vector", state.blob());
-      case JSON -> List.of("JSON.SET", name, "$", "{\"id\":%d,\"version\":%d,\"tag\":\"%s\",\"body\":\"%s\",\"vector\":%s}"
-          .formatted(state.document(), state.version(), state.tag(), body, state.jsonVector()));
+      case JSON ->
+        List.of("JSON.SET", name, "$", "{\"id\":%d,\"version\":%d,\"tag\":\"%s\",\"body\":\"%s\",\"vector\":%s}"
+            .formatted(state.document(), state.version(), state.tag(), body, state.jsonVector()));
       case VECTOR_SET -> List.of("VADD", title(), "FP32", state.blob(), name, "NOQUANT", "SETATTR",
           "{\"version\":" + state.version() + "}");
     };

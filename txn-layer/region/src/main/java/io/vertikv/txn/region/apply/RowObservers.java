@@ -53,7 +53,9 @@ public final class RowObservers {
   }
 
   /** See {@link RowObserver#beforeSnapshot}. @param ready runs on the loop, perhaps within this call */
-  public void beforeSnapshot(KeyRange range, Loop loop, Runnable ready) { prepare(0, range, loop, ready); }
+  public void beforeSnapshot(KeyRange range, Loop loop, Runnable ready) {
+    prepare(0, range, loop, ready);
+  }
 
   private void prepare(int from, KeyRange range, Loop loop, Runnable ready) {
     if (from == all.length) ready.run();

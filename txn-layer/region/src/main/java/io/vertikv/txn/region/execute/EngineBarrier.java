@@ -71,10 +71,14 @@ public final class EngineBarrier {
   public KeyRange range() { return range; }
 
   /** Any thread: true if no row of the range was erased or replaced by a snapshot since the barrier began. */
-  public boolean holdsRows() { return holdsRows.getAsBoolean(); }
+  public boolean holdsRows() {
+    return holdsRows.getAsBoolean();
+  }
 
   /** Any thread: as the replica has applied them. */
-  public SharedSettings settings() { return executor.applied().settings(); }
+  public SharedSettings settings() {
+    return executor.applied().settings();
+  }
 
   public State advance() {
     if (refused || !executor.serving() || group.term() != term || !executor.region().range().equals(range))

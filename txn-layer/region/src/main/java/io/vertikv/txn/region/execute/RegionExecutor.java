@@ -118,7 +118,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers,
       WorkBudget work,
       HistoryHolds holds,
-      ClusterVersion version, CommittedChanges changes, RowObservers observers, ChangeFormat format, Optional<KeyCounting> counting) {
+      ClusterVersion version, CommittedChanges changes, RowObservers observers, ChangeFormat format,
+      Optional<KeyCounting> counting) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
   }
 
