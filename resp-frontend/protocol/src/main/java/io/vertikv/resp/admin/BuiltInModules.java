@@ -6,6 +6,7 @@ import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reports the types that are modules in Redis as loaded modules, because libraries look for them before they use their commands. */
@@ -26,10 +27,13 @@ final class BuiltInModules {
         name -> lines.put("module", "name=%s,ver=%d,api=1,filters=0,usedby=[],using=[],options=[]", name, VERSION));
   }
 
-  /** The names of a module's commands; empty if there is no such module. */
-  static List<String> commands(String module) {
-    return types().filter(type -> type.moduleName().equalsIgnoreCase(module)).flatMap(type -> type.commands().stream())
-        .map(CommandSpec::name).toList();
+  /** Tests for a module's commands; an unknown module has none. */
+  static Predicate<CommandSpec> commandsOf(String module) {
+    // The commands of indexes belong to no type.
+    if (module.equalsIgnoreCase("search")) return command -> command.name().startsWith("FT.");
+    List<String> names = types().filter(type -> type.moduleName().equalsIgnoreCase(module))
+        .flatMap(type -> type.commands().stream()).map(CommandSpec::name).toList();
+    return command -> names.contains(command.name());
   }
 
   private static Stream<String> names() { return types().map(ModuleType::moduleName).distinct(); }

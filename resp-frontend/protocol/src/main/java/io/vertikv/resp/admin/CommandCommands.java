@@ -124,8 +124,8 @@ final class CommandCommands {
   private static Predicate<Named> filter(Args args) {
     if (args.count() != 5 || !args.is(2, "FILTERBY")) throw CommandError.SYNTAX;
     if (args.is(3, "MODULE")) {
-      List<String> names = BuiltInModules.commands(args.text(4));
-      return named -> names.contains(named.command().name());
+      Predicate<CommandSpec> ofModule = BuiltInModules.commandsOf(args.text(4));
+      return named -> ofModule.test(named.command());
     }
     if (args.is(3, "ACLCAT")) {
       String category = "@" + args.text(4).toLowerCase(Locale.ROOT);

@@ -45,6 +45,13 @@ class SearchOnANodeTest {
   }
 
   @Test
+  void theModuleListsItsCommands() throws IOException {
+    String names = client.ask("COMMAND LIST FILTERBY MODULE search");
+    Dialogue.assertHas("ft.search", names);
+    Dialogue.assertHas("ft.sugadd", names);
+  }
+
+  @Test
   void expiredKeysAndFieldsAreNotFound() throws IOException {
     client.ask(CREATE);
     write(3);

@@ -1,4 +1,4 @@
-package io.vertikv.resp.admin;
+package io.vertikv.proof.pages;
 
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Group;
@@ -19,18 +19,18 @@ import java.util.stream.Stream;
  * Writes {@code docs/reference/redis-commands.md} from the command table. What differs from Redis is not in the table: it stands in
  * {@code redis-differences.md} beside this class, which everybody extends who adds a difference.
  */
-public final class CommandReference {
+final class CommandReference {
   private static final String HEAD = """
       # Redis commands
 
       Every command has all options of Redis 8.8, with its replies and its error texts, unless [the last section](#differences-to-redis) says
-      otherwise. A command that is not here answers `ERR unknown command`. The commands `TIKV.*` are described with [the change feed](../use/changes.md#tikvs-transactions).
+      otherwise. A command that is not here answers `ERR unknown command`, as do those of time series, CMS, Top-K and t-digest. The commands `TIKV.*` are described with [the change feed](../use/changes.md#tikvs-transactions).
 
       Most of Redis' commands are only named here, because Redis' manual describes them.
       `COMMAND DOCS name` gives the arguments and a summary of any command, and its complexity in VertiKV, which can differ from Redis'.
 
       <!-- Generated from the command table and from redis-differences.md. To renew it, run
-      mvn -q -pl resp-frontend/protocol -am test -Dtest=CommandReferenceTest -Drewrite=true -Dsurefire.failIfNoSpecifiedTests=false -->
+      mvn -q -pl testing/system-tests -am test -Dtest=CommandReferenceTest -Drewrite=true -Dsurefire.failIfNoSpecifiedTests=false -->
       """;
   /** What the table has in place of a version of Redis for a command that Redis lacks. */
   private static final String OWN = "VertiKV";
@@ -42,7 +42,7 @@ public final class CommandReference {
 
   private CommandReference() {}
 
-  public static String markdown(Collection<CommandSpec> table) {
+  static String markdown(Collection<CommandSpec> table) {
     StringBuilder text = new StringBuilder(HEAD);
     for (Group group : Group.values()) {
       List<Entry> entries = table.stream().filter(command -> command.doc().group() == group)
@@ -56,13 +56,14 @@ public final class CommandReference {
     for (MissingCommands.Group group : MissingCommands.ALL) {
       text.append(group.names().stream().map(name -> '`' + name.toUpperCase(Locale.ROOT).replace('|', ' ') + '`')
           .collect(Collectors.joining(", ", "| ", " | ")))
-          .append(group.reason()).append(" |\n");
+          .append(cell(group.reason())).append(" |\n");
     }
     return text.append('\n').append(differences()).toString();
   }
 
   private static String title(Group group) {
     if (group == Group.HYPERLOGLOG) return "HyperLogLog";
+    if (group == Group.TIKV) return "TiKV";
     String words = group.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     return Character.toUpperCase(words.charAt(0)) + words.substring(1);
   }
