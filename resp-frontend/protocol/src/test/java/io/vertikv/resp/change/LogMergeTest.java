@@ -173,7 +173,9 @@ class LogMergeTest {
   @Test
   void aShareNeedsEveryRangeExceptTheSlotsOfOtherShares() {
     assertFalse(UPPER.needs(slots(3, 1, 8192)));
-    assertFalse(LOWER.needs(new KeyRange(RedisKeys.slot(3, 8192).start(), RedisKeys.database(3).end())));
+    assertFalse(LOWER.needs(new KeyRange(RedisKeys.slot(3, 8192).start(), RedisKeys.slot(3, 16383).end())));
+    assertTrue(LOWER.needs(new KeyRange(RedisKeys.slot(3, 8192).start(), RedisKeys.database(3).end())),
+        "every share gets the definitions of indexes");
     assertTrue(UPPER.needs(slots(3, 1, 8193)));
     assertTrue(LOWER.needs(slots(3, 8191, 9000)));
     assertTrue(UPPER.needs(new KeyRange(RedisKeys.database(3).start(), RedisKeys.slot(3, 5).start())));
