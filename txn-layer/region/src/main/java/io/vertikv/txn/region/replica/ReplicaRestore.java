@@ -21,10 +21,8 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
   private final long region;
   private final ReplicaAbsorber absorber;
   private KeyRange before;
-  /** The range of the last snapshot for which room was made; null: there was none. */
-  private KeyRange arriving;
-  /** True from the observers' notice of a snapshot to that of its end. */
-  private volatile boolean announced;
+  /** The range of the snapshot for which room was made, until the observers are told of its end; null: there is none. */
+  private volatile KeyRange arriving;
   /** Removes or reopens the replicas that were closed for the snapshot; null: it covers none. */
   private Runnable releaseRoom;
 
@@ -37,13 +35,14 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
 
   @Override
   public void makeRoom(RegionRecord wanted, Consumer<Boolean> made) {
-    arriving = wanted.range();
     if (executor().region().range().contains(wanted.range())) {
+      arriving = wanted.range();
       made.accept(true);
       return;
     }
     absorber.makeRoom(host.region(region), wanted, release -> {
       releaseRoom = release;
+      if (release != null) arriving = wanted.range();
       made.accept(release != null);
     });
   }
@@ -53,8 +52,7 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
     before = executor().region().range();
     Loop loop = host.region(region).loop();
     executor().suspend(() -> {
-      announced = arriving != null;
-      if (announced) host.observers().beforeSnapshot(arriving, loop, quiet);
+      if (arriving != null) host.observers().beforeSnapshot(arriving, loop, quiet);
       else quiet.run();
     });
   }
@@ -84,8 +82,8 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
   }
 
   private void endAnnouncement(boolean replaced) {
-    if (announced) host.observers().afterSnapshot(arriving, replaced);
-    announced = false;
+    if (arriving != null) host.observers().afterSnapshot(arriving, replaced);
+    arriving = null;
   }
 
   private void releaseRoom() {

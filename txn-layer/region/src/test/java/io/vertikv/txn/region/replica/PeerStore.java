@@ -49,6 +49,7 @@ import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.apply.HistoryHolds;
+import io.vertikv.txn.region.apply.RowObservers;
 import io.vertikv.txn.region.execute.ColdReads;
 import io.vertikv.txn.region.split.SplitRecovery;
 import java.io.IOException;
@@ -149,6 +150,10 @@ final class PeerStore {
   boolean hasLog(long region) { return life.host.shared.log().group(region).lastIndex() > 0; }
 
   CommittedChanges changes() { return life.host.changes(); }
+
+  RowObservers observers() { return life.host.observers(); }
+
+  ReplicaRestore newRestore(long region) { return new ReplicaRestore(engine, life.host, life.absorber, region); }
 
   HistoryHolds holds() { return life.host.holds(); }
 

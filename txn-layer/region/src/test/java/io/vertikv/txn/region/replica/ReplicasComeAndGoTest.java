@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.RaftGroup;
@@ -22,6 +23,7 @@ import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.txn.region.apply.RowObserver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,6 +90,36 @@ class ReplicasComeAndGoTest {
       assertEquals(List.of(), fourth.keys(Family.TTL));
       assertTrue(RegionHost.found(fourth.engine).isEmpty());
     }
+  }
+
+  @Test
+  void observersHearOnlyOfTheSnapshotsForWhichRoomWasMade() {
+    List<String> heard = new ArrayList<>();
+    stores.store(2).observers().add(new RowObserver() {
+      @Override
+      public boolean follows(Span key, Span value) { return false; }
+
+      @Override
+      public void applied(List<byte[]> keys, List<KeyRange> deletedRanges, EngineBatch batch) {}
+
+      @Override
+      public void beforeSnapshot(KeyRange range, Runnable ready) {
+        heard.add("before");
+        ready.run();
+      }
+
+      @Override
+      public void afterSnapshot(KeyRange range, boolean replaced) { heard.add("after"); }
+    });
+    ReplicaRestore restore = stores.store(2).newRestore(REGION);
+    restore.makeRoom(new RegionRecord(LEFT, RegionEpoch.FIRST), made -> assertTrue(made));
+    for (int i = 0; i < 2; i++) {
+      boolean[] isQuiet = {false};
+      restore.suspend(() -> isQuiet[0] = true);
+      stores.loop.until(() -> isQuiet[0]);
+      restore.resume();
+    }
+    assertEquals(List.of("before", "after"), heard);
   }
 
   @Test
