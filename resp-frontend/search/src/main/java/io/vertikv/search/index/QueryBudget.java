@@ -33,7 +33,7 @@ public final class QueryBudget implements AutoCloseable {
     this.cancelled = cancelled;
   }
 
-  /** For a command's TIMEOUT, which can only shorten the node's limit. @param millis from now; 0: the node's limit */
+  /** For a command's TIMEOUT, which leaves out the wait for a build, and cannot extend the node's limit. @param millis from now; 0: the node's limit */
   public void limitMillis(long millis) {
     long nowNanos = nanoTime.getAsLong();
     if (millis > 0 && TimeUnit.MILLISECONDS.toNanos(millis) < deadlineNanos - nowNanos)

@@ -18,7 +18,10 @@ public enum ScoreFormula {
   /** For a command that needs no scores. */
   NONE(null);
 
-  /** The score of a tag, a word pattern or {@code *}, before weights. */
+  /**
+   * The score of a tag, a word pattern or {@code *}, before weights. Each store has its own counts, which change with each
+   * write, so scores that rest on them would let the pages of a plain filter repeat and skip keys.
+   */
   public static final double FLAT = 1;
   private static final double SATURATION = 1.2f;
   private static final double LENGTH_SHARE = 0.75;

@@ -59,7 +59,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       "Maximum bytes of large unread replies for all clients. At the limit, commands with large replies get BUSY.",
       "auto: an eighth of the heap.");
   static final Setting<Long> SEARCH_TIME = Setting.of("limits.search-time", SettingType.time(100, 3_600_000), "30s",
-      "Maximum time of a query of an index, including its wait for a build. A query's TIMEOUT can only shorten it.");
+      "Maximum time of a query of an index, including its wait for a build. A query's TIMEOUT limits only its work.");
   static final Setting<Long> SUBSCRIBER_OUTPUT = Setting.of("limits.subscriber-output-buffer",
       SettingType.size(64 << 10, 1L << 40), "32MiB",
       "A subscriber with more unread bytes is disconnected. CONFIG SET "
