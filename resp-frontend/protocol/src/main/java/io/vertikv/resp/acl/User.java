@@ -325,10 +325,11 @@ public final class User {
     return selectors.stream().anyMatch(each -> each.allowsReading(key));
   }
 
-  /** Whether the user may read, or read and write, every key that begins with the prefix. */
-  public boolean mayUsePrefix(byte[] prefix, boolean writes) {
+  /** Whether one selector lets the command read, or read and write, every key that begins with one of the prefixes. */
+  public boolean mayUsePrefixes(BoundCommand command, Args args, List<byte[]> prefixes, boolean writes) {
     int access = writes ? CommandCatalog.READ | CommandCatalog.WRITE : CommandCatalog.READ;
-    return selectors.stream().anyMatch(each -> each.allowsPrefix(prefix, access));
+    return selectors.stream().anyMatch(each -> each.check(command, args) == null
+        && prefixes.stream().allMatch(prefix -> each.allowsPrefix(prefix, access)));
   }
 
   public boolean mayReadAllKeys() { return selectors.stream().anyMatch(each -> each.allowsReading(null)); }

@@ -84,25 +84,28 @@ public final class CursorCommands {
     if (words.hasMore()) throw new CommandError("Unknown argument `" + Letters.shown(words.bytes("READ")) + "`");
     AggregateCursor found = cursors.beginRead(id, ownerOf(session, args, 2), session.loop().nanoTime());
     if (found == null) throw new CommandError("Cursor not found, id: " + id);
-    new Read(session, id, count == 0 ? found : found.withPageRows(count), then).start();
+    new Read(session, args, id, count == 0 ? found : found.withPageRows(count), then).start();
   }
 
   /** One FT.CURSOR READ. If it fails and the index still exists, the cursor stays where it was, and the client can repeat it. */
   private final class Read {
     private final Session session;
+    private final Args args;
     private final long id;
     private final AggregateCursor cursor;
     private final Consumer<RespReply> then;
 
-    Read(Session session, long id, AggregateCursor cursor, Consumer<RespReply> then) {
+    Read(Session session, Args args, long id, AggregateCursor cursor, Consumer<RespReply> then) {
       this.session = session;
+      this.args = args;
       this.id = id;
       this.cursor = cursor;
       this.then = then;
     }
 
     void start() {
-      if (cursor.command() != null) queries.run(session, cursor.nextQuery(), session.protocol(), this::queried);
+      if (cursor.command() != null)
+        queries.runFor(session, args, cursor.nextQuery(), session.protocol(), this::queried);
       else queries.withCatalog(session, this::permission, this::checked);
     }
 
@@ -116,7 +119,7 @@ public final class CursorCommands {
     private RespReply permission(IndexCatalog catalog) {
       IndexSpec index = catalog.find(cursor.source().indexName());
       if (index == null || index.id() != cursor.source().indexId()) return DROPPED;
-      return IndexQueries.permits(session, index, false)
+      return IndexQueries.permits(session, args, index, false)
           ? RespReply.OK
           : RespReply.error(IndexQueries.NOT_PERMITTED.text());
     }

@@ -15,6 +15,7 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.store.IndexedKeys;
 import io.vertikv.search.store.RangeSet;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import java.util.List;
@@ -42,20 +43,26 @@ public final class IndexQueries {
     memory = node.store().memory();
   }
 
-  /** Whether the session's user may read, or read and write, all keys that the index may have. */
-  public static boolean permits(Session session, IndexSpec index, boolean writes) {
-    return session.isInternal()
-        || index.prefixes().stream().allMatch(prefix -> session.login().user().mayUsePrefix(prefix.array(), writes));
+  /** Whether the session's user may read, or read and write, all keys that the index may have with this command. */
+  public static boolean permits(Session session, Args command, IndexSpec index, boolean writes) {
+    return session.isInternal() || session.login().user().mayUsePrefixes(
+        session.frontEnd().access().catalog().find(command), command,
+        index.prefixes().stream().map(Bytes::array).toList(), writes);
   }
 
   /** Runs a {@link ReadCommand}. The session's earlier commands must have their replies. @param then gets errors too */
   public void run(Session session, Args args, int protocol, Consumer<RespReply> then) {
+    runFor(session, args, args, protocol, then);
+  }
+
+  /** The same, as a step of the client's command and with its permissions. */
+  public void runFor(Session session, Args command, Args args, int protocol, Consumer<RespReply> then) {
     new Call(session, protocol, then) {
       @Override
       void attempt(KnownCatalogs.Copy copy) {
         IndexSpec index = args.length(1) > IndexCatalog.NAME_BYTES_MAX ? null : copy.catalog().find(args.text(1));
         if (index == null) validate(() -> refuse(IndexCatalog.UNKNOWN_INDEX.text()));
-        else if (!permits(session, index, false)) validate(() -> refuse(NOT_PERMITTED.text()));
+        else if (!permits(session, command, index, false)) validate(() -> refuse(NOT_PERMITTED.text()));
         else survey(copy.keys().get(index.id()), args, results -> merge(index, args, results));
       }
     }.begin();

@@ -65,7 +65,7 @@ final class DefinitionCommands {
     List<Bytes> words = IndexCatalog.words(args, 2);
     return change(session, (tx, catalog) -> {
       if (catalog.find(name) != null) throw IndexCatalog.EXISTS;
-      return catalog.with(checked(session, tx, IndexSpec.of(IndexCatalog.newId(tx), name, words)));
+      return catalog.with(checked(session, args, tx, IndexSpec.of(IndexCatalog.newId(tx), name, words)));
     });
   }
 
@@ -73,7 +73,8 @@ final class DefinitionCommands {
     String name = IndexCatalog.name(args, 1);
     List<Bytes> fields = IndexCatalog.addedFields(args);
     return change(session, (tx, catalog) -> catalog
-        .with(checked(session, tx, existing(session, catalog, name).withFields(IndexCatalog.newId(tx), fields))));
+        .with(checked(session, args, tx,
+            existing(session, args, catalog, name).withFields(IndexCatalog.newId(tx), fields))));
   }
 
   private static RespReply alias(Session session, Args args, boolean replaces) {
@@ -84,9 +85,9 @@ final class DefinitionCommands {
         throw new CommandError("Unknown index name (or name is an alias itself)");
       if (catalog.aliases().containsKey(alias)) {
         if (!replaces) throw IndexCatalog.ALIAS_EXISTS;
-        existing(session, catalog, alias);
+        existing(session, args, catalog, alias);
       }
-      return catalog.withAlias(alias, existing(session, catalog, name));
+      return catalog.withAlias(alias, existing(session, args, catalog, name));
     });
   }
 
@@ -94,7 +95,7 @@ final class DefinitionCommands {
     String alias = IndexCatalog.name(args, 1);
     return change(session, (_, catalog) -> {
       if (!catalog.aliases().containsKey(alias)) throw IndexCatalog.NO_ALIAS;
-      existing(session, catalog, alias);
+      existing(session, args, catalog, alias);
       return catalog.withoutAlias(alias);
     });
   }
@@ -108,23 +109,24 @@ final class DefinitionCommands {
 
   private RespReply drop(Session session, Args args, boolean withDocuments) {
     String name = IndexCatalog.name(args, 1);
-    if (!withDocuments) return change(session, (_, catalog) -> catalog.without(existing(session, catalog, name)));
-    return SearchCommands.inTurn(session, then -> new DocumentRemoval(session, queries.get(), name, then).start());
+    if (!withDocuments) return change(session, (_, catalog) -> catalog.without(existing(session, args, catalog, name)));
+    return SearchCommands.inTurn(session,
+        then -> new DocumentRemoval(session, args, queries.get(), name, then).start());
   }
 
   private static RespReply change(Session session, BiFunction<Tx, IndexCatalog, IndexCatalog> change) {
     return SearchCommands.inTurn(session, then -> CatalogTransaction.change(session, change, then));
   }
 
-  private static IndexSpec existing(Session session, IndexCatalog catalog, String name) {
+  private static IndexSpec existing(Session session, Args args, IndexCatalog catalog, String name) {
     IndexSpec index = catalog.find(name);
     if (index == null) throw IndexCatalog.UNKNOWN_INDEX;
-    if (!IndexQueries.permits(session, index, false)) throw IndexQueries.NOT_PERMITTED;
+    if (!IndexQueries.permits(session, args, index, false)) throw IndexQueries.NOT_PERMITTED;
     return index;
   }
 
-  private static IndexSpec checked(Session session, Tx tx, IndexSpec index) {
-    if (!IndexQueries.permits(session, index, false)) throw IndexQueries.NOT_PERMITTED;
+  private static IndexSpec checked(Session session, Args args, Tx tx, IndexSpec index) {
+    if (!IndexQueries.permits(session, args, index, false)) throw IndexQueries.NOT_PERMITTED;
     FilterAndPathCheck.check(index, JsonWork.of(tx.execution()));
     return index;
   }

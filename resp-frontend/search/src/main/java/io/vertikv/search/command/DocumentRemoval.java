@@ -12,6 +12,8 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.resp.session.Session;
 import io.vertikv.search.cluster.IndexQueries;
+import io.vertikv.search.document.DocumentReader;
+import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,17 +28,19 @@ final class DocumentRemoval {
   private static final CommandError CHANGED = new CommandError(ErrorKind.TRY_AGAIN, "the index was changed meanwhile");
 
   private final Session session;
+  private final Args command;
   private final IndexQueries queries;
   private final String name;
   private final Consumer<RespReply> then;
   private IndexSpec index;
   private int db;
-  /** Twice the documents of the first query, so that writers cannot keep the command from ending; negative: not known yet. */
+  /** At first twice the documents of the first query, so that writers cannot keep the command from ending; negative: not known yet. */
   private long keysLeft = -1;
   private long deleted;
 
-  DocumentRemoval(Session session, IndexQueries queries, String name, Consumer<RespReply> then) {
+  DocumentRemoval(Session session, Args command, IndexQueries queries, String name, Consumer<RespReply> then) {
     this.session = session;
+    this.command = command;
     this.queries = queries;
     this.name = name;
     this.then = then;
@@ -47,7 +51,7 @@ final class DocumentRemoval {
       index = catalog.find(name);
       db = CatalogTransaction.database(session);
       if (index == null) return RespReply.error(IndexCatalog.UNKNOWN_INDEX.text());
-      return IndexQueries.permits(session, index, true)
+      return IndexQueries.permits(session, command, index, true)
           ? RespReply.OK
           : RespReply.error(IndexQueries.NOT_PERMITTED.text());
     }, reply -> {
@@ -59,7 +63,7 @@ final class DocumentRemoval {
   private void search() {
     byte[][] words = Stream.of("FT.SEARCH", index.name(), "*", "NOCONTENT", "LIMIT", "0", Integer.toString(PAGE_KEYS))
         .map(word -> word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new);
-    queries.run(session, Args.of(0, words), 2, reply -> {
+    queries.runFor(session, command, Args.of(0, words), 2, reply -> {
       if (reply instanceof RespReply.Array(List<RespReply> items)) delete(items);
       else end(reply);
     });
@@ -70,23 +74,39 @@ final class DocumentRemoval {
     if (keysLeft < 0) keysLeft = 2 * ((RespReply.Int) found.getFirst()).value();
     List<Key> keys = found.stream().skip(1).map(RespReply.Bulk.class::cast)
         .map(key -> new Key(db, new Slice(key.array(), key.offset(), key.length()).toByteArray())).toList();
-    if (keys.isEmpty() || keysLeft <= deleted) {
+    if (keys.isEmpty() || keysLeft == 0) {
       CatalogTransaction.change(session, (_, catalog) -> unchanged(catalog).without(index), this::end);
       return;
     }
     List<byte[]> headers = Stream.concat(keys.stream().map(Key::header), Stream.of(RedisKeys.catalog(db))).toList();
+    int[] count = {0};
     CatalogTransaction.run(session, db, headers, tx -> {
       // Another index of the same name may have other keys.
       unchanged(IndexCatalog.read(tx, db));
-      for (Key key : keys) KeyEntry.of(tx, key).delete();
+      count[0] = deleteDocuments(tx, index, keys);
     }, failure -> {
       if (failure != null) {
         end(RespReply.error(failure.text()));
         return;
       }
-      deleted += keys.size();
+      keysLeft = Math.max(0, keysLeft - keys.size());
+      deleted += count[0];
       search();
     });
+  }
+
+  /** Leaves the keys alone that have got another kind of value since the query. Returns how many were deleted. */
+  static int deleteDocuments(Tx tx, IndexSpec index, List<Key> keys) {
+    DocumentReader reader = new DocumentReader(index);
+    int count = 0;
+    for (Key key : keys) {
+      boolean isDocument = reader.covers(key, tx);
+      tx.execution().dropKept();
+      if (!isDocument) continue;
+      KeyEntry.of(tx, key).delete();
+      count++;
+    }
+    return count;
   }
 
   private IndexCatalog unchanged(IndexCatalog catalog) {

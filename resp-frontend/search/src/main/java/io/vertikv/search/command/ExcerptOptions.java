@@ -106,7 +106,9 @@ final class ExcerptOptions {
       place++;
       Bytes stem = stemmer == null ? null : stemmer.indexedStem(words.word());
       int term = 0;
-      while (term < wanted.size() && !fits(wanted.get(term), words.word()) && !fits(wanted.get(term), stem)) term++;
+      while (term < wanted.size() && !fits(wanted.get(term), words.word(), budget)
+          && !fits(wanted.get(term), stem, budget))
+        term++;
       if (term == wanted.size()) continue;
       budget.keep(MATCH_BYTES);
       matches.add(new Excerpts.Match(words.start(), words.end(), place, term));
@@ -114,8 +116,10 @@ final class ExcerptOptions {
     return matches;
   }
 
-  private static boolean fits(Clause wanted, Bytes term) {
-    return term != null && (wanted instanceof Clause.Word word && word.term().equals(term)
-        || wanted instanceof Clause.Words words && words.pattern().fits(term));
+  private static boolean fits(Clause wanted, Bytes term, QueryBudget budget) {
+    if (term == null) return false;
+    if (!(wanted instanceof Clause.Words words)) return wanted instanceof Clause.Word word && word.term().equals(term);
+    budget.spend(words.pattern().steps(term.length()));
+    return words.pattern().fits(term);
   }
 }

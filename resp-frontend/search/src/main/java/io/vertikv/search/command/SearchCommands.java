@@ -56,8 +56,8 @@ public final class SearchCommands {
     code.put("FT.CURSOR", (session, args) -> inTurn(session, then -> cursors.get().cursor(session, args, then)));
     code.put("FT.HYBRID",
         (session, args) -> inTurn(session, then -> HybridSearch.run(queries.get(), session, args, then)));
-    code.put(LIST.name(), (session, _) -> inTurn(session,
-        then -> queries.get().withCatalog(session, catalog -> names(session, catalog), then)));
+    code.put(LIST.name(), (session, args) -> inTurn(session,
+        then -> queries.get().withCatalog(session, catalog -> names(session, args, catalog), then)));
     return code;
   }
 
@@ -71,9 +71,9 @@ public final class SearchCommands {
     return SessionCommand.LATER;
   }
 
-  private static RespReply names(Session session, IndexCatalog catalog) {
+  private static RespReply names(Session session, Args args, IndexCatalog catalog) {
     return RespReply
-        .set(catalog.indexes().values().stream().filter(index -> IndexQueries.permits(session, index, false))
+        .set(catalog.indexes().values().stream().filter(index -> IndexQueries.permits(session, args, index, false))
             .map(index -> IndexInfo.text(index.name())).toList());
   }
 }

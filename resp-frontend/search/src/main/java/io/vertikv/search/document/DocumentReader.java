@@ -14,6 +14,7 @@ import io.vertikv.search.expression.RowValue;
 import io.vertikv.search.expression.SearchExpression;
 import io.vertikv.search.text.WordStemmer;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.Execution;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,18 +46,21 @@ public final class DocumentReader {
 
   public TextLayout layout() { return layout; }
 
-  /** Null: the key has no document, since it is absent, of another type or filtered out. Exceptions of the rows pass. */
+  /**
+   * Null: the key has no document, since it is absent, of another type or filtered out. Exceptions of the rows pass.
+   * Their execution is told of the memory of both steps.
+   */
   public DocumentValues read(Key key, Tx rows) {
     Header header = Header.stored(rows, key);
     if (header != null && index.keyType() == IndexSpec.KeyType.JSON && JsonReading.isDocument(header)
         && header.encoding().hasParts() && header.size() > JSON_BYTES_MAX)
       return failed(key, new Deadlines(Deadlines.orNever(header.expireAtMillis()), Deadlines.NEVER),
           "The JSON document is larger than " + JSON_BYTES_MAX + " bytes");
-    KeySource source = KeySource.open(index, rows, key, JsonWork.unreported());
+    KeySource source = KeySource.open(index, rows, key, JsonWork.of(rows.execution()));
     if (source == null) return null;
     try {
-      if (filter != null && !filter.accepts(name -> filterValue(key, source, name))) return null;
-      List<FieldValues> fields = fields(source);
+      if (!passesFilter(key, source)) return null;
+      List<FieldValues> fields = fields(source, rows.execution());
       String language = source.language(index);
       float score = score(source);
       return new DocumentValues(key, deadlines(source), null, language, score, fields);
@@ -67,6 +71,17 @@ public final class DocumentReader {
       if (source instanceof KeySource.OfHash) throw beyondLimit;
       return failed(key, deadlines(source), beyondLimit.reason());
     }
+  }
+
+  /** Whether the key has the index's type and passes its filter. Without a filter, only its header is read. */
+  public boolean covers(Key key, Tx rows) {
+    if (filter == null) return KeySource.headerOf(index, rows, key) != null;
+    return KeySource.open(index, rows, key, JsonWork.of(rows.execution())) instanceof KeySource source
+        && passesFilter(key, source);
+  }
+
+  private boolean passesFilter(Key key, KeySource source) {
+    return filter == null || filter.accepts(name -> filterValue(key, source, name));
   }
 
   private RowValue filterValue(Key key, KeySource source, String name) {
@@ -80,7 +95,7 @@ public final class DocumentReader {
     return new DocumentValues(key, deadlines, why, index.rules().language(), 0, List.of());
   }
 
-  private List<FieldValues> fields(KeySource source) throws Unindexable {
+  private List<FieldValues> fields(KeySource source, Execution execution) throws Unindexable {
     List<FieldValues> fields = new ArrayList<>(index.fields().size());
     long bytes = 0;
     for (IndexField field : index.fields()) {
@@ -89,6 +104,7 @@ public final class DocumentReader {
       bytes += values == null ? 0 : values.bytes();
       if (bytes > BYTES_MAX) throw tooLarge();
     }
+    execution.keep(DocumentText.heapBytesMax(bytes));
     return fields;
   }
 

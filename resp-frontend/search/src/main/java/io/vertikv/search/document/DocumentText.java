@@ -58,6 +58,12 @@ public final class DocumentText {
 
   DocumentText(TextLayout layout) { this.layout = layout; }
 
+  /** Of a text of so many bytes. Each word takes at least two, with its separator. */
+  static long heapBytesMax(long textBytes) {
+    return textBytes + textBytes / 2 * HEAP_BYTES_PER_POSITION
+        + Math.min(TERMS_MAX, textBytes / 2) * HEAP_BYTES_PER_TERM;
+  }
+
   /** @param stemmer null: no stems */
   void add(IndexField field, int textField, List<byte[]> values, Set<Bytes> stopWords, WordStemmer stemmer)
       throws Unindexable {

@@ -18,12 +18,18 @@ import java.util.List;
 /** The stored value of a key that has the type of an index. */
 sealed interface KeySource {
   /** Null: the key is absent, or of another type. */
-  static KeySource open(IndexSpec index, Tx rows, Key key, JsonWork work) {
+  static Header headerOf(IndexSpec index, Tx rows, Key key) {
     Header header = Header.stored(rows, key);
     if (header == null || !KeyEntry.isAlive(rows, key.header(), header)) return null;
-    if (index.keyType() == IndexSpec.KeyType.HASH)
-      return header.type() == ValueType.HASH ? new OfHash(header, RedisHash.of(rows, key)) : null;
-    if (!JsonReading.isDocument(header)) return null;
+    boolean isHash = index.keyType() == IndexSpec.KeyType.HASH;
+    return (isHash ? header.type() == ValueType.HASH : JsonReading.isDocument(header)) ? header : null;
+  }
+
+  /** Null: the key is absent, or of another type. */
+  static KeySource open(IndexSpec index, Tx rows, Key key, JsonWork work) {
+    Header header = headerOf(index, rows, key);
+    if (header == null) return null;
+    if (header.type() == ValueType.HASH) return new OfHash(header, RedisHash.of(rows, key));
     return new OfJson(header, new JsonValue(JsonReading.text(rows, key, header, work), work), work);
   }
 

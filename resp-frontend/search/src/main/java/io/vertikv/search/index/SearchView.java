@@ -4,7 +4,7 @@ import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.type.Key;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.store.bytes.Bytes;
-import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** One state of a {@link SearchIndex}. Many threads read it at once; all methods block, and may throw {@link DamagedIndex}. */
@@ -34,16 +34,16 @@ public interface SearchView extends AutoCloseable {
   /** The earliest deadline of a hash field that a document rests on, or an earlier time; {@link Long#MAX_VALUE}: there is none. Must not block. */
   long fieldDeadlineMillis();
 
-  /** The keys whose documents rest on a hash field that has expired before this time. They are updated before a query runs. */
-  List<Key> withExpiredFields(long nowMillis);
+  /** Visits the keys whose documents rest on a hash field that has expired before this time. They are updated before a query runs. */
+  void withExpiredFields(long nowMillis, Consumer<Key> visitor);
 
   /** True: the index has rearranged its files since, so a new view would be faster and would let old files go. Must not block. */
   default boolean isSuperseded() {
     return false;
   }
 
-  /** Reads all files and compares their checksums. @throws DamagedIndex if one differs */
-  void verify();
+  /** Reads the files and compares their checksums, until it is cancelled. @throws DamagedIndex if one differs */
+  void verify(BooleanSupplier isCancelled);
 
   @Override
   void close();

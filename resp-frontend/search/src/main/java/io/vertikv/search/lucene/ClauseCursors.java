@@ -184,7 +184,7 @@ final class ClauseCursors {
     TermsEnum terms = all.iterator();
     byte[] prefix = pattern.prefix().array();
     for (BytesRef term = from(terms, prefix); term != null;) {
-      budget.spend(1 + term.length / Byte.SIZE);
+      budget.spend(pattern.steps(term.length));
       int end = term.offset + term.length;
       if (!Arrays.equals(term.bytes, term.offset, Math.min(end, term.offset + prefix.length), prefix, 0, prefix.length))
         return;

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.lucene.index.BinaryDocValues;
@@ -119,10 +120,10 @@ final class LuceneView implements SearchView {
   public long fieldDeadlineMillis() { return fieldDeadlineMillis; }
 
   @Override
-  public List<Key> withExpiredFields(long nowMillis) {
-    List<Key> keys = new ArrayList<>(held.withExpiredFields(nowMillis));
+  public void withExpiredFields(long nowMillis, Consumer<Key> visitor) {
+    held.withExpiredFields(nowMillis, visitor);
     for (HeldChanges.Amendment amendment : amendments.values())
-      if (amendment.deadlines().fieldMillis() < nowMillis) keys.add(amendment.key());
+      if (amendment.deadlines().fieldMillis() < nowMillis) visitor.accept(amendment.key());
     LuceneFailures.run(files.reader(), () -> {
       for (int i = 0; i < files.segments().size(); i++) {
         IndexSegment segment = files.segments().get(i);
@@ -131,18 +132,20 @@ final class LuceneView implements SearchView {
         for (int doc = deadlines.nextDoc(); doc != DocCursor.END; doc = deadlines.nextDoc()) {
           if (deadlines.longValue() < nowMillis && segment.isLive(doc)
               && Arrays.binarySearch(amendments.numbers(), files.base(i) + doc) < 0)
-            keys.add(segment.key(doc));
+            visitor.accept(segment.key(doc));
         }
       }
     });
-    return keys;
   }
 
   @Override
   public boolean isSuperseded() { return !latest.get().reader().equals(files.reader()); }
 
   @Override
-  public void verify() { LuceneFailures.verify(files.reader()); }
+  public void verify(BooleanSupplier isCancelled) {
+    for (IndexSegment segment : files.segments())
+      if (!isCancelled.getAsBoolean()) LuceneFailures.verify(segment.reader());
+  }
 
   @Override
   public void close() {

@@ -84,7 +84,7 @@ final class DocumentMatcher implements SearchMatch {
   private List<DocumentText.Occurrences> fitting(Clause.Words words) {
     List<DocumentText.Occurrences> fitting = new ArrayList<>();
     for (DocumentText.Occurrences term : document.text().terms()) {
-      budget.spend(1 + term.term().length() / Byte.SIZE);
+      budget.spend(words.pattern().steps(term.term().length()));
       if (words.pattern().fits(term.term()) && isIn(term, words.fields())) fitting.add(term);
     }
     return fitting;
@@ -93,9 +93,14 @@ final class DocumentMatcher implements SearchMatch {
   private boolean hasTag(Clause.Tags wanted) {
     IndexedDocument.Field field = document.fields().get(wanted.field());
     if (field == null) return false;
-    budget.spend(wanted.tags().size() + (long) wanted.patterns().size() * field.tags().size());
+    budget.spend(wanted.tags().size() + wanted.patterns().size());
     for (Bytes tag : wanted.tags()) if (field.tags().contains(tag)) return true;
-    for (TermPattern pattern : wanted.patterns()) for (Bytes tag : field.tags()) if (pattern.fits(tag)) return true;
+    for (TermPattern pattern : wanted.patterns()) {
+      for (Bytes tag : field.tags()) {
+        budget.spend(pattern.steps(tag.length()));
+        if (pattern.fits(tag)) return true;
+      }
+    }
     return false;
   }
 

@@ -106,8 +106,7 @@ public final class HeldDocuments {
     return first;
   }
 
-  public List<Key> withExpiredFields(long nowMillis) {
-    return documents.stream().filter(held -> held.deadlines().fieldMillis() < nowMillis).map(HeldDocument::key)
-        .toList();
+  public void withExpiredFields(long nowMillis, Consumer<Key> visitor) {
+    for (HeldDocument held : documents) if (held.deadlines().fieldMillis() < nowMillis) visitor.accept(held.key());
   }
 }

@@ -2,7 +2,6 @@ package io.vertikv.search.match;
 
 import io.vertikv.redis.type.Slice;
 import io.vertikv.search.document.LoadedValue;
-import io.vertikv.search.query.SearchQuery;
 import java.util.Comparator;
 
 /**
@@ -11,8 +10,6 @@ import java.util.Comparator;
  * @param sortBy a field of the schema or a yielded distance; null: none
  */
 public record HitOrder(String sortBy, boolean isDescending, boolean hasNearest) implements Comparator<SearchHit> {
-  public static HitOrder byScore(SearchQuery query) { return new HitOrder(null, false, query.nearest() != null); }
-
   @Override
   public int compare(SearchHit one, SearchHit other) {
     int order = sortBy == null

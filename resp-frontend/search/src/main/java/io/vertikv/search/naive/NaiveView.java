@@ -9,7 +9,7 @@ import io.vertikv.search.match.NearestDocuments;
 import io.vertikv.search.match.WordStatistics;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.store.bytes.Bytes;
-import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** All documents of a naive index at one moment. */
@@ -37,11 +37,13 @@ record NaiveView(HeldDocuments documents) implements SearchView {
   public long fieldDeadlineMillis() { return documents.fieldDeadlineMillis(); }
 
   @Override
-  public List<Key> withExpiredFields(long nowMillis) { return documents.withExpiredFields(nowMillis); }
+  public void withExpiredFields(long nowMillis, Consumer<Key> visitor) {
+    documents.withExpiredFields(nowMillis, visitor);
+  }
 
   /** It has no files. */
   @Override
-  public void verify() {}
+  public void verify(BooleanSupplier isCancelled) {}
 
   @Override
   public void close() {}

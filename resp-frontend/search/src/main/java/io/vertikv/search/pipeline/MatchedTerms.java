@@ -33,12 +33,14 @@ final class MatchedTerms {
     Set<Bytes> found = new LinkedHashSet<>();
     scope.budget().spend(text.terms().size());
     for (Clause clause : wanted) {
-      scope.budget().spend(clause instanceof Clause.Words ? text.terms().size() : 1);
+      scope.budget().spend(1);
       if (clause instanceof Clause.Word(Bytes term, TextFields fields) && occurs(text.get(term), fields))
         found.add(term);
       if (clause instanceof Clause.Words(TermPattern pattern, TextFields fields))
-        for (DocumentText.Occurrences term : text.terms())
+        for (DocumentText.Occurrences term : text.terms()) {
+          scope.budget().spend(pattern.steps(term.term().length()));
           if (pattern.fits(term.term()) && occurs(term, fields)) found.add(term.term());
+        }
     }
     return found;
   }

@@ -18,6 +18,17 @@ public sealed interface TermPattern {
   /** {@link #FITS}, {@link #DIFFERS}, or a number of bytes: no term fits that begins with as many of this one. */
   int test(byte[] term, int from, int to);
 
+  /** What a {@link #test} of a term of so many bytes may cost, in steps of about a microsecond. */
+  default long steps(int termBytes) {
+    return 1 + termBytes / Byte.SIZE;
+  }
+
+  /** The same, if each byte may be compared with so many letters. */
+  private static long steps(int termBytes, int letters) {
+    int comparisonsPerStep = 256;
+    return 1 + termBytes / Byte.SIZE + (termBytes + 1L) * letters / comparisonsPerStep;
+  }
+
   default boolean fits(Bytes term) { return test(term.array(), 0, term.length()) == FITS; }
 
   record Prefix(Bytes prefix) implements TermPattern {
@@ -64,6 +75,9 @@ public sealed interface TermPattern {
     public Bytes prefix() { return prefix; }
 
     @Override
+    public long steps(int termBytes) { return TermPattern.steps(termBytes, letters.length); }
+
+    @Override
     public int test(byte[] term, int from, int to) {
       int next = 0;
       int afterStar = -1;
@@ -104,6 +118,9 @@ public sealed interface TermPattern {
 
     @Override
     public Bytes prefix() { return Bytes.EMPTY; }
+
+    @Override
+    public long steps(int termBytes) { return TermPattern.steps(termBytes, letters.length); }
 
     @Override
     public int test(byte[] term, int from, int to) {

@@ -39,7 +39,7 @@ public final class LocalIndex {
 
   /** @param arriving the ranges that snapshots are replacing. @param paceChanged runs when {@link #lags} may have changed */
   record Environment(LocalStore store, SearchPorts ports, Loop clock, Supplier<List<KeyRange>> arriving,
-      Runnable paceChanged) {}
+      Runnable paceChanged, DocumentMemory documents, Verifications verifications) {}
 
   /** @param upTo the last list that the view has */
   private record Current(Counted<SearchView> view, long upTo, RangeSet pending, long validFromMillis) {
@@ -62,7 +62,10 @@ public final class LocalIndex {
   private volatile double built;
   private volatile boolean commitDue;
   private volatile boolean verifyDue;
+  private volatile boolean verifies;
   private volatile boolean retryDue;
+  /** True from the discarding of damaged files until the new ones have served a query, or are built and committed. */
+  private volatile boolean isOnTrial;
   /** Why the files must be discarded; null: they need not. */
   private volatile RuntimeException damage;
   /** Why the index is closed until its next retry; null: it has not failed. */
@@ -186,14 +189,16 @@ public final class LocalIndex {
   private void read(StoreQuery query, SearchView view, EngineSnapshot snapshot, long nowMillis, double share) {
     try {
       query.read(view, snapshot, nowMillis, share);
+      if (isOnTrial && isCurrent(view)) isOnTrial = false;
     } catch (DamagedIndex evidence) {
-      Current now = current;
       // An older view may be of files that were discarded already.
-      if (now != null && now.view.get() == view) discard(evidence);
+      if (isCurrent(view)) discard(evidence);
       else suspect();
       query.refused(null);
     }
   }
+
+  private boolean isCurrent(SearchView view) { return current instanceof Current now && now.view.get() == view; }
 
   private void await(StoreQuery query) {
     synchronized (this) {
@@ -244,6 +249,7 @@ public final class LocalIndex {
     } catch (DamagedIndex | MalformedBytes evidence) {
       damage = evidence;
       more = true;
+      close();
     } catch (RuntimeException thrown) {
       LOG.error("index {} has failed; it is opened again as of its last commit", keys.spec().name(), thrown);
       failure = thrown;
@@ -270,6 +276,11 @@ public final class LocalIndex {
   private boolean round(List<StoreQuery> queries) {
     boolean retries = retryDue;
     retryDue = false;
+    if (damage != null && isOnTrial && failure == null) {
+      LOG.warn("index {} is damaged again, and is closed for some seconds: {}", keys.spec().name(), damage.toString());
+      failure = damage;
+      close();
+    }
     if (failure != null && !retries) {
       refuseLate(queries, _ -> "the index cannot be written at a node (" + failure.getClass().getSimpleName() + ")");
       return false;
@@ -361,20 +372,22 @@ public final class LocalIndex {
       open.clearDeparted(snapshot);
       commit();
     }
-    if (!verifyDue) return;
+    if (!verifyDue || verifies) return;
     verifyDue = false;
     // After a start the clock may be wrong.
     Counted<SearchView> view = publish(snapshot, 0);
     OpenIndex verified = open;
     view.retain();
-    environment.ports.queries().execute(() -> {
+    verifies = true;
+    environment.verifications.execute(() -> {
       try {
-        view.get().verify();
+        view.get().verify(() -> ending != null || verified.isClosed());
       } catch (DamagedIndex evidence) {
         if (!verified.isClosed()) discard(evidence);
       } catch (UncheckedIOException unread) {
         LOG.warn("index {} cannot be verified: {}", keys.spec().name(), unread.toString());
       } finally {
+        verifies = false;
         view.release();
       }
     });
@@ -383,6 +396,7 @@ public final class LocalIndex {
   private void commit() {
     commitDue = false;
     open.commit();
+    if (!builds()) isOnTrial = false;
   }
 
   private void openFiles() {
@@ -394,7 +408,7 @@ public final class LocalIndex {
     SearchIndex index = environment.ports.storage().open(keys.spec());
     verifyDue = index.committedRecord() != null;
     try {
-      open = new OpenIndex(keys, environment.store, lists, index);
+      open = new OpenIndex(keys, environment.store, environment.documents, lists, index);
     } catch (MalformedBytes unreadable) {
       index.close();
       throw unreadable;
@@ -407,6 +421,7 @@ public final class LocalIndex {
     close();
     environment.ports.storage().discard(keys.spec().id());
     damage = null;
+    isOnTrial = true;
   }
 
   private void finish(Ending how) {

@@ -40,6 +40,7 @@ final class OpenIndex implements AutoCloseable {
 
   private final IndexedKeys keys;
   private final LocalStore store;
+  private final DocumentMemory memory;
   private final ChangeLists lists;
   private final SearchIndex index;
   private final PendingBuild build;
@@ -53,9 +54,10 @@ final class OpenIndex implements AutoCloseable {
   private long expiredMillis;
 
   /** Takes the index over. */
-  OpenIndex(IndexedKeys keys, LocalStore store, ChangeLists lists, SearchIndex index) {
+  OpenIndex(IndexedKeys keys, LocalStore store, DocumentMemory memory, ChangeLists lists, SearchIndex index) {
     this.keys = keys;
     this.store = store;
+    this.memory = memory;
     this.lists = lists;
     this.index = index;
     if (index.committedRecord() == null) {
@@ -141,15 +143,15 @@ final class OpenIndex implements AutoCloseable {
     if (view.fieldDeadlineMillis() >= nowMillis) return view;
     expiredMillis = Math.max(expiredMillis, nowMillis);
     try (view) {
-      for (Key key : view.withExpiredFields(nowMillis)) update(key.header(), snapshot, nowMillis);
+      view.withExpiredFields(nowMillis, key -> update(key.header(), snapshot, nowMillis));
     }
     return index.view();
   }
 
   private void update(byte[] header, EngineSnapshot snapshot, long expiryMillis) {
     changed = true;
-    try {
-      index.update(RedisKeys.keyOf(header), new SnapshotRows(snapshot, expiryMillis, null));
+    try (DocumentMemory.Claim claim = memory.new Claim()) {
+      index.update(RedisKeys.keyOf(header), new SnapshotRows(snapshot, expiryMillis, null, claim::keep));
     } catch (EngineFailure | MalformedBytes failure) {
       LOG.warn("index {} cannot read a key, and tries again later: {}", keys.spec().name(), failure.toString());
       KeyRange ofKey = new KeyRange(header, RedisKeys.after(header));

@@ -11,6 +11,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.mvcc.MvccCursor;
 import io.vertikv.txn.mvcc.MvccReader;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
 /** The newest rows in a snapshot of the engine, for the data types' own classes to read. For one worker. */
@@ -18,6 +19,7 @@ public final class SnapshotRows extends ReadOnlyTx {
   private final EngineReader snapshot;
   private final long expiryMillis;
   private final QueryBudget budget;
+  private final LongConsumer keep;
   private long keptBytes;
   private byte[] lastRow;
 
@@ -26,9 +28,15 @@ public final class SnapshotRows extends ReadOnlyTx {
    * @param budget       null for indexing, whose outcome must not depend on the node's load. It reads one key at a time.
    */
   public SnapshotRows(EngineReader snapshot, long expiryMillis, QueryBudget budget) {
+    this(snapshot, expiryMillis, budget, budget == null ? _ -> {} : budget::keep);
+  }
+
+  /** @param keep is told of the memory that readers are about to fill */
+  SnapshotRows(EngineReader snapshot, long expiryMillis, QueryBudget budget, LongConsumer keep) {
     this.snapshot = snapshot;
     this.expiryMillis = expiryMillis;
     this.budget = budget;
+    this.keep = keep;
   }
 
   /** Where the last read began, for the report of a failure; null: there was none. */
@@ -56,7 +64,7 @@ public final class SnapshotRows extends ReadOnlyTx {
 
   @Override
   public void keep(long bytes) {
-    if (budget != null) budget.keep(bytes);
+    keep.accept(bytes);
     keptBytes += bytes;
   }
 

@@ -46,7 +46,8 @@ public final class StoreIndexes implements RowObserver {
     this.store = store;
     this.ports = ports;
     this.listener = listener;
-    environment = new LocalIndex.Environment(store, ports, home, this::arrivingRanges, listener::paceChanged);
+    environment = new LocalIndex.Environment(store, ports, home, this::arrivingRanges, listener::paceChanged,
+        new DocumentMemory(store.memory()), new Verifications(ports.queries()));
     List<IndexedKeys> found = IndexRecords.recover(store.engine());
     followed = found.stream()
         .map(keys -> new LocalIndex(keys, environment, IndexRecords.lastNumber(store.engine(), keys.spec().id()), true))

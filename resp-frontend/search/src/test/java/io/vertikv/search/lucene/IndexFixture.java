@@ -105,10 +105,12 @@ final class IndexFixture {
         new QueryBudget(new LimitedMemory(1L << 30), () -> 0, 1, () -> false));
   }
 
+  static HitOrder byScore(SearchQuery query) { return new HitOrder(null, false, query.nearest() != null); }
+
   /** The names of all hits, in the order of their scores. */
   List<String> find(SearchView view, String text, Object... optionWords) {
     SearchQuery query = query(text, optionWords);
-    return BestHits.of(definition, scope(view, DATABASE), query, HitOrder.byScore(query), Integer.MAX_VALUE).hits()
+    return BestHits.of(definition, scope(view, DATABASE), query, byScore(query), Integer.MAX_VALUE).hits()
         .stream().map(hit -> hit.name().toString()).toList();
   }
 

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.search.index.DamagedIndex;
 import io.vertikv.search.index.IndexStorage;
+import io.vertikv.search.index.QueryBudget;
+import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchView;
@@ -19,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -160,6 +163,36 @@ class LuceneIndexTest {
       Files.write(file, right);
     }
     assertEquals(List.of("k7"), fixture.find(fixture.open(storage), "word7"));
+  }
+
+  @Test
+  void aCancelledVerificationReadsNoFurtherSegment() throws IOException {
+    SearchIndex index = fixture.open(storage);
+    fixture.write("HSET", "k", "t", "word");
+    index.commit(RECORD);
+    Path file = files().stream().filter(each -> each.toString().endsWith(".cfs")).findFirst().orElseThrow();
+    Files.write(file, new byte[(int) Files.size(file)], StandardOpenOption.WRITE);
+    try (SearchView view = index.view()) {
+      view.verify(() -> true);
+      assertThrows(DamagedIndex.class, () -> view.verify(() -> false));
+    }
+  }
+
+  @Test
+  void aCostlyPatternOverFewTermsMeetsTheTimeLimit() {
+    SearchIndex index = fixture.open(storage);
+    fixture.write("HSET", "k", "t", "a".repeat(900), "g", "a".repeat(900));
+    String pattern = "w'*" + "a".repeat(500) + "b'";
+    for (int inFiles = 0; inFiles < 2; inFiles++, index.commit(RECORD)) {
+      for (String text : List.of(pattern, "@g:{" + pattern + "}")) {
+        try (SearchView view = index.view()) {
+          QueryScope late = new QueryScope(view, 0, fixture.rows, IndexFixture.DATABASE, true, 1,
+              new QueryBudget(memory, () -> 1, 0, () -> false));
+          assertEquals(QueryBudget.TIMED_OUT,
+              assertThrows(CommandError.class, () -> view.search(late, fixture.query(text), _ -> {})));
+        }
+      }
+    }
   }
 
   @Test

@@ -138,8 +138,8 @@ class NaiveAgreementTest {
       List<Set<Key>> expired = new ArrayList<>();
       for (SearchIndex index : fixture.indexes) {
         try (SearchView view = index.view()) {
-          expired.add(
-              new HashSet<>(view.fieldDeadlineMillis() < nowMillis ? view.withExpiredFields(nowMillis) : List.of()));
+          expired.add(new HashSet<>());
+          if (view.fieldDeadlineMillis() < nowMillis) view.withExpiredFields(nowMillis, expired.getLast()::add);
         }
         expired.getLast().forEach(key -> index.update(key, fixture.rows));
       }

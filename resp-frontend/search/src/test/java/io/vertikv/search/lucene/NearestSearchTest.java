@@ -7,7 +7,6 @@ import io.vertikv.redis.index.VectorOptions;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchView;
 import io.vertikv.search.match.BestHits;
-import io.vertikv.search.match.HitOrder;
 import io.vertikv.search.match.SearchHit;
 import io.vertikv.search.naive.NaiveStorage;
 import io.vertikv.search.query.SearchQuery;
@@ -98,7 +97,7 @@ class NearestSearchTest {
               blob(type, field.equals("l") ? 6 : 0, field.equals("l") ? 6 : 3));
           try (SearchView view = index.view()) {
             SearchHit hit = BestHits.of(fixture.definition, fixture.scope(view, IndexFixture.DATABASE), query,
-                HitOrder.byScore(query), 1).hits().getFirst();
+                IndexFixture.byScore(query), 1).hits().getFirst();
             assertEquals(distance, hit.distances().getFirst(), 1e-6, type + " " + field);
           }
         });

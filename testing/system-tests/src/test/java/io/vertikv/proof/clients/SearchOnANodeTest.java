@@ -146,6 +146,23 @@ class SearchOnANodeTest {
     }
   }
 
+  @Test
+  void oneSelectorMustAllowTheCommandAndThePrefixes() throws IOException {
+    client.ask(CREATE);
+    write(2);
+    client.ask("ACL SETUSER divided reset on >pw +@search ~e:* (+hset ~*) (+ft.dropindex ~d:*)");
+    try (Dialogue user = Dialogue.with(node.port())) {
+      user.ask("AUTH divided pw");
+      for (String command : List.of("FT.SEARCH i *", "FT.AGGREGATE i *", "FT.DROP i", "FT.CREATE all SCHEMA t TAG"))
+        Dialogue.assertHas("-NOPERM", user.ask(command));
+      assertEquals("", user.ask("FT._LIST"));
+      assertEquals("OK", user.ask("FT.DROPINDEX i DD"));
+      assertEquals("0", client.ask("DBSIZE"));
+    } finally {
+      client.ask("ACL DELUSER divided");
+    }
+  }
+
   private void write(int count) throws IOException {
     for (int i = 0; i < count; i++) client.wire().write(List.of("HSET", "d:" + i, "t", "old", "n", "" + i));
     client.wire().flush();

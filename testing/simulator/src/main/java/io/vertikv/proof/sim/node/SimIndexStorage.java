@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -178,10 +179,12 @@ public final class SimIndexStorage implements IndexStorage {
     public long fieldDeadlineMillis() { return opened().fieldDeadlineMillis(); }
 
     @Override
-    public List<Key> withExpiredFields(long nowMillis) { return readable().withExpiredFields(nowMillis); }
+    public void withExpiredFields(long nowMillis, Consumer<Key> visitor) {
+      readable().withExpiredFields(nowMillis, visitor);
+    }
 
     @Override
-    public void verify() { readAll(id); }
+    public void verify(BooleanSupplier isCancelled) { if (!isCancelled.getAsBoolean()) readAll(id); }
 
     @Override
     public void close() {
