@@ -49,24 +49,31 @@ final class GraphFeed {
    * Adds as many vectors as memory allows.
    *
    * @param expected about how many are missing
+   * @param previous what the last call has returned
    * @return the state of the set whose vectors the graph has now; null: more are missing
    */
-  GraphedValue append(long expected) {
+  GraphedValue append(long expected, GraphedValue previous) {
     Coverage before = graph.coverage();
     if (before.lastId() >= value.lastId()) return value;
     try (Change change = graph.change(value, Math.max(1, expected))) {
       if (change == null) return null;
       long lastId = before.lastId();
+      long added = 0;
+      GraphedValue seen = value;
       GraphedValue reached = null;
-      for (long room = change.room(); room > 0 && reached == null && !isStopped.getAsBoolean();) {
+      while (added < change.room() && reached == null && !isStopped.getAsBoolean()) {
         Step step = after(lastId);
-        List<Row> taken = step.rows().subList(0, (int) Math.min(room, step.rows().size()));
+        seen = step.value();
+        List<Row> taken = step.rows().subList(0, (int) Math.min(change.room() - added, step.rows().size()));
         for (Row row : taken) change.add(row.id(), DataTypes.VECTORS.direction(step.header(), row.value()));
-        room -= taken.size();
+        added += taken.size();
         if (step.isLast() && taken.size() == step.rows().size()) reached = step.value();
         lastId = reached == null ? taken.getLast().id() : reached.lastId();
       }
-      change.publish(new Coverage(value.generation(), lastId, before.prunedAt()));
+      // A vector that was removed before it was read never gets into the graph, yet a snapshot may still have it.
+      boolean skippedNone = seen.insertions() == seen.size() || previous != null
+          && previous.lastId() == before.lastId() && seen.insertions() - previous.insertions() == added;
+      change.publish(new Coverage(value.generation(), lastId, skippedNone ? before.prunedAt() : seen.lastId()));
       return reached;
     }
   }

@@ -4,7 +4,6 @@ import io.vertikv.search.index.DamagedIndex;
 import io.vertikv.search.index.SearchMemory;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -62,7 +61,7 @@ public final class GraphFolders implements GraphStorage {
   }
 
   private static List<Path> entries(Path folder) {
-    if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) return List.of();
+    if (!Files.isDirectory(folder)) return List.of();
     try (Stream<Path> all = Files.list(folder)) {
       return all.sorted().toList();
     } catch (IOException e) {
@@ -71,7 +70,7 @@ public final class GraphFolders implements GraphStorage {
   }
 
   private static void delete(Path path) {
-    entries(path).forEach(GraphFolders::delete);
+    if (!Files.isSymbolicLink(path)) entries(path).forEach(GraphFolders::delete);
     try {
       Files.deleteIfExists(path);
     } catch (IOException e) {

@@ -56,6 +56,8 @@ final class LocalGraph {
   // The rest is for the builder.
   private long generation;
   private long prunedTick;
+  /** The state of the set whose vectors the graph has; null: unknown, or some are missing. */
+  private GraphedValue reached;
   /** The set's last id when nothing was left to do. */
   private long settledId;
 
@@ -219,7 +221,7 @@ final class LocalGraph {
     isVerified = true;
     long sizeBefore = graph.size();
     // Beyond the expected vectors, there is room for those that arrive meanwhile.
-    GraphedValue reached = feed.append(2 * (value.insertions() - covered) + store.ports().sizeMin());
+    reached = feed.append(2 * (value.insertions() - covered) + store.ports().sizeMin(), reached);
     covered = reached == null ? covered + graph.size() - sizeBefore : reached.insertions();
     boolean isQuiet = reached != null && now() - writtenTick >= QUIET_TICKS;
     if (reached == null) {
@@ -244,6 +246,7 @@ final class LocalGraph {
     damage = null;
     generation = 0;
     settledId = 0;
+    reached = null;
     store.ports().storage().discard(header);
   }
 

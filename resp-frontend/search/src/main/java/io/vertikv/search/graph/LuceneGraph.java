@@ -18,6 +18,7 @@ import org.apache.lucene.document.NumericDocValuesField;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.IndexWriterConfig.OpenMode;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.index.SerialMergeScheduler;
@@ -183,6 +184,8 @@ final class LuceneGraph implements StoredGraph {
     if (!memory.take(bytes)) return null;
     BooleanSupplier isCancelled = () -> merge != null && stopsCompacting;
     IndexWriterConfig config = new IndexWriterConfig(null).setCommitOnClose(false)
+        // If the files are gone, a new index would claim to have all earlier vectors.
+        .setOpenMode(reader == null ? OpenMode.CREATE : OpenMode.APPEND)
         .setCodec(new VectorCodec(_ -> VectorCodec.scaledHnsw(value.links(), value.buildEffort(), isCancelled)))
         .setMergePolicy(new SegmentRuns(merge)).setMergeScheduler(new SerialMergeScheduler())
         .setMaxBufferedDocs(BATCH_VECTORS_MAX).setRAMBufferSizeMB(IndexWriterConfig.DISABLE_AUTO_FLUSH);

@@ -12,7 +12,7 @@ public interface StoredGraph {
   /**
    * @param generation of the value; 0: nothing was published
    * @param lastId     the graph has every vector up to this id, unless that was removed from the value
-   * @param prunedAt   the value's last id when the graph last lost vectors. An older state of the value may still have them.
+   * @param prunedAt   the value's last id when the graph last lost or skipped vectors, which an older state may have
    */
   record Coverage(long generation, long lastId, long prunedAt) {
     public static final Coverage NONE = new Coverage(0, 0, 0);

@@ -3,6 +3,7 @@ package io.vertikv.search.graph;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
@@ -18,6 +19,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.session.WriteDelays;
 import io.vertikv.search.graph.SegmentRuns.Run;
+import io.vertikv.search.index.DamagedIndex;
 import io.vertikv.search.index.SearchMemory;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Span;
@@ -178,6 +180,42 @@ class StoreGraphsTest implements SearchMemory {
     pass(4);
     assertComplete();
     assertNull(graphs.nearest(before, vector(7), 1));
+  }
+
+  @Test
+  void aStateWhoseVectorWasRemovedBeforeTheGraphGotItCannotUseTheGraph() {
+    add(0, 40);
+    pass(1);
+    add(40, 42);
+    GraphedValue older = value();
+    run("VREM", "k", 41);
+    apply();
+    pass(1);
+    assertNull(graphs.nearest(older, vector(41), 1));
+    GraphedValue afterRemoval = value();
+    add(42, 44);
+    pass(1);
+    assertEquals(value().lastId(), graphs.nearest(afterRemoval, vector(41), 1).lastId());
+  }
+
+  @Test
+  void aGraphWhoseFilesAreDeletedIsNotContinued() throws IOException {
+    add(0, 1);
+    StoredGraph graph = new GraphFolders(folder, this).open(KEY.header());
+    try (StoredGraph.Change change = graph.change(value(), 1)) {
+      change.add(1, vector(1));
+      change.publish(new StoredGraph.Coverage(1, 1, 0));
+    }
+    for (Path file : files("")) Files.delete(file);
+    assertThrows(DamagedIndex.class, () -> graph.change(value(), 1).close());
+    graph.close();
+  }
+
+  @Test
+  void theFolderOfTheGraphsMayBeALink(@TempDir Path other) throws IOException {
+    add(0, 40);
+    pass(1);
+    assertEquals(1, new GraphFolders(Files.createSymbolicLink(other.resolve("link"), folder), this).headers().size());
   }
 
   @Test
