@@ -10,7 +10,7 @@ import java.util.List;
 final class AttributeReader {
   private static final int DEPTH_MAX = 32;
   /** A filter could use no more in reasonable time and memory. */
-  private static final int ITEMS_MAX = 1 << 16;
+  static final int ITEMS_MAX = 1 << 16;
   private static final String ESCAPES = "bfnrt";
   private static final String ESCAPED = "\b\f\n\r\t";
 
@@ -33,8 +33,7 @@ final class AttributeReader {
       boolean wanted = in.at - 1 - start == name.length() && json.startsWith(name, start);
       if (!in.take(':')) return null;
       if (wanted) return in.value(0);
-      in.skipValue();
-    } while (in.take(','));
+    } while (in.skipValue() && in.take(','));
     return null;
   }
 
@@ -55,33 +54,53 @@ final class AttributeReader {
     at++;
   }
 
-  /** To the comma or brace behind the value. */
-  private void skipValue() {
-    for (int depth = 0; at < json.length();) {
-      char c = json.charAt(at);
-      if (depth == 0 && (c == ',' || c == '}')) return;
-      at++;
+  /** False: no value begins here. As in Redis, only the brackets of an array or object are looked at. */
+  private boolean skipValue() {
+    if (take('"')) skipString();
+    else if (take('[')) skipNested('[', ']');
+    else if (take('{')) skipNested('{', '}');
+    else return literal() != null || !numeral().isEmpty();
+    return true;
+  }
+
+  private void skipNested(char opening, char closing) {
+    for (int depth = 1; depth > 0 && at < json.length();) {
+      char c = json.charAt(at++);
       if (c == '"') skipString();
-      else if (c == '[' || c == '{') depth++;
-      else if (c == ']' || c == '}') depth--;
+      else if (c == opening) depth++;
+      else if (c == closing) depth--;
     }
   }
 
   private FilterValue value(int depth) {
     if (take('"')) return string();
     if (take('[')) return depth == DEPTH_MAX ? null : array(depth);
+    FilterValue literal = literal();
+    if (literal != null) return literal;
+    double number = json.startsWith(".", at) ? Double.NaN : FilterValue.parse(numeral());
+    return Double.isNaN(number) ? null : new FilterValue.Num(number);
+  }
+
+  /** Null: there is none here. */
+  private FilterValue literal() {
+    if (takeWord("true")) return FilterValue.of(true);
+    if (takeWord("false")) return FilterValue.of(false);
+    return takeWord("null") ? new FilterValue.Null() : null;
+  }
+
+  private boolean takeWord(String word) {
+    int end = at + word.length();
+    boolean found = json.startsWith(word, at)
+        && (end == json.length() || isSpace(json.charAt(end)) || ",]}".indexOf(json.charAt(end)) >= 0);
+    if (found) at = end;
+    return found;
+  }
+
+  /** The characters that a number may have. */
+  private String numeral() {
     int start = at;
-    while (at < json.length() && !isSpace(json.charAt(at)) && ",]}".indexOf(json.charAt(at)) < 0) at++;
-    String word = json.substring(start, at);
-    return switch (word) {
-      case "true" -> FilterValue.of(true);
-      case "false" -> FilterValue.of(false);
-      case "null" -> new FilterValue.Null();
-      default -> {
-        double number = FilterValue.parse(word);
-        yield Double.isNaN(number) ? null : new FilterValue.Num(number);
-      }
-    };
+    while (at < json.length() && "0123456789+-.eE".indexOf(json.charAt(at)) >= 0) at++;
+    return json.substring(start, at);
   }
 
   private FilterValue array(int depth) {

@@ -29,6 +29,15 @@ enum FilterOperator implements AttributeFilter.Step {
     return next == POWER ? precedence > next.precedence : precedence >= next.precedence;
   }
 
+  /** About how long {@link #apply} takes. */
+  long steps(FilterValue a, FilterValue b) {
+    return switch (this) {
+      case IN -> a.weight() * b.weight();
+      case EQUAL, UNEQUAL -> Math.min(a.weight(), b.weight());
+      default -> 0;
+    };
+  }
+
   /** @param a is not used by {@link #NOT} */
   FilterValue apply(FilterValue a, FilterValue b) {
     return switch (this) {

@@ -8,7 +8,24 @@ import java.util.List;
 sealed interface FilterValue extends AttributeFilter.Step {
   record Num(double value) implements FilterValue {}
 
-  record Text(String value) implements FilterValue {}
+  final class Text implements FilterValue {
+    private final String value;
+    /** Null until it is needed. To find that a text is no number takes long. */
+    private Double number;
+
+    Text(String value) {
+      this.value = value;
+    }
+
+    private double parsed() {
+      if (number == null) {
+        String word = value.stripLeading();
+        double parsed = parse(word);
+        number = Double.isNaN(parsed) && !word.equalsIgnoreCase("nan") ? 0 : parsed;
+      }
+      return number;
+    }
+  }
 
   record Tuple(List<FilterValue> items) implements FilterValue {}
 
@@ -22,7 +39,7 @@ sealed interface FilterValue extends AttributeFilter.Step {
   default double number() {
     return switch (this) {
       case Num(double value) -> value;
-      case Text(String value) -> Double.isNaN(parse(value.stripLeading())) ? 0 : parse(value.stripLeading());
+      case Text text -> text.parsed();
       case Tuple _, Null _ -> 0;
     };
   }
@@ -37,26 +54,26 @@ sealed interface FilterValue extends AttributeFilter.Step {
   default boolean isTrue() {
     return switch (this) {
       case Num(double value) -> value != 0;
-      case Text(String value) -> !value.isEmpty();
+      case Text text -> !text.value.isEmpty();
       case Tuple _ -> true;
       case Null _ -> false;
     };
   }
 
   default boolean matches(FilterValue other) {
-    boolean asTheyAre = this instanceof Text && other instanceof Text || this instanceof Null || other instanceof Null;
-    return asTheyAre ? equals(other) : number() == other.number();
+    if (this instanceof Text one && other instanceof Text two) return one.value.equals(two.value);
+    return this instanceof Null || other instanceof Null ? equals(other) : number() == other.number();
   }
 
   default boolean isIn(FilterValue other) {
     if (other instanceof Tuple(List<FilterValue> items)) return items.stream().anyMatch(this::matches);
-    return this instanceof Text(String part) && other instanceof Text(String whole) && whole.contains(part);
+    return this instanceof Text part && other instanceof Text whole && whole.value.contains(part.value);
   }
 
   /** About how many steps a comparison with it takes. */
   default long weight() {
     return switch (this) {
-      case Text(String value) -> 1 + value.length() / Long.BYTES;
+      case Text text -> 1 + text.value.length() / Long.BYTES;
       case Tuple(List<FilterValue> items) -> 1 + items.size();
       case Num _, Null _ -> 1;
     };

@@ -18,6 +18,10 @@ record VectorPiece(VectorShape shape, List<VectorElement> elements) {
   private static final int VERSION = 1;
   /** Few, because an event loop may have to link them in a {@link SketchGraph}. */
   private static final int ELEMENTS_MAX = 128;
+  /** Of a direction. It exceeds 1 where the squares of a tiny vector were rounded. */
+  private static final float COMPONENT_MAX = 2;
+  /** The root of the largest float. */
+  private static final float NORM_MAX = 0x1p64f;
 
   static VectorPiece decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
@@ -34,9 +38,8 @@ record VectorPiece(VectorShape shape, List<VectorElement> elements) {
 
   /** Whether it has a direction and a length that VADD would accept. */
   static boolean isFinite(VectorShape shape, Embedding vector) {
-    float componentMax = 2;
-    for (float component : shape.direction(vector)) if (!(Math.abs(component) <= componentMax)) return false;
-    return Float.isFinite(vector.norm());
+    for (float component : shape.direction(vector)) if (!(Math.abs(component) <= COMPONENT_MAX)) return false;
+    return Math.abs(vector.range()) <= COMPONENT_MAX && Math.abs(vector.norm()) <= NORM_MAX;
   }
 
   static final class Builder {

@@ -188,6 +188,35 @@ class VectorSetsTest {
     assertThrows(CommandError.class, () -> run("VSIM", "k", "ELE", "x", "FILTER", "1+".repeat(1 << 19) + "1"));
   }
 
+  @Test
+  void aFilterReadsAnAttributeOnceAndReservesItsMemory() {
+    int bytes = 1 << 20;
+    run("VADD", "k", "VALUES", 1, 1, "x", "SETATTR", "{\"a\":\"" + "a".repeat(bytes) + "\"}");
+    assertEquals(List.of("x"), names("VSIM", "k", "ELE", "x", "FILTER", ".a&&(".repeat(100) + "1" + ")".repeat(100)));
+    assertTrue(tx.work().rows < 3 * bytes / 256, tx.work().rows + " rows");
+    assertTrue(tx.work().keptBytes > 3 * bytes, tx.work().keptBytes + " bytes");
+  }
+
+  @Test
+  void aFilterThatWouldTakeMinutesIsRefused() {
+    String text = "\"" + "a".repeat(1 << 20) + "\"";
+    run("VADD", "k", "VALUES", 1, 1, "x", "SETATTR", "{\"a\":" + text + ",\"b\":" + text + "}");
+    assertEquals(List.of("x"), names("VSIM", "k", "ELE", "x", "FILTER", ".a == .b and 'aa' in .b"));
+    CommandError refused = assertThrows(CommandError.class, () -> run("VSIM", "k", "ELE", "x", "FILTER", ".a in .b"));
+    assertTrue(refused.getMessage().contains("too many steps"), refused.getMessage());
+  }
+
+  @Test
+  void aPartIsRefusedIfNoVaddCouldRepeatItsVector() {
+    VectorShape shape = new VectorShape(Quantization.Q8, 1, 0, 16, 1);
+    for (Embedding vector : List.of(new Embedding(Slice.of(new byte[]{127}), 1e30f, 1),
+        new Embedding(Slice.of(new byte[]{0}), 1, 1e30f))) {
+      VectorPiece.Builder piece = new VectorPiece.Builder(shape);
+      piece.add(new VectorElement(Slice.EMPTY, vector, Slice.EMPTY));
+      assertThrows(MalformedBytes.class, () -> VectorPiece.decode(piece.build()));
+    }
+  }
+
   /** From now on searches have a perfect graph of the set's present state. */
   private void freezeGraph() {
     VectorSet set = VectorSet.find(tx, KEY);
