@@ -73,9 +73,10 @@ final class VectorBench {
         parts.get(each).stream().mapToLong(Inserted::cpuNanos).sum());
     VectorCollection redis = all.getLast();
     for (VectorCollection each : all.subList(0, all.size() - 1)) {
-      report.judge("inserts a second by " + each.insertTitle(), SearchBenchReport.INSERTS, median.apply(each),
-          median.apply(redis));
-      report.show("  the whole load, until the server is idle", whole.apply(each), whole.apply(redis));
+      // A query compares the vectors that a graph still lacks, so its answer does not show that the work is done.
+      report.judge("inserts a second by " + each.insertTitle(), SearchBenchReport.INSERTS, whole.apply(each),
+          whole.apply(redis));
+      report.show("  only until a query finds them", median.apply(each), median.apply(redis));
     }
   }
 
