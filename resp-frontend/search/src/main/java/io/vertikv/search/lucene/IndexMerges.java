@@ -22,7 +22,12 @@ final class IndexMerges extends MergeScheduler {
   private static final int NODE_BYTES = 160;
   private static final int BYTES_PER_LINK = 16;
   /** A query searches the graph of each segment, so an index with graphs keeps fewer. */
-  private static final int GRAPHS_PER_TIER = 4;
+  private static final int GRAPHS_PER_TIER = 2;
+  /**
+   * Smaller segments with graphs all count as one tier, so they are merged whenever that grows the largest by half.
+   * A small graph costs a query nearly as much as a large one.
+   */
+  private static final int LOWEST_TIER_MIB = 1024;
   private static final double MIB = 1 << 20;
 
   private final MergeThreads threads;
@@ -47,6 +52,7 @@ final class IndexMerges extends MergeScheduler {
       double bytes = (double) threads.graphBytesMax() / nodeBytes(graph) * SegmentVectors.storedBytes(graph);
       policy.setSegmentsPerTier(GRAPHS_PER_TIER)
           .setMaxMergedSegmentMB(Math.min(policy.getMaxMergedSegmentMB(), bytes / MIB));
+      policy.setFloorSegmentMB(Math.min(LOWEST_TIER_MIB, policy.getMaxMergedSegmentMB()));
     }
     return policy;
   }

@@ -98,7 +98,7 @@ final class KernelScorer implements FlatVectorsScorer {
    * processor fetches them together.
    */
   private abstract static class BulkScorer extends UpdateableRandomVectorScorer.AbstractUpdateableRandomVectorScorer {
-    private static final int STRIDE_BYTES = 128;
+    private static final int STRIDE_BYTES = 64;
     /** The processor finds the rest by itself. */
     private static final int TOUCHED_BYTES_MAX = 1024;
 
