@@ -1,5 +1,6 @@
 package io.vertikv.search.expression;
 
+import io.vertikv.search.text.Letters;
 import io.vertikv.store.bytes.Bytes;
 import java.util.List;
 
@@ -19,7 +20,7 @@ sealed interface ExpressionNode {
       if (value != null) return value;
       throw new ExpressionFailure(
           "Could not find the value for a parameter name, consider using EXISTS if applicable for "
-              + ExpressionFailure.shown(name.array()));
+              + Letters.shown(name.array()));
     }
   }
 

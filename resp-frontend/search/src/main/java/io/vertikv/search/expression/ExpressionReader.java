@@ -1,6 +1,7 @@
 package io.vertikv.search.expression;
 
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.search.text.Letters;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,7 @@ final class ExpressionReader {
   private ExpressionNode symbol() {
     int start = at;
     at = wordEnd(at);
-    String name = ExpressionFailure.shown(Arrays.copyOfRange(source, start, at));
+    String name = Letters.shown(Arrays.copyOfRange(source, start, at));
     if (!take('(')) {
       if (name.equals("NULL")) return new ExpressionNode.Constant(RowValue.NULL);
       throw new CommandError("Unknown symbol '" + name + "'");
@@ -181,6 +182,6 @@ final class ExpressionReader {
 
   private CommandError syntaxError() {
     byte[] near = Arrays.copyOfRange(source, at, Math.min(source.length, wordEnd(at + 1)));
-    return new CommandError("Syntax error at offset " + at + " near '" + ExpressionFailure.shown(near) + "'");
+    return new CommandError("Syntax error at offset " + at + " near '" + Letters.shown(near) + "'");
   }
 }

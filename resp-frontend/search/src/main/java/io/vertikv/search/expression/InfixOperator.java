@@ -1,5 +1,6 @@
 package io.vertikv.search.expression;
 
+import io.vertikv.search.text.Letters;
 import java.util.Arrays;
 import java.util.List;
 
@@ -75,6 +76,6 @@ enum InfixOperator {
   private static double comparable(RowValue value) {
     return value.operand().orElseThrow(
         () -> new ExpressionFailure(
-            "Error converting string '" + ExpressionFailure.shown(value.text()) + "' to number"));
+            "Error converting string '" + Letters.shown(value.text()) + "' to number"));
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.search.expression;
 
 import io.vertikv.search.expression.ExpressionFunction.Operands;
+import io.vertikv.search.text.Letters;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
@@ -116,6 +117,6 @@ final class StringOperations {
     RowValue value = operands.get(0);
     return RowValue.of(value.number().orElseThrow(
         () -> new ExpressionFailure(
-            "to_number: cannot convert string '" + ExpressionFailure.shown(value.text()) + "'")));
+            "to_number: cannot convert string '" + Letters.shown(value.text()) + "'")));
   }
 }
