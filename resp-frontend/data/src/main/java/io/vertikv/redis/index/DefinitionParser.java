@@ -144,8 +144,8 @@ final class DefinitionParser {
     if (flags.containsAll(EnumSet.of(Flag.NOINDEX, Flag.INDEXMISSING)))
       throw new CommandError(
           "Field cannot be defined with both `NOINDEX` and `INDEXMISSING` `" + SchemaWords.shown(name) + "`");
-    if (flags.contains(Flag.SORTABLE) && (type == Type.NUMERIC || flags.contains(Flag.CASESENSITIVE)))
-      flags.add(Flag.UNF);
+    boolean keepsCase = ofKeys == KeyType.JSON || type == Type.NUMERIC || flags.contains(Flag.CASESENSITIVE);
+    if (flags.contains(Flag.SORTABLE) && keepsCase) flags.add(Flag.UNF);
     return new IndexField(identifier, name, type, Collections.unmodifiableSet(flags), weight, separator, vector);
   }
 

@@ -62,6 +62,11 @@ class DefinitionParserTest {
   }
 
   @Test
+  void aSortableFieldOfJsonKeepsItsCase() {
+    assertEquals("[SORTABLE, UNF]", parse("ON JSON SCHEMA $.a AS a TEXT SORTABLE").field("a").flags().toString());
+  }
+
+  @Test
   void onlyTheTagsOfHashesAreDividedByDefault() {
     assertEquals(',', parse("SCHEMA a TAG").field("a").separator());
     assertEquals(0, parse("ON JSON SCHEMA a TAG").field("a").separator());
