@@ -138,6 +138,8 @@ final class VectorSubquery {
 
   /** Greater for nearer vectors; from 0 to 1, unless the metric is IP and the vectors are longer than 1. */
   double similarity(double distance) {
+    // A vector of zeros has no cosine, and a score of NaN would come first.
+    if (Double.isNaN(distance)) return 0;
     return field.vector().metric() == VectorOptions.Metric.L2 ? 1 / (1 + distance) : 1 - distance / 2;
   }
 }

@@ -42,6 +42,14 @@ class HybridSearchTest {
   }
 
   @Test
+  void aVectorWithoutADirectionHasNoSimilarity() {
+    DividedIndex cosine = new DividedIndex("SCHEMA t TEXT v VECTOR FLAT 6 TYPE FLOAT32 DIM 1 DISTANCE_METRIC COSINE")
+        .write("HSET a v <0>", "HSET b v <1>");
+    assertEquals("{total_results 2 results [{__score 0.7 __key b} {__score 0 __key a}] warnings []}",
+        cosine.ask(HybridSearch.COMMAND, 1, "FT.HYBRID i SEARCH none VSIM @v <1> COMBINE LINEAR"));
+  }
+
+  @Test
   void theFilterOfTheVectorLeavesTheTextAlone() {
     for (String filter : List.of("@g:{y}", "3 @g:{y} POLICY ADHOC"))
       checkRows(2, "{__key b} {__key a}", SEARCH + "VSIM @v <0> KNN 2 K 1 FILTER " + filter + " LOAD 1 @__key");
