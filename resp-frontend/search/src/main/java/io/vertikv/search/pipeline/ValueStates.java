@@ -68,7 +68,8 @@ final class ValueStates {
     @Override
     public void add(PipelineRow row) {
       RowValue criterion = slots.size() > CRITERION ? row.get(slots.get(CRITERION)) : null;
-      offer(row.place(), row.get(slots.get(RESULT)), RowValue.NULL.equals(criterion) ? null : criterion);
+      boolean comesLast = criterion == null || criterion.plain() instanceof RowValue.Null;
+      offer(row.place(), row.get(slots.get(RESULT)), comesLast ? null : criterion);
     }
 
     private void offer(Bytes place, RowValue result, RowValue criterion) {
