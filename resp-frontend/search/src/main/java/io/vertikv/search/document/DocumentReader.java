@@ -10,6 +10,7 @@ import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.redis.type.Slice;
+import io.vertikv.search.expression.ExpressionTooCostly;
 import io.vertikv.search.expression.RowValue;
 import io.vertikv.search.expression.SearchExpression;
 import io.vertikv.search.text.WordStemmer;
@@ -66,6 +67,8 @@ public final class DocumentReader {
       return new DocumentValues(key, deadlines(source), null, language, score, fields);
     } catch (Unindexable failure) {
       return failed(key, deadlines(source), failure.getMessage());
+    } catch (ExpressionTooCostly costly) {
+      return failed(key, deadlines(source), costly.reason());
     } catch (CommandError beyondLimit) {
       // A hash is read from the rows all along, but JSON is in memory by now.
       if (source instanceof KeySource.OfHash) throw beyondLimit;

@@ -4,7 +4,7 @@ import io.vertikv.store.bytes.Bytes;
 
 /** One evaluation: its row, and how much it has allocated. */
 final class ExpressionRun {
-  private static final int BYTES_PER_STEP = 256;
+  static final int BYTES_PER_STEP = 256;
 
   private final SearchExpression.Inputs inputs;
   private long madeBytes;
@@ -24,7 +24,7 @@ final class ExpressionRun {
   void make(long bytes) {
     madeBytes += bytes;
     if (madeBytes > SearchExpression.MADE_BYTES_MAX)
-      throw new ExpressionFailure(
+      throw new ExpressionTooCostly(
           "ERR an expression may make at most " + SearchExpression.MADE_BYTES_MAX + " bytes of strings for a row");
     inputs.keep(bytes);
     inputs.spend(bytes / BYTES_PER_STEP);

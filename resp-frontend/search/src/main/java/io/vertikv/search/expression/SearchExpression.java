@@ -65,12 +65,11 @@ public final class SearchExpression {
    * For the FILTER of FT.CREATE, where an expression that fails leaves the key out of the index.
    *
    * @param values by name; null: the key has no such field. Its exceptions pass.
+   * @throws ExpressionTooCostly it has reached a limit
    */
   public boolean accepts(Function<String, RowValue> values) {
     try {
-      return evaluate(
-          number -> properties.get(number).equals(MATCHED_TERMS) ? null : values.apply(properties.get(number)))
-          .isTrue();
+      return evaluate(new FilterInputs(properties, values)).isTrue();
     } catch (ExpressionFailure _) {
       return false;
     }

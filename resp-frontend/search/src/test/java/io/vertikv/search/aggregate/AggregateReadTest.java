@@ -107,6 +107,23 @@ class AggregateReadTest {
   }
 
   @Test
+  void aSortableFieldOfJsonKeepsItsCase() {
+    DividedIndex json = new DividedIndex("ON JSON SCHEMA $.t AS t TEXT SORTABLE")
+        .write("JSON.SET a $ {\"t\":\"ada\"}", "JSON.SET b $ {\"t\":\"Bob\"}");
+    check(json, "[2 {t Bob} {t ada}]", "* SORTBY 1 @t");
+  }
+
+  @Test
+  void theFirstValueIsNotThatOfANullAndTheLeastKeyDecidesTies() {
+    DividedIndex json = new DividedIndex("ON JSON SCHEMA $.n AS n NUMERIC").write("JSON.SET aa $ {\"n\":2}",
+        "JSON.SET c $ {\"n\":2}", "JSON.SET b $ {\"n\":null}", "JSON.SET a $ {}");
+    for (int dialect : new int[]{2, 3})
+      check(json, "[1 {first a least c greatest c}]", """
+          * LOAD 1 __key GROUPBY 0 REDUCE FIRST_VALUE 1 @__key AS first REDUCE FIRST_VALUE 3 @__key BY @n AS least
+          REDUCE FIRST_VALUE 4 @__key BY @n DESC AS greatest DIALECT\s""" + dialect);
+  }
+
+  @Test
   void resp3HasAMapWithTheTotal() {
     assertEquals(
         "{attributes [] format STRING results [{extra_attributes {name scarf} values []}] "
@@ -144,6 +161,13 @@ class AggregateReadTest {
     check(large, "[1000 {n 999 text 1003}]", steps + "SORTBY 2 @n DESC MAX 1 APPLY strlen(@text) AS text");
     for (String keeping : List.of("", "GROUPBY 1 @text", "GROUPBY 0 REDUCE TOLIST 1 @text", "SORTBY 1 @n MAX 500"))
       check(large, tooLarge, steps + keeping);
+  }
+
+  @Test
+  void aKeyForWhichTheFilterOfItsIndexIsTooCostlyIsLeftOut() {
+    DividedIndex filtered = new DividedIndex("FILTER " + "exists(@t)&&".repeat(3000) + "1 SCHEMA n NUMERIC")
+        .write("HSET a n 1 t x", "HSET b n 2 t " + "x".repeat(100_000));
+    check(filtered, "[1 {n 1}]", "* LOAD 1 n");
   }
 
   @Test

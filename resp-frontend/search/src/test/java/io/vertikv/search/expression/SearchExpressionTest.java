@@ -89,6 +89,13 @@ class SearchExpressionTest {
   }
 
   @Test
+  void theFilterOfAnIndexFailsWhereItWouldNeedTooMuchTimeOrMemory() {
+    assertTrue(SearchExpression.parse("exists(@large) && ".repeat(100) + "1").accepts(ROW::get));
+    for (String costly : List.of("exists(@large) && ".repeat(300), "lower(@large) && ".repeat(17)))
+      assertThrows(ExpressionTooCostly.class, () -> SearchExpression.parse(costly + "1").accepts(ROW::get));
+  }
+
+  @Test
   void numbersHaveTwelveDigitsUnlessTheyAreIntegers() {
     check("""
         1 / 3                  => 0.333333333333
