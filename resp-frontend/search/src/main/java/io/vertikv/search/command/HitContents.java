@@ -55,8 +55,8 @@ final class HitContents {
     List<RespReply> flat = new ArrayList<>();
     if (arguments.hasContent()) {
       fields(hit, contents).forEach((name, value) -> {
-        flat.add(kept(LoadedValue.of(name)));
-        flat.add(kept(value));
+        flat.add(LoadedValue.of(name).reply());
+        flat.add(value);
       });
     }
     ReplyCodec.write(RespReply.map(flat), out);
@@ -70,9 +70,9 @@ final class HitContents {
   }
 
   /** As in Redis, distances come first, and then the field that the hits are sorted by. */
-  private Map<Slice, LoadedValue> fields(SearchHit hit, Supplier<KeyContents> contents) {
+  private Map<Slice, RespReply> fields(SearchHit hit, Supplier<KeyContents> contents) {
     Map<String, String> returned = arguments.returned();
-    Map<Slice, LoadedValue> fields = new LinkedHashMap<>();
+    Map<Slice, RespReply> fields = new LinkedHashMap<>();
     for (int i = 0; i < query.distances().size(); i++) {
       String name = query.distances().get(i).name();
       if (hit.distances().get(i) instanceof Double distance && (returned == null || name.equals(returned.get(name))))
@@ -92,11 +92,12 @@ final class HitContents {
     return fields;
   }
 
-  private void put(Map<Slice, LoadedValue> fields, Slice name, LoadedValue value) {
+  /** Counts each value before the next is read, since one hit may have more than fit into the heap. */
+  private void put(Map<Slice, RespReply> fields, Slice name, LoadedValue value) {
     scope.budget().spend(1);
     if (value == null) return;
-    scope.budget().keep(FIELD_BYTES);
-    fields.put(name, value);
+    scope.budget().keep(FIELD_BYTES + (long) COPIES * name.length());
+    fields.put(name, kept(value));
   }
 
   private LoadedValue value(SearchHit hit, String source, Supplier<KeyContents> contents) {

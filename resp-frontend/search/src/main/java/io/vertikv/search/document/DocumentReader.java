@@ -26,6 +26,9 @@ import java.util.stream.Collectors;
 
 /** Makes the documents of one index from the rows of keys, in two steps, so that the second can be left out for unchanged values. For one thread. */
 public final class DocumentReader {
+  /** If the execution of the rows throws this, the key counts as a failure. */
+  public static final CommandError TOO_LARGE = new CommandError(
+      "ERR The document needs more than memory.work to be indexed");
   /** Of all indexed values of a key. It bounds the heap that one document takes. */
   private static final int BYTES_MAX = 8 << 20;
   /** A JSON document is read whole. */
@@ -55,12 +58,11 @@ public final class DocumentReader {
     Header header = Header.stored(rows, key);
     if (header != null && index.keyType() == IndexSpec.KeyType.JSON && JsonReading.isDocument(header)
         && header.encoding().hasParts() && header.size() > JSON_BYTES_MAX)
-      return failed(key, new Deadlines(Deadlines.orNever(header.expireAtMillis()), Deadlines.NEVER),
-          "The JSON document is larger than " + JSON_BYTES_MAX + " bytes");
-    KeySource source = KeySource.open(index, rows, key, JsonWork.of(rows.execution()));
-    if (source == null) return null;
+      return failed(key, deadlines(header), "The JSON document is larger than " + JSON_BYTES_MAX + " bytes");
+    KeySource source = null;
     try {
-      if (!passesFilter(key, source)) return null;
+      source = KeySource.open(index, rows, key, JsonWork.of(rows.execution()));
+      if (source == null || !passesFilter(key, source)) return null;
       List<FieldValues> fields = fields(source, rows.execution());
       String language = source.language(index);
       float score = score(source);
@@ -71,8 +73,8 @@ public final class DocumentReader {
       return failed(key, deadlines(source), costly.reason());
     } catch (CommandError beyondLimit) {
       // A hash is read from the rows all along, but JSON is in memory by now.
-      if (source instanceof KeySource.OfHash) throw beyondLimit;
-      return failed(key, deadlines(source), beyondLimit.reason());
+      if (beyondLimit != TOO_LARGE && !(source instanceof KeySource.OfJson)) throw beyondLimit;
+      return failed(key, source == null ? deadlines(header) : deadlines(source), beyondLimit.reason());
     }
   }
 
@@ -101,13 +103,15 @@ public final class DocumentReader {
   private List<FieldValues> fields(KeySource source, Execution execution) throws Unindexable {
     List<FieldValues> fields = new ArrayList<>(index.fields().size());
     long bytes = 0;
+    long vectorBytes = 0;
     for (IndexField field : index.fields()) {
       FieldValues values = values(source, field);
       fields.add(values);
       bytes += values == null ? 0 : values.bytes();
+      if (values != null && field.type() == IndexField.Type.VECTOR) vectorBytes += values.bytes();
       if (bytes > BYTES_MAX) throw tooLarge();
     }
-    execution.keep(DocumentText.heapBytesMax(bytes));
+    execution.keep(vectorBytes + DocumentText.heapBytesMax(bytes - vectorBytes));
     return fields;
   }
 
@@ -135,6 +139,10 @@ public final class DocumentReader {
     Slice given = source.property(index.rules().scoreField());
     float score = given == null ? Float.NaN : (float) Numbers.toDouble(given.array(), given.offset(), given.length());
     return Float.isFinite(score) ? score : (float) index.rules().score();
+  }
+
+  private static Deadlines deadlines(Header header) {
+    return new Deadlines(Deadlines.orNever(header.expireAtMillis()), Deadlines.NEVER);
   }
 
   private static Deadlines deadlines(KeySource source) {

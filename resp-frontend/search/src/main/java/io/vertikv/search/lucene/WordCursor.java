@@ -1,6 +1,7 @@
 package io.vertikv.search.lucene;
 
 import io.vertikv.search.document.TextLayout;
+import io.vertikv.search.query.Proximity;
 import io.vertikv.search.query.TextFields;
 import io.vertikv.store.bytes.Bytes;
 import java.io.IOException;
@@ -17,6 +18,7 @@ final class WordCursor extends DocCursor {
   private double rarity = Double.NaN;
   private int[] positions = NO_PLACES;
   private int count;
+  private int mostPlaces;
   private int positionsOf = -1;
 
   /** @param postings with positions if they are needed */
@@ -77,6 +79,10 @@ final class WordCursor extends DocCursor {
   @Override
   int[] places(int doc) throws IOException {
     readPositions();
+    if (count > mostPlaces) {
+      search.keep((long) Proximity.HEAP_BYTES_PER_PLACE * (count - mostPlaces));
+      mostPlaces = count;
+    }
     int[] places = new int[count];
     for (int i = 0; i < count; i++) places[i] = layout.place(positions[i]);
     return places;

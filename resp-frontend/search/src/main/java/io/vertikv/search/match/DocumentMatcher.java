@@ -29,6 +29,8 @@ final class DocumentMatcher implements SearchMatch {
   private final QueryBudget budget;
   private float[] scratch = new float[0];
   private IndexedDocument document;
+  /** What the phrases that are being tested have taken from the budget. */
+  private long placesBytes;
 
   DocumentMatcher(HeldDocuments.Schema schema, SearchQuery query, WordStatistics statistics, QueryBudget budget) {
     layout = schema.layout();
@@ -68,7 +70,12 @@ final class DocumentMatcher implements SearchMatch {
 
   private boolean meetsAll(Clause.And and) {
     for (Clause part : and.parts()) if (!meets(part)) return false;
-    return and.proximity() == null || and.proximity().holds(placesOfEach(and.parts()), budget::spend);
+    if (and.proximity() == null) return true;
+    long before = placesBytes;
+    boolean holds = and.proximity().holds(placesOfEach(and.parts()), budget::spend);
+    budget.release(placesBytes - before);
+    placesBytes = before;
+    return holds;
   }
 
   private boolean meetsAny(List<Clause> parts) {
@@ -138,6 +145,9 @@ final class DocumentMatcher implements SearchMatch {
 
   private int[] places(DocumentText.Occurrences term) {
     budget.spend(term.count());
+    long bytes = (long) Proximity.HEAP_BYTES_PER_PLACE * term.count();
+    budget.keep(bytes);
+    placesBytes += bytes;
     return IntStream.range(0, term.count()).map(i -> layout.place(term.position(i))).toArray();
   }
 

@@ -10,6 +10,8 @@ import java.util.function.LongConsumer;
  * @param slop the other words that may lie between them, in all
  */
 public record Proximity(int slop, boolean inOrder) {
+  /** A place is read, and then copied into a {@link #union}, which is sorted. */
+  public static final int HEAP_BYTES_PER_PLACE = 3 * Integer.BYTES;
   static final Proximity EXACT = new Proximity(0, true);
 
   /**

@@ -19,6 +19,8 @@ final class QueryOperands {
   private static final int AFFIX_BYTES_MIN = 2;
   /** A value with its clause, stems and token. */
   private static final int HEAP_BYTES_PER_TERM = 400;
+  /** A clause, and its cursor. */
+  private static final int HEAP_BYTES_PER_OPERATOR = 64;
   private static final int COPIES = 4;
 
   private final QueryLexer tokens;
@@ -54,6 +56,11 @@ final class QueryOperands {
   void count(int bytes) {
     if (++terms > TERMS_MAX) throw new CommandError("ERR a query is limited to " + TERMS_MAX + " terms");
     keep.accept(HEAP_BYTES_PER_TERM + (long) COPIES * bytes);
+  }
+
+  /** For an operator with one operand, of which each term may have many. */
+  void countOperator() {
+    keep.accept(HEAP_BYTES_PER_OPERATOR);
   }
 
   String string(QueryToken token) { return new String(value(token), StandardCharsets.UTF_8); }

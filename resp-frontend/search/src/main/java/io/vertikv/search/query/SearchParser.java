@@ -102,6 +102,7 @@ public final class SearchParser {
       tokens.expectSign(')');
       return inner;
     }
+    if (tokens.peek().is(Kind.MINUS) || tokens.peek().is(Kind.TILDE)) operands.countOperator();
     if (tokens.skip(Kind.MINUS)) return operandOf(Kind.MINUS) instanceof Clause part ? new Clause.Not(part) : null;
     if (tokens.skip(Kind.TILDE))
       return operandOf(Kind.TILDE) instanceof Clause part ? new Clause.Preferred(part) : null;

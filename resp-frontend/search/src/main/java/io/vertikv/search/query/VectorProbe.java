@@ -67,9 +67,18 @@ public final class VectorProbe {
     return switch (options.metric()) {
       case L2 -> arithmetic.squareDistance(floats, other);
       case IP -> 1 - arithmetic.dotProduct(floats, other);
-      case COSINE -> 1 - (float) (arithmetic.dotProduct(floats, other)
-          / (length * Math.sqrt(arithmetic.dotProduct(other, other))));
+      case COSINE -> 1 - (float) cosine(other, arithmetic);
     };
+  }
+
+  private double cosine(float[] other, VectorArithmetic arithmetic) {
+    float squared = arithmetic.dotProduct(other, other);
+    if (isRegular && VectorBlobs.isRegular(options.metric(), squared))
+      return arithmetic.dotProduct(floats, other) / (length * Math.sqrt(squared));
+    // In floats the length of a tiny vector is 0, which would make it the nearest to half of all vectors.
+    double product = 0;
+    for (int i = 0; i < floats.length; i++) product += (double) floats[i] * other[i];
+    return product / (length * Math.sqrt(VectorBlobs.squaredLength(other)));
   }
 
   private double distanceToDoubles(byte[] blobs, int at) {

@@ -77,6 +77,11 @@ public final class DividedIndex {
     return blob.array();
   }
 
+  public DividedIndex withMemory(long bytes) {
+    memory.bytesMax = bytes;
+    return this;
+  }
+
   public DividedIndex write(String... commands) {
     for (String command : commands) {
       Args args = args(command);

@@ -7,6 +7,8 @@ import io.vertikv.search.aggregate.DividedIndex;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** FT.SEARCH and FT.TAGVALS. The answers for hashes are those of RediSearch 8.0.2, but for the order of equal hits. */
@@ -215,6 +217,25 @@ class DocumentSearchTest {
         .forEach((query, error) -> check("`" + query + "` DIALECT 2 PARAMS 2 b <1,2>", error));
     check("`*=>[KNN 1 @v $b]` DIALECT 2 PARAMS 2 b <1>",
         "Error parsing vector similarity query: query vector blob size (4) does not match index's expected size (8).");
+  }
+
+  @Test
+  void theCosineOfATinyOrHugeVectorDependsOnlyOnItsDirection() {
+    DividedIndex index = new DividedIndex("SCHEMA v VECTOR FLAT 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC COSINE")
+        .write("HSET tiny v <-1e-30,0>", "HSET huge v <1e30,0>", "HSET plain v <0,1>");
+    check(index, "`*=>[KNN 3 @v $b AS d]` PARAMS 2 b <-1,0> DIALECT 2 RETURN 1 d",
+        "[3 tiny {d 0} plain {d 1} huge {d 2}]");
+  }
+
+  @Test
+  void whatAQueryMultipliesIsCountedBeforeItFillsTheHeap() {
+    DividedIndex index = new DividedIndex("ON JSON SCHEMA $.t AS t TEXT").withMemory(8 << 20)
+        .write("JSON.SET k $ {\"t\":\"" + "x,".repeat(5000) + "\",\"large\":\"" + "y".repeat(1 << 20) + "\"}");
+    String aliases = IntStream.range(0, 2000).mapToObj(i -> " $.large AS a" + i).collect(Collectors.joining());
+    for (String words : List.of("`\"" + "x ".repeat(1000) + "\"` NOCONTENT", "* RETURN 6000" + aliases,
+        "`" + ("-".repeat(100) + "(x) ").repeat(1000) + "` NOCONTENT DIALECT 2"))
+      check(index, words, "ERR the query needs more than half of memory.work; ask for fewer rows or fields");
+    check(index, "`" + "\"x x\" ".repeat(100) + "` NOCONTENT", "[1 k]");
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.search.aggregate.DividedIndex;
 import io.vertikv.search.index.DamagedIndex;
 import io.vertikv.search.index.IndexStorage;
+import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchView;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +56,7 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   private int openings;
   private long takenBytes;
   private long mostBytes;
+  private long bytesMax = 256 << 20;
 
   @Override
   public SearchIndex open(IndexSpec definition) {
@@ -79,7 +82,7 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   public void giveBack(long bytes) { takenBytes -= bytes; }
 
   @Override
-  public long bytesMax() { return 256 << 20; }
+  public long bytesMax() { return bytesMax; }
 
   @Override
   public void execute(Runnable task) { task.run(); }
@@ -120,7 +123,7 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   }
 
   /** The query waits for two seconds. */
-  private void ask(Runnable reading) {
+  private void ask(Consumer<SearchView> reading) {
     long deadlineNanos = nanoTime() + TimeUnit.SECONDS.toNanos(2);
     index.submit(new StoreQuery() {
       @Override
@@ -134,7 +137,7 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
 
       @Override
       public void read(SearchView view, EngineSnapshot snapshot, long nowMillis, double built) {
-        reading.run();
+        reading.accept(view);
         answers.add("read");
       }
 
@@ -146,14 +149,14 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   @Test
   void damageThatRecursClosesTheIndexUntilItsNextRetry() {
     isDamaged = true;
-    ask(() -> {});
+    ask(_ -> {});
     pass(4);
     assertEquals(List.of("TRYAGAIN the index cannot be written at a node (DamagedIndex)"), answers);
     assertEquals(2, openings);
     pass(5);
     assertEquals(3, openings);
     isDamaged = false;
-    ask(() -> {});
+    ask(_ -> {});
     pass(1);
     assertEquals("read", answers.getLast());
   }
@@ -161,7 +164,7 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   @Test
   void queriesThatMeetDamageInEachBuildDoNotCauseABuildEach() {
     for (int i = 0; i < 10; i++) {
-      ask(() -> {
+      ask(_ -> {
         throw new DamagedIndex("a checksum differs", null);
       });
       runAll(indexers);
@@ -180,8 +183,7 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
     assertEquals(1, queries.size());
   }
 
-  @Test
-  void aLargeDocumentTakesWorkMemoryWhileItIsIndexed() {
+  private void writeLargeDocument() {
     MemoryTx tx = new MemoryTx();
     Args args = DividedIndex.args("HSET k t " + "x,".repeat(100_000));
     DataTable.COMMANDS.find(args).handler().run(tx, args);
@@ -192,8 +194,23 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
       while (rows.next()) batch.put(Family.WRITE, rows.key(), head.followedBy(rows.value()));
     }
     engine.write(batch);
+  }
+
+  @Test
+  void aLargeDocumentTakesWorkMemoryWhileItIsIndexed() {
+    writeLargeDocument();
     pass(1);
     assertTrue(mostBytes > 2_000_000, mostBytes + " bytes");
     assertEquals(0, takenBytes);
+  }
+
+  @Test
+  void aDocumentThatIsLargerThanAllWorkMemoryIsAFailureOfItsKey() {
+    bytesMax = 2 << 20;
+    writeLargeDocument();
+    ask(view -> answers.add(view
+        .figures(new QueryScope(view, 0, new MemoryTx(), index.keys().ranges(), true, 1, null)).lastError()));
+    pass(1);
+    assertEquals(List.of("The document needs more than memory.work to be indexed", "read"), answers);
   }
 }
