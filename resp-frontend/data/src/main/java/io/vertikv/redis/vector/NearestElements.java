@@ -25,6 +25,10 @@ final class NearestElements {
   static final int DEFAULT_EFFORT = 100;
   /** A graph compares rounded vectors, so a few more than the wanted candidates are scored. */
   private static final int SPARE_SHARE = 8;
+  /** Several times the usual error of a rounded cosine, over the largest component and the sine of the angle. */
+  private static final double ROUNDING = 0.03;
+  /** The error that remains at an angle of zero. */
+  private static final double ROUNDING_MIN = 1e-4;
   private static final int EFFORT_GROWTH = 4;
   /** Reading more than this share of a set by ids takes longer than a scan. */
   private static final int SCAN_SHARE = 4;
@@ -76,13 +80,14 @@ final class NearestElements {
     tx.execution().takeTime();
     if (!tx.execution().hasTime()) return exactly();
     float[] direction = set.shape().direction(query);
+    double rounding = ROUNDING * largestShare(direction);
     long enough = (long) count + count / SPARE_SHARE + 1;
     for (long asked = Math.max(effort, enough);; asked *= EFFORT_GROWTH) {
       if (asked > Math.min(set.size() / SCAN_SHARE, VectorShape.EFFORT_MAX)) return exactly();
       tx.execution().keep(asked * CANDIDATE_BYTES);
       Candidates found = graphs.nearest(value, direction, (int) asked);
       if (found == null) return exactly();
-      if (offerCandidates(found, enough) >= Math.min(enough, count) || asked >= candidatesMax) {
+      if (offerCandidates(found, enough, rounding) >= Math.min(enough, count) || asked >= candidatesMax) {
         offerOwnWrites(found);
         if (found.lastId() < value.lastId()) scanAfter(found.lastId());
         return results();
@@ -92,22 +97,45 @@ final class NearestElements {
     }
   }
 
-  /** Returns how many exist and pass the filter, and ends at enough of them. */
-  private long offerCandidates(Candidates found, long enough) {
+  /** The largest component of the vector with this direction and length 1. */
+  private static double largestShare(float[] direction) {
+    double largest = 0;
+    double squares = 0;
+    for (float component : direction) {
+      largest = Math.max(largest, Math.abs(component));
+      squares += component * component;
+    }
+    return largest == 0 ? 0 : largest / Math.sqrt(squares);
+  }
+
+  /**
+   * Returns how many exist and pass the filter. Ends when those are enough, and a candidate lies so far behind the
+   * results that rounding cannot have put a nearer one after it.
+   */
+  private long offerCandidates(Candidates found, long enough, double rounding) {
     long passed = 0;
-    for (int from = 0; from < found.ids().length && passed < enough; from += (int) enough) {
-      List<byte[]> keys = Arrays.stream(found.ids(), from, (int) Math.min(found.ids().length, from + enough))
+    for (int from = 0, step = (int) enough; from < found.ids().length; from += step) {
+      if (passed >= enough) step = Math.max(1, from / SPARE_SHARE);
+      List<byte[]> keys = Arrays.stream(found.ids(), from, Math.min(found.ids().length, from + step))
           .mapToObj(set.rows()::ofVector).toList();
       tx.prefetch(keys);
-      for (int i = 0; i < keys.size() && passed < enough; i++) {
-        byte[] row = tx.get(keys.get(i));
-        Match match = row == null ? null : match(row);
-        if (match == null || !filter.test(match.element())) continue;
-        passed++;
-        add(match);
+      for (byte[] key : keys) {
+        byte[] row = tx.get(key);
+        if (row == null) continue;
+        Match match = match(row);
+        if (filter.test(match.element())) {
+          passed++;
+          add(match);
+        }
+        if (passed >= enough && isFarBehind(match.distance(), rounding)) return passed;
       }
     }
     return passed;
+  }
+
+  private boolean isFarBehind(double distance, double rounding) {
+    double sine = Math.sqrt(Math.max(0, distance * (2 - distance)));
+    return distance - best.element().distance() > ROUNDING_MIN + rounding * sine;
   }
 
   /** Since an open transaction wrote them, others may have committed greater ids, which the graph then has. */

@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.datatype.graph.GraphedValue;
 import io.vertikv.redis.datatype.graph.VectorGraphs;
 import io.vertikv.redis.memory.DataTable;
 import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.RedisKeys;
@@ -29,6 +31,7 @@ import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.mvcc.CommitRecord;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -168,6 +171,27 @@ class StoreGraphsTest implements SearchMemory {
       for (int i = 0; i < 1000; i += 37) assertEquals(ids.get(i), graphs.nearest(value(), vector(i), 50).ids()[0]);
       pass(3);
     }
+  }
+
+  @Test
+  void theRoundingOfShortVectorsInTheGraphHidesNoNeighbour() {
+    Random random = new Random(1);
+    for (int i = 0; i < 1000; i++) run("VADD", "k", "VALUES", 3, random.doubles(3).boxed().toList(), i, "NOQUANT");
+    apply();
+    pass(5);
+    assertTrue(graphs.has(value()));
+    CommandTable table = new CommandTable(DataTypes.VECTORS.commands(graphs));
+    for (int i = 0; i < 100; i++) {
+      List<Double> centre = random.doubles(3).boxed().toList();
+      assertEquals(similar(table, centre, List.of("TRUTH")), similar(table, centre, List.of("EF", "200")));
+    }
+  }
+
+  private List<String> similar(CommandTable table, List<Double> centre, List<String> options) {
+    Args args = Args.of(0,
+        WriteCommand.of(0, "VSIM", "k", "VALUES", 3, centre, "COUNT", 5, options).words().toArray(byte[][]::new));
+    return ((RespReply.Array) table.find(args).handler().run(tx, args)).items().stream().map(RespReply.Bulk.class::cast)
+        .map(name -> new String(name.array(), name.offset(), name.length(), StandardCharsets.UTF_8)).toList();
   }
 
   @Test
