@@ -29,8 +29,11 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Execution;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.mvcc.CommitRecord;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +57,14 @@ class StoreGraphsTest implements SearchMemory {
   @TempDir
   Path folder;
   private final MemoryTx tx = new MemoryTx();
+  /** Only a search on a worker uses a graph. */
+  private final Tx onWorker = (Tx) Proxy.newProxyInstance(Tx.class.getClassLoader(),
+      new Class<?>[]{Tx.class, Execution.class}, (self, method, arguments) -> switch (method.getName()) {
+        case "execution" -> self;
+        case "hasTime" -> true;
+        case "writtenIn" -> List.of();
+        default -> method.invoke(tx, arguments);
+      });
   private final MemoryEngine engine = new MemoryEngine();
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final WriteDelays delays = new WriteDelays();
@@ -190,7 +201,7 @@ class StoreGraphsTest implements SearchMemory {
   private List<String> similar(CommandTable table, List<Double> centre, List<String> options) {
     Args args = Args.of(0,
         WriteCommand.of(0, "VSIM", "k", "VALUES", 3, centre, "COUNT", 5, options).words().toArray(byte[][]::new));
-    return ((RespReply.Array) table.find(args).handler().run(tx, args)).items().stream().map(RespReply.Bulk.class::cast)
+    return ((RespReply.Array) table.find(args).handler().run(onWorker, args)).items().stream().map(RespReply.Bulk.class::cast)
         .map(name -> new String(name.array(), name.offset(), name.length(), StandardCharsets.UTF_8)).toList();
   }
 
