@@ -143,13 +143,17 @@ enum Quantization {
   abstract float distance(Embedding a, Embedding b, int dimensions);
 
   /** A vector of zeros gets the norm 1. The norm is not finite if a component is not, or if their squares overflow. */
-  Embedding encode(float[] vector) {
+  static float norm(float[] vector) {
     float squares = 0;
     int i = 0;
     for (; i + 4 <= vector.length; i += 4)
       squares += square(vector[i]) + square(vector[i + 1]) + square(vector[i + 2]) + square(vector[i + 3]);
     for (; i < vector.length; i++) squares += square(vector[i]);
-    float norm = squares == 0 ? 1 : (float) Math.sqrt(squares);
+    return squares == 0 ? 1 : (float) Math.sqrt(squares);
+  }
+
+  Embedding encode(float[] vector) {
+    float norm = norm(vector);
     float[] unit = new float[vector.length];
     for (int k = 0; k < unit.length; k++) unit[k] = vector[k] / norm;
     return pack(unit, norm);

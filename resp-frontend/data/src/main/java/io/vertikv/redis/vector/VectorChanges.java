@@ -59,11 +59,44 @@ final class VectorChanges {
   /** What VADD needs in order to store the vector. */
   static float[] input(VectorShape shape, Embedding vector) {
     float[] values = switch (shape.quantization()) {
-      case NOQUANT -> shape.decode(vector);
+      case NOQUANT -> undivided(shape, vector);
       case Q8 -> unrounded(vector);
       case BIN -> scaled(shape.direction(vector), vector.norm() / Math.sqrt(shape.dimensions()));
     };
     return shape.projects() ? Hadamard.invert(values, shape.inputDimensions()) : values;
+  }
+
+  /**
+   * A product with the norm does not always undo the division by it. Each component is one of the few floats that give
+   * the stored quotient, and the choice among those decides the norm.
+   */
+  private static float[] undivided(VectorShape shape, Embedding vector) {
+    float[] unit = shape.direction(vector);
+    float[] least = new float[unit.length];
+    float[] greatest = new float[unit.length];
+    for (int i = 0; i < unit.length; i++) {
+      float size = Math.abs(unit[i]);
+      float near = size * vector.norm();
+      if (near / vector.norm() != size) near = near / vector.norm() < size ? Math.nextUp(near) : Math.nextDown(near);
+      least[i] = Math.copySign(size != 0 && Math.nextDown(near) / vector.norm() == size ? Math.nextDown(near) : near,
+          unit[i]);
+      greatest[i] = Math.copySign(size != 0 && Math.nextUp(near) / vector.norm() == size ? Math.nextUp(near) : near,
+          unit[i]);
+    }
+    int low = 0;
+    int high = unit.length;
+    while (low < high) {
+      int middle = (low + high) / 2;
+      if (Quantization.norm(mixed(greatest, least, middle)) < vector.norm()) low = middle + 1;
+      else high = middle;
+    }
+    return mixed(greatest, least, low);
+  }
+
+  private static float[] mixed(float[] first, float[] rest, int firstCount) {
+    float[] values = rest.clone();
+    System.arraycopy(first, 0, values, 0, firstCount);
+    return values;
   }
 
   private static float[] scaled(float[] values, double factor) {

@@ -137,6 +137,15 @@ class VectorSetsTest {
   }
 
   @Test
+  void theChangeFeedFindsTheFloatsThatWereDividedByTheirNorm() {
+    VectorShape shape = new VectorShape(Quantization.NOQUANT, 4, 0, 16, 200);
+    for (int i = 0; i < 10_000; i++) {
+      Embedding stored = Quantization.NOQUANT.encode(new float[]{i % 23, -i / 23 % 23, i / 529, 30});
+      assertEquals(stored, Quantization.NOQUANT.encode(VectorChanges.input(shape, stored)));
+    }
+  }
+
+  @Test
   void theVectorOfTheChangeFeedIsStoredLikeTheOriginal() {
     for (int i = 0; i < 900; i++) {
       Quantization quantization = Quantization.of(i % 3);

@@ -10,8 +10,10 @@ import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.proof.sim.node.PlacementLoop;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.membership.Membership;
+import io.vertikv.raft.ready.RoleName;
 import io.vertikv.store.version.Feature;
 import java.util.HashSet;
 import java.util.Map;
@@ -107,7 +109,7 @@ public final class ReplicaLowering {
   private void lower(SimNode leader, PlacementQueries overview) {
     for (RegionLedger each : cluster.ledger().all()) {
       Membership members = cluster.ledger().reference().membership(each.region());
-      boolean whole = members.voters().size() == HIGH && !members.isJoint();
+      boolean whole = members.voters().size() == HIGH && !members.isJoint() && !isLosingAVoter(each.region());
       if (whole && loweredNanos == NEVER && overview.operatorOf(each.region()).isEmpty()) guarded.add(each.region());
     }
     if (guarded.isEmpty() && !faultsEnded) return;
@@ -119,6 +121,14 @@ public final class ReplicaLowering {
       loweredVersion = newestVersion;
     }
     set(leader, LOW);
+  }
+
+  /** A removal that is in the leader's log, but not yet in the ledger, was ordered before the lowering. Its operator may have ended. */
+  private boolean isLosingAVoter(long region) {
+    return cluster.nodes().stream().filter(SimNode::up).flatMap(node -> node.store().replicas().all().stream())
+        .filter(replica -> replica.region() == region && !replica.isEmpty()).map(SimReplica::group)
+        .anyMatch(
+            group -> group.status().soft().role() == RoleName.LEADER && group.membership().voters().size() < HIGH);
   }
 
   private void set(SimNode leader, long replicas) {

@@ -81,8 +81,17 @@ final class IndexAudit implements SimTraffic {
     SimSearch search = store.front().search();
     List<LocalIndex> own = search.indexes().stream().filter(index -> SearchWorkload.isOwn(index.keys().spec().name()))
         .toList();
+    if (!own.isEmpty() && isReplaying(store)) return "has a replica that has yet to apply its log";
     for (LocalIndex index : own) if (begun.add(index)) index.submit(new Comparison(store, index));
     return compared.containsAll(own) ? search.leftOver() : "has an index that answers no query";
+  }
+
+  /** A crash takes back rows that an index's commit may have. The replica serves no query until they are applied again. */
+  private boolean isReplaying(SimStore store) {
+    return store.replicas().all().stream().filter(replica -> !replica.isEmpty()).anyMatch(
+        replica -> cluster.living().stream().filter(SimNode::up).flatMap(node -> node.store().replicas().all().stream())
+            .anyMatch(other -> other.region() == replica.region() && !other.isEmpty()
+                && other.group().status().commitIndex() > replica.group().status().appliedIndex()));
   }
 
   @Override
