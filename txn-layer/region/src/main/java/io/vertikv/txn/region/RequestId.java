@@ -9,4 +9,9 @@ package io.vertikv.txn.region;
  * @param again the request may have been sent before: if nothing of the stream is remembered, it cannot be told whether it was
  *        done
  */
-public record RequestId(long stream, long sequence, boolean again) {}
+public record RequestId(long stream, long sequence, boolean again) {
+  /** As it was sent the first time. */
+  public RequestId first() {
+    return again ? new RequestId(stream, sequence, false) : this;
+  }
+}

@@ -599,6 +599,7 @@ public final class OperationRunner implements MergeIntake {
     if (ofClient) tx.countGets(operation.mode() != RegionOperation.Mode.READ);
     try {
       RequestId request = context.request();
+      if (request != null && request.again()) waiters.sentAgain(request);
       if (request != null && once.isKnown(request, operation)) return true;
       if (operation.asOf() != 0) {
         past.read(operation);

@@ -7,6 +7,7 @@ import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RequestId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,6 +79,7 @@ public final class Waiters implements Waiter.Owner {
   /** Whom the operation that runs now was taken from. */
   private Line served;
   private final Map<Waiter, RegionOperation> operations = new HashMap<>();
+  private final Map<RequestId, Waiter> byName = new HashMap<>();
   private long arrivals;
 
   /** @param flush asks for a turn of the region */
@@ -107,6 +109,7 @@ public final class Waiters implements Waiter.Owner {
     if (served != null) served.disappoint(waiter.kind);
     waiter.comes(this, nowNanos, ++arrivals);
     operations.put(waiter, operation);
+    if (nameOf(operation) instanceof RequestId name) byName.put(name, waiter);
     for (Bytes key : waiter.keys) {
       Line line = lines.computeIfAbsent(key, Line::new);
       line.add(waiter);
@@ -187,6 +190,7 @@ public final class Waiters implements Waiter.Owner {
   private RegionOperation leave(Waiter waiter) {
     waiter.leaves();
     RegionOperation operation = operations.remove(waiter);
+    if (nameOf(operation) instanceof RequestId name) byName.remove(name, waiter);
     for (Bytes key : waiter.keys) {
       Line line = lines.get(key);
       // The same key may be named twice.
@@ -198,6 +202,19 @@ public final class Waiters implements Waiter.Owner {
     }
     if (isEmpty()) written.clear();
     return operation;
+  }
+
+  /** Null: it has none. */
+  private static RequestId nameOf(RegionOperation operation) {
+    return operation.context().request() instanceof RequestId request ? request.first() : null;
+  }
+
+  /**
+   * The request is sent again, so nobody listens to its waiter. The region remembers a request only for a while, and a
+   * waiter that stayed longer would take an element for nobody.
+   */
+  public void sentAgain(RequestId request) {
+    if (!isEmpty() && byName.get(request.first()) instanceof Waiter waiter) sendBack(waiter);
   }
 
   /** It completes with the nothing that it has found. */

@@ -98,6 +98,19 @@ class WaitersTest {
   }
 
   @Test
+  void aWaiterLeavesWhenItsRequestIsSentAgain() throws Exception {
+    Take abandoned = Take.from("a");
+    Take other = Take.from("a");
+    submit(abandoned.named(new RequestId(7, 1, false)), other.named(new RequestId(7, 2, false)));
+    store.run(get("a").named(new RequestId(7, 1, true)));
+    assertTrue(abandoned.isDone());
+    store.run(put("a", "x"));
+    store.loop.until(other::isDone);
+    assertNull(abandoned.result);
+    assertEquals("ax", other.result);
+  }
+
+  @Test
   void nobodyGetsBetweenAWriteAndWhoWaitsForIt() throws Exception {
     Take waits = Take.from("a");
     submit(waits);
