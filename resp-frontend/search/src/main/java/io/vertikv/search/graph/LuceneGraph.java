@@ -59,11 +59,11 @@ final class LuceneGraph implements StoredGraph {
     this.memory = memory;
   }
 
-  /** Damaged files make Lucene throw exceptions of many kinds. */
+  /** Damaged files make Lucene throw exceptions of many kinds. A mapped page that cannot be read gives an error. */
   static <T> T attempt(IOSupplier<T> work) {
     try {
       return work.get();
-    } catch (IOException | RuntimeException failure) {
+    } catch (IOException | RuntimeException | InternalError failure) {
       throw new DamagedIndex("the files of a graph cannot be used: " + failure, failure);
     }
   }

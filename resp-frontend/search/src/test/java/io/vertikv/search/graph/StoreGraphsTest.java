@@ -247,6 +247,16 @@ class StoreGraphsTest implements SearchMemory {
   }
 
   @Test
+  void aMappedFileThatCannotBeReadAnyMoreIsDamage() throws IOException {
+    add(0, 400);
+    pass(1);
+    Files.write(files(".cfs").getFirst(), new byte[0]);
+    assertNull(graphs.nearest(value(), vector(0), 999));
+    pass(7);
+    assertComplete();
+  }
+
+  @Test
   void theFolderOfTheGraphsMayBeALink(@TempDir Path other) throws IOException {
     add(0, 40);
     pass(1);
