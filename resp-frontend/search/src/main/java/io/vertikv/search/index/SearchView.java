@@ -34,7 +34,7 @@ public interface SearchView extends AutoCloseable {
   /** The earliest deadline of a hash field that a document rests on, or an earlier time; {@link Long#MAX_VALUE}: there is none. Must not block. */
   long fieldDeadlineMillis();
 
-  /** Visits the keys whose documents rest on a hash field that has expired before this time. They are updated before a query runs. */
+  /** Visits the keys whose documents rest on a hash field that has expired before this time. They are updated before a query runs. Only for the newest view. */
   void withExpiredFields(long nowMillis, Consumer<Key> visitor);
 
   /** True: the index has rearranged its files since, so a new view would be faster and would let old files go. Must not block. */

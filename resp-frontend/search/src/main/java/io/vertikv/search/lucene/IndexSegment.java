@@ -42,7 +42,7 @@ final class IndexSegment {
   private final SegmentReader reader;
   private final Core core;
   private final long firstKeyDeadline;
-  private final long firstFieldDeadline;
+  private volatile long firstFieldDeadline;
   private final long diskBytes;
 
   /** @param earlier the same segment at the last refresh; null: it is new */
@@ -82,7 +82,15 @@ final class IndexSegment {
   /** Or an earlier time. */
   long firstKeyDeadline() { return firstKeyDeadline; }
 
-  long firstFieldDeadline() { return firstFieldDeadline; }
+  /** Of the documents that are not amended, or an earlier time. */
+  long firstFieldDeadline() {
+    return firstFieldDeadline;
+  }
+
+  /** The documents with earlier ones are amended, which lasts until the next refresh. */
+  void raiseFirstFieldDeadline(long millis) {
+    firstFieldDeadline = millis;
+  }
 
   InRanges inRanges(List<KeyRange> ranges) throws IOException {
     List<InRanges> recent = core.recent;

@@ -1,6 +1,7 @@
 package io.vertikv.search.lucene;
 
 import io.vertikv.redis.type.Key;
+import io.vertikv.search.document.Deadlines;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMatch;
@@ -129,11 +130,17 @@ final class LuceneView implements SearchView {
         IndexSegment segment = files.segments().get(i);
         if (segment.firstFieldDeadline() >= nowMillis) continue;
         NumericDocValues deadlines = DocValues.getNumeric(segment.reader(), LuceneLayout.FIELD_DEADLINE);
+        long first = Deadlines.NEVER;
         for (int doc = deadlines.nextDoc(); doc != DocCursor.END; doc = deadlines.nextDoc()) {
-          if (deadlines.longValue() < nowMillis && segment.isLive(doc)
-              && Arrays.binarySearch(amendments.numbers(), files.base(i) + doc) < 0)
-            visitor.accept(segment.key(doc));
+          long millis = deadlines.longValue();
+          if (millis >= Math.max(first, nowMillis) || !segment.isLive(doc)
+              || Arrays.binarySearch(amendments.numbers(), files.base(i) + doc) >= 0)
+            continue;
+          first = Math.min(first, millis);
+          if (millis < nowMillis) visitor.accept(segment.key(doc));
         }
+        // Otherwise each query would read all these deadlines again, until the next refresh.
+        segment.raiseFirstFieldDeadline(first);
       }
     });
   }

@@ -166,6 +166,27 @@ class LuceneIndexTest {
   }
 
   @Test
+  void anExpiredFieldDoesNotMakeAllLaterQueriesLookForMore() {
+    SearchIndex index = fixture.open(storage);
+    for (int i = 1; i <= 2; i++) {
+      fixture.write("HSET", "k" + i, "t", "word", "g", "tag");
+      fixture.write("HPEXPIRE", "k" + i, 10 * i, "FIELDS", 1, "t");
+    }
+    index.commit(RECORD);
+    long lastMillis = fixture.rows.expiryMillis() + 20;
+    fixture.rows.advance(11);
+    for (int query = 0; query < 2; query++) {
+      try (SearchView view = index.view()) {
+        view.withExpiredFields(fixture.rows.expiryMillis(), key -> index.update(key, fixture.rows));
+      }
+    }
+    try (SearchView view = index.view()) {
+      assertEquals(List.of("k2"), fixture.find(view, "word"));
+      assertEquals(lastMillis, view.fieldDeadlineMillis());
+    }
+  }
+
+  @Test
   void aCancelledVerificationReadsNoFurtherSegment() throws IOException {
     SearchIndex index = fixture.open(storage);
     fixture.write("HSET", "k", "t", "word");
