@@ -78,6 +78,8 @@ public final class BatchQueue {
   private long progressNanos;
   /** The sequence of the youngest batch that the change feed waits for. */
   private long awaitedSequence;
+  /** The uncommitted batch that the last request which wrote nothing waits for; null: none. */
+  private Batch gateOfNoOps;
   private LongConsumer onCommit = _ -> {};
 
   /**
@@ -169,6 +171,19 @@ public final class BatchQueue {
     }
   }
 
+  /**
+   * The gate of a request that wrote nothing, and that the log may therefore never tell of. Such requests are answered
+   * in their order: one whose answer is lost runs again at the next leader, and may write there, so no later one may
+   * have been answered.
+   *
+   * @param seen the youngest batch that it has read; null: none
+   */
+  Batch gateOfNoOp(Batch seen) {
+    if (seen != null && !seen.committed && (gateOfNoOps == null || seen.sequence > gateOfNoOps.sequence))
+      gateOfNoOps = seen;
+    return gateOfNoOps == null ? seen : gateOfNoOps;
+  }
+
   void wrote(long bytes) { openBytes += bytes; }
 
   public void remembers(byte[] outcome) {
@@ -207,6 +222,7 @@ public final class BatchQueue {
     open.commitsLate = false;
     for (RegionOperation operation : open.gated) gate(last, operation);
     open.gated.clear();
+    if (gateOfNoOps == open) gateOfNoOps = last == null || last.committed ? null : last;
     if (open.states.isEmpty()) return;
     // Somebody may have asked for a version that it brought: of what was made and deleted. It is no timestamp, or commits would run ahead of those who give them.
     lastVoid = Math.min(lastVoid - 1, -maxTs);
@@ -303,6 +319,7 @@ public final class BatchQueue {
 
   private void release(Batch done) {
     done.committed = true;
+    if (gateOfNoOps == done) gateOfNoOps = null;
     done.loggedNanos = group.loggedNanos();
     progressNanos = done.committedNanos;
     UnconfirmedReads later = done.readLater;
@@ -348,6 +365,7 @@ public final class BatchQueue {
       throw new IllegalStateException("a region has stopped before it has logged its part of a joint commit");
     if (held != null) fail(held, notProposed, notProposed);
     fail(open, notProposed, notProposed);
+    gateOfNoOps = null;
     held = null;
     openBytes = 0;
     openOutcomeBytes = 0;

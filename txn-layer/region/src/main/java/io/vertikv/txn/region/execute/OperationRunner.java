@@ -711,6 +711,7 @@ public final class OperationRunner implements MergeIntake {
     journal.ran();
     // One that was sent again is remembered even when it wrote nothing: the earlier copy may yet come, and would write.
     Batch gate = remembered ? batches.open() : tx.run().gate();
+    if (request != null && !remembered) gate = batches.gateOfNoOp(gate);
     if (tx.following() != null) afterCommit.gate(gate, operation, tx.following(), tx.undo().wrote());
     else if (afterCommit.arePending() && isWritingStep(operation)) afterCommit.gate(gate, operation, List.of(), false);
     else batches.gate(gate, operation);

@@ -4,6 +4,7 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.increment;
 import static io.vertikv.txn.region.TestOperation.put;
+import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -93,6 +94,24 @@ class ReplicatedRegionTest {
     replicas.heal();
     replicas.loop.until(read::isDone);
     assertNull(read.failure);
+  }
+
+  /** The first one could run again at the next leader, and write there, after the second has been answered. */
+  @Test
+  void requestsThatWriteNothingAreAnsweredInTheirOrder() {
+    replicas.cutOff(leader);
+    TestOperation first = new TestOperation(Mode.WRITE, null, tx -> text(tx.get(bytes("b")))).named(request(1));
+    TestOperation second = new TestOperation(Mode.WRITE, null, tx -> text(tx.get(bytes("a")))).named(request(2));
+    for (TestOperation each : List.of(put("b", "pending"), first, second)) {
+      leader.submit(each);
+      replicas.loop.elapse(5);
+    }
+    assertEquals("old", second.result, "it has run");
+    assertFalse(second.isDone());
+    replicas.heal();
+    replicas.loop.until(second::isDone);
+    assertTrue(first.isDone());
+    assertNull(second.failure);
   }
 
   @Test
