@@ -126,7 +126,8 @@ class PermissionsTest {
       """)
   void aPrefixNeedsAPatternForAllOfItsKeys(String rule, String prefix, boolean writes, boolean isAllowed) {
     User user = User.named(catalog, "u", 0).with(List.of(rule, "+@all"));
-    assertEquals(isAllowed, user.mayUsePrefix(prefix.getBytes(UTF_8), writes));
+    Args args = args("PING");
+    assertEquals(isAllowed, user.mayUsePrefixes(catalog.find(args), args, List.of(prefix.getBytes(UTF_8)), writes));
   }
 
   private User read(String file) {
