@@ -105,7 +105,11 @@ public enum Feature {
   /** Keys may hold vector sets. */
   VECTOR_SETS(29),
   /** A database may have a catalog of indexes, and stores answer queries for the regions that they lead. */
-  SEARCH(29);
+  SEARCH(29),
+  /** Keys may hold time series, and stores answer queries for their labels. */
+  TIME_SERIES(30),
+  /** Keys may hold count-min sketches, Top-K lists and t-digests. */
+  SKETCHES(30);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

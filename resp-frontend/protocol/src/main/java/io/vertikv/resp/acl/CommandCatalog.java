@@ -22,9 +22,8 @@ import java.util.function.IntUnaryOperator;
 /** What rules say of the command table: commands by name and category, and what each does with which of its arguments. Immutable. */
 public final class CommandCatalog {
   public static final List<String> CATEGORIES = Arrays.stream(Category.values()).map(Category::text).toList();
-  /** Of Redis 8 and its modules. No command here belongs to them, so a rule that names one changes nothing. */
-  private static final List<String> EMPTY_CATEGORIES = List.of("array", "cms", "tdigest", "timeseries",
-      "topk");
+  /** Of Redis 8. No command here belongs to them, so a rule that names one changes nothing. */
+  private static final List<String> EMPTY_CATEGORIES = List.of("array");
   static final int READ = 1;
   static final int WRITE = 2;
 
