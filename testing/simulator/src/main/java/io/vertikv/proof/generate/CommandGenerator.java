@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Draws a command with its arguments from what the command table says of its syntax: options are there or not, in any order
@@ -53,11 +54,12 @@ public final class CommandGenerator {
     name = line.name();
     announced = 0;
     words.begin(line.command());
-    sequence(line.command().doc().arguments(), drawn);
+    Function<WordGenerator, List<String>> whole = WordGenerator.asAWhole(name);
+    if (whole != null) drawn.addAll(whole.apply(words));
+    else sequence(line.command().doc().arguments(), drawn);
     // One that waits could be spoiled so that it waits for ever, and one on users so that it names another user.
-    // A spoiled vector would be rounded, and Redis writes the names of those commands in upper case in its errors.
-    if (words.chance(SPOILED) && words.maySpoil() && !VectorWords.concerns(name) && line.command().waits() == null
-        && !name.startsWith("ACL|"))
+    if (words.chance(SPOILED) && words.maySpoil() && line.command().waits() == null && !name.startsWith("ACL|")
+        && TestedTypes.ofCommand(name).map(TestedType::maySpoil).orElse(true))
       spoil(drawn, own);
     TestCommand request = TestCommand.of(drawn);
     boolean plain = drawn.stream().allMatch(word -> word.matches("[!-~]+"));

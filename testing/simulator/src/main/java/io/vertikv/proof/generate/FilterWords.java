@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Arguments of BF.* and CF.*. Filters are small, so that they fill, grow and give false positives within a round. */
-public final class FilterWords {
+final class FilterWords {
   private static final Map<String, Function<WordGenerator, String>> NAMED = Map.of(
       "item", draw -> draw.chance(0.3) ? draw.element() : "i" + draw.number(40),
       "capacity", draw -> draw.oneOf("1", "4", "4", "7", "8", "20", "33", "3000", "0", "1073741825"),
@@ -17,27 +17,10 @@ public final class FilterWords {
 
   private FilterWords() {}
 
-  public static boolean concerns(String command) { return command.startsWith("BF.") || command.startsWith("CF."); }
-
-  /** Null if the argument is not one of a filter command. */
-  static Function<WordGenerator, String> of(String command, String argument) {
-    if (!concerns(command)) return null;
+  /** Null if filters have no such argument. */
+  static Function<WordGenerator, String> of(String argument, String usualKey) {
     if (!argument.equals("key")) return NAMED.get(argument);
-    String usual = command.startsWith("BF.") ? "b1" : "c1";
     // Generic commands name only the other keys.
-    return draw -> draw.chance(0.6) ? usual : draw.anyKey();
-  }
-
-  /**
-   * Redis 8.8 reads beyond the arguments if an option of CF.RESERVE comes last. CF.SCANDUMP ignores a position within a sub-filter,
-   * and CF.LOADCHUNK takes a position beyond the filter for one in its last sub-filter.
-   */
-  public static boolean isOddInRedis(TestCommand request) {
-    return switch (request.word(0)) {
-      case "CF.RESERVE" -> request.word(request.words().size() - 1).matches("BUCKETSIZE|MAXITERATIONS|EXPANSION");
-      case "CF.SCANDUMP" -> request.word(2).matches("[39]");
-      case "CF.LOADCHUNK" -> request.word(2).equals("9");
-      default -> false;
-    };
+    return draw -> draw.chance(0.6) ? usualKey : draw.anyKey();
   }
 }

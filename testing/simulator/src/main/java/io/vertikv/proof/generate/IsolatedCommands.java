@@ -61,9 +61,7 @@ public final class IsolatedCommands {
   }
 
   private static String family(CommandLine line) {
-    if (VectorWords.concerns(line.name())) return "vector sets";
-    CommandSpec.Group group = line.command().doc().group();
-    return group == CommandSpec.Group.MODULE ? line.name().substring(0, line.name().indexOf('.')) : group.name();
+    return TestedTypes.ofCommand(line.name()).map(TestedType::name).orElse(line.command().doc().group().name());
   }
 
   /** The names of all that are drawn, as {@link CommandLines} has them. */
@@ -89,6 +87,9 @@ public final class IsolatedCommands {
       leftOfFamily = COMMANDS_PER_FAMILY;
       family = FAMILIES.get(family(words.oneOf(LINES)));
       if (family.getFirst().command().doc().group() == CommandSpec.Group.STREAM) return streamWithGroup();
+      List<TestCommand> opening = TestedTypes.ofCommand(family.getFirst().name()).map(type -> type.opening(words))
+          .orElse(List.of());
+      if (!opening.isEmpty()) return opening;
     }
     if (!words.chance(0.06)) return List.of(command());
     List<TestCommand> block = new ArrayList<>(List.of(TestCommand.of("MULTI")));

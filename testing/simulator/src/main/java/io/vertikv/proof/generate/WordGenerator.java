@@ -200,13 +200,16 @@ public final class WordGenerator {
 
   public static boolean knows(String command, Argument argument) {
     return NAMED.containsKey(argument.name()) || SPECIAL.containsKey(command + ' ' + argument.name())
-        || ofModule(command, argument.name()) != null;
+        || ofModule(command, argument.name()) != null || asAWhole(command) != null;
+  }
+
+  /** Null: each argument is drawn by its name. */
+  static Function<WordGenerator, List<String>> asAWhole(String command) {
+    return TestedTypes.ofCommand(command).map(type -> type.wholeCommands().get(command)).orElse(null);
   }
 
   private static Function<WordGenerator, String> ofModule(String command, String argument) {
-    if (VectorWords.concerns(command)) return VectorWords.of(argument);
-    if (SuggestionWords.concerns(command)) return SuggestionWords.of(argument);
-    return JsonWords.concerns(command) ? JsonWords.of(argument) : FilterWords.of(command, argument);
+    return TestedTypes.ofCommand(command).map(type -> type.word(command, argument)).orElse(null);
   }
 
   private String word(String command, Argument argument) {
@@ -238,9 +241,9 @@ public final class WordGenerator {
 
   public String oneOf(String... all) { return all[random.nextInt(all.length)]; }
 
-  private String seldom(List<String> odd, String usual) { return chance(0.03) ? oneOf(odd) : usual; }
+  String seldom(List<String> odd, String usual) { return chance(0.03) ? oneOf(odd) : usual; }
 
-  private String between(int least, int most) { return Integer.toString(least + random.nextInt(most - least + 1)); }
+  String between(int least, int most) { return Integer.toString(least + random.nextInt(most - least + 1)); }
 
   String key() {
     char type = switch (group) {
@@ -261,9 +264,11 @@ public final class WordGenerator {
 
   /** One that may stand in a script. */
   String plainKey() {
-    String key = oneOf(PLACES).formatted(TYPES.charAt(random.nextInt(TYPES.length())));
-    return isolated == null ? key : isolated.key(key);
+    return own(oneOf(PLACES).formatted(TYPES.charAt(random.nextInt(TYPES.length()))));
   }
+
+  /** The key with the prefix that keeps it from other clients, if there is one. */
+  String own(String key) { return isolated == null ? key : isolated.key(key); }
 
   public String anyKey() {
     if (chance(0.1)) return oneOf(LOOKED_UP);

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,24 +32,24 @@ class RoundTripTest {
 
   @Test
   void everyWritingCommandOnEveryKindOfValueIsCopied() throws IOException, InterruptedException {
-    assertHolds(new Plan(SEED, 192, 20, List.of(GrownValue.values()), 1, 0, 0, 1));
+    assertHolds(new Plan(SEED, 192, 20, GrownValue.ALL, 1, 0, 0, 1));
   }
 
   @Test
   @Tag("long")
   void largeValuesOfEveryKindAreCopied() throws IOException, InterruptedException {
-    assertHolds(new Plan(SEED, 192, 0, List.of(GrownValue.values()), 1, 2, 0, 1));
+    assertHolds(new Plan(SEED, 192, 0, GrownValue.ALL, 1, 2, 0, 1));
   }
 
   @Test
   @Tag("long")
   void valuesAtTheLimitsAreCopied() throws IOException, InterruptedException {
-    List<GrownValue> values = List.of(GrownValue.JSON_ARRAY, GrownValue.WIDE_HASH, GrownValue.WIDE_STREAM);
+    List<GrownValue> values = Stream.of("json-array", "wide-hash", "wide-stream").map(GrownValue::named).toList();
     assertHolds(new Plan(SEED, 375, 0, values, 1, 16, 0, 1));
   }
 
   @Test
   void aBlockAtTheLimitOfASmallHeapIsCopied() throws IOException, InterruptedException {
-    assertHolds(new Plan(SEED, 160, 0, List.of(GrownValue.JSON_STRING), 2, 0, 90, 1));
+    assertHolds(new Plan(SEED, 160, 0, List.of(GrownValue.named("json-string")), 2, 0, 90, 1));
   }
 }

@@ -1,6 +1,8 @@
 package io.vertikv.proof.differential;
 
 import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.proof.generate.TestedType;
+import io.vertikv.proof.generate.TestedTypes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,26 +54,24 @@ record Transcript(List<Pipeline> pipelines, List<List<Value>> replies) {
     List<TestCommand> requests = new ArrayList<>();
     for (int i = 0; i < Math.min(keys.size(), types.size()); i++) {
       String key = keys.get(i);
-      requests.add(switch (types.get(i).text()) {
-        case "hash" -> TestCommand.of("HGETALL", key);
-        case "list" -> TestCommand.of("LRANGE", key, "0", "-1");
-        case "set" -> TestCommand.of("SMEMBERS", key);
-        case "zset" -> TestCommand.of("ZRANGE", key, "0", "-1", "WITHSCORES");
-        case "stream" -> newer
-            ? TestCommand.of("XRANGE", key, "-", "+")
-            : TestCommand.of("XINFO", "STREAM", key, "FULL", "COUNT", "0");
-        case "ReJSON-RL" -> TestCommand.of("JSON.GET", key);
-        case "MBbloom--" -> TestCommand.of("BF.SCANDUMP", key, "1");
-        case "MBbloomCF" -> TestCommand.of("CF.SCANDUMP", key, "1");
-        case "vectorset" -> TestCommand.of("VSIM", key, "ELE", "1", "WITHSCORES", "WITHATTRIBS");
-        case "trietype0" -> TestCommand.of("FT.SUGGET", key, "", "MAX", "1000", "WITHSCORES", "WITHPAYLOADS");
-        default -> TestCommand.of("GET", key);
-      });
+      requests.addAll(reads(key, types.get(i).text(), newer));
       requests.add(TestCommand.of("PTTL", key));
       if (!newer) requests.add(TestCommand.of("OBJECT", "ENCODING", key));
       if (newer) requests.add(TestCommand.of("HPEXPIRETIME", key, "FIELDS", "5", "f1", "f2", "f3", "1", "2"));
       if (newer) requests.add(TestCommand.of("XPENDING", key, "g1", "-", "+", "1000"));
     }
     ask(contender, requests);
+  }
+
+  private static List<TestCommand> reads(String key, String type, boolean newer) {
+    List<String> lines = switch (type) {
+      case "hash" -> List.of("HGETALL @");
+      case "list" -> List.of("LRANGE @ 0 -1");
+      case "set" -> List.of("SMEMBERS @");
+      case "zset" -> List.of("ZRANGE @ 0 -1 WITHSCORES");
+      case "stream" -> List.of(newer ? "XRANGE @ - +" : "XINFO STREAM @ FULL COUNT 0");
+      default -> TestedTypes.named(type).map(TestedType::reads).orElse(List.of("GET @"));
+    };
+    return lines.stream().map(line -> TestCommand.of(TestedType.words(line, key, ""))).toList();
   }
 }

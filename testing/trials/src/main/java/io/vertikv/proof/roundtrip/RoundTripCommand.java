@@ -7,8 +7,10 @@ import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial round-trip}. */
@@ -32,9 +34,10 @@ public final class RoundTripCommand extends TrialCommand {
       description = "Rounds of generated commands on small values. Default: ${DEFAULT-VALUE}.")
   private int rounds;
 
-  @Option(names = "--values", split = ",", paramLabel = "KIND",
+  @Option(names = "--values", split = ",", paramLabel = "KIND", converter = Kinds.class,
+      completionCandidates = Kinds.class,
       description = "Only these kinds of value: ${COMPLETION-CANDIDATES}.")
-  private List<GrownValue> values = List.of(GrownValue.values());
+  private List<GrownValue> values = GrownValue.ALL;
 
   @Option(names = "--variants", paramLabel = "N", defaultValue = "3",
       description = "Variants of each command for each kind of value. Default: ${DEFAULT-VALUE}.")
@@ -56,6 +59,15 @@ public final class RoundTripCommand extends TrialCommand {
   @Option(names = "--build", paramLabel = "FOLDER",
       description = "Test the nodes and tools of this unpacked archive instead of this build's.")
   private Path build;
+
+  /** Between the kinds of value and their names. */
+  static final class Kinds implements ITypeConverter<GrownValue>, Iterable<String> {
+    @Override
+    public GrownValue convert(String name) { return GrownValue.named(name); }
+
+    @Override
+    public Iterator<String> iterator() { return GrownValue.ALL.stream().map(GrownValue::toString).iterator(); }
+  }
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Writes to a node with a small heap, copies it in every way, and compares each copy with the original. */
 public final class RoundTripTrial {
@@ -29,7 +28,7 @@ public final class RoundTripTrial {
       int blockCommands, int costly) {
     /** Only then must every writing command take effect. */
     boolean isComplete() {
-      return rounds > 0 && variants > 0 && values.containsAll(List.of(GrownValue.values()));
+      return rounds > 0 && variants > 0 && values.containsAll(GrownValue.ALL);
     }
   }
 
@@ -66,7 +65,7 @@ public final class RoundTripTrial {
         : samples.run(plan.seed, plan.values, plan.variants);
     if (plan.rounds > 0) {
       Set<String> types = new TreeSet<>(new SmallWrites(copies, coverage, log).run(plan.seed, plan.rounds));
-      Stream.of(GrownValue.values()).map(GrownValue::type).forEach(types::remove);
+      GrownValue.ALL.stream().map(GrownValue::type).forEach(types::remove);
       if (!types.isEmpty()) log.fault("GrownValue has no way to grow a value of the types " + types);
     }
     if (plan.isComplete()) {

@@ -8,7 +8,7 @@ import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,7 +58,7 @@ final class SampledWrites {
   /** @param variants of each command for each kind of value */
   Map<GrownValue, List<Effect>> run(long seed, List<GrownValue> values, int variants) throws IOException {
     drawTemplates(seed);
-    Map<GrownValue, List<Effect>> effects = new EnumMap<>(GrownValue.class);
+    Map<GrownValue, List<Effect>> effects = new HashMap<>();
     for (GrownValue value : values.stream().map(GrownValue::sampledAs).distinct().toList()) {
       if (value.type().isEmpty()) continue;
       log.step("samples of " + value);

@@ -1,5 +1,7 @@
 package io.vertikv.proof.story;
 
+import io.vertikv.proof.generate.TestedType;
+import io.vertikv.proof.generate.TestedTypes;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Values of each type that a program knows, small and large, and its replies to the reads of them. Blocks. */
 final class SampleContents {
@@ -41,15 +44,21 @@ final class SampleContents {
       new Sample("PFADD sketch " + many(i -> "v" + i), "PFCOUNT sketch"),
       new Sample(
           "JSON.SET document $ {\"a\":[" + many(i -> "" + i).replace(' ', ',') + "]}|JSON.ARRAPPEND document $.a 1",
-          "JSON.GET document"),
-      new Sample("VADD vectors VALUES 2 3 4 a SETATTR {}|VADD vectors VALUES 2 1 0 b",
-          "VSIM vectors ELE a WITHSCORES WITHATTRIBS"),
-      new Sample("FT.SUGADD words hello 2 PAYLOAD p|FT.SUGADD words help 1", "FT.SUGGET words he WITHPAYLOADS"),
-      new Sample("BF.ADD bloom a|CF.ADD cuckoo a", "BF.MEXISTS bloom a b|CF.MEXISTS cuckoo a b"));
+          "JSON.GET document"));
 
   private final List<Read> reads = new ArrayList<>();
 
   private SampleContents() {}
+
+  private static List<Sample> samples() {
+    return Stream.concat(SAMPLES.stream(), TestedTypes.ALL.stream()
+        .map(type -> new Sample(lines(type, type.sample()), lines(type, type.reads())))).toList();
+  }
+
+  private static String lines(TestedType type, List<String> lines) {
+    return lines.stream().map(line -> String.join(" ", TestedType.words(line, type.name(), "text")))
+        .collect(Collectors.joining("|"));
+  }
 
   private static String many(IntFunction<String> words) {
     return IntStream.range(0, MANY).mapToObj(words).collect(Collectors.joining(" "));
@@ -59,7 +68,7 @@ final class SampleContents {
   static SampleContents write(StoryNode node, PrintWriter out) throws IOException, InterruptedException {
     SampleContents contents = new SampleContents();
     try (PatientWire wire = new PatientWire(node)) {
-      for (Sample sample : SAMPLES) {
+      for (Sample sample : samples()) {
         List<String> writes = commands(sample.writes);
         WireReply first = wire.ask(words(writes.getFirst()));
         if (first instanceof WireReply.Failure(String message) && message.startsWith("ERR unknown command")) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.proof.generate.TestedType;
+import io.vertikv.proof.generate.TestedTypes;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.server.TestServer;
@@ -37,29 +39,25 @@ final class ObservedServer implements AutoCloseable {
   private static final byte COMMIT_RECORD = 5;
   private static final String SECRET = "secret-of-";
   private static final Map<Character, List<String>> CONTENTS = Map.ofEntries(
-      Map.entry('b', List.of("BF.RESERVE KEY 0.01 99", "BF.ADD KEY 1", "BF.LOADCHUNK KEY 50 VALUE")),
-      Map.entry('c', List.of("CF.INSERT KEY ITEMS 1 2 3", "CF.LOADCHUNK KEY 50 VALUE")),
-      Map.entry('j', List.of("JSON.SET KEY $ {\"a\":[\"VALUE\",1],\"b\":{\"VALUE\":true},\"c\":\"VALUE\"}")),
-      Map.entry('u', List.of("FT.SUGADD KEY ab 1 PAYLOAD VALUE", "FT.SUGADD KEY VALUE 1")),
-      Map.entry('v', List.of("VADD KEY VALUES 4 2 2 2 2 1 SETATTR VALUE", "VADD KEY VALUES 4 2 2 -2 2 VALUE")),
-      Map.entry('s', List.of("SET KEY VALUE")),
-      Map.entry('w', List.of("SET KEY VALUE")),
-      Map.entry('h', List.of("HSET KEY f1 VALUE f2 VALUE 1 1 VALUE 2")),
-      Map.entry('l', List.of("RPUSH KEY VALUE 1 2 3 VALUE")),
-      Map.entry('t', List.of("SADD KEY VALUE 1 2 3")),
-      Map.entry('z', List.of("ZADD KEY 0 VALUE 1 1 2 2 3 3")),
-      Map.entry('g', List.of("GEOADD KEY 13 38 VALUE 13.1 38 1 13 38.1 2")),
-      Map.entry('p', List.of("PFADD KEY 1 2")),
-      Map.entry('x', List.of("XADD KEY 1-1 f VALUE", "XADD KEY 2-1 f VALUE", "XGROUP CREATE KEY g1 0",
-          "XREADGROUP GROUP g1 c1 COUNT 1 STREAMS KEY >")));
+      Map.entry('s', List.of("SET @ #")),
+      Map.entry('w', List.of("SET @ #")),
+      Map.entry('h', List.of("HSET @ f1 # f2 # 1 1 # 2")),
+      Map.entry('l', List.of("RPUSH @ # 1 2 3 #")),
+      Map.entry('t', List.of("SADD @ # 1 2 3")),
+      Map.entry('z', List.of("ZADD @ 0 # 1 1 2 2 3 3")),
+      Map.entry('g', List.of("GEOADD @ 13 38 # 13.1 38 1 13 38.1 2")),
+      Map.entry('p', List.of("PFADD @ 1 2")),
+      Map.entry('x', List.of("XADD @ 1-1 f #", "XADD @ 2-1 f #", "XGROUP CREATE @ g1 0",
+          "XREADGROUP GROUP g1 c1 COUNT 1 STREAMS @ >")));
 
   private final TestServer server = TestServer.start();
-  private final List<String> keys = new ArrayList<>(List.of("w_1", "w_2", "w_3", "b1", "c1", "j1", "j2", "u1", "v1"));
+  private final List<String> keys = new ArrayList<>(List.of("w_1", "w_2", "w_3"));
   private final Map<String, Set<Touch>> touched = new HashMap<>();
   private final Runnable restore;
 
   ObservedServer() {
     for (char type : "shltzxgp".toCharArray()) keys.addAll(List.of(type + "1", type + "2", "{a}" + type, "{b}" + type));
+    for (TestedType type : TestedTypes.ALL) keys.addAll(type.keys());
     try (Wire wire = server.connect()) {
       for (String key : keys) {
         fill(wire, key);
@@ -83,11 +81,14 @@ final class ObservedServer implements AutoCloseable {
   static String user(String key, Access access) { return access + "-" + key; }
 
   private static void fill(Wire wire, String key) {
-    List<String> commands = new ArrayList<>(CONTENTS.get(key.charAt(key.startsWith("{") ? 3 : 0)));
-    commands.add("RAW.SET KEY VALUE");
-    commands.add("TIKV.SET KEY VALUE 2 NEWEST 1 0 0 0");
-    for (String command : commands)
-      assertFalse(wire.ask(command.replace("KEY", key).replace("VALUE", secret(key)).split(" ")).startsWith("(error)"));
+    List<String> commands = new ArrayList<>(TestedTypes.ALL.stream().filter(type -> type.keys().contains(key))
+        .findFirst().map(TestedType::sample).orElseGet(() -> CONTENTS.get(key.charAt(key.startsWith("{") ? 3 : 0))));
+    commands.add("RAW.SET @ #");
+    commands.add("TIKV.SET @ # 2 NEWEST 1 0 0 0");
+    for (String command : commands) {
+      String reply = wire.ask(TestedType.words(command, key, secret(key)).toArray(String[]::new));
+      assertFalse(reply.startsWith("(error)"), command + ": " + reply);
+    }
   }
 
   private static void addUser(Wire wire, String key, Access access) {

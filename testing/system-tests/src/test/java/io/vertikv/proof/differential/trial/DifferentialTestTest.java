@@ -8,6 +8,7 @@ import io.vertikv.proof.run.PeerProgram;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -33,8 +34,9 @@ class DifferentialTestTest {
     long seed = Long.getLong("differential.seed", SEED) + later;
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     assertTrue(
-        DifferentialTest
-            .run(new DifferentialPlan(seed, ROUNDS, OBSERVED_ROUNDS, SECONDS, Optional.empty(), false, false), out),
+        DifferentialTest.run(
+            new DifferentialPlan(seed, ROUNDS, OBSERVED_ROUNDS, SECONDS, Optional.empty(), false, false, List.of()),
+            out),
         "the replies of two servers differ, see above; seed " + seed);
     Installed.orSkip(PeerProgram.REDIS_7_2);
   }

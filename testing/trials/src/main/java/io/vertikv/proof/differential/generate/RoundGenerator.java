@@ -8,9 +8,10 @@ import io.vertikv.proof.differential.SeedRange;
 import io.vertikv.proof.generate.CommandGenerator;
 import io.vertikv.proof.generate.CommandLines;
 import io.vertikv.proof.generate.CommandLines.CommandLine;
-import io.vertikv.proof.generate.FilterWords;
 import io.vertikv.proof.generate.StreamWords;
 import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.proof.generate.TestedType;
+import io.vertikv.proof.generate.TestedTypes;
 import io.vertikv.proof.generate.UserWords;
 import io.vertikv.proof.generate.WordGenerator;
 import io.vertikv.redis.command.CommandSpec;
@@ -72,7 +73,7 @@ public final class RoundGenerator {
     flushes = words.chance(FLUSHING);
     scripting = new SplittableRandom(seed);
     scriptedShare = scripting.nextDouble() < SCRIPTED_ROUNDS ? 0.5 : 0;
-    List<Theme> themes = Stream.of(Theme.values()).filter(each -> !each.isNewer() || ours).toList();
+    List<Theme> themes = Theme.ALL.stream().filter(each -> !each.isNewer() || ours).toList();
     theme = onlyNewer ? only : words.chance(THEMED) ? words.oneOf(themes) : Theme.ANYTHING;
     lines = all.all().stream().filter(line -> takesPart(line, ours) || onlyNewer && only.concerns(line))
         .toList();
@@ -97,14 +98,9 @@ public final class RoundGenerator {
     return new RoundGenerator(seed, 0, Theme.NEWER, commands).draw();
   }
 
-  /** For a Redis 8 that has Bloom and Cuckoo filters. */
-  public static Round filters(long seed, CommandLines commands) {
-    return new RoundGenerator(seed, 0, Theme.FILTERS, commands).draw();
-  }
-
-  /** For a Redis 8, which always has vector sets. */
-  public static Round vectors(long seed, CommandLines commands) {
-    return new RoundGenerator(seed, 0, Theme.VECTORS, commands).draw();
+  /** For a Redis 8 that has this type. */
+  public static Round ofType(TestedType type, long seed, CommandLines commands) {
+    return new RoundGenerator(seed, 0, Theme.of(type), commands).draw();
   }
 
   private Round draw() {
@@ -115,6 +111,8 @@ public final class RoundGenerator {
     if (theme == Theme.STREAMS || theme == Theme.NEWER)
       pipelines.add(pipeline(0, List.of(TestCommand.of("XGROUP", "CREATE", "x1", "g1", "0", "MKSTREAM"))));
     if (theme == Theme.NEWER || theme == Theme.STREAMS && ours) pipelines.add(pipeline(0, StreamWords.NEWER_START));
+    List<TestCommand> opening = theme.type().map(type -> type.opening(words)).orElse(List.of());
+    if (!opening.isEmpty()) pipelines.add(pipeline(0, opening));
     if (theme == Theme.USERS) for (int client = 0; client < clients; client++) logIn(client, pipelines);
     int count = 2 + random.nextInt(theme == Theme.ANYTHING ? PIPELINES_MAX : 2 * PIPELINES_MAX);
     for (int i = 0; i < count; i++) pipelines.add(pipeline(random.nextInt(clients)));
@@ -233,8 +231,8 @@ public final class RoundGenerator {
   }
 
   private void block(List<TestCommand> into) {
-    // In Redis, a write to a filter or a vector set breaks a WATCH even if it changes nothing.
-    if (words.chance(0.3) && (ours || theme != Theme.FILTERS && theme != Theme.VECTORS))
+    // In Redis, a write to a value of a module breaks a WATCH even if it changes nothing.
+    if (words.chance(0.3) && (ours || theme.type().isEmpty()))
       into.add(TestCommand.of("WATCH", words.anyKey()));
     if (words.chance(0.1)) into.add(command());
     if (words.chance(0.1)) comeAndGo(into);
@@ -305,7 +303,7 @@ public final class RoundGenerator {
       if (PLACED.contains(line.name()) || !flushes && line.command().exclusive() && !line.name().equals("SWAPDB"))
         continue;
       TestCommand drawn = commands.draw(line);
-      if (!onlyNewer || !isOddInRedis8(drawn) && !FilterWords.isOddInRedis(drawn)) return byName(drawn);
+      if (!onlyNewer || !isOddInRedis8(drawn)) return byName(drawn);
     }
   }
 
@@ -314,6 +312,7 @@ public final class RoundGenerator {
    * makes a hash large.
    */
   private static boolean isOddInRedis8(TestCommand request) {
+    if (TestedTypes.ofCommand(request.word(0)).filter(type -> type.isOddInRedis(request)).isPresent()) return true;
     if (request.word(0).equals("HSETEX")) return request.words().stream().anyMatch(word -> word.length() > 64);
     return request.word(0).equals("HSCAN") && request.has("") || request.word(0).equals("SET") && request.has("GET")
         && (request.has("IFDEQ") || request.has("IFDNE"))

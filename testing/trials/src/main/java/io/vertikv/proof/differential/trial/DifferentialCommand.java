@@ -1,9 +1,12 @@
 package io.vertikv.proof.differential.trial;
 
+import io.vertikv.proof.generate.TestedType;
+import io.vertikv.proof.generate.TestedTypes;
 import io.vertikv.proof.trial.TrialCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,14 +43,27 @@ public final class DifferentialCommand extends TrialCommand {
       description = "Only what Redis has learnt since 7.2; --redis must then be a Redis 8.8 or later.")
   private boolean newer;
 
+  @Option(names = "--types", split = ",", paramLabel = "TYPE",
+      description = "With --newer, only these module types, named as TYPE answers.")
+  private List<String> types = List.of();
+
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
     checkAtLeast("--rounds", rounds, 1);
     check(observedRounds >= 0, "--observed-rounds = " + observedRounds + ": must not be negative");
     DifferentialPlan plan = new DifferentialPlan(seedOrNew(seed),
-        rounds == null ? Long.MAX_VALUE : rounds, observedRounds, (long) (minutes * 60), address(), goesOn, newer);
+        rounds == null ? Long.MAX_VALUE : rounds, observedRounds, (long) (minutes * 60), address(), goesOn, newer,
+        types.stream().map(this::type).toList());
     return DifferentialTest.run(plan, out);
+  }
+
+  private TestedType type(String name) {
+    check(newer, "--types needs --newer");
+    Optional<TestedType> type = TestedTypes.named(name);
+    check(type.isPresent(),
+        "--types = " + name + ": must be among " + TestedTypes.ALL.stream().map(TestedType::name).toList());
+    return type.orElseThrow();
   }
 
   private Optional<InetSocketAddress> address() {

@@ -1,6 +1,8 @@
 package io.vertikv.proof.differential.trial;
 
+import io.vertikv.proof.generate.TestedType;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,7 +15,8 @@ import java.util.Optional;
  * @param redis a server that may be emptied; otherwise an installed one is started
  * @param goesOn after a difference, too; each command is then reported once
  * @param newer only what Redis has learnt since 7.2
+ * @param types of what is newer, only these module types; empty: all that the Redis has
  */
 public record DifferentialPlan(long seed, long rounds, int observedRounds, long seconds,
     Optional<InetSocketAddress> redis,
-    boolean goesOn, boolean newer) {}
+    boolean goesOn, boolean newer, List<TestedType> types) {}

@@ -10,10 +10,13 @@ import io.vertikv.proof.differential.Server;
 import io.vertikv.proof.differential.Shrinker;
 import io.vertikv.proof.differential.generate.RoundGenerator;
 import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.generate.TestedType;
+import io.vertikv.proof.generate.TestedTypes;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.PeerProgram;
 import io.vertikv.proof.run.RedisProcess;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -56,8 +59,8 @@ public final class DifferentialTest {
   private long playedNanos;
   private long rounds;
   private long requests;
-  /** Every other round is of Bloom and Cuckoo filters. */
-  private boolean filters;
+  /** The module types that take turns with the newer commands of Redis itself. */
+  private final List<TestedType> types = new ArrayList<>();
 
   private DifferentialTest(DifferentialPlan plan, PrintWriter out) {
     this.plan = plan;
@@ -131,8 +134,7 @@ public final class DifferentialTest {
     try (RegionChurn _ = stretch.splitsAll() ? RegionChurn.in(one.adminPort(), shape.login(), seed()) : null;
         RegionChurn unrest = RegionChurn.in(many.adminPort(), shape.login(), seed())) {
       Match match = new Match(servers, commands);
-      filters = plan.newer() && match.firstKnows("BF.ADD", PATIENCE_MILLIS);
-      if (plan.newer() && !filters) say("FILTERS ARE NOT COMPARED: this Redis has no BF.ADD");
+      if (plan.newer()) chooseTypes(match);
       long shownNanos = System.nanoTime();
       while (isTime() && SeedRange.of(seed()).equals(stretch) && unrest.regions() < REGIONS_MAX) {
         long beganNanos = System.nanoTime();
@@ -146,11 +148,23 @@ public final class DifferentialTest {
     }
   }
 
+  private void chooseTypes(Match match) throws IOException {
+    types.clear();
+    for (TestedType type : plan.types().isEmpty() ? TestedTypes.ALL : plan.types()) {
+      if (!type.isComparedWithRedis() && plan.types().isEmpty()) continue;
+      String command = TestedType.words(type.sample().getFirst(), "", "").getFirst();
+      if (match.firstKnows(command, PATIENCE_MILLIS)) types.add(type);
+      else if (plan.types().isEmpty()) say("%s IS NOT COMPARED: this Redis has no %s", type.name(), command);
+      else throw new TrialFailed("this Redis has no " + command);
+    }
+  }
+
   private Round draw(Match match) {
-    if (filters && seed() % 2 != 0) return RoundGenerator.filters(seed(), commands);
-    if (plan.newer() && seed() % 4 == 2) return RoundGenerator.vectors(seed(), commands);
-    if (plan.newer()) return RoundGenerator.newer(seed(), commands);
-    return RoundGenerator.round(seed(), match.hasRedis() ? OURS : OURS_WITHOUT_REDIS, commands);
+    if (!plan.newer()) return RoundGenerator.round(seed(), match.hasRedis() ? OURS : OURS_WITHOUT_REDIS, commands);
+    int turn = Math.floorMod(seed(), types.size() + (plan.types().isEmpty() ? 1 : 0));
+    return turn < types.size()
+        ? RoundGenerator.ofType(types.get(turn), seed(), commands)
+        : RoundGenerator.newer(seed(), commands);
   }
 
   private void play(Match match) {
@@ -192,7 +206,8 @@ public final class DifferentialTest {
     } else {
       say("%nnot seen again in %d tries; all of the round:%n%n%s", AGAIN, round);
     }
-    say("%nonce more: vertikv trial differential --seed %d --rounds 1", round.seed());
+    say("%nonce more: vertikv trial differential --seed %d --rounds 1%s", round.seed(),
+        plan.newer() ? ", and the other options of this run" : "");
   }
 
   private double seconds() { return (System.nanoTime() - beganNanos) / 1e9; }
