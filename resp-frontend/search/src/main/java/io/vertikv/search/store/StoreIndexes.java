@@ -32,7 +32,6 @@ public final class StoreIndexes implements RowObserver {
   }
 
   private final LocalStore store;
-  private final SearchPorts ports;
   private final Listener listener;
   private final LocalIndex.Environment environment;
   /** The ranges that snapshots are replacing. Guarded by itself. */
@@ -44,7 +43,6 @@ public final class StoreIndexes implements RowObserver {
   /** Finds the indexes of the last run. Before any entry is applied; blocks. */
   public StoreIndexes(LocalStore store, SearchPorts ports, Loop home, Listener listener) {
     this.store = store;
-    this.ports = ports;
     this.listener = listener;
     environment = new LocalIndex.Environment(store, ports, home, this::arrivingRanges, listener::paceChanged,
         new DocumentMemory(store.memory()), new Verifications(ports.queries()));

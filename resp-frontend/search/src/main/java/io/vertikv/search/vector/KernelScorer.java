@@ -106,6 +106,7 @@ final class KernelScorer implements FlatVectorsScorer {
     private final RandomAccessInput file;
     private final int vectorBytes;
     /** Keeps the compiler from dropping the reads. */
+    @SuppressWarnings("UnusedVariable")
     int touched;
 
     BulkScorer(KnnVectorValues vectors) {
