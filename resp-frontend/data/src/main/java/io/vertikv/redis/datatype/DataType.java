@@ -9,6 +9,7 @@ import io.vertikv.redis.type.KeyChange;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import java.util.List;
@@ -89,6 +90,18 @@ public interface DataType {
   /** Called after a copy in steps, for what this transaction has written for the source outside of its generation. */
   default void afterStagedCopy(Tx tx, KeyEntry source, KeyEntry target) {}
 
+  /** The header as COPY and DUMP see it: without links to other keys. The same object if there are none. */
+  default Header unlinked(Header header) { return header; }
+
+  /** Called after RENAME has put the value under the entry's key, for the keys that are linked to it. */
+  default void renamed(Tx tx, Key oldKey, KeyEntry entry) {}
+
   /** Emits the Redis commands for a commit that leaves a value of this type. */
   void describe(KeyChange change);
+
+  /** What {@link #describe} emits for all of a value, if that is far more than its rows take; otherwise 0. A copy counts as that large. */
+  default long describedBytes(Header header) { return 0; }
+
+  /** Rewrites the commands of a commit, of all types, for a replica that is not a VertiKV. */
+  default List<WriteCommand> forRedisReplica(List<WriteCommand> commit) { return commit; }
 }

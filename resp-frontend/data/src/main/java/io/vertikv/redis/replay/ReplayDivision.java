@@ -2,9 +2,12 @@ package io.vertikv.redis.replay;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Scope;
+import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.ReplayedCommands;
+import io.vertikv.redis.type.Header;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.Tx;
@@ -39,6 +42,7 @@ final class ReplayDivision {
     byte[][] units = new byte[commands.size()][];
     Set<Bytes> entangled = new HashSet<>();
     List<byte[]> named = new ArrayList<>();
+    List<byte[]> mayBeLinked = new ArrayList<>();
     for (int i = 0; i < units.length; i++) {
       Args command = commands.get(i);
       CommandSpec spec = ReplayedCommands.find(command);
@@ -47,12 +51,22 @@ final class ReplayDivision {
       named.clear();
       spec.keys().places(command, key -> named.add(KeySpaces.UNITS.startOf(key)));
       if (named.isEmpty() || spec.scope() != Scope.KEYS || !spec.keys().areAll(command)) return null;
-      if (named.size() == 1 && tx.execution().mayDelegate(named.getFirst())) units[i] = named.getFirst();
+      if (spec.is(Trait.WRITES_LINKED_KEYS)) return null;
+      if (spec.is(Trait.SEES_LINKED_WRITES)) mayBeLinked.addAll(named);
+      if (named.size() == 1 && !spec.is(Trait.SEES_LINKED_WRITES) && tx.execution().mayDelegate(named.getFirst()))
+        units[i] = named.getFirst();
       else for (byte[] unit : named) entangled.add(Bytes.of(unit));
     }
+    if (isAnyLinked(tx, mayBeLinked)) return null;
     for (int i = 0; i < units.length && !entangled.isEmpty(); i++)
       if (units[i] != null && entangled.contains(Bytes.of(units[i]))) units[i] = null;
     return units;
+  }
+
+  /** RENAME also writes the keys that are linked to its own. */
+  private static boolean isAnyLinked(Tx tx, List<byte[]> headers) {
+    if (!headers.isEmpty()) tx.prefetch(headers);
+    return headers.stream().map(tx::get).anyMatch(stored -> stored != null && DataTypes.isLinked(Header.decode(stored)));
   }
 
   boolean runsHere(int index) { return units[index] == null; }

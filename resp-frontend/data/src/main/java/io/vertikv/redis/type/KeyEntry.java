@@ -37,6 +37,12 @@ public final class KeyEntry {
     return entry;
   }
 
+  /** For a key that the client has not named: the look counts neither as a use, nor as a hit or a miss. */
+  public static KeyEntry unnoticed(Tx tx, Key key) {
+    Header stored = Header.stored(tx, key);
+    return new KeyEntry(tx, key, stored, stored != null && isAlive(tx, key.header(), stored));
+  }
+
   /** @throws CommandError WRONGTYPE when it exists and is of another type */
   public static KeyEntry of(Tx tx, Key key, ValueType expected) {
     KeyEntry entry = of(tx, key);

@@ -174,6 +174,7 @@ public final class RedisChanges {
 
   /** Emitting gigabytes would hold up all regions of the apply thread. */
   private boolean fitsAsElements(Key key, Header header, Tx was) {
+    stagedBytes += DataTypes.of(header).describedBytes(header);
     try (Cursor rows = was.scan(RedisKeys.elements(key, header.generation()), Direction.FORWARD)) {
       while (stagedBytes <= limits.staged && rows.next()) stagedBytes += rows.key().length + rows.value().length;
     }

@@ -31,6 +31,7 @@ public final class SessionState {
   private final Watches watches = new Watches();
   /** Keeps the order of this connection's operations at the region. */
   private final Lane lane = new Lane();
+  private final LinkOrder linkOrder = new LinkOrder();
   /** READONLY. */
   private boolean readsReplicas;
   /** ALLOW-OOM. */
@@ -156,6 +157,8 @@ public final class SessionState {
   }
 
   public Lane lane() { return lane; }
+
+  public LinkOrder linkOrder() { return linkOrder; }
 
   /** Its commands neither wait for eviction nor are refused above {@code maxmemory}. */
   public boolean allowsOom() {

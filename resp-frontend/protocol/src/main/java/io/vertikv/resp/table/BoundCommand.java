@@ -73,6 +73,8 @@ public final class BoundCommand {
   public final boolean beginsWithKey;
   /** Probably reads one element of a hash, set or sorted set. */
   public final boolean onElement;
+  /** May write or see keys through their links; a script may do both. */
+  public final boolean concernsLinks;
   /** The audit log records it. */
   public final boolean audited;
   /** Null for nearly all: they go as they are. */
@@ -100,6 +102,7 @@ public final class BoundCommand {
     onElement = command.is(Flag.FAST)
         && EnumSet.of(CommandSpec.Group.HASH, CommandSpec.Group.SET, CommandSpec.Group.SORTED_SET)
             .contains(command.doc().group());
+    concernsLinks = kind == Kind.SCRIPT || command.is(Trait.WRITES_LINKED_KEYS) || command.is(Trait.SEES_LINKED_WRITES);
     audited = AuditedCommands.includes(this.name, command);
     departure = command.departure();
     refusedDuring = LoadingCommands.refusedDuring(this.name, command, space);

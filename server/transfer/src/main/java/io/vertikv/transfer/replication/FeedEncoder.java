@@ -1,5 +1,6 @@
 package io.vertikv.transfer.replication;
 
+import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
@@ -74,7 +75,7 @@ final class FeedEncoder {
   void commit(List<WriteCommand> commands, boolean continues) throws IOException {
     boolean toVertikv = receiver == Receiver.VERTIKV;
     List<WriteCommand> known = new ArrayList<>(commands.size());
-    for (WriteCommand command : commands) {
+    for (WriteCommand command : toVertikv ? commands : DataTypes.forRedisReplica(commands)) {
       String name = command.name();
       if (!toVertikv) indexes.follow(command);
       if (!toVertikv && CatalogCommands.WRITES.contains(name)) continue;

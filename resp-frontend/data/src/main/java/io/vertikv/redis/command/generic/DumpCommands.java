@@ -9,6 +9,7 @@ import io.vertikv.redis.command.KeyUse;
 import io.vertikv.redis.command.Keys;
 import io.vertikv.redis.command.Parse;
 import io.vertikv.redis.command.Tip;
+import io.vertikv.redis.datatype.DataType;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.rdb.RdbPayload;
@@ -38,7 +39,7 @@ public final class DumpCommands {
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.read("DUMP", 2, Keys.at(1), DumpCommands::dump).tips(Tip.NONDETERMINISTIC).syntax("key")
-          .paged(new DumpPages())
+          .paged(new DumpPages()).with(CommandSpec.Trait.SEES_LINKED_WRITES)
           .doc(GENERIC, "2.6.0", "O(N) with N elements", "Returns a value in the format of Redis' RDB files."),
       restoring("RESTORE").uses(KeyUse.OVERWRITE).in(Category.KEYSPACE, Category.DANGEROUS)
           .doc(GENERIC, "2.6.0", "O(N) with N elements", "Creates a key from a DUMP payload of VertiKV or Redis."),
@@ -59,7 +60,8 @@ public final class DumpCommands {
     if (!entry.exists()) return RespReply.NIL;
     if (entry.header().bytes().length > QUICK_BYTES_MAX) tx.execution().takeTime();
     long[] bytes = {0};
-    RdbValue value = DataTypes.of(entry.header()).read(tx, entry.key(), entry.header(), more -> {
+    DataType type = DataTypes.of(entry.header());
+    RdbValue value = type.read(tx, entry.key(), type.unlinked(entry.header()), more -> {
       if ((bytes[0] += more) > RedisString.WHOLE_BYTES_MAX) throw TOO_LARGE;
     });
     return value == null ? RespReply.NIL : RespReply.bulk(RdbPayload.encode(value));

@@ -19,7 +19,8 @@ final class DumpPages implements PagedRead {
   @Override
   public PagedRead.Page read(Tx tx, Args args, PageBuilder page) {
     Header header = KeyEntry.of(tx, args.key(1)).header();
-    DataType.Part part = DataTypes.of(header).readPart(tx, args.key(1), header, page.passed(), page.mark());
+    DataType type = DataTypes.of(header);
+    DataType.Part part = type.readPart(tx, args.key(1), type.unlinked(header), page.passed(), page.mark());
     byte[] payload = RdbPayload.encode(part.value());
     page.pass(part.count(), payload.length);
     return new PagedRead.Page(RespReply.bulk(payload), UNKNOWN,

@@ -27,13 +27,13 @@ public final class KeyMoveCommands {
 
   public static final List<CommandSpec> TABLE = List.of(
       CommandSpec.write("RENAME", 3, Keys.range(1, 2, 1), KeyMoveCommands::rename)
-          .uses(KeyUse.READ_DELETE, KeyUse.OVERWRITE).syntax("key newkey")
+          .uses(KeyUse.READ_DELETE, KeyUse.OVERWRITE).with(CommandSpec.Trait.SEES_LINKED_WRITES).syntax("key newkey")
           .doc(GENERIC, "1.0.0", COST, "Renames a key, and overwrites the destination."),
       CommandSpec.write("RENAMENX", 3, Keys.range(1, 2, 1), KeyMoveCommands::renameIfAbsent)
-          .uses(KeyUse.READ_DELETE, KeyUse.CREATE).syntax("key newkey").fast()
+          .uses(KeyUse.READ_DELETE, KeyUse.CREATE).with(CommandSpec.Trait.SEES_LINKED_WRITES).syntax("key newkey").fast()
           .doc(GENERIC, "1.0.0", COST, "Renames a key only if the destination does not exist."),
       CommandSpec.write("COPY", -3, Keys.alsoElsewhere(Keys.range(1, 2, 1), KeyMoveCommands::namesDatabase),
-          KeyMoveCommands::copy).uses(KeyUse.READ, KeyUse.OVERWRITE)
+          KeyMoveCommands::copy).uses(KeyUse.READ, KeyUse.OVERWRITE).with(CommandSpec.Trait.SEES_LINKED_WRITES)
           .syntax("source destination [DB destination-db] [REPLACE]").denyOom()
           .doc(GENERIC, "6.2.0", COST, "Copies a value to another key, optionally in another database."),
       CommandSpec.write("MOVE", 3, Keys.alsoElsewhere(Keys.at(1), args -> true), KeyMoveCommands::move).syntax("key db")
@@ -49,8 +49,7 @@ public final class KeyMoveCommands {
 
   private static RespReply rename(Tx tx, Args args) {
     KeyEntry source = existing(tx, args.key(1));
-    if (!source.key().equals(args.key(2)))
-      transfer(tx, source, KeyEntry.of(tx, args.key(2)), "rename_from", "rename_to");
+    if (!source.key().equals(args.key(2))) rename(tx, source, KeyEntry.of(tx, args.key(2)));
     return RespReply.OK;
   }
 
@@ -58,8 +57,13 @@ public final class KeyMoveCommands {
     KeyEntry source = existing(tx, args.key(1));
     KeyEntry target = KeyEntry.of(tx, args.key(2));
     if (target.exists()) return RespReply.integer(0);
-    transfer(tx, source, target, "rename_from", "rename_to");
+    rename(tx, source, target);
     return RespReply.integer(1);
+  }
+
+  private static void rename(Tx tx, KeyEntry source, KeyEntry target) {
+    transfer(tx, source, target, "rename_from", "rename_to");
+    if (target.exists()) DataTypes.of(target.header()).renamed(tx, source.key(), target);
   }
 
   private static KeyEntry existing(Tx tx, Key key) {
@@ -110,6 +114,8 @@ public final class KeyMoveCommands {
     KeyEntry target = KeyEntry.of(tx, to);
     if (target.exists() && !replace) return RespReply.integer(0);
     putCopy(tx, source, target);
+    if (target.exists() && DataTypes.isLinked(target.header()))
+      target.write(DataTypes.of(target.header()).unlinked(target.header()));
     EventKind.GENERIC.tell(tx, "copy_to", to);
     return RespReply.integer(1);
   }

@@ -16,9 +16,11 @@ import io.vertikv.redis.json.JsonType;
 import io.vertikv.redis.rdb.BadPayload;
 import io.vertikv.redis.rdb.ModuleForm;
 import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.series.SeriesType;
 import io.vertikv.redis.suggest.SuggestionType;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.ValueType;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.redis.vector.VectorSetType;
 import io.vertikv.store.version.Feature;
 import java.util.List;
@@ -39,6 +41,7 @@ public final class DataTypes {
       new CuckooType(),
       new JsonType(),
       new SuggestionType(),
+      new SeriesType(),
       VECTORS);
 
   private static final DataType[] BY_CODE = byCode();
@@ -68,6 +71,9 @@ public final class DataTypes {
     throw BadPayload.unsupported("module types");
   }
 
+  /** Whether the value names other keys, as a time series with a compaction rule does. */
+  public static boolean isLinked(Header header) { return !of(header).unlinked(header).equals(header); }
+
   /** By the answer of TYPE, in any case; null: there is none. */
   public static DataType named(String name) {
     for (DataType type : ALL) if (type.name().equalsIgnoreCase(name)) return type;
@@ -77,6 +83,13 @@ public final class DataTypes {
   /** A {@link ModuleForm.Lookup}. */
   public static ModuleForm module(String name) {
     return named(name) instanceof ModuleForm form && form.name().equals(name) ? form : null;
+  }
+
+  /** See {@link DataType#forRedisReplica}. */
+  public static List<WriteCommand> forRedisReplica(List<WriteCommand> commit) {
+    List<WriteCommand> rewritten = commit;
+    for (DataType type : ALL) rewritten = type.forRedisReplica(rewritten);
+    return rewritten;
   }
 
   /** The commands of all types. Each needs the feature of its type. */

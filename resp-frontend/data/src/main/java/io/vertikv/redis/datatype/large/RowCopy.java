@@ -27,7 +27,8 @@ record RowCopy(DataType type, Key source, Key target) implements DerivedValue {
     for (KeyRange range : RedisKeys.parts(source, header.generation())) inputs.add(rows.open(range));
     return () -> {
       if (inputs.isEmpty())
-        return new StagedValue(header.under(id), WriteCommand.of(source.db(), "COPY", source.name())).encode();
+        return new StagedValue(type.unlinked(header).under(id), WriteCommand.of(source.db(), "COPY", source.name()))
+            .encode();
       OverlayCursor.Entry row = inputs.element().next();
       if (row == null) {
         inputs.remove();

@@ -79,8 +79,14 @@ public final class ValueCopy {
   /** Whether the value's committed rows are too many for one transaction. */
   private boolean isLarge() {
     long bytesMax = tx.execution().bytesAtOnceMax();
+    if (hasLongDescription(bytesMax)) return true;
     if (tx.execution().writtenIn(RedisKeys.all(source.key())).isEmpty()) return exceeds(bytesMax, type.rows(header));
     return exceeds(bytesMax + ownWrites().stream().mapToLong(row -> RowWeight.of(row.key(), row.value())).sum(), 0);
+  }
+
+  /** Only committed rows can be staged, and a source with new rows may have none. */
+  private boolean hasLongDescription(long bytesMax) {
+    return type.describedBytes(header) > bytesMax && ownWrites().isEmpty();
   }
 
   /** @param elementRows see {@link RowWeight#add} */

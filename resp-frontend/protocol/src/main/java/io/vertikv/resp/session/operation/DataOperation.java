@@ -36,6 +36,8 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   private final CommandRun run;
   private final int keptKeysBytes;
+  /** See {@link io.vertikv.resp.session.LinkOrder}. */
+  private final boolean standsAlone;
   /** Null for nearly all. */
   private final CommandAudit audit;
   /** Null outside of one. */
@@ -67,6 +69,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     if (audit != null && route.kind == Kind.SCRIPT) auditScripts(run);
     if (untouched) run.leaveUntouched();
     transaction = session.state().transaction();
+    standsAlone = transaction == null && session.state().linkOrder().admit(route);
     // Region by region, a flush would send each tracking client a null for each region.
     atOnce = route.mode == Mode.EXCLUSIVE && Shares.serves(route) && session.frontEnd().tracking().isInUse();
     unwanted = session.delivery().isMuted() && !session.intake().forecast().isShort() && route.command.pages() != null
@@ -151,6 +154,7 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
 
   @Override
   public boolean is(OperationTrait trait) {
+    if (standsAlone && trait == OperationTrait.MAY_NEED_OTHER_KEYS) return true;
     if (trait != OperationTrait.MAY_CLOSE_REGIONS) return run.is(trait);
     return (atOnce || route.is(Trait.CHANGES_SETTINGS) || route.kind == Kind.SCRIPT)
         && route.mayCloseRegions();

@@ -44,6 +44,8 @@ public final class ExecOperation extends DataReply {
   /** Null: the audit log records none of its commands on data. */
   private CommandAudit audit;
   private final long bytes;
+  /** See {@link io.vertikv.resp.session.LinkOrder}. */
+  private final boolean standsAlone;
   private final RespReply[] outcomes;
   /** Of session commands: what the replies on data have left. */
   private long replyBytesLeft;
@@ -58,6 +60,9 @@ public final class ExecOperation extends DataReply {
     publishesWithData = block.publishesWithData() && session.frontEnd().supports(Feature.PUBLISHING_BLOCKS);
     onData = IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(commands::get).toList();
     run = new BlockRun(session.frontEnd().replyMemory(), session.loop(), watched, onData);
+    boolean alone = false;
+    for (Queued each : onData) alone |= session.state().linkOrder().admit(each.route());
+    standsAlone = alone;
     if (session.frontEnd().monitorsScripts()) run.monitor();
     countCalls(run);
     if (run.hasScripts()) reportScripts(run);
@@ -111,6 +116,7 @@ public final class ExecOperation extends DataReply {
 
   @Override
   public boolean is(OperationTrait trait) {
+    if (standsAlone && trait == OperationTrait.MAY_NEED_OTHER_KEYS) return true;
     if (trait != OperationTrait.MAY_CLOSE_REGIONS) return run.is(trait);
     return onData.stream().allMatch(queued -> queued.route().mayCloseRegions());
   }

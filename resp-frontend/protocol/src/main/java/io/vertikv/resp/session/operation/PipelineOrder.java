@@ -1,5 +1,6 @@
 package io.vertikv.resp.session.operation;
 
+import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.session.PendingReply;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -27,6 +28,8 @@ final class PipelineOrder {
       if (each.route == null) continue;
       if (!(each instanceof DataReply later) || later.mode() == Mode.EXCLUSIVE
           || later.is(OperationTrait.MAY_NEED_OTHER_KEYS))
+        return Optional.empty();
+      if (streamed.route.is(Trait.SEES_LINKED_WRITES) && later.route.is(Trait.WRITES_LINKED_KEYS))
         return Optional.empty();
       Set<Integer> slots = slotsOf(later);
       if (!slots.containsAll(slot)) continue;

@@ -19,11 +19,14 @@ import java.util.function.Consumer;
 public final class WatchOperation extends RunOperation<WatchRun> implements PortableOperation {
   private final Session session;
   private final ReplyPromise answer;
+  /** See {@link io.vertikv.resp.session.LinkOrder}. */
+  private final boolean standsAlone;
 
   public WatchOperation(Session session, List<Key> keys, ReplyPromise answer) {
     super(session.frontEnd(), session.loop(), new WatchRun(keys));
     this.session = session;
     this.answer = answer;
+    standsAlone = session.state().linkOrder().hasWrites();
   }
 
   @Override
@@ -40,6 +43,7 @@ public final class WatchOperation extends RunOperation<WatchRun> implements Port
 
   @Override
   public boolean is(OperationTrait trait) {
+    if (standsAlone && trait == OperationTrait.MAY_NEED_OTHER_KEYS) return true;
     return trait == OperationTrait.MAY_COMPUTE_MUCH ? run.hasManyKeys() : run.is(trait);
   }
 

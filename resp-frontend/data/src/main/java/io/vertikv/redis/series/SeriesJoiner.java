@@ -1,0 +1,89 @@
+package io.vertikv.redis.series;
+
+import io.vertikv.redis.rdb.ModuleForm;
+import io.vertikv.redis.rdb.ModuleOutput;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.stream.LongStream;
+
+/** Writes the parts of a series in the form that {@link SeriesRdb} reads. Each part begins a chunk, so nothing is held between parts. */
+final class SeriesJoiner implements ModuleForm.Joiner {
+  /** Redis counts the samples of an uncompressed chunk in a short when it inserts one. */
+  private static final int UNCOMPRESSED_SAMPLES_MAX = 16_384;
+
+  private SeriesOptions options;
+  private long sampleCount;
+  private long chunkCount;
+  private long lastTime;
+  private double lastValue;
+
+  @Override
+  public void measure(byte[] bytes) {
+    SeriesPart part = SeriesPart.decode(bytes);
+    if (part.head() != null) options = part.head().options();
+    Samples samples = part.samples();
+    chunkCount += writeChunks(part, null);
+    sampleCount += samples.size;
+    if (samples.size == 0) return;
+    lastTime = samples.lastTime();
+    lastValue = samples.values[samples.size - 1];
+  }
+
+  @Override
+  public void write(byte[] bytes, ModuleOutput out) {
+    SeriesPart part = SeriesPart.decode(bytes);
+    if (part.head() != null) writeHead(part.head(), out);
+    writeChunks(part, out);
+  }
+
+  private void writeHead(SeriesPart.Head head, ModuleOutput out) {
+    out.string(head.key().toByteArray());
+    out.unsigned(options.retention());
+    out.unsigned(options.chunkBytes());
+    out.unsigned(options.uncompressed() ? SeriesRdb.FLAG_UNCOMPRESSED : SeriesRdb.FLAG_COMPRESSED);
+    out.unsigned(lastTime);
+    out.float64(lastValue);
+    out.unsigned(sampleCount);
+    out.unsigned(options.policy().code);
+    out.unsigned(head.links().source == null ? 0 : 1);
+    if (head.links().source != null) out.string(head.links().source.toByteArray());
+    out.unsigned(options.ignoredTime());
+    out.float64(options.ignoredDifference());
+    out.unsigned(head.labels().size());
+    for (Label label : head.labels()) {
+      out.string(label.name().toByteArray());
+      out.string(label.value().toByteArray());
+    }
+    out.unsigned(head.links().rules.size());
+    for (Rule rule : head.links().rules) {
+      out.string(rule.destination.toByteArray());
+      LongStream.of(rule.buckets.duration(), rule.buckets.alignment(), rule.aggregator.code, rule.openBucket,
+          rule.hasSamples ? 1 : 0).forEach(out::unsigned);
+      rule.state.write(new Accumulator.StateOutput(out::float64, out::unsigned));
+    }
+    out.unsigned(chunkCount);
+  }
+
+  /** Returns the number of chunks. Redis needs one even for an empty series. @param out null: they are only counted */
+  private int writeChunks(SeriesPart part, ModuleOutput out) {
+    Samples samples = part.samples();
+    int chunks = 0;
+    for (int at = 0; at < samples.size || (chunks == 0 && part.head() != null); chunks++) {
+      at = options.uncompressed()
+          ? writeUncompressed(samples, at, out)
+          : GorillaChunk.write(samples, at, options.chunkBytes(), out);
+    }
+    return chunks;
+  }
+
+  private int writeUncompressed(Samples samples, int from, ModuleOutput out) {
+    int count = Math.min(samples.size - from,
+        Math.min(UNCOMPRESSED_SAMPLES_MAX, options.chunkBytes() / SeriesRdb.SAMPLE_BYTES));
+    if (out == null) return from + count;
+    ByteBuffer bytes = ByteBuffer.allocate(Math.max(1, count) * SeriesRdb.SAMPLE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    for (int i = from; i < from + count; i++) bytes.putLong(samples.times[i]).putDouble(samples.values[i]);
+    LongStream.of(count == 0 ? 0 : samples.times[from], count, bytes.capacity()).forEach(out::unsigned);
+    out.string(bytes.array());
+    return from + count;
+  }
+}
