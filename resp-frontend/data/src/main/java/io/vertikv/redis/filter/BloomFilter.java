@@ -1,5 +1,6 @@
 package io.vertikv.redis.filter;
 
+import io.vertikv.redis.datatype.sparse.SparseBytes;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.sketch.MurmurHash;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Sets and tests the bits of items. Their positions come from two hashes (Kirsch and Mitzenmacher, 2006). */
-record BloomFilter(BloomShape shape, FilterBytes bytes) implements ItemFilter {
+record BloomFilter(BloomShape shape, SparseBytes bytes) implements ItemFilter {
   private static final long SEED = 0xC6A4_A793_5BD1_E995L;
 
   private record Hashes(long first, long step) {

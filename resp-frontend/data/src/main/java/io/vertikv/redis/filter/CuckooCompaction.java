@@ -1,5 +1,6 @@
 package io.vertikv.redis.filter;
 
+import io.vertikv.redis.datatype.sparse.SparseBytes;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.txn.Tx;
@@ -37,7 +38,7 @@ final class CuckooCompaction {
     shape.resetDeletes();
     if (shape.layers() == 1) return;
     if (shape.sizeBytes() > BYTES_MAX) throw TOO_LARGE;
-    tx.execution().spend(shape.sizeBytes() * shape.layers() / FilterBytes.ROW_BYTES);
+    tx.execution().spend(shape.sizeBytes() * shape.layers() / SparseBytes.ROW_BYTES);
     CuckooCompaction compaction = new CuckooCompaction(shape, filter.bytes().read(0, (int) shape.sizeBytes()));
     for (int layer = shape.layers() - 1; layer > 0; layer--) {
       if (compaction.drain(layer) && layer == shape.layers() - 1) shape.removeLayer();

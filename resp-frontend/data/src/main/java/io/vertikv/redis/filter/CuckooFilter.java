@@ -1,5 +1,6 @@
 package io.vertikv.redis.filter;
 
+import io.vertikv.redis.datatype.sparse.SparseBytes;
 import io.vertikv.redis.type.Slice;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Places and finds fingerprints (Fan et al., 2014). Slots are tried in Redis' order, so the same commands give the same bytes. */
-record CuckooFilter(CuckooShape shape, FilterBytes bytes) implements ItemFilter {
+record CuckooFilter(CuckooShape shape, SparseBytes bytes) implements ItemFilter {
   private static final long NONE = -1;
 
   private record Eviction(long slot, int value) {}

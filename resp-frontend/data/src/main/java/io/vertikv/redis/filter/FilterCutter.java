@@ -1,5 +1,6 @@
 package io.vertikv.redis.filter;
 
+import io.vertikv.redis.datatype.sparse.SparseBytes;
 import io.vertikv.redis.rdb.ModuleInput;
 import java.util.function.Consumer;
 
@@ -18,7 +19,7 @@ final class FilterCutter {
     FilterShape.require(in.beginString() == shape.length(layer));
     for (long offset = shape.start(layer); offset < shape.end(layer);) {
       if (offset % FilterPiece.BYTES == 0) piece = new FilterPiece.Builder(shape, offset / FilterPiece.BYTES);
-      int count = (int) Math.min(FilterBytes.ROW_BYTES - offset % FilterBytes.ROW_BYTES, shape.end(layer) - offset);
+      int count = (int) Math.min(SparseBytes.ROW_BYTES - offset % SparseBytes.ROW_BYTES, shape.end(layer) - offset);
       piece.add(offset, in.read(count));
       offset += count;
       if (offset % FilterPiece.BYTES == 0 || offset == shape.sizeBytes()) pieces.accept(piece.build());

@@ -1,5 +1,6 @@
 package io.vertikv.redis.filter;
 
+import io.vertikv.redis.datatype.sparse.SparseBytes;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -18,7 +19,7 @@ import java.util.List;
 record FilterPiece<S extends FilterShape>(S shape, long number, List<Chunk> chunks) {
   static final int BYTES = 1 << 20;
   private static final int VERSION = 1;
-  private static final int CHUNKS_MAX = BYTES / FilterBytes.ROW_BYTES + FilterShape.LAYERS_MAX;
+  private static final int CHUNKS_MAX = BYTES / SparseBytes.ROW_BYTES + FilterShape.LAYERS_MAX;
 
   record Chunk(long offset, byte[] bytes) {
     long end() { return offset + bytes.length; }

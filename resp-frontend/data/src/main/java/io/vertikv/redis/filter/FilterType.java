@@ -1,6 +1,8 @@
 package io.vertikv.redis.filter;
 
 import io.vertikv.redis.datatype.ModuleType;
+import io.vertikv.redis.datatype.sparse.EditJournal;
+import io.vertikv.redis.datatype.sparse.SparseBytes;
 import io.vertikv.redis.rdb.BadPayload;
 import io.vertikv.redis.rdb.ModuleForm;
 import io.vertikv.redis.rdb.ModuleInput;
@@ -58,14 +60,14 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
   public String moduleName() { return "bf"; }
 
   @Override
-  public long rows(Header header) { return Math.ceilDiv(header.size(), FilterBytes.ROW_BYTES); }
+  public long rows(Header header) { return Math.ceilDiv(header.size(), SparseBytes.ROW_BYTES); }
 
   @Override
   public void describe(KeyChange change) {
     change.removeUnlessContinued();
     StoredFilter<S> filter = find(change.is(), change.key());
     long known = change.hasSameParts() ? find(change.was(), change.key()).edits() : 0;
-    if (!FilterJournal.replay(change, known, filter.edits())) {
+    if (!EditJournal.replay(change, known, filter.edits())) {
       // An edit has no journal if its leader learned of the first lease only between the edit and its entry.
       if (change.hasSameParts()) change.remove();
       describeCopy(change, filter);
@@ -74,13 +76,13 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
   }
 
   @Override
-  public void afterStagedCopy(Tx tx, KeyEntry source, KeyEntry target) { FilterJournal.carryOver(tx, source, target); }
+  public void afterStagedCopy(Tx tx, KeyEntry source, KeyEntry target) { EditJournal.carryOver(tx, source, target); }
 
   /** For a filter that has come from another key, or lacks its journal. */
   private void describeCopy(KeyChange change, StoredFilter<S> filter) {
     for (long number = 0; number < FilterPiece.count(filter.shape()); number++) {
       for (WriteCommand each : loadCommands(FilterPiece.decode(piece(filter, number), this)))
-        FilterJournal.emit(change, each);
+        EditJournal.emit(change, each);
     }
   }
 

@@ -1,6 +1,8 @@
 package io.vertikv.redis.filter;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.datatype.sparse.EditJournal;
+import io.vertikv.redis.datatype.sparse.SparseBytes;
 import io.vertikv.redis.type.Encoding;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.KeyEntry;
@@ -29,7 +31,7 @@ final class StoredFilter<S extends FilterShape> {
   private final ValueType tag;
   private final long generation;
   private final S shape;
-  private final FilterBytes bytes;
+  private final SparseBytes bytes;
   private long edits;
   private long pieces;
 
@@ -39,7 +41,7 @@ final class StoredFilter<S extends FilterShape> {
     this.tag = tag;
     this.generation = generation;
     this.shape = shape;
-    bytes = new FilterBytes(tx, entry.key(), generation, !entry.exists());
+    bytes = new SparseBytes(tx, entry.key(), generation, !entry.exists());
     tx.execution().spend(shape.layers() - 1);
   }
 
@@ -64,7 +66,7 @@ final class StoredFilter<S extends FilterShape> {
 
   S shape() { return shape; }
 
-  FilterBytes bytes() { return bytes; }
+  SparseBytes bytes() { return bytes; }
 
   /** How often it was saved. */
   long edits() { return edits; }
@@ -82,7 +84,7 @@ final class StoredFilter<S extends FilterShape> {
   /** @param commands make the same changes to a copy; without their key */
   void save(Supplier<List<WriteCommand>> commands) {
     bytes.flush();
-    FilterJournal.record(tx, entry.key(), generation, edits++, commands);
+    EditJournal.record(tx, entry.key(), generation, edits++, commands);
     ByteWriter own = new ByteWriter().u8(VERSION).varint(edits).varint(pieces);
     shape.writeTo(own);
     entry.write(

@@ -16,7 +16,7 @@ class DataScriptsTest {
   static Stream<Path> sessions() {
     return Stream
         .of("string", "bitmap", "generic", "sort", "hash", "set", "list", "zset", "dump", "raw", "stream", "geo",
-            "hyperloglog", "filter", "suggest", "series", "vector", "json")
+            "hyperloglog", "filter", "sketch", "suggest", "series", "vector", "json")
         .flatMap(DataScriptsTest::family);
   }
 

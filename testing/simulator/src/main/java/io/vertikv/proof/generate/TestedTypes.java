@@ -10,6 +10,9 @@ public final class TestedTypes {
       new TestedCuckooFilter(),
       new TestedJson(),
       new TestedSuggestions(),
+      new TestedCountMin(),
+      new TestedTopK(),
+      new TestedDigest(),
       new TestedVectorSet());
 
   private TestedTypes() {}

@@ -24,7 +24,7 @@ final class CommandReference {
       # Redis commands
 
       Every command has all options of Redis 8.8, with its replies and its error texts, unless [the last section](#differences-to-redis) says
-      otherwise. A command that is not here answers `ERR unknown command`, as do those of time series, CMS, Top-K and t-digest. The commands `TIKV.*` are described with [the change feed](../use/changes.md#tikvs-transactions).
+      otherwise. A command that is not here answers `ERR unknown command`. The commands `TIKV.*` are described with [the change feed](../use/changes.md#tikvs-transactions).
 
       Most of Redis' commands are only named here, because Redis' manual describes them.
       `COMMAND DOCS name` gives the arguments and a summary of any command, and its complexity in VertiKV, which can differ from Redis'.

@@ -26,6 +26,7 @@ public final class Rules {
         "RANDOMKEY");
     rule(rules, CommandScope.ALL, ReplyEquivalence.ANY_ORDER, "equally near elements come in any order", "VSIM");
     rule(rules, CommandScope.ALL, ReplyEquivalence.DRAWN, "chance chooses", "VRANDMEMBER");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.FORM, "a read compresses Redis' digest", "TDIGEST.INFO");
     rule(rules, CommandScope.ALL, ReplyEquivalence.FORM, "every server has its own graph", "VINFO", "VLINKS");
     rule(rules, CommandScope.ALL, ReplyEquivalence.SORTED, "BY something without * takes the elements as they come",
         "SORT", "SORT_RO");

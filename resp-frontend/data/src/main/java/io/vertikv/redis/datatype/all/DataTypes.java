@@ -17,6 +17,9 @@ import io.vertikv.redis.rdb.BadPayload;
 import io.vertikv.redis.rdb.ModuleForm;
 import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.series.SeriesType;
+import io.vertikv.redis.sketch.countmin.CountMinType;
+import io.vertikv.redis.sketch.tdigest.DigestType;
+import io.vertikv.redis.sketch.topk.TopKType;
 import io.vertikv.redis.suggest.SuggestionType;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.ValueType;
@@ -42,6 +45,9 @@ public final class DataTypes {
       new JsonType(),
       new SuggestionType(),
       new SeriesType(),
+      new CountMinType(),
+      new TopKType(),
+      new DigestType(),
       VECTORS);
 
   private static final DataType[] BY_CODE = byCode();

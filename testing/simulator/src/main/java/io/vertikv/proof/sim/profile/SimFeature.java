@@ -71,6 +71,7 @@ public enum SimFeature {
   STORED_CONFIG(Kind.WORKLOAD, 25, FRONT_END),
   INFO(Kind.WORKLOAD, 25, FRONT_END),
   FILTERS(Kind.WORKLOAD, 25, FRONT_END),
+  SKETCHES(Kind.WORKLOAD, 25, FRONT_END),
   JSON(Kind.WORKLOAD, 25, FRONT_END),
   /** Indexes and their queries. Some runs also damage the indexes' files, or fail their disks. */
   SEARCH(Kind.WORKLOAD, 30, FRONT_END),

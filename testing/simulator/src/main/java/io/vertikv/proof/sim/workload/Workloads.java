@@ -38,6 +38,7 @@ import io.vertikv.proof.check.online.LargeValueWorkload;
 import io.vertikv.proof.check.online.LimitWorkload;
 import io.vertikv.proof.check.online.LongReadWorkload;
 import io.vertikv.proof.check.online.OnlineWorkload;
+import io.vertikv.proof.check.online.SketchWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
@@ -125,6 +126,7 @@ public final class Workloads implements SimTraffic {
     online(LARGE_VALUES, "RENAME|EVAL .*(RENAME|SUNIONSTORE)",
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
     if (cluster.has(SimFeature.SEARCH)) startSearch();
+    online(SimFeature.SKETCHES, "EVAL", _ -> new SketchWorkload(Workloads::violation));
     online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation));
     online(HOT_COLLECTIONS, "EVAL", _ -> new HotCollectionWorkload(Workloads::violation));
     online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,

@@ -74,6 +74,8 @@ class KeyPermissionsTest {
       Map.entry("ROLLBACK", "BEGIN,SAVEPOINT a"), Map.entry("SAVEPOINT", "BEGIN"),
       Map.entry("RELEASE", "BEGIN,SAVEPOINT a"), Map.entry("RAW.LOCK", "BEGIN"),
       Map.entry("CLIENT|CACHING", "CLIENT TRACKING ON OPTIN"), Map.entry("BF.RESERVE", "SELECT 1"),
+      Map.entry("CMS.INITBYDIM", "SELECT 1"), Map.entry("CMS.INITBYPROB", "SELECT 1"),
+      Map.entry("TOPK.RESERVE", "SELECT 1"), Map.entry("TDIGEST.CREATE", "SELECT 1"),
       Map.entry("CF.RESERVE", "SELECT 1"));
 
   /** They send all data, or define indexes on it for a copy. They have to be refused as soon as one key may not be read. */

@@ -1,4 +1,4 @@
-package io.vertikv.redis.filter;
+package io.vertikv.redis.datatype.sparse;
 
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.Key;
@@ -8,6 +8,9 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -18,18 +21,19 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/** The bytes of a filter, for one command: numbered rows, of which those with only zeros are absent. Changes are stored by {@link #flush}. */
-final class FilterBytes {
+/** The bytes of a filter or a sketch, for one command: numbered rows, of which those with only zeros are absent. Changes are stored by {@link #flush}. */
+public final class SparseBytes {
   /** Small, because an item rewrites a row for each of its bits. */
-  static final int ROW_BYTES = 256;
+  public static final int ROW_BYTES = 256;
 
   /** A step is an access to one byte. The limit is some seconds of work, during which the region's other writers wait. */
   private static final long STEPS_MAX = 1L << 28;
   private static final int STEPS_PER_ROW = 32;
   private static final CommandError TOO_MUCH_WORK = new CommandError(
-      "ERR the command exceeds the work limit of a filter: send fewer items at once");
+      "ERR the command exceeds the work limit of a filter or sketch: send fewer items at once");
   private static final int PREFETCHED_ROWS_MAX = 4096;
   private static final byte[] ZEROS = new byte[ROW_BYTES];
+  private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
   private record Change(byte[] stored, byte[] current) {}
 
@@ -42,7 +46,7 @@ final class FilterBytes {
   private byte[] lastRow;
   private long steps;
 
-  FilterBytes(Tx tx, Key key, long generation, boolean isNew) {
+  public SparseBytes(Tx tx, Key key, long generation, boolean isNew) {
     this.tx = tx;
     this.key = key;
     this.generation = generation;
@@ -53,8 +57,8 @@ final class FilterBytes {
    * The items, whose rows are announced in batches as the iteration reaches them. In a transaction over several regions, each row would
    * otherwise cost a round trip. Elsewhere the offsets are never computed.
    */
-  <T> Iterable<T> prefetching(List<T> items, int rowsPerItem, Function<T, LongStream> offsets) {
-    // A new filter has another generation in each run of its command.
+  public <T> Iterable<T> prefetching(List<T> items, int rowsPerItem, Function<T, LongStream> offsets) {
+    // A new value has another generation in each run of its command.
     if (isNew) return items;
     int batch = Math.max(1, PREFETCHED_ROWS_MAX / rowsPerItem);
     return new AbstractList<>() {
@@ -72,11 +76,47 @@ final class FilterBytes {
     };
   }
 
-  int get(long offset) { return row(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] & 0xFF; }
+  public int get(long offset) { return row(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] & 0xFF; }
 
-  void set(long offset, int value) { writableRow(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] = (byte) value; }
+  public void set(long offset, int value) { writableRow(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] = (byte) value; }
 
-  byte[] read(long offset, int length) {
+  /** An unsigned little-endian number of 32 bits, at a multiple of four. */
+  public long getU32(long offset) {
+    return Integer.toUnsignedLong((int) INT.get(row(offset / ROW_BYTES), (int) (offset % ROW_BYTES)));
+  }
+
+  /** Stores the low 32 bits. */
+  public void setU32(long offset, long value) {
+    INT.set(writableRow(offset / ROW_BYTES), (int) (offset % ROW_BYTES), (int) value);
+  }
+
+  /** Counts other work of the command, such as hashing, towards the same limit. */
+  public void spend(long moreSteps) {
+    tx.execution().spend((steps + moreSteps) / STEPS_PER_ROW - steps / STEPS_PER_ROW);
+    steps += moreSteps;
+    if (steps > STEPS_MAX) throw TOO_MUCH_WORK;
+  }
+
+  /** Replaces all bytes, of which there were so many. Only the rows that differ are written. */
+  public void replace(long oldLength, byte[] bytes) {
+    Map<Long, byte[]> old = new LinkedHashMap<>();
+    if (oldLength > 0) {
+      scan(0, oldLength, (offset, row) -> {
+        tx.execution().keep(ROW_BYTES);
+        old.put(offset / ROW_BYTES, row);
+      });
+    }
+    tx.execution().spend(bytes.length / ROW_BYTES);
+    for (int from = 0; from < bytes.length; from += ROW_BYTES) {
+      long number = from / ROW_BYTES;
+      byte[] stored = Objects.requireNonNullElse(old.remove(number), ZEROS);
+      store(number, stored, Arrays.copyOfRange(bytes, from, from + ROW_BYTES));
+    }
+    for (long number : old.keySet()) tx.delete(rowKey(number));
+    lastNumber = -1;
+  }
+
+  public byte[] read(long offset, int length) {
     tx.execution().keep(length);
     byte[] bytes = new byte[length];
     long end = offset + length;
@@ -88,7 +128,7 @@ final class FilterBytes {
     return bytes;
   }
 
-  void write(long offset, Slice bytes) {
+  public void write(long offset, Slice bytes) {
     tx.execution().spend(bytes.length() / ROW_BYTES);
     for (int done = 0; done < bytes.length();) {
       int from = (int) ((offset + done) % ROW_BYTES);
@@ -99,7 +139,7 @@ final class FilterBytes {
   }
 
   /** Visits the offset and bytes of each stored row that overlaps the range. */
-  void scan(long from, long to, BiConsumer<Long, byte[]> visitor) {
+  public void scan(long from, long to, BiConsumer<Long, byte[]> visitor) {
     flush();
     KeyRange range = new KeyRange(rowKey(from / ROW_BYTES), rowKey(Math.ceilDiv(to, ROW_BYTES)));
     try (Cursor rows = tx.scan(range, Direction.FORWARD)) {
@@ -107,13 +147,15 @@ final class FilterBytes {
     }
   }
 
-  void flush() {
-    changes.forEach((number, change) -> {
-      if (Arrays.equals(change.current(), change.stored())) return;
-      if (Arrays.equals(change.current(), ZEROS)) tx.delete(rowKey(number));
-      else tx.put(rowKey(number), change.current());
-    });
+  public void flush() {
+    changes.forEach((number, change) -> store(number, change.stored(), change.current()));
     changes.clear();
+  }
+
+  private void store(long number, byte[] stored, byte[] current) {
+    if (Arrays.equals(current, stored)) return;
+    if (Arrays.equals(current, ZEROS)) tx.delete(rowKey(number));
+    else tx.put(rowKey(number), current);
   }
 
   private byte[] row(long number) {

@@ -1,4 +1,4 @@
-package io.vertikv.redis.filter;
+package io.vertikv.redis.datatype.sparse;
 
 import io.vertikv.redis.type.GarbageCollection;
 import io.vertikv.redis.type.Key;
@@ -19,22 +19,22 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Carries the commands that change a filter to the change feed.
+ * Carries the commands that change a filter or a sketch to the change feed.
  *
- * <p>Other types derive their commands from the rows of a commit. A filter's rows do not reveal its items, and Redis has no command that
- * sets the counts of an existing filter. So each edit writes its commands into a row that is garbage from the start: only the commit needs it.
- * These rows lie under generation 0, which no value has, so COPY and backups do not see them.
+ * <p>Other types derive their commands from the rows of a commit. These rows do not reveal their items, and Redis has no command that
+ * sets the counts of an existing value. So each edit writes its commands into a row that is garbage from the start: only the commit needs it.
+ * Journal rows lie under generation 0, which no value has, so COPY and backups do not see them.
  *
  * <pre>
- * the filter's generation u64 | number of the edit u64  ->  version u8 = 1 | {@link WriteCommand}*, without their key
+ * the value's generation u64 | number of the edit u64  ->  version u8 = 1 | {@link WriteCommand}*, without their key
  * </pre>
  */
-final class FilterJournal {
+public final class EditJournal {
   private static final int VERSION = 1;
 
-  private FilterJournal() {}
+  private EditJournal() {}
 
-  static void record(Tx tx, Key key, long generation, long edit, Supplier<List<WriteCommand>> commands) {
+  public static void record(Tx tx, Key key, long generation, long edit, Supplier<List<WriteCommand>> commands) {
     // Only the leader knows that the region will still have no change log at the commit.
     if (tx.region().leader().isPresent() && !tx.region().leases().keep(RetentionLease.Kind.CHANGES)) return;
     ByteWriter out = new ByteWriter().u8(VERSION);
@@ -43,7 +43,7 @@ final class FilterJournal {
   }
 
   /** The feed describes a staged copy as a COPY of the committed source, so this transaction's edits of the source must follow it. */
-  static void carryOver(Tx tx, KeyEntry source, KeyEntry target) {
+  public static void carryOver(Tx tx, KeyEntry source, KeyEntry target) {
     KeyRange all = range(source.key(), source.header().generation(), 0, Long.MAX_VALUE);
     for (OverlayCursor.Entry row : tx.execution().writtenIn(all)) {
       long edit = new ByteReader(row.key(), row.key().length - Long.BYTES, Long.BYTES).u64();
@@ -57,19 +57,19 @@ final class FilterJournal {
   }
 
   /** Emits the commands of the edits from one number up to another. False, with nothing emitted, if the commit lacks any. */
-  static boolean replay(KeyChange change, long from, long to) {
+  public static boolean replay(KeyChange change, long from, long to) {
     Collection<byte[]> rows = change.rows(range(change.key(), change.after().generation(), from, to)).values();
     if (rows.stream().filter(Objects::nonNull).count() != to - from) return false;
     for (byte[] row : rows) {
       ByteReader in = new ByteReader(row);
-      if (in.u8() != VERSION) throw new MalformedBytes("a filter's journal of an unknown version");
+      if (in.u8() != VERSION) throw new MalformedBytes("a journal of an unknown version");
       while (in.remaining() > 0) emit(change, WriteCommand.readFrom(in));
     }
     return true;
   }
 
   /** @param command without its key */
-  static void emit(KeyChange change, WriteCommand command) {
+  public static void emit(KeyChange change, WriteCommand command) {
     change.emit(command.name(), change.key().name(), command.words().subList(1, command.words().size()));
   }
 
