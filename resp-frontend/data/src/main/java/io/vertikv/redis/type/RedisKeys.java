@@ -190,6 +190,13 @@ public final class RedisKeys {
 
   static boolean isStage(byte[] bytes) { return bytes[0] == DATA && bytes[OrderedBytes.endOf(bytes, FIXED)] == STAGE; }
 
+  /** The same among all keys that are stored. Cheap for other keys. */
+  public static boolean isStage(byte[] bytes, int offset, int length) {
+    int tagAt = length - GENERATION - 1;
+    return tagAt > FIXED && bytes[offset + tagAt] == STAGE && bytes[offset] == DATA
+        && OrderedBytes.endOf(bytes, offset + FIXED) == offset + tagAt;
+  }
+
   private static KeyRange part(Key key, byte tag, long generation) {
     return KeyRange.prefix(row(key, tag, generation, 0, NOTHING));
   }

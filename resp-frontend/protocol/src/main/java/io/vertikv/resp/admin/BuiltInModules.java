@@ -29,8 +29,9 @@ final class BuiltInModules {
 
   /** Tests for a module's commands; an unknown module has none. */
   static Predicate<CommandSpec> commandsOf(String module) {
-    // The commands of indexes belong to no type.
+    // The commands of indexes and the queries by label belong to no type.
     if (module.equalsIgnoreCase("search")) return command -> command.name().startsWith("FT.");
+    if (module.equalsIgnoreCase("timeseries")) return command -> command.name().startsWith("TS.");
     List<String> names = types().filter(type -> type.moduleName().equalsIgnoreCase(module))
         .flatMap(type -> type.commands().stream()).map(CommandSpec::name).toList();
     return command -> names.contains(command.name());

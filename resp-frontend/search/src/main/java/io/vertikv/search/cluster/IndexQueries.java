@@ -13,6 +13,7 @@ import io.vertikv.search.command.IndexRead;
 import io.vertikv.search.command.ReadCommand;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.SearchMemory;
+import io.vertikv.search.label.LabelIndex;
 import io.vertikv.search.store.IndexedKeys;
 import io.vertikv.search.store.RangeSet;
 import io.vertikv.store.bytes.Bytes;
@@ -68,6 +69,20 @@ public final class IndexQueries {
     }.begin();
   }
 
+  /** Runs a {@link ReadCommand} on the {@link LabelIndex} of the session's database, as {@link #run} does. */
+  public void runOnLabels(Session session, Args args, Consumer<RespReply> then) {
+    new Call(session, session.protocol(), then) {
+      @Override
+      boolean needsCatalog() { return false; }
+
+      @Override
+      void attempt(KnownCatalogs.Copy copy) {
+        IndexSpec index = LabelIndex.definition(db());
+        survey(new IndexedKeys(db(), index), args, results -> merge(index, args, results));
+      }
+    }.begin();
+  }
+
   /** Makes a reply from the catalog of the session's database, as of a moment after this call. */
   public void withCatalog(Session session, Function<IndexCatalog, RespReply> reply, Consumer<RespReply> then) {
     new Call(session, session.protocol(), then) {
@@ -93,11 +108,18 @@ public final class IndexQueries {
       this.then = then;
       loop = session.loop();
       number = session.db();
-      asker = new IndexRead.Asker(protocol, session.isInternal() ? "" : session.login().user().name(), memory);
+      asker = session.isInternal()
+          ? new IndexRead.Asker(protocol, "", memory, _ -> true)
+          : new IndexRead.Asker(protocol, session.login().user().name(), memory, session.login().user()::mayRead);
       deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(node.ports().timeoutMillis());
     }
 
     abstract void attempt(KnownCatalogs.Copy copy);
+
+    /** False: the catalog's leader only confirms which stored database the client has selected. */
+    boolean needsCatalog() { return true; }
+
+    final int db() { return db; }
 
     final void begin() {
       db = session.frontEnd().databases().latest().stored(number);
@@ -127,7 +149,7 @@ public final class IndexQueries {
       NodeDatabases databases = session.frontEnd().databases();
       if (catalog.settings().number() > databases.settings().number()) databases.learn(catalog.settings());
       if (databases.latest().stored(number) != db) loop.execute(this::begin);
-      else if (catalog.revision() != revision) outdated();
+      else if (needsCatalog() && catalog.revision() != revision) outdated();
       else return true;
       return false;
     }
@@ -151,21 +173,8 @@ public final class IndexQueries {
         return;
       }
       List<byte[]> parts = results.stream().map(result -> ((SearchAnswer.Part) result).bytes()).toList();
-      node.ports().queries().execute(() -> {
-        RespReply reply = merged(index, args, parts);
-        loop.execute(() -> then.accept(reply));
-      });
-    }
-
-    private RespReply merged(IndexSpec index, Args args, List<byte[]> parts) {
-      try (QueryBudget budget = ownStore.budget(deadlineNanos)) {
-        parts.forEach(part -> budget.keep(part.length));
-        return commands.apply(args).parser().parse(index, args, budget).merge(parts, asker, budget);
-      } catch (CommandError refusal) {
-        return RespReply.error(refusal.text());
-      } catch (RuntimeException | StackOverflowError defect) {
-        return RespReply.error(SearchServer.failed(defect).text());
-      }
+      new PartsMerge(session, node.ports().queries(), ownStore.budget(deadlineNanos), asker, then)
+          .start(parts, db, budget -> commands.apply(args).parser().parse(index, args, budget));
     }
   }
 }

@@ -51,6 +51,9 @@ public final class SearchNode {
 
       @Override
       public void paceChanged() { home.execute(() -> notices.paceChanged()); }
+
+      @Override
+      public void labelsAppeared(int db) { home.execute(() -> indexes.beginLabels(db)); }
     });
     catalogs = new KnownCatalogs(home, node.regions, (catalog, db) -> indexes.adopt(db, catalog));
     notices = new IndexNotices(node, indexes, catalogs, delays);

@@ -15,7 +15,7 @@ import java.util.List;
  * </pre>
  *
  * @param db     as stored
- * @param index  its id; 0: only the catalog is asked for
+ * @param index  its id, or that of the database's {@link io.vertikv.search.label.LabelIndex}; 0: only the catalog is asked for
  * @param isAll  true: the wanted ranges are all that the query needs
  * @param millis the time that is left
  */

@@ -13,6 +13,7 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.search.label.LabelIndex;
 import io.vertikv.search.store.LocalIndex;
 import io.vertikv.search.store.RangeSet;
 import io.vertikv.search.store.SnapshotRows;
@@ -117,7 +118,18 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
       ranges = wantedOf(passed);
       if (ranges.isEmpty() || indexes.isStopped()) end(new SearchAnswer.Nothing());
       else if (request.index() == 0) node.ports().queries().execute(this::readCatalog);
-      else if (!submit()) catalogs.refresh(request.db(), this::refreshed);
+      else if (!submit()) addIndex();
+    }
+
+    private void addIndex() {
+      if (!LabelIndex.isId(request.index())) {
+        catalogs.refresh(request.db(), this::refreshed);
+        return;
+      }
+      node.home().execute(() -> {
+        indexes.beginLabels(request.db());
+        if (!submit()) end(new SearchAnswer.Nothing());
+      });
     }
 
     private void refreshed(CommandError failure) {

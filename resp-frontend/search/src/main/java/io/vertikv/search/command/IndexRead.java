@@ -5,7 +5,10 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMemory;
+import io.vertikv.txn.Tx;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A parsed command that reads an index. Each store parses the client's arguments by itself, and so does the client's node for the merge.
@@ -16,11 +19,26 @@ public interface IndexRead {
    * The client, as the merge sees it.
    *
    * @param protocol 2 or 3
+   * @param mayRead  by the name of a key; for commands whose permissions do not follow from the index's prefixes
    */
-  record Asker(int protocol, String user, SearchMemory memory) {}
+  record Asker(int protocol, String user, SearchMemory memory, Predicate<byte[]> mayRead) {
+    public Asker(int protocol, String user, SearchMemory memory) { this(protocol, user, memory, _ -> false); }
+  }
+
+  /**
+   * What a store has left out of its part, because it needs keys of another store. The client's node reads it in a
+   * transaction.
+   *
+   * @param headers of the keys that are known to be needed
+   * @param part    gives a further part for the merge; may run more than once
+   */
+  record Remainder(List<byte[]> headers, Function<Tx, byte[]> part) {}
 
   /** Returns this store's part. Its bytes cross nodes, so their form belongs to the cluster version. */
   byte[] runAtStore(QueryScope scope);
+
+  /** Not called for the part of a scope that {@linkplain QueryScope#isWhole is whole}. @param db as stored */
+  default List<Remainder> remainders(List<byte[]> parts, int db, QueryBudget budget) { return List.of(); }
 
   /** @param parts at least one, in any order; their scopes cover each key exactly once */
   RespReply merge(List<byte[]> parts, Asker asker, QueryBudget budget);

@@ -9,7 +9,7 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.store.version.Feature;
 
 /**
- * A command whose first argument names the index that it reads.
+ * A command that reads an index: the one that its first argument names, or that of the labels of time series.
  *
  * @param spec        made by {@link #spec(String, int)}
  * @param acceptsPart true: it runs on an index that is still being built, after a short wait
@@ -24,8 +24,10 @@ public record ReadCommand(CommandSpec spec, Parser parser, boolean acceptsPart) 
   public ReadCommand(CommandSpec spec, Parser parser) { this(spec, parser, false); }
 
   /** A line of the command table, still without syntax and doc. */
-  public static CommandSpec spec(String name, int arity) {
+  public static CommandSpec spec(String name, int arity) { return spec(name, arity, Category.SEARCH, Feature.SEARCH); }
+
+  public static CommandSpec spec(String name, int arity, Category category, Feature feature) {
     return CommandSpec.session(name, arity).with(CommandSpec.Flag.READONLY, CommandSpec.Flag.NOSCRIPT)
-        .with(CommandSpec.Trait.FOLLOWS_BLOCK).in(Category.SEARCH).needing(Feature.SEARCH, _ -> true);
+        .with(CommandSpec.Trait.FOLLOWS_BLOCK).in(category).needing(feature, _ -> true);
   }
 }

@@ -15,6 +15,7 @@ import io.vertikv.search.aggregate.AggregateRead;
 import io.vertikv.search.aggregate.CursorCommands;
 import io.vertikv.search.cluster.IndexQueries;
 import io.vertikv.search.hybrid.HybridSearch;
+import io.vertikv.search.series.SeriesQueryCommands;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The table of the commands FT.*, and their code for sessions. */
+/** The table of the commands FT.* and of the queries by label, and their code for sessions. */
 public final class SearchCommands {
   private static final List<ReadCommand> READS = List.of(
       AggregateRead.COMMAND,
@@ -35,7 +36,8 @@ public final class SearchCommands {
       "Lists the indexes of the database.");
 
   public static final List<CommandSpec> TABLE = Stream
-      .of(DefinitionCommands.TABLE, READS.stream().map(ReadCommand::spec).toList(), List.of(LIST, CursorCommands.SPEC))
+      .of(DefinitionCommands.TABLE, READS.stream().map(ReadCommand::spec).toList(), List.of(LIST, CursorCommands.SPEC),
+          SeriesQueryCommands.READS.stream().map(ReadCommand::spec).toList())
       .flatMap(List::stream).toList();
 
   private SearchCommands() {}
@@ -43,6 +45,7 @@ public final class SearchCommands {
   /** The command that the first argument names, which is one of the table. */
   public static ReadCommand read(Args args) {
     for (ReadCommand command : READS) if (args.is(0, command.spec().name())) return command;
+    for (ReadCommand command : SeriesQueryCommands.READS) if (args.is(0, command.spec().name())) return command;
     throw Errors.unknownCommand(args);
   }
 
@@ -52,6 +55,12 @@ public final class SearchCommands {
     for (ReadCommand command : READS)
       code.put(command.spec().name(),
           (session, args) -> inTurn(session, then -> queries.get().run(session, args, session.protocol(), then)));
+    for (ReadCommand command : SeriesQueryCommands.READS)
+      code.put(command.spec().name(), (session, args) -> {
+        // A wrong query must not begin the build of an index.
+        SeriesQueryCommands.check(args);
+        return inTurn(session, then -> queries.get().runOnLabels(session, args, then));
+      });
     code.put("FT.AGGREGATE", (session, args) -> inTurn(session, then -> cursors.get().aggregate(session, args, then)));
     code.put("FT.CURSOR", (session, args) -> inTurn(session, then -> cursors.get().cursor(session, args, then)));
     code.put("FT.HYBRID",

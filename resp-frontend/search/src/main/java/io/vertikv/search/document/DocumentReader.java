@@ -13,6 +13,7 @@ import io.vertikv.redis.type.Slice;
 import io.vertikv.search.expression.ExpressionTooCostly;
 import io.vertikv.search.expression.RowValue;
 import io.vertikv.search.expression.SearchExpression;
+import io.vertikv.search.label.LabelIndex;
 import io.vertikv.search.text.WordStemmer;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Execution;
@@ -55,6 +56,7 @@ public final class DocumentReader {
    * Their execution is told of the memory of both steps.
    */
   public DocumentValues read(Key key, Tx rows) {
+    if (LabelIndex.isId(index.id())) return labels(key, rows);
     Header header = Header.stored(rows, key);
     if (header != null && index.keyType() == IndexSpec.KeyType.JSON && JsonReading.isDocument(header)
         && header.encoding().hasParts() && header.size() > JSON_BYTES_MAX)
@@ -76,6 +78,15 @@ public final class DocumentReader {
       if (beyondLimit != TOO_LARGE && !(source instanceof KeySource.OfJson)) throw beyondLimit;
       return failed(key, source == null ? deadlines(header) : deadlines(source), beyondLimit.reason());
     }
+  }
+
+  /** The document has no deadline, because the index does not hear of a new TTL. Queries read the key's header. */
+  private DocumentValues labels(Key key, Tx rows) {
+    List<byte[]> tags = LabelIndex.tags(rows, key);
+    return tags.isEmpty()
+        ? null
+        : new DocumentValues(key, new Deadlines(Deadlines.NEVER, Deadlines.NEVER), null, index.rules().language(), 0,
+            List.of(new FieldValues(tags, List.of())));
   }
 
   /** Whether the key has the index's type and passes its filter. Without a filter, only its header is read. */

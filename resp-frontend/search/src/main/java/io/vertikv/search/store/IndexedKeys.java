@@ -3,9 +3,13 @@ package io.vertikv.search.store;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.search.label.LabelIndex;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.OrderedBytes;
+import io.vertikv.store.bytes.Span;
+import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.txn.mvcc.CommitRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -43,6 +47,29 @@ public final class IndexedKeys {
 
   /** Where the keys may lie, in order. */
   public List<KeyRange> ranges() { return ranges; }
+
+  /** True for the built-in {@link LabelIndex}. */
+  public boolean isOfLabels() { return LabelIndex.isId(spec.id()); }
+
+  /** On the apply thread: whether this write may change a document. @param value null: the row is deleted */
+  boolean follows(Span row, Span value) {
+    if (!isOfLabels()) return isHeader(row.bytes(), row.at(), row.length());
+    return value == null && RedisKeys.isStage(row.bytes(), row.at(), row.length())
+        || LabelIndex.isLabelsRow(row.bytes(), row.at(), row.length());
+  }
+
+  /** The headers of the keys whose documents may have changed. @param rows that any index {@link #follows} */
+  List<byte[]> changedHeaders(List<byte[]> rows) {
+    if (!isOfLabels()) return rows.stream().filter(this::isHeader).toList();
+    return rows.stream().filter(row -> startsWith(row, 0, row.length, database))
+        .filter(row -> LabelIndex.isLabelsRow(row, 0, row.length) || RedisKeys.isStage(row, 0, row.length))
+        .map(row -> RedisKeys.keyOf(row).header()).toList();
+  }
+
+  /** For a build: false if the row at the cursor, whose key is given, is no header of a key with a document. */
+  boolean mayHaveDocument(byte[] row, EngineCursor rows) {
+    return isHeader(row) && (!isOfLabels() || LabelIndex.mayHaveLabels(CommitRecord.value(rows.value())));
+  }
 
   public boolean isHeader(byte[] row) { return isHeader(row, 0, row.length); }
 

@@ -220,7 +220,8 @@ public final class LocalIndex {
 
   private void notePace() {
     long backlog = lists.backlog() * (lags ? 2 : 1);
-    boolean now = failure == null && ending == null
+    // Writers are delayed by the names of their keys, and those do not tell a new series from any other write.
+    boolean now = failure == null && ending == null && !keys.isOfLabels()
         && (backlog * keyNanos > BACKLOG_NANOS_MAX || backlog > environment.ports.backlogMax());
     if (now == lags) return;
     lags = now;
@@ -348,7 +349,7 @@ public final class LocalIndex {
     }
     refuseLate(queries,
         query -> "the index is being built (" + (int) (100 * PendingBuild.builtShare(pending, query.ranges()))
-            + " % at one node); see FT.INFO");
+            + " % at one node)" + (keys.isOfLabels() ? "" : "; see FT.INFO"));
   }
 
   private void refuseLate(List<StoreQuery> queries, Function<StoreQuery, String> reason) {

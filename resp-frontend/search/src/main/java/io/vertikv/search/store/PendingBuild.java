@@ -87,7 +87,7 @@ final class PendingBuild {
       boolean more = rows.next();
       for (int read = 0, parts = 0; more && read < ROWS_MAX && headers.size() < DOCUMENTS_MAX; read++) {
         byte[] row = rows.key();
-        if (keys.isHeader(row)) headers.add(row);
+        if (keys.mayHaveDocument(row, rows)) headers.add(row);
         parts = RedisKeys.isHeader(row) ? 0 : parts + 1;
         more = parts < STEPS_MAX ? rows.next() : rows.seek(RedisKeys.behind(row));
       }

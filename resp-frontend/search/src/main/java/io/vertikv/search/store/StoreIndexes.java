@@ -3,6 +3,7 @@ package io.vertikv.search.store;
 import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.search.label.LabelIndex;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
@@ -29,6 +30,9 @@ public final class StoreIndexes implements RowObserver {
 
     /** {@link LocalIndex#lags} may have changed. */
     void paceChanged();
+
+    /** A replica here has applied labels in a stored database that has no {@link LabelIndex} on this store. */
+    void labelsAppeared(int db);
   }
 
   private final LocalStore store;
@@ -72,10 +76,20 @@ public final class StoreIndexes implements RowObserver {
     if (stopped || store.isGateway()) return;
     Set<Long> wanted = catalog.indexes().values().stream().map(IndexSpec::id).collect(Collectors.toSet());
     List<LocalIndex> gone = all().stream()
-        .filter(index -> index.keys().db() == db && !wanted.contains(index.keys().spec().id())).toList();
+        .filter(index -> index.keys().db() == db && !index.keys().isOfLabels())
+        .filter(index -> !wanted.contains(index.keys().spec().id())).toList();
     List<LocalIndex> added = catalog.indexes().values().stream().filter(spec -> find(spec.id()) == null)
         .map(spec -> new LocalIndex(new IndexedKeys(db, spec), environment, 0, false)).toList();
-    if (gone.isEmpty() && added.isEmpty()) return;
+    if (!gone.isEmpty() || !added.isEmpty()) replace(gone, added);
+  }
+
+  /** Begins the stored database's {@link LabelIndex}, unless this store has it. No such index is ever dropped. */
+  public void beginLabels(int db) {
+    if (stopped || store.isGateway() || find(LabelIndex.id(db)) != null) return;
+    replace(List.of(), List.of(new LocalIndex(new IndexedKeys(db, LabelIndex.definition(db)), environment, 0, false)));
+  }
+
+  private void replace(List<LocalIndex> gone, List<LocalIndex> added) {
     followed = Stream.concat(all().stream().filter(index -> !gone.contains(index)), added.stream())
         .toArray(LocalIndex[]::new);
     dropping.addAll(gone);
@@ -103,15 +117,16 @@ public final class StoreIndexes implements RowObserver {
 
   @Override
   public boolean follows(Span key, Span value) {
-    for (LocalIndex index : followed) if (index.keys().isHeader(key.bytes(), key.at(), key.length())) return true;
-    return RedisKeys.isCatalog(key.bytes(), key.at(), key.length());
+    for (LocalIndex index : followed) if (index.keys().follows(key, value)) return true;
+    return RedisKeys.isCatalog(key.bytes(), key.at(), key.length())
+        || LabelIndex.isLabelsRow(key.bytes(), key.at(), key.length());
   }
 
   @Override
   public void applied(List<byte[]> rows, List<KeyRange> deletedRanges, EngineBatch batch) {
     for (LocalIndex index : followed) {
       IndexedKeys keys = index.keys();
-      List<byte[]> headers = rows.stream().filter(keys::isHeader).toList();
+      List<byte[]> headers = keys.changedHeaders(rows);
       List<KeyRange> deleted = deletedRanges.stream().filter(RedisKeys.database(keys.db())::overlaps).toList();
       if (!headers.isEmpty() || !deleted.isEmpty()) index.lists().add(headers, deleted, batch);
       if (deleted.stream().anyMatch(range -> range.contains(RedisKeys.catalog(keys.db()))))
@@ -119,6 +134,9 @@ public final class StoreIndexes implements RowObserver {
     }
     for (byte[] row : rows)
       if (RedisKeys.isCatalog(row)) batch.whenCleared(() -> listener.catalogChanged(RedisKeys.databaseAt(row)));
+    rows.stream().filter(row -> LabelIndex.isLabelsRow(row, 0, row.length)).map(RedisKeys::databaseAt).distinct()
+        .filter(db -> find(LabelIndex.id(db)) == null)
+        .forEach(db -> batch.whenCleared(() -> listener.labelsAppeared(db)));
   }
 
   /** The list before the snapshot is for a crash after which the store's start completes the snapshot. */

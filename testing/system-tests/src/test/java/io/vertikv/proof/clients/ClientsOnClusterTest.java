@@ -27,6 +27,11 @@ class ClientsOnClusterTest {
   }
 
   @Nested
+  class LabelQueriesOnCluster extends LabelQueriesTest {
+    LabelQueriesOnCluster(Address node) { super(node); }
+  }
+
+  @Nested
   class LettuceOnCluster extends LettuceTest {
     LettuceOnCluster(Address node) { super(node); }
   }

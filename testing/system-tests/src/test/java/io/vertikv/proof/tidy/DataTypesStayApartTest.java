@@ -26,7 +26,10 @@ class DataTypesStayApartTest {
       if (home.equals(StringType.class.getPackageName())) continue;
       Stream<String> names = Stream.of(home + ".", '"' + type.name() + '"',
           "ValueType.of(" + type.tag().code() + ")");
-      List<String> uses = main.except("/proof/", home.replace('.', '/') + "/")
+      Sources others = main.except("/proof/", home.replace('.', '/') + "/");
+      // The queries by label belong to time series, but need the indexes of the module search.
+      if (home.endsWith(".series")) others = others.except("/search/label/", "/search/series/");
+      List<String> uses = others
           .code(names.map(Pattern::quote).collect(Collectors.joining("|")));
       assertTrue(uses.stream().anyMatch(use -> use.contains("/DataTypes.java:")), "the sources were read");
       assertEquals(List.of(),

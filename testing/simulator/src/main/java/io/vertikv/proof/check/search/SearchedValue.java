@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /** What a write has left in a key. */
 final class SearchedValue {
   enum Type {
-    NONE, STRING, HASH, JSON
+    NONE, STRING, HASH, JSON, SERIES
   }
 
   /** The two fields of a document: a number that no other write uses, and a tag. @param colour null: it has none */
@@ -18,7 +18,7 @@ final class SearchedValue {
   static final SearchedValue STRING = new SearchedValue(Type.STRING, null);
 
   final Type type;
-  /** Null unless it is a hash or JSON. */
+  /** Null unless it is a hash, JSON or a series. */
   final Fields fields;
   /** Null: nothing expires. */
   private ExpiryJudge.Lifetime lifetime;

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.workload;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.vertikv.proof.check.search.LabelWorkload;
 import io.vertikv.proof.check.search.SearchWorkload;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
@@ -48,7 +49,10 @@ import java.util.stream.Stream;
  */
 final class IndexAudit implements SimTraffic {
   private static final long PATIENCE_NANOS = 1_000 * SimScheduler.MILLI;
-  private static final List<String> QUERIES = List.of("*", "@c:{red}", "@c:{blue}");
+  /** The keys and their sort keys come from the index alone. */
+  private static final List<List<String>> SEARCHES = Stream.of("*", "@c:{red}", "@c:{blue}").map(
+      query -> List.of("FT.SEARCH", "index", query, "NOCONTENT", "WITHSORTKEYS", "SORTBY", "v", "LIMIT", "0", "10000"))
+      .toList();
 
   private final SimCluster cluster;
   private final BooleanSupplier clientsAreDone;
@@ -79,8 +83,8 @@ final class IndexAudit implements SimTraffic {
   /** Returns what is still open. */
   private String audit(SimStore store) {
     SimSearch search = store.front().search();
-    List<LocalIndex> own = search.indexes().stream().filter(index -> SearchWorkload.isOwn(index.keys().spec().name()))
-        .toList();
+    List<LocalIndex> own = search.indexes().stream()
+        .filter(index -> index.keys().isOfLabels() || SearchWorkload.isOwn(index.keys().spec().name())).toList();
     if (!own.isEmpty() && isReplaying(store)) return "has a replica that has yet to apply its log";
     for (LocalIndex index : own) if (begun.add(index)) index.submit(new Comparison(store, index));
     return compared.containsAll(own) ? search.leftOver() : "has an index that answers no query";
@@ -134,7 +138,7 @@ final class IndexAudit implements SimTraffic {
           replicas.values().stream().flatMap(range -> wanted.within(range).stream()).toList())
           .ranges();
       try (SearchIndex fresh = build(snapshot, nowMillis, held); SearchView expected = fresh.view()) {
-        for (String query : QUERIES) {
+        for (List<String> query : index.keys().isOfLabels() ? LabelWorkload.listings() : SEARCHES) {
           String right = answer(query, expected, snapshot, nowMillis, held);
           String found = answer(query, view, snapshot, nowMillis, held);
           SimViolation.check(right.equals(found), "store %s answers %s of index %s with %s, but its rows say %s",
@@ -163,11 +167,9 @@ final class IndexAudit implements SimTraffic {
       return fresh;
     }
 
-    /** The keys and their sort keys, which come from the index alone. */
-    private String answer(String query, SearchView view, EngineSnapshot snapshot, long nowMillis, List<KeyRange> held) {
-      Args args = Args.of(0,
-          Stream.of("FT.SEARCH", "index", query, "NOCONTENT", "WITHSORTKEYS", "SORTBY", "v", "LIMIT", "0", "10000")
-              .map(Work::bytes).toArray(byte[][]::new));
+    private String answer(List<String> query, SearchView view, EngineSnapshot snapshot, long nowMillis,
+        List<KeyRange> held) {
+      Args args = Args.of(0, query.stream().map(Work::bytes).toArray(byte[][]::new));
       SearchMemory memory = store.front().search().memory();
       try (QueryBudget budget = new QueryBudget(memory, () -> 0, 1, () -> false)) {
         IndexRead read = SearchCommands.read(args).parser().parse(index.keys().spec(), args, budget);

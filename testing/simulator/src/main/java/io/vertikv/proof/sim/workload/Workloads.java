@@ -44,6 +44,7 @@ import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.online.VectorWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
+import io.vertikv.proof.check.search.LabelWorkload;
 import io.vertikv.proof.check.search.SearchWorkload;
 import io.vertikv.proof.sim.etcd.EtcdTraffic;
 import io.vertikv.proof.sim.fence.FenceWorkload;
@@ -60,6 +61,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,6 +71,9 @@ import java.util.stream.Stream;
  * generator. One that an earlier program could not serve begins when the upgrade is over.
  */
 public final class Workloads implements SimTraffic {
+  /** A little more than a store with the simulator's work memory copies at once. */
+  private static final int STAGED_BYTES = FaultProfile.WORK_BYTES_MAX / 6 + 1024;
+
   private record Running(SimFeature feature, SimTraffic traffic) {}
 
   private final SimCluster cluster;
@@ -134,9 +139,14 @@ public final class Workloads implements SimTraffic {
   }
 
   private void startSearch() {
-    online(SimFeature.SEARCH, "FT.SEARCH", _ -> new SearchWorkload(Workloads::violation, new TrueExpiry(cluster),
-        () -> cluster.living().stream().map(node -> (int) node.id()).toList()));
-    running.add(new Running(SimFeature.SEARCH, new IndexAudit(cluster, running.getLast().traffic()::idle)));
+    Supplier<List<Integer>> nodes = () -> cluster.living().stream().map(node -> (int) node.id()).toList();
+    online(SimFeature.SEARCH, "FT.SEARCH",
+        _ -> new SearchWorkload(Workloads::violation, new TrueExpiry(cluster), nodes));
+    SimTraffic documents = running.getLast().traffic();
+    online(SimFeature.SEARCH, "TS.MGET",
+        _ -> new LabelWorkload(Workloads::violation, new TrueExpiry(cluster), nodes, STAGED_BYTES));
+    SimTraffic series = running.getLast().traffic();
+    running.add(new Running(SimFeature.SEARCH, new IndexAudit(cluster, () -> documents.idle() && series.idle())));
   }
 
   /** True if a fault may keep a node from running its timers. */
