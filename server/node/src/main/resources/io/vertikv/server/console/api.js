@@ -71,6 +71,16 @@ export async function replies(db, commands) {
   return answer.replies;
 }
 
+export function checked(reply) {
+  if (reply?.error) throw new Error(reply.error);
+  return reply;
+}
+
+/** The text of a reply that is no array. */
+export const word = reply => reply?.status ?? reply?.integer ?? reply ?? 'none';
+
+export const pairs = flat => flat.filter((_, index) => index % 2 === 0).map((first, index) => [first, flat[2 * index + 1]]);
+
 /** Makes one argument of escaped text. A backslash that begins no escape stands for itself. */
 export function quoted(text) {
   return `"${text.replace(/\\(?:x[0-9a-fA-F]{2}|[\\nrt])|["\\]/g, found => (found.length > 1 ? found : `\\${found}`))}"`;

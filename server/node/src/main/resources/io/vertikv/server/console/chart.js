@@ -1,11 +1,10 @@
 // A chart of the cluster's history, whose legend shows the values under the pointer, or the newest.
-import { html, useEffect, useRef, useState } from './preact.js';
-import uPlot from './uplot.js';
+import { html, useState } from './preact.js';
 import { clock } from './format.js';
 import { Card } from './parts.js';
-import { colour, useTheme } from './theme.js';
+import { axisStyle, Legend, lonePoints, usePlot } from './plot.js';
+import { colour } from './theme.js';
 
-const HEIGHT = 168;
 const HALF_LABEL_WIDTH = 22;
 
 function fade(name) {
@@ -15,12 +14,6 @@ function fade(name) {
     gradient.addColorStop(1, `${colour(name)}05`);
     return gradient;
   };
-}
-
-/** A value between two gaps has no line, so it is drawn as a dot. */
-function lonePoints(plot, series) {
-  const all = plot.data[series];
-  return [...all.keys()].filter(at => all[at] != null && all[at - 1] == null && all[at + 1] == null);
 }
 
 function values(history, { field, hidesZero }, logarithmic) {
@@ -37,15 +30,10 @@ function powersOfTen(plot, axis, least, most) {
 }
 
 function options(element, { series, format, logarithmic }, onPoint) {
-  const axis = { stroke: colour('muted'), font: `11px ${getComputedStyle(element).fontFamily}`, ticks: { show: false } };
+  const axis = axisStyle(element);
   const fits = (plot, at) => plot.valToPos(plot.scales.x.max, 'x') - plot.valToPos(at, 'x') >= HALF_LABEL_WIDTH;
   const times = (plot, ticks, index, space, step) => ticks.map(at => (fits(plot, at) ? clock(at).slice(0, step < 60000 ? 8 : 5) : ''));
   return {
-    width: element.clientWidth,
-    height: HEIGHT,
-    ms: 1,
-    padding: [10, 4, 0, 0],
-    legend: { show: false },
     cursor: { y: false, drag: { x: false, y: false }, sync: { key: 'history' } },
     scales: { y: logarithmic ? LOGARITHMIC : LINEAR },
     axes: [
@@ -61,26 +49,12 @@ function options(element, { series, format, logarithmic }, onPoint) {
 
 /** Each series has a label, the field of the history that it shows, and a colour. With hidesZero, a line that is all zero is left out. */
 export function Chart({ title, hint, history, series, format, logarithmic }) {
-  const element = useRef();
-  const plot = useRef();
   const [point, setPoint] = useState(null);
-  const theme = useTheme();
-  useEffect(() => {
-    const made = new uPlot(options(element.current, { series, format, logarithmic }, setPoint), [[], ...series.map(() => [])], element.current);
-    const resizing = new ResizeObserver(([entry]) => made.setSize({ width: entry.contentRect.width, height: HEIGHT }));
-    resizing.observe(element.current);
-    plot.current = made;
-    return () => {
-      resizing.disconnect();
-      made.destroy();
-    };
-  }, [theme]);
-  useEffect(() => plot.current.setData([history.time, ...series.map(each => values(history, each, logarithmic))]), [history, theme]);
+  const element = usePlot(parent => options(parent, { series, format, logarithmic }, setPoint), history,
+    () => [history.time, ...series.map(each => values(history, each, logarithmic))]);
   const idle = series.every(each => history[each.field].every(value => !value));
   const note = history.time.length < 2 ? 'Collecting the first points…' : idle && 'No command ran in this time.';
-  const legend = series.map(each => html`
-    <span class="legend"><i style=${{ background: `var(--${each.colour})` }} />${each.label}
-      <strong>${format(history[each.field].at(point ?? -1))}</strong></span>`);
+  const legend = series.map(each => html`<${Legend} line=${each} value=${format(history[each.field].at(point ?? -1))} />`);
   return html`
     <${Card} title=${title} hint=${point == null ? hint : clock(history.time[point])} tools=${legend}>
       <div class="chart ${note ? 'waiting' : ''}">

@@ -1,23 +1,22 @@
 // One key's value, a page at a time.
 import { html, useEffect, useState } from './preact.js';
-import { quoted, replies } from './api.js';
+import { checked, pairs, quoted, replies, word } from './api.js';
 import { ask } from './dialog.js';
 import { bytes, duration, plural } from './format.js';
 import { Card, Empty, Notice, Table } from './parts.js';
+import { loadSeries, Series } from './series.js';
 
 const PAGE_ROWS = 100;
 const PAGE_BYTES = 64 * 1024;
 // Half of what the replies to one request may take.
 const JSON_BYTES_MAX = 512 * 1024;
+const QUANTILES = [0, 0.01, 0.1, 0.25, 0.5, 0.75, 0.9, 0.99, 0.999, 1];
 
-const pairs = flat => flat.filter((_, index) => index % 2 === 0).map((first, index) => [first, flat[2 * index + 1]]);
 const scanned = (cursor, rows) => ({ rows, next: cursor === '0' ? null : cursor });
 const ranged = (at, step, length, rows) => ({ rows, next: at + step < length ? at + step : null });
 
-const word = reply => reply?.status ?? reply?.integer ?? reply ?? 'none';
-
-/** A filter cannot list its items, so its figures are shown. */
-const filter = (label, info) => ({ label, titles: ['Property', 'Value'],
+/** A filter or sketch cannot list its items, so its figures are shown. */
+const figures = (label, info) => ({ label, titles: ['Property', 'Value'],
   load: async (db, key) => ({ rows: pairs(checked((await replies(db, [`${info} ${key}`]))[0]).map(word)) }) });
 
 /** The node indents the text, because parsing it here would round long numbers. The position is a path. */
@@ -37,9 +36,21 @@ async function loadJson(db, key, at) {
   }
 }
 
+/** The list has no cursor, so each page loads all of it. */
+async function loadTopItems(db, key, at) {
+  const all = pairs(checked((await replies(db, [`TOPK.LIST ${key} WITHCOUNT`]))[0]).map(word));
+  return ranged(at, PAGE_ROWS, all.length, all.slice(at, at + PAGE_ROWS).map(pair => pair.reverse()));
+}
+
+async function loadQuantiles(db, key) {
+  const [info, values] = (await replies(db, [`TDIGEST.INFO ${key}`, `TDIGEST.QUANTILE ${key} ${QUANTILES.join(' ')}`])).map(checked);
+  const length = Number(Object.fromEntries(pairs(info.map(word))).Observations);
+  return { length, rows: QUANTILES.map((quantile, index) => [quantile, word(values[index])]) };
+}
+
 /**
  * For each type: the command for its length, the command for the page at a position, and how to read that page's reply.
- * A type without pages has a function that loads it.
+ * A type without pages has a function that loads it, and may have a view of its own.
  */
 const TYPES = {
   string: { length: 'STRLEN', page: (key, at) => `GETRANGE ${key} ${at} ${at + PAGE_BYTES - 1}`,
@@ -60,8 +71,12 @@ const TYPES = {
     page: (key, at) => `VRANGE ${key} ${at ? quoted(`(${at}`) : '-'} + ${PAGE_ROWS}`,
     read: names => ({ rows: names.map(name => [name]), next: names.length === PAGE_ROWS ? names.at(-1) : null }) },
   'ReJSON-RL': { label: 'JSON', hasPaths: true, load: loadJson },
-  'MBbloom--': filter('Bloom filter', 'BF.INFO'),
-  MBbloomCF: filter('cuckoo filter', 'CF.INFO'),
+  'MBbloom--': figures('Bloom filter', 'BF.INFO'),
+  MBbloomCF: figures('cuckoo filter', 'CF.INFO'),
+  'CMSk-TYPE': figures('count-min sketch', 'CMS.INFO'),
+  'TopK-TYPE': { label: 'Top-K', titles: ['Count', 'Item'], load: loadTopItems },
+  'TDIS-TYPE': { label: 't-digest', unit: 'observation', titles: ['Quantile', 'Value'], load: loadQuantiles },
+  'TSDB-TYPE': { label: 'time series', unit: 'sample', load: loadSeries, View: Series },
   // The best ones; a dictionary has no cursor.
   trietype0: { label: 'suggestions', length: 'FT.SUGLEN', unit: 'suggestion', titles: ['Suggestion', 'Rank'],
     page: key => `FT.SUGGET ${key} "" MAX ${PAGE_ROWS} WITHSCORES`, read: flat => ({ rows: pairs(flat), next: null }) },
@@ -69,11 +84,6 @@ const TYPES = {
 
 export const TYPE_NAMES = Object.keys(TYPES);
 export const typeLabel = type => TYPES[type]?.label ?? type;
-
-function checked(reply) {
-  if (reply?.error) throw new Error(reply.error);
-  return reply;
-}
 
 async function load(db, key, at) {
   const [kind, ttl] = await replies(db, [`TYPE ${key}`, `PTTL ${key}`]);
@@ -112,9 +122,10 @@ function PathField({ onPath }) {
     </form>`;
 }
 
-function Content({ value }) {
+function Content({ value, onPosition }) {
   if (value.note) return html`<${Notice} tone="info">${value.note}<//>`;
-  const { titles } = TYPES[value.type];
+  const { titles, View } = TYPES[value.type];
+  if (View) return html`<${View} value=${value} onPosition=${onPosition} />`;
   if (!titles) return html`<pre class="value">${value.rows[0][0]}</pre>`;
   const columns = titles.map((title, index) => ({ title, class: index === titles.length - 1 ? 'wide mono' : 'name mono', cell: row => row[index] }));
   return html`<${Table} label="Value" columns=${columns} rows=${value.rows} />`;
@@ -146,6 +157,6 @@ export function Value({ db, name, onDeleted }) {
     <${Card} title=${html`<span class="mono key-name">${name}</span>`} hint=${exists && facts(value)} tools=${tools}>
       ${error && html`<${Notice} tone="critical">${error.message}<//>`}
       ${TYPES[value?.type]?.hasPaths && html`<${PathField} onPath=${path => setTrail([path || 0])} />`}
-      ${value && (exists ? html`<${Content} value=${value} />` : html`<${Empty} icon="keys" title="There is no such key" />`)}
+      ${value && (exists ? html`<${Content} value=${value} onPosition=${at => setTrail(visited => [...visited, at])} />` : html`<${Empty} icon="keys" title="There is no such key" />`)}
     <//>`;
 }

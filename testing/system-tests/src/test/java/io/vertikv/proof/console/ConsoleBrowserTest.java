@@ -16,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -136,6 +138,30 @@ class ConsoleBrowserTest {
     show("large", "too long to show");
     browser.run("document.querySelector('[name=path]').focus()");
     enter("$.part", "\"the part\"");
+  }
+
+  @Test
+  void seriesAreDrawnAndSketchesAreShown() throws Exception {
+    send("TS.ADD", "short", "5", "-2.5", "LABELS", "room", IMAGE);
+    send("TS.CREATE", "long");
+    send("TS.MADD", IntStream.range(0, 1000).boxed()
+        .flatMap(n -> Stream.of("long", "" + (1_700_000_000_000L + n), "" + n)).toArray(String[]::new));
+    send("CMS.INITBYDIM", "counts", "321", "2");
+    send("TOPK.RESERVE", "best", "3");
+    send("TOPK.INCRBY", "best", "tea", "7");
+    send("TDIGEST.CREATE", "waits");
+    send("TDIGEST.ADD", "waits", "3", "4", "8");
+    logIn("default", PASSWORD);
+    browser.click("Keys");
+    show("short", "room " + IMAGE);
+    browser.awaitText("-2.5");
+    show("long", "1,000 samples");
+    // The legend has the last of 500 buckets.
+    browser.awaitText("998.5");
+    browser.await("return document.querySelector('[aria-label=\"Samples over time\"] canvas') !== null");
+    show("counts", "width\t321");
+    show("best", "7\ttea");
+    show("waits", "0.5\t4");
   }
 
   @Test
