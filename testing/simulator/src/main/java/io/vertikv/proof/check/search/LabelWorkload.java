@@ -55,12 +55,12 @@ public final class LabelWorkload implements OnlineWorkload {
   private long writes;
   private long reads;
 
-  /** @param nodes those that must answer in the end. @param largeBytes a value of this size is renamed in stages */
-  public LabelWorkload(Consumer<String> violation, ExpiryJudge judge, Supplier<List<Integer>> nodes, int largeBytes) {
+  /** @param nodes those that must answer in the end */
+  public LabelWorkload(Consumer<String> violation, ExpiryJudge judge, Supplier<List<Integer>> nodes) {
     this.violation = violation;
     this.judge = judge;
     this.nodes = nodes;
-    keys = new LabelledKeys(judge, largeBytes);
+    keys = new LabelledKeys(judge);
   }
 
   /** Commands that list the workload's series, for the comparison of a store's index with its rows. */

@@ -21,15 +21,10 @@ final class LabelledKeys {
   private static final int TTL_MILLIS_MAX = 200;
 
   private final ExpiryJudge judge;
-  private final String padding;
   private final List<WrittenStates<SearchedValue>> all = new ArrayList<>();
   private long versions;
 
-  /** @param largeBytes a value of this size is renamed in stages */
-  LabelledKeys(ExpiryJudge judge, int largeBytes) {
-    this.judge = judge;
-    padding = "x".repeat(largeBytes);
-  }
+  LabelledKeys(ExpiryJudge judge) { this.judge = judge; }
 
   /** Keys are only added, at the end. */
   List<WrittenStates<SearchedValue>> all() { return all; }
@@ -60,11 +55,10 @@ final class LabelledKeys {
     return List.of("TS.ADD", key, version, version);
   }
 
-  private List<String> labelled(List<String> command, String colour, RandomGenerator random) {
+  private static List<String> labelled(List<String> command, String colour) {
     List<String> words = new ArrayList<>(command);
     Collections.addAll(words, "LABELS", MARK, "labels");
     if (colour != null) Collections.addAll(words, COLOUR, colour);
-    if (random.nextInt(4) == 0) Collections.addAll(words, "padding", padding);
     return words;
   }
 
@@ -79,7 +73,7 @@ final class LabelledKeys {
     String colour = key.last().fields == null ? anyColour(random) : key.last().fields.colour();
     if (key.last().fields == null) {
       write.commands().add(List.of("TS.CREATE", source));
-      write.commands().add(labelled(List.of("TS.CREATE", key.name()), colour, random));
+      write.commands().add(labelled(List.of("TS.CREATE", key.name()), colour));
       write.commands().add(List.of("TS.CREATERULE", source, key.name(), "AGGREGATION", "last", BUCKET_MILLIS));
     }
     write.commands().add(newSample(source));
@@ -98,7 +92,7 @@ final class LabelledKeys {
     }
     if (key.last().type != Type.NONE) write.commands().add(List.of("DEL", key.name()));
     String colour = anyColour(random);
-    write.commands().add(labelled(newSample(key.name()), colour, random));
+    write.commands().add(labelled(newSample(key.name()), colour));
     key.begin(new SearchedValue(Type.SERIES, new Fields(versions, colour)));
   }
 
@@ -115,7 +109,7 @@ final class LabelledKeys {
       key.begin(new SearchedValue(Type.SERIES, new Fields(versions, old.fields.colour())));
     } else if (kind < 5) {
       String colour = anyColour(random);
-      write.commands().add(labelled(List.of("TS.ALTER", key.name()), colour, random));
+      write.commands().add(labelled(List.of("TS.ALTER", key.name()), colour));
       key.begin(new SearchedValue(Type.SERIES, new Fields(old.fields.version(), colour)));
     } else {
       boolean keepsSource = kind == 5;

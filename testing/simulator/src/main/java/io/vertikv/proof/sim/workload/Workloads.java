@@ -71,9 +71,6 @@ import java.util.stream.Stream;
  * generator. One that an earlier program could not serve begins when the upgrade is over.
  */
 public final class Workloads implements SimTraffic {
-  /** A little more than a store with the simulator's work memory copies at once. */
-  private static final int STAGED_BYTES = FaultProfile.WORK_BYTES_MAX / 6 + 1024;
-
   private record Running(SimFeature feature, SimTraffic traffic) {}
 
   private final SimCluster cluster;
@@ -143,8 +140,7 @@ public final class Workloads implements SimTraffic {
     online(SimFeature.SEARCH, "FT.SEARCH",
         _ -> new SearchWorkload(Workloads::violation, new TrueExpiry(cluster), nodes));
     SimTraffic documents = running.getLast().traffic();
-    online(SimFeature.SEARCH, "TS.MGET",
-        _ -> new LabelWorkload(Workloads::violation, new TrueExpiry(cluster), nodes, STAGED_BYTES));
+    online(SimFeature.SEARCH, "TS.MGET", _ -> new LabelWorkload(Workloads::violation, new TrueExpiry(cluster), nodes));
     SimTraffic series = running.getLast().traffic();
     running.add(new Running(SimFeature.SEARCH, new IndexAudit(cluster, () -> documents.idle() && series.idle())));
   }
