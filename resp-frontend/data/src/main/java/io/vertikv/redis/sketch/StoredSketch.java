@@ -56,11 +56,23 @@ public final class StoredSketch {
     array = new SparseBytes(tx, entry.key(), generation, !entry.exists());
     expireAtMillis = entry.expireAtMillis();
     if (!entry.exists()) return;
-    ByteReader in = entry.header().own();
-    in.expectVersion(VERSION, "a sketch");
+    ByteReader in = ownPart(entry.header());
     edits = in.varint();
     state = in.rest();
     length = entry.header().size();
+  }
+
+  private static ByteReader ownPart(Header header) {
+    ByteReader in = header.own();
+    in.expectVersion(VERSION, "a sketch");
+    return in;
+  }
+
+  /** As {@link #state}. */
+  public static byte[] stateOf(Header header) {
+    ByteReader in = ownPart(header);
+    in.varint(); // edits
+    return in.rest();
   }
 
   public boolean exists() { return entry.exists(); }

@@ -5,6 +5,8 @@ import io.vertikv.redis.rdb.ModuleInput;
 import io.vertikv.redis.rdb.ModuleOutput;
 import io.vertikv.redis.sketch.SketchImage;
 import io.vertikv.redis.sketch.SketchType;
+import io.vertikv.redis.sketch.StoredSketch;
+import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.ValueType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -37,6 +39,12 @@ public final class TopKType extends SketchType {
 
   @Override
   public List<CommandSpec> commands() { return new TopKCommands(this).table(); }
+
+  @Override
+  public long rows(Header header) {
+    TopKState state = TopKState.decode(StoredSketch.stateOf(header));
+    return super.rows(header) + Math.min(state.k(), state.itemBytes());
+  }
 
   @Override
   protected SketchImage readRdb(ModuleInput in) {
