@@ -169,7 +169,8 @@ class SketchCopiesTest {
   void theItemsOfATopKListCountTowardsItsLimit() {
     keys.run("TOPK.RESERVE k 2 1999000 1 0.9");
     keys.run("TOPK.ADD k", "a".repeat(5_000));
-    assertSame(SketchImage.TOO_LARGE, assertThrows(CommandError.class, () -> keys.run("TOPK.ADD k", "b".repeat(5_000))));
+    assertSame(SketchImage.TOO_LARGE,
+        assertThrows(CommandError.class, () -> keys.run("TOPK.ADD k", "b".repeat(5_000))));
     assertEquals(1, items(keys.run("TOPK.LIST k")).size());
   }
 }

@@ -52,7 +52,8 @@ class SketchErrorsTest {
     for (int i = 0; i < list.size(); i += 2) {
       long exact = counts[Integer.parseInt(new String(bytes(list.get(i)), StandardCharsets.UTF_8))];
       long estimate = number(list.get(i + 1));
-      assertTrue(estimate <= exact && estimate >= exact * 0.95 && exact >= twentieth * 0.95, estimate + " for " + exact);
+      assertTrue(estimate <= exact && estimate >= exact * 0.95 && exact >= twentieth * 0.95,
+          estimate + " for " + exact);
     }
   }
 

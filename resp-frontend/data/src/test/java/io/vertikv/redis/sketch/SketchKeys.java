@@ -24,7 +24,9 @@ final class SketchKeys {
 
   static long number(RespReply integer) { return ((RespReply.Int) integer).value(); }
 
-  RespReply run(String line, Object... more) { return run(WriteCommand.of(0, List.of(line.split(" ")), List.of(more))); }
+  RespReply run(String line, Object... more) {
+    return run(WriteCommand.of(0, List.of(line.split(" ")), List.of(more)));
+  }
 
   RespReply run(WriteCommand command) {
     Args args = Args.of(0, command.words().toArray(byte[][]::new));

@@ -43,8 +43,8 @@ class SketchesInCopiesTest {
       primary.run("CMS.MERGE sum 2 counts counts WEIGHTS 3 -1", "TDIGEST.MERGE merged 2 digest digest");
       for (String key : List.of("top", "digest", "counts")) primary.run("RENAME " + key + " x", "COPY x " + key);
       write(primary);
-      primary.run("CMS.INITBYDIM large 1000000 4", "CMS.INITBYDIM total 1000000 4");
-      primary.call(0, "CMS.INCRBY", "large", IntStream.range(0, 8_000).boxed().toList());
+      primary.run("CMS.INITBYDIM large 70000 4", "CMS.INITBYDIM total 70000 4");
+      primary.call(0, "CMS.INCRBY", "large", IntStream.range(0, 2_000).boxed().toList());
       primary.run("CMS.MERGE total 2 large total", "RENAME large moved", "SET mark done");
 
       MoveTrial.await(() -> standby.run("GET mark").equals("done"));

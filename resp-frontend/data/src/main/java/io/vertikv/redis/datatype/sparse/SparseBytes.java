@@ -78,7 +78,9 @@ public final class SparseBytes {
 
   public int get(long offset) { return row(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] & 0xFF; }
 
-  public void set(long offset, int value) { writableRow(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] = (byte) value; }
+  public void set(long offset, int value) {
+    writableRow(offset / ROW_BYTES)[(int) (offset % ROW_BYTES)] = (byte) value;
+  }
 
   /** An unsigned little-endian number of 32 bits, at a multiple of four. */
   public long getU32(long offset) {
