@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Search indexes and suggestions in the change feed and in every kind of copy, between two nodes with many regions. */
+/** Search indexes, suggestions and the labels of time series in the change feed and in every kind of copy, between two nodes with many regions. */
 @Tag("slow")
 @Timeout(180)
 class SearchCopiesTest {
@@ -75,7 +75,8 @@ class SearchCopiesTest {
 
   private static void change() throws IOException {
     source.run("FT.CREATE years PREFIX 1 book: SCHEMA year NUMERIC", "FT.ALIASUPDATE z years",
-        "FT.ALTER books SCHEMA ADD kind TAG", "HSET book:1 kind novel", "FT.SUGADD titles emil 1");
+        "FT.ALTER books SCHEMA ADD kind TAG", "HSET book:1 kind novel", "FT.SUGADD titles emil 1",
+        "TS.ADD sales 1 2 LABELS shop old", "TS.ALTER sales LABELS shop main");
   }
 
   private static ToolRun compare(int port, Object... options) {
@@ -91,6 +92,7 @@ class SearchCopiesTest {
     assertEquals("[1, book:1]", target.run("FT.SEARCH books @kind:{novel} NOCONTENT"));
     assertEquals("[" + DOCUMENTS + "]", target.run("FT.SEARCH z * LIMIT 0 0"));
     assertEquals("[emma, 7, emil, nil]", target.run("FT.SUGGET titles em WITHPAYLOADS"));
+    assertEquals("[sales]", target.run("TS.QUERYINDEX shop=main"));
   }
 
   private static void catchUp(BackedUpNode follower, BackedUpNode followed) throws IOException {
