@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.search.label.LabelIndex;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.Span;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,6 +28,21 @@ class IndexedKeysTest {
     assertFalse(keys.isHeader(header(0, "a:1")));
     assertFalse(keys.isHeader(RedisKeys.element(new Key(3, Bytes.utf8("a:1").array()), 7, new byte[]{0})));
     assertFalse(keys("").isHeader(RedisKeys.catalog(3)));
+  }
+
+  @Test
+  void theIndexOfLabelsHearsOfStagedRowsThatAreTakenOverButOfNoHeader() {
+    IndexedKeys keys = new IndexedKeys(3, LabelIndex.definition(3));
+    Key key = new Key(3, Bytes.utf8("s").array());
+    byte[] stage = RedisKeys.stage(key, -7);
+    Span value = Span.whole(new byte[]{1});
+
+    assertTrue(keys.follows(Span.whole(stage), null));
+    assertFalse(keys.follows(Span.whole(stage), value));
+    assertFalse(keys.follows(Span.whole(key.header()), value));
+    assertEquals(List.of(Bytes.of(key.header())),
+        keys.changedHeaders(List.of(stage, header(3, "other"), RedisKeys.stage(new Key(4, key.name()), -7))).stream()
+            .map(Bytes::of).toList());
   }
 
   @Test
