@@ -127,7 +127,7 @@ final class Compactions {
       boolean emptied = false;
       if (from < open) removeClosed(source, rule, from, to, open, destination);
       if (from >= open || to >= open) {
-        Computed rest = compute(source, rule, open, from >= open ? rule.buckets.lastOf(lastTime) : Long.MAX_VALUE);
+        Computed rest = compute(source, rule, lastTime);
         rule.state = rest.state;
         emptied = rest.isEmpty;
       }
