@@ -30,6 +30,6 @@ public final class LinkOrder {
     return false;
   }
 
-  /** For a command that is no operation on data, such as WATCH. True: it must stand alone. */
+  /** For WATCH, and for EXEC with watched keys. True: the operation must stand alone. */
   public boolean hasWrites() { return afterWrite; }
 }

@@ -52,9 +52,9 @@ class ScriptCoverageTest {
   /** All their arguments are taken as they are; what could be wrong is said by other errors than of the syntax. */
   private static final Set<Argument.Type> FREE = EnumSet.of(Argument.Type.KEY, Argument.Type.STRING,
       Argument.Type.PATTERN);
-  /** Where a number or an option is not refused: the section is unknown, the letters mean nothing, or, for VLINKS, it counts as an argument too many. */
+  /** Where a number or an option is not refused: the section is unknown, the letters mean nothing, or, for VLINKS, it counts as an argument too many. TS.MADD has its errors in an array. */
   private static final Set<String> NOTHING_REFUSED = Set.of("MSET", "MSETNX", "HMSET", "HSET", "CONFIG|SET",
-      "SHUTDOWN", "VLINKS");
+      "SHUTDOWN", "VLINKS", "TS.MADD");
 
   private final CommandTable table = TestServer.table();
   private final Map<String, Set<String>> shown = new HashMap<>();

@@ -60,7 +60,8 @@ public final class ExecOperation extends DataReply {
     publishesWithData = block.publishesWithData() && session.frontEnd().supports(Feature.PUBLISHING_BLOCKS);
     onData = IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(commands::get).toList();
     run = new BlockRun(session.frontEnd().replyMemory(), session.loop(), watched, onData);
-    boolean alone = false;
+    // The check of a watched key sees linked writes too.
+    boolean alone = !watched.isEmpty() && session.state().linkOrder().hasWrites();
     for (Queued each : onData) alone |= session.state().linkOrder().admit(each.route());
     standsAlone = alone;
     if (session.frontEnd().monitorsScripts()) run.monitor();
