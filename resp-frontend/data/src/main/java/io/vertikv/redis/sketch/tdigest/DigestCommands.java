@@ -42,7 +42,7 @@ record DigestCommands(DigestType type) {
   /** The reply for one argument. */
   @FunctionalInterface
   private interface Estimate {
-    RespReply of(Distribution distribution, Args args, int at);
+    RespReply of(Estimates estimates, Args args, int at);
   }
 
   List<CommandSpec> table() {
@@ -84,10 +84,10 @@ record DigestCommands(DigestType type) {
 
   private CommandSpec estimating(String name, String argument, String what, Estimate estimate) {
     return CommandSpec.read("TDIGEST." + name, -3, Keys.at(1), (tx, args) -> {
-      Distribution distribution = new Distribution(Digest.load(tx, existing(tx, args)));
+      Estimates estimates = new Estimates(TDigest.load(tx, existing(tx, args)));
       tx.execution().spend(args.count());
       List<RespReply> replies = args.replyItems();
-      for (int at = 2; at < args.count(); at++) replies.add(estimate.of(distribution, args, at));
+      for (int at = 2; at < args.count(); at++) replies.add(estimate.of(estimates, args, at));
       return RespReply.array(replies);
     }).fast().syntax("key " + argument + "...").doc(MODULE, SINCE, SORTS, "Estimates " + what + " in a t-digest.");
   }
@@ -137,13 +137,13 @@ record DigestCommands(DigestType type) {
   private RespReply add(Tx tx, Args args) {
     StoredSketch sketch = existing(tx, args);
     tx.execution().spend(args.count());
-    Digest.keep(tx, args.count());
+    TDigest.keep(tx, args.count());
     List<Centroid> observations = IntStream.range(2, args.count()).mapToObj(at -> observation(args, at)).toList();
     DigestState state = DigestState.decode(sketch.state());
     if (state.hasRoomFor(observations.size())) {
       sketch.save(append(sketch, state, observations).encode(), args);
     } else {
-      Digest digest = Digest.load(tx, sketch);
+      TDigest digest = TDigest.load(tx, sketch);
       observations.forEach(digest::add);
       sketch.replaceArray(digest.array());
       sketch.save(digest.state().encode(), args);
@@ -176,7 +176,7 @@ record DigestCommands(DigestType type) {
     if (low < 0 || low > 1 || high < 0 || high > 1)
       throw error("low_cut_percentile and high_cut_percentile should be in [0,1]");
     if (low >= high) throw error("low_cut_percentile should be lower than high_cut_percentile");
-    return decimal(new Distribution(Digest.load(tx, sketch)).trimmedMean(low, high));
+    return decimal(new Estimates(TDigest.load(tx, sketch)).trimmedMean(low, high));
   }
 
   private RespReply info(Tx tx, Args args) {

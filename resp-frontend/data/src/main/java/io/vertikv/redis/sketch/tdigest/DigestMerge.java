@@ -35,23 +35,23 @@ final class DigestMerge {
     if (compression == 0)
       compression = sources.stream().mapToInt(each -> state(each).compression()).max().orElseThrow();
 
-    Digest merged = merge(tx, sources, compression);
+    TDigest merged = merge(tx, sources, compression);
     destination.replaceArray(merged.array());
     destination.persist();
     destination.save(merged.state().encode());
     return RespReply.OK;
   }
 
-  private static Digest merge(Tx tx, List<StoredSketch> sources, long compression) {
-    Digest merged = Digest.empty(compression);
+  private static TDigest merge(Tx tx, List<StoredSketch> sources, long compression) {
+    TDigest merged = TDigest.empty(compression);
     long bytes = 0;
     for (StoredSketch source : sources) {
       // Each source is sorted together with the result so far.
       int sorted = merged.state().centroids() + state(source).centroids();
       bytes += (long) sorted * Centroid.BYTES;
       if (bytes > MergeKeys.BYTES_MAX) throw MergeKeys.TOO_LARGE;
-      Digest.spend(tx, sorted);
-      merged.addAll(Digest.load(tx, source));
+      TDigest.spend(tx, sorted);
+      merged.addAll(TDigest.load(tx, source));
     }
     return merged;
   }

@@ -81,7 +81,7 @@ public final class DigestType extends SketchType {
 
   @Override
   protected void writeRdb(SketchImage image, ModuleOutput out) {
-    Digest digest = Digest.of(image);
+    TDigest digest = TDigest.of(image);
     digest.compress();
     DigestState state = digest.state();
     DoubleStream.of(state.compression(), state.min(), state.max()).forEachOrdered(out::float64);
@@ -99,7 +99,7 @@ public final class DigestType extends SketchType {
     SketchImage.require(state.merged() >= 0 && state.unmerged() >= 0 && count <= state.capacity());
     SketchImage.require(image.array().length == count * Centroid.BYTES && image.texts().isEmpty());
     SketchImage.require(Double.isFinite(state.min()) && Double.isFinite(state.max()) && state.compressions() >= 0);
-    List<Centroid> centroids = Digest.of(image).centroids();
+    List<Centroid> centroids = TDigest.of(image).centroids();
     SketchImage.require(totalWeight(centroids) == state.weight() && (count == 0 || state.min() <= state.max()));
     SketchImage.require(centroids.stream().allMatch(each -> Double.isFinite(each.mean())));
     SketchImage.require(centroids.stream().skip(state.merged()).allMatch(Centroid::isSingle));

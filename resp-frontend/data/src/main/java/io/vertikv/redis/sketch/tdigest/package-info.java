@@ -1,7 +1,7 @@
 /**
  * T-digests (Dunning and Ertl, 2019), with the scale function and the interpolation of Redis.
  *
- * <p>New observations are appended to the stored centroids until the array is full; then the {@link io.vertikv.redis.sketch.tdigest.Digest}
- * is compressed. A read compresses a copy in memory, which answers as a {@link io.vertikv.redis.sketch.tdigest.Distribution}.
+ * <p>New observations are appended to the stored centroids until the array is full; then the {@link io.vertikv.redis.sketch.tdigest.TDigest}
+ * is compressed. A read compresses a copy in memory, which gives the {@link io.vertikv.redis.sketch.tdigest.Estimates}.
  */
 package io.vertikv.redis.sketch.tdigest;

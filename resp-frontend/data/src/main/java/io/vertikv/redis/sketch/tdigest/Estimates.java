@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
  * The estimates of a digest. A centroid stands at the middle of its ranks, and values between two centroids are interpolated.
  * A single observation is exact: it fills the half rank on each side. The order of operations is that of Redis, so that the last digits agree.
  */
-final class Distribution {
+final class Estimates {
   private static final double HALF = 0.5;
   private static final long RANK_IF_EMPTY = -2;
 
@@ -19,7 +19,7 @@ final class Distribution {
   private final double[] before;
   private final int last;
 
-  Distribution(Digest digest) {
+  Estimates(TDigest digest) {
     digest.compress();
     centroids = digest.centroids();
     min = digest.state().min();

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** A whole digest in memory. */
-final class Digest {
+final class TDigest {
   /** Of a centroid as an object in a list, and of its rank. */
   private static final int KEPT_BYTES = 48;
   /** Sorting so many centroids takes about as long as reading a row. */
@@ -19,20 +19,20 @@ final class Digest {
   private DigestState state;
   private List<Centroid> centroids = new ArrayList<>();
 
-  Digest(DigestState state, byte[] array) {
+  TDigest(DigestState state, byte[] array) {
     this.state = state;
     for (ByteReader in = new ByteReader(array); in.remaining() > 0;) centroids.add(Centroid.readFrom(in));
   }
 
-  static Digest empty(long compression) { return new Digest(DigestState.empty(compression), new byte[0]); }
+  static TDigest empty(long compression) { return new TDigest(DigestState.empty(compression), new byte[0]); }
 
-  static Digest of(SketchImage image) { return new Digest(DigestState.decode(image.state()), image.array()); }
+  static TDigest of(SketchImage image) { return new TDigest(DigestState.decode(image.state()), image.array()); }
 
-  static Digest load(Tx tx, StoredSketch sketch) {
+  static TDigest load(Tx tx, StoredSketch sketch) {
     DigestState state = DigestState.decode(sketch.state());
     spend(tx, state.centroids());
     keep(tx, state.centroids());
-    return new Digest(state, sketch.wholeArray());
+    return new TDigest(state, sketch.wholeArray());
   }
 
   /** Declares the time for sorting so many centroids. */
@@ -58,7 +58,7 @@ final class Digest {
   }
 
   /** Leaves both digests compressed. */
-  void addAll(Digest other) {
+  void addAll(TDigest other) {
     other.compress();
     for (Centroid each : other.centroids) add(each);
     compress();
