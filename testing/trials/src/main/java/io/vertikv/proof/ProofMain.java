@@ -4,6 +4,7 @@ import io.vertikv.proof.benchmark.BenchmarkCommand;
 import io.vertikv.proof.benchmark.DistanceCommand;
 import io.vertikv.proof.benchmark.GoYcsbCommand;
 import io.vertikv.proof.benchmark.SearchBenchCommand;
+import io.vertikv.proof.benchmark.SeriesBenchCommand;
 import io.vertikv.proof.benchmark.YcsbCommand;
 import io.vertikv.proof.chaos.AwayCommand;
 import io.vertikv.proof.chaos.BankCommand;
@@ -28,6 +29,7 @@ import io.vertikv.proof.copy.MoveTestCommand;
 import io.vertikv.proof.crash.CrashTestCommand;
 import io.vertikv.proof.differential.ScriptComparisonCommand;
 import io.vertikv.proof.differential.trial.DifferentialCommand;
+import io.vertikv.proof.differential.trial.RecordAnswersCommand;
 import io.vertikv.proof.eviction.EvictionCommand;
 import io.vertikv.proof.growth.GrowthCommand;
 import io.vertikv.proof.kubernetes.KubernetesCommand;
@@ -98,7 +100,8 @@ public final class ProofMain {
         new SqlSchedulesCommand(),
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand(),
-        new CopiesCommand(), new SearchChaosCommand(), new SearchBenchCommand(), new SearchScaleCommand());
+        new CopiesCommand(), new SearchChaosCommand(), new SearchBenchCommand(), new SearchScaleCommand(),
+        new SeriesBenchCommand(), new RecordAnswersCommand());
   }
 
   private static String alias(String trial) {

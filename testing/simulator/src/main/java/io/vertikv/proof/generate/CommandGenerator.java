@@ -16,7 +16,6 @@ import java.util.function.Function;
  */
 public final class CommandGenerator {
   private static final double OPTION = 0.35;
-  private static final double SPOILED = 0.05;
   private static final int FEW = 4;
   private static final int MANY = 200;
   /** Enough to make a HyperLogLog dense. */
@@ -58,25 +57,12 @@ public final class CommandGenerator {
     if (whole != null) drawn.addAll(whole.apply(words));
     else sequence(line.command().doc().arguments(), drawn);
     // One that waits could be spoiled so that it waits for ever, and one on users so that it names another user.
-    if (words.chance(SPOILED) && words.maySpoil() && line.command().waits() == null && !name.startsWith("ACL|")
+    if (line.command().waits() == null && !name.startsWith("ACL|")
         && TestedTypes.ofCommand(name).map(TestedType::maySpoil).orElse(true))
-      spoil(drawn, own);
+      words.perhapsSpoil(drawn, own);
     TestCommand request = TestCommand.of(drawn);
     boolean plain = drawn.stream().allMatch(word -> word.matches("[!-~]+"));
     return plain && words.chance(0.05) ? request.as(TestCommand.Form.INLINE) : request;
-  }
-
-  private void spoil(List<String> drawn, int own) {
-    int at = own + random.nextInt(Math.max(1, drawn.size() - own));
-    switch (random.nextInt(3)) {
-      case 0 -> drawn.add(Math.min(at, drawn.size()), words.nonsense());
-      case 1 -> {
-        if (at < drawn.size()) drawn.set(at, words.nonsense());
-      }
-      default -> {
-        if (at < drawn.size()) drawn.remove(at);
-      }
-    }
   }
 
   private void sequence(List<Argument> arguments, List<String> into) {

@@ -9,6 +9,7 @@ public final class TestedTypes {
       new TestedBloomFilter(),
       new TestedCuckooFilter(),
       new TestedJson(),
+      new TestedSeries(),
       new TestedSuggestions(),
       new TestedCountMin(),
       new TestedTopK(),

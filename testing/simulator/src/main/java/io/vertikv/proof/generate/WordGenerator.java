@@ -24,6 +24,7 @@ public final class WordGenerator {
   /** The Unix times that commands give as deadlines. */
   static final List<Long> COMING_SECONDS = List.of(4_000_000_000L, 4_001_000_000L, 4_002_000_000L, 4_003_000_000L,
       4_004_000_000L);
+  private static final double SPOILED = 0.05;
   private static final String TYPES = "shltzxgp";
   private static final List<String> PLACES = List.of("%s1", "%s2", "{a}%s", "{b}%s");
   /** What SORT looks up for the elements 1, 2 and 3. */
@@ -179,6 +180,7 @@ public final class WordGenerator {
   /** Null: the words stay as they are drawn. */
   private IsolatedWords isolated;
   private CommandSpec.Group group = CommandSpec.Group.GENERIC;
+  private int progress;
 
   /** @param newer also what Redis has learnt since 7.2 */
   WordGenerator(Random random, boolean newer) {
@@ -188,15 +190,29 @@ public final class WordGenerator {
 
   void isolate(IsolatedWords words) { isolated = words; }
 
-  /** A spoiled command could name any key. */
-  boolean maySpoil() {
-    return isolated == null;
+  /** Perhaps adds, replaces or removes a word behind the first ones. Not if isolated: the command could name any key. */
+  void perhapsSpoil(List<String> drawn, int kept) {
+    if (!chance(SPOILED) || isolated != null) return;
+    int at = kept + random.nextInt(Math.max(1, drawn.size() - kept));
+    switch (random.nextInt(3)) {
+      case 0 -> drawn.add(Math.min(at, drawn.size()), nonsense());
+      case 1 -> {
+        if (at < drawn.size()) drawn.set(at, nonsense());
+      }
+      default -> {
+        if (at < drawn.size()) drawn.remove(at);
+      }
+    }
   }
 
   /** Whose arguments are drawn from now on. */
   void begin(CommandSpec command) {
     group = command.doc().group();
+    progress++;
   }
+
+  /** How many commands were begun. */
+  int progress() { return progress; }
 
   public static boolean knows(String command, Argument argument) {
     return NAMED.containsKey(argument.name()) || SPECIAL.containsKey(command + ' ' + argument.name())

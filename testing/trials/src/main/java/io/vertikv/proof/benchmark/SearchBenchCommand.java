@@ -78,7 +78,7 @@ public final class SearchBenchCommand extends TrialCommand {
     return ScratchFolder.use("vertikv-search-bench", out, folder -> {
       Contenders servers = new Contenders(folder, 0, 0);
       try {
-        return measure(servers, new SearchBenchReport(out));
+        return measure(servers, new RatioReport(out));
       } catch (TrialFailed failed) {
         out.println("FAILED: " + failed.getMessage());
         return false;
@@ -92,8 +92,8 @@ public final class SearchBenchCommand extends TrialCommand {
     return parts.contains(SET) || parts.contains(INDEX);
   }
 
-  private boolean measure(Contenders servers, SearchBenchReport report) throws IOException, InterruptedException {
-    SearchTurns turns = new SearchTurns(rounds, seconds, warmUpSeconds);
+  private boolean measure(Contenders servers, RatioReport report) throws IOException, InterruptedException {
+    TimedTurns turns = new TimedTurns(rounds, seconds, warmUpSeconds);
     Contender node = servers.withPassword(Competitor.thisBuild(), ProductionRun.SHAPE);
     report.note(
         "One node with " + ProductionRun.SHAPE + "; each server syncs every write; medians of " + rounds + " turns");

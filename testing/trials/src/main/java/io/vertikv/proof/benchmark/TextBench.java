@@ -44,7 +44,7 @@ final class TextBench {
     words = random.ints(QUERIES, 0, all.size()).mapToObj(all::get).toList();
   }
 
-  void measure(SearchTurns turns, SearchBenchReport report) throws IOException, InterruptedException {
+  void measure(TimedTurns turns, RatioReport report) throws IOException, InterruptedException {
     node.ask("FT.CREATE", INDEX, "PREFIX", "1", INDEX + ":", "SCHEMA", "text", "TEXT");
     new ParallelClients(node.port(), node.login(), LOADING_CLIENTS).send(0, definitions.size(),
         number -> write(number, ""));
@@ -63,15 +63,15 @@ final class TextBench {
       alternating.add(turn(turns.seconds(), this::writeAndQuery));
       report.progress("pairs of a write and a text query", alternating.getLast());
     }
-    Figure baseline = SearchTurns.median(alone);
-    report.judge("pairs of a write and a text query a second", SearchBenchReport.ALTERNATING,
-        SearchTurns.median(alternating),
+    Figure baseline = TimedTurns.median(alone);
+    report.judge("pairs of a write and a text query a second", RatioReport.ALTERNATING,
+        TimedTurns.median(alternating),
         new Figure("queries alone", baseline.value(), baseline.cpuMicros()));
   }
 
-  private Figure turn(double seconds, SearchTurns.Request request) throws InterruptedException {
-    SearchTurns.awaitIdle(node);
-    return SearchTurns.rate(node, 1, seconds, request);
+  private Figure turn(double seconds, TimedTurns.Request request) throws InterruptedException {
+    TimedTurns.awaitIdle(node);
+    return TimedTurns.rate(node, 1, seconds, request);
   }
 
   private List<String> write(int number, String suffix) {

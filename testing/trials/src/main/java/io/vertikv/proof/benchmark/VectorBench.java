@@ -26,10 +26,10 @@ final class VectorBench {
   private record Tuned(VectorCollection collection, int effort) {}
 
   private final FashionImages images;
-  private final SearchTurns turns;
-  private final SearchBenchReport report;
+  private final TimedTurns turns;
+  private final RatioReport report;
 
-  VectorBench(FashionImages images, SearchTurns turns, SearchBenchReport report) {
+  VectorBench(FashionImages images, TimedTurns turns, RatioReport report) {
     this.images = images;
     this.turns = turns;
     this.report = report;
@@ -50,7 +50,7 @@ final class VectorBench {
     other.create();
     double rate = insert(other, 0, images.count() / WARM_UP_PART).indexed.value();
     other.drop();
-    SearchTurns.awaitIdle(other.server());
+    TimedTurns.awaitIdle(other.server());
     return rate;
   }
 
@@ -66,15 +66,15 @@ final class VectorBench {
         report.progress(each.insertTitle(), part.indexed);
       }
     }
-    Function<VectorCollection, Figure> median = each -> SearchTurns
+    Function<VectorCollection, Figure> median = each -> TimedTurns
         .median(parts.get(each).stream().map(Inserted::indexed).toList());
-    Function<VectorCollection, Figure> whole = each -> SearchTurns.figure(each.server(), images.count(),
+    Function<VectorCollection, Figure> whole = each -> TimedTurns.figure(each.server(), images.count(),
         parts.get(each).stream().mapToLong(Inserted::settledNanos).sum(),
         parts.get(each).stream().mapToLong(Inserted::cpuNanos).sum());
     VectorCollection redis = all.getLast();
     for (VectorCollection each : all.subList(0, all.size() - 1)) {
       // A query compares the vectors that a graph still lacks, so its answer does not show that the work is done.
-      report.judge("inserts a second by " + each.insertTitle(), SearchBenchReport.INSERTS, whole.apply(each),
+      report.judge("inserts a second by " + each.insertTitle(), RatioReport.INSERTS, whole.apply(each),
           whole.apply(redis));
       report.show("  only until a query finds them", median.apply(each), median.apply(redis));
     }
@@ -88,9 +88,9 @@ final class VectorBench {
         image -> collection.insert(image, images.stored(image)));
     collection.awaitAll(to, images.stored(from));
     long indexedNanos = System.nanoTime() - beganNanos;
-    SearchTurns.awaitIdle(server);
+    TimedTurns.awaitIdle(server);
     long cpuNanos = server.cpuNanos() - cpuBefore;
-    return new Inserted(SearchTurns.figure(server, to - from, indexedNanos, cpuNanos), System.nanoTime() - beganNanos,
+    return new Inserted(TimedTurns.figure(server, to - from, indexedNanos, cpuNanos), System.nanoTime() - beganNanos,
         cpuNanos);
   }
 
@@ -110,11 +110,11 @@ final class VectorBench {
         report.progress(each.collection.queryTitle(), figure);
       }
     }
-    Figure usual = SearchTurns.median(figures.get(threaded));
-    Figure unthreaded = SearchTurns.median(figures.get(inline));
+    Figure usual = TimedTurns.median(figures.get(threaded));
+    Figure unthreaded = TimedTurns.median(figures.get(inline));
     for (Tuned each : ours) {
-      Figure figure = SearchTurns.median(figures.get(each));
-      report.judge("queries a second by " + each.collection.queryTitle(), SearchBenchReport.QUERIES, figure,
+      Figure figure = TimedTurns.median(figures.get(each));
+      report.judge("queries a second by " + each.collection.queryTitle(), RatioReport.QUERIES, figure,
           unthreaded.value() > usual.value() ? unthreaded : usual);
       report.show("  beside Redis' VSIM with NOTHREAD", figure, unthreaded);
       report.show("  beside Redis' VSIM as it is by default", figure, usual);
@@ -124,11 +124,11 @@ final class VectorBench {
   private Figure query(Tuned tuned, double seconds) throws InterruptedException {
     List<List<String>> commands = images.queries().stream().map(vector -> tuned.collection.query(vector, tuned.effort))
         .toList();
-    Figure figure = SearchTurns.rate(tuned.collection.server(), CLIENTS, seconds, (wire, number) -> {
+    Figure figure = TimedTurns.rate(tuned.collection.server(), CLIENTS, seconds, (wire, number) -> {
       int found = SearchWire.names(SearchWire.ask(wire, commands.get(number % commands.size()))).size();
       if (found != FashionImages.NEIGHBOURS) throw new TrialFailed("a query has found " + found + " neighbours");
     });
-    SearchTurns.awaitIdle(tuned.collection.server());
+    TimedTurns.awaitIdle(tuned.collection.server());
     return figure;
   }
 

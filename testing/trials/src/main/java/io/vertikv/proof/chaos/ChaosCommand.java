@@ -30,7 +30,7 @@ public final class ChaosCommand extends ClusterTrialCommand {
   private List<String> faults = List.of();
 
   @Option(names = "--workloads", paramLabel = "NAMES", split = ",",
-      description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches, streams, users, filters, json, copy, ranges, expiry. Default: all but predicates, which get slower by the hour.")
+      description = "Some of registers, large, counters, lists, bank, transactions, scripts, predicates, queues, caches, streams, users, filters, json, series, copy, ranges, expiry. Default: all but predicates, which get slower by the hour.")
   private List<String> workloads = List.of();
 
   @Option(names = "--regions", paramLabel = "N",

@@ -4,6 +4,7 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.chaos.side.SideKind;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.RespWire;
@@ -90,16 +91,20 @@ final class UpgradeTrial {
       UpgradedIndex.expectRefusals(founders.getFirst());
       stage.say("an upgraded node refuses indexes and vector sets");
     }
+    stage.say("an upgraded node refuses the types %s", UpgradedTypes.expectRefusals(founders.getFirst(), before));
     restart(last, newer, "upgraded, the last one");
     for (ChaosNode node : all)
       await(node.name() + " knows of cluster version " + Feature.NEWEST,
           () -> version(node) == Feature.NEWEST);
     stage.say("the cluster's version has risen from %d to %d", before, Feature.NEWEST);
+    stage.add(List.of(SideKind.SERIES));
     merge(last);
     tables.useUpgraded(last);
     stage.say("the tables have the catalog of this program");
     UpgradedIndex.expectAnswers(all);
     stage.say("every node searches the hashes of the earlier program, and a new vector set");
+    UpgradedTypes.expectEqualAnswers(all);
+    stage.say("every node reads a new value of each module type");
     if (shape.lease()) expectLease(last);
     if (before < Feature.NEWEST) refuse(founders.getFirst());
     else restart(founders.getFirst(), older, "downgraded: no format is new");

@@ -32,8 +32,12 @@ final class UpgradedIndex {
 
   /** While another node runs a program without search. */
   static void expectRefusals(ChaosNode newer) throws IOException {
+    expectRefusals(newer, List.of(CREATE, SEARCH, ADD));
+  }
+
+  static void expectRefusals(ChaosNode newer, List<List<String>> commands) throws IOException {
     try (RespWire wire = newer.connect()) {
-      for (List<String> command : List.of(CREATE, SEARCH, ADD)) {
+      for (List<String> command : commands) {
         WireReply reply = wire.ask(command.toArray(String[]::new));
         if (!(reply instanceof WireReply.Failure(String message) && message.startsWith(REFUSAL)))
           throw new ChaosFailed(newer.name() + " answers " + command.getFirst() + " before all are upgraded: " + reply);

@@ -1,6 +1,7 @@
 package io.vertikv.proof.differential;
 
 import io.vertikv.proof.generate.TestCommand;
+import io.vertikv.proof.generate.TestedType;
 import io.vertikv.redis.type.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -130,6 +131,22 @@ enum KnownDifferences {
           .filter(each -> each.word(0).equals("SORT") && each.has("BY") && each.has("ALPHA"))
           .anyMatch(sort -> IntStream.range(1, sort.words().size())
               .anyMatch(at -> sort.word(at - 1).equals("STORE") && earlier.getLast().has(sort.words().get(at))));
+    }
+  },
+  /** TS.DEL also counts samples beyond the retention, as far as each server's chunks still hold them. */
+  SAMPLES_BEYOND_RETENTION {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return command.equals("TS.DEL") && redis.type() == ':' && other.type() == ':'
+          && earlier.stream().anyMatch(each -> String.join(" ", each.words()).matches("(?s).* RETENTION [1-9].*"));
+    }
+  },
+  /** See {@link TestedType#faultProbe}. */
+  PROBED_FAULT {
+    @Override
+    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
+      return earlier.getLast().has(TestedType.PROBE) && redis.equals(Value.of(':', "1"))
+          && other.equals(Value.of(':', "0"));
     }
   },
   /** Redis cuts the index of LSET to 32 bits. */

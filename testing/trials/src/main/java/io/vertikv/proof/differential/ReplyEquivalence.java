@@ -63,6 +63,18 @@ enum ReplyEquivalence {
       });
     }
   },
+  /** Memory and chunks are each server's own. So is the number of samples if some are beyond the retention. */
+  SERIES_STATE {
+    @Override
+    boolean alike(TestCommand request, Value one, Value other) {
+      List<String> texts = one.items().stream().map(Value::text).toList();
+      int retention = texts.indexOf("retentionTime");
+      if (retention < 0) return one.equals(other);
+      String own = "memoryUsage|chunkCount|Chunks" + (texts.get(retention + 1).equals("0") ? "" : "|totalSamples");
+      return itemsAlike(one, other,
+          i -> (i > 0 && texts.get(i - 1).matches(own)) || one.items().get(i).equals(other.items().get(i)));
+    }
+  },
   /** Every server has its own; only the type must be the same. */
   FORM {
     @Override

@@ -28,6 +28,7 @@ public final class Rules {
     rule(rules, CommandScope.ALL, ReplyEquivalence.DRAWN, "chance chooses", "VRANDMEMBER");
     rule(rules, CommandScope.ALL, ReplyEquivalence.FORM, "a read compresses Redis' digest", "TDIGEST.INFO");
     rule(rules, CommandScope.ALL, ReplyEquivalence.FORM, "every server has its own graph", "VINFO", "VLINKS");
+    rule(rules, CommandScope.ALL, ReplyEquivalence.SERIES_STATE, "every server has its own chunks", "TS.INFO");
     rule(rules, CommandScope.ALL, ReplyEquivalence.SORTED, "BY something without * takes the elements as they come",
         "SORT", "SORT_RO");
     rule(rules, CommandScope.ALL, ReplyEquivalence.KEYS_NAMED, "a key may be named like an option", "COMMAND|GETKEYS");

@@ -35,6 +35,18 @@ record Value(char type, String text, List<Value> items) {
     return isError() && text.startsWith(word) || items.stream().anyMatch(item -> item.refuses(word));
   }
 
+  /** As it came. */
+  String encoded() {
+    if (isAggregate())
+      return items.stream().map(Value::encoded)
+          .collect(Collectors.joining("", "" + type + (type == '%' ? items.size() / 2 : items.size()) + "\r\n", ""));
+    return switch (type) {
+      case NULL -> text + "\r\n";
+      case '$', '=', '!' -> "" + type + text.length() + "\r\n" + text + "\r\n";
+      default -> type + text + "\r\n";
+    };
+  }
+
   /** For people; long ones are cut. */
   String shown() {
     String all = toString();

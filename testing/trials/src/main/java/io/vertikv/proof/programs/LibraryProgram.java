@@ -32,6 +32,8 @@ record LibraryProgram(String name, String source, List<String> interpreter, List
   static final List<LibraryProgram> OF_REDIS = List.of(node("bullmq", "bullmq.mjs"), sidekiq(), djangoChannels(),
       java("redisson", "Locks.java.txt"), node("rate-limiter-flexible", "rate-limiter.mjs"),
       node("node-redis-filters", "filters.mjs"), node("node-redis-json", "json.mjs"),
+      new LibraryProgram("redis-py-series", "series.py", PYTHON, PIP_MANIFESTS, PIP),
+      node("node-redis-series", "series.mjs"), java("jedis-series", "Series.java.txt"),
       searchInPython("redis-py-search", "redis-py-search.py", "redis-py.txt"),
       searchInPython("redisvl", "redisvl-search.py", "redisvl.txt"),
       searchInPython("redis-om-python", "redis-om-models.py", "redis-om.txt"),

@@ -24,7 +24,8 @@ public final class ProgramsCommand extends TrialCommand {
 
   @Option(names = "--only", paramLabel = "NAME", split = ",",
       description = "Some of: bullmq, sidekiq, django-channels, redisson, rate-limiter-flexible, node-redis-filters, "
-          + "node-redis-json, redis-py-search, redisvl, redis-om-python, langchain, langgraph, redis-om-node, "
+          + "node-redis-json, redis-py-series, node-redis-series, jedis-series, "
+          + "redis-py-search, redisvl, redis-om-python, langchain, langgraph, redis-om-node, "
           + "langchain-js, jedis-search, spring-ai, psql, pg, hibernate, django, rails, sqlalchemy, flyway, sequelize, typeorm, knex, "
           + "pgx, asyncpg, asyncpg-listen, jooq, liquibase, drizzle. Default: all.")
   private List<String> only;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A Redis or Valkey server of this machine, started on throw-away data. */
 public final class RedisProcess implements AutoCloseable {
@@ -46,6 +47,12 @@ public final class RedisProcess implements AutoCloseable {
     return start(folder, freePort(),
         List.of(program.toString(), Files.createFile(folder.resolve("sentinel.conf")).toString()),
         "--sentinel");
+  }
+
+  /** The options that load these modules. */
+  public static String[] loading(List<Path> modules) {
+    return modules.stream().flatMap(module -> Stream.of("--loadmodule", module.toAbsolutePath().toString()))
+        .toArray(String[]::new);
   }
 
   private static int freePort() throws IOException { return ChaosPorts.free(1).getFirst().redis(); }

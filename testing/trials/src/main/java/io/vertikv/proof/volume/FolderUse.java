@@ -4,11 +4,11 @@ import java.io.File;
 import java.nio.file.Path;
 
 /** The files of a data folder. @param engineBytes of the tables and blob files */
-record FolderUse(long bytes, long engineBytes, int tables, int blobFiles) {
+public record FolderUse(long bytes, long engineBytes, int tables, int blobFiles) {
   private static final String TABLE = ".sst";
   private static final String BLOB_FILE = ".blob";
 
-  static FolderUse of(Path folder) { return of(folder.toFile()); }
+  public static FolderUse of(Path folder) { return of(folder.toFile()); }
 
   /** True for a table or blob file. RocksDB never changes such a file. */
   static boolean isImmutable(String name) {

@@ -23,12 +23,12 @@ class SearchBenchTest {
   @Test
   void aRatioBelowItsFloorFailsUnlessItsRowIsOnlyShown() {
     StringWriter printed = new StringWriter();
-    SearchBenchReport report = new SearchBenchReport(new PrintWriter(printed));
+    RatioReport report = new RatioReport(new PrintWriter(printed));
     Figure redis = new Figure("Redis", 1000, 1);
-    report.judge("VSIM", SearchBenchReport.QUERIES, new Figure("VertiKV", 500, 1), redis);
+    report.judge("VSIM", RatioReport.QUERIES, new Figure("VertiKV", 500, 1), redis);
     report.show("whole load", new Figure("VertiKV", 1, 1), redis);
     assertTrue(report.print());
-    report.judge("VADD", SearchBenchReport.INSERTS, new Figure("VertiKV", 390, 1), redis);
+    report.judge("VADD", RatioReport.INSERTS, new Figure("VertiKV", 390, 1), redis);
     assertFalse(report.print());
     assertTrue(printed.toString().contains("VADD: 0.39, with the floor 0.40 and the goal 1.00: MISSED"),
         printed::toString);

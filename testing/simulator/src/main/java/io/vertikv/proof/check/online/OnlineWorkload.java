@@ -2,10 +2,12 @@ package io.vertikv.proof.check.online;
 
 import io.vertikv.proof.wire.WireReply;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
-/** Clients that ask one command at a time, at any nodes. Not thread-safe. */
+/** Clients that ask one command or one short pipeline at a time, at any nodes. Not thread-safe. */
 public interface OnlineWorkload {
   /**
    * A command, and what follows from its end.
@@ -13,12 +15,23 @@ public interface OnlineWorkload {
    * @param answered hears every reply but the errors by which a node in trouble refuses, or says that it does not know
    * @param failed   hears of those, and of lost connections; true: it may yet happen
    * @param refused  hears the error of a refusal, before {@code failed}
+   * @param behind   null, or a question that is sent with this one, before its reply has come
    */
   record Question(List<String> command, Consumer<WireReply> answered, Consumer<Boolean> failed,
-      Consumer<String> refused) {
+      Consumer<String> refused, Question behind) {
+    public Question(List<String> command, Consumer<WireReply> answered, Consumer<Boolean> failed,
+        Consumer<String> refused) {
+      this(command, answered, failed, refused, null);
+    }
+
     public Question(List<String> command, Consumer<WireReply> answered, Consumer<Boolean> failed) {
       this(command, answered, failed, _ -> {});
     }
+
+    public Question pipelinedWith(Question next) { return new Question(command, answered, failed, refused, next); }
+
+    /** This question and those behind it. */
+    public List<Question> pipeline() { return Stream.iterate(this, Objects::nonNull, Question::behind).toList(); }
   }
 
   int clients();

@@ -121,6 +121,7 @@ final class CopiedBank {
       block.add(WriteCommand.of(0, "FT._CREATEIFNX", INDEX, "PREFIX", 1, DOCUMENT, "SCHEMA", "amount", "NUMERIC"));
       block.add(WriteCommand.of(0, "HSET", DOCUMENT + transfer.id(), "amount", transfer.amount()));
     }
+    if (hasSeries()) block.addAll(CopiedSeries.commands(transfer));
     block.add(WriteCommand.of(0, "EXEC"));
     return block;
   }
@@ -142,6 +143,7 @@ final class CopiedBank {
     try (ClusterLink link = new ClusterLink(auditor.to(site, SILENCE_MILLIS), Duration.ZERO)) {
       List<RespReply> values = ReplyParts.items(link.call("MGET", keys));
       if (world.swarm.has(SimFeature.SEARCH)) search(site, link, state(values), keys);
+      if (hasSeries()) readSeries(site, link, state(values), keys);
       return histories.transfers() > records ? Optional.empty() : Optional.of(state(values));
     } catch (IOException failure) {
       world.trace.remark("site " + site.name() + " answers no read: " + failure.getMessage());
@@ -163,6 +165,22 @@ final class CopiedBank {
         found,
         before.records(), after.records());
     world.note("a site's index has its transfers", found.cardinality());
+  }
+
+  /** The loss of a majority may leave parts of a transfer, and so of a rule's work. */
+  private boolean hasSeries() {
+    return world.swarm.has(SimFeature.SERIES_RULES) && !world.swarm.has(SimFeature.LOST_MAJORITY);
+  }
+
+  /** The series must have the transfers that were read before it, and no others than are read after it. */
+  private void readSeries(Site site, ClusterLink link, BankState before, List<String> keys) throws IOException {
+    BankState sampled = new BankState(List.of(),
+        CopiedSeries.read(site, link).get(0, keys.size() - Histories.ACCOUNTS));
+    BankState after = state(ReplyParts.items(link.call("MGET", keys)));
+    SimViolation.check(sampled.hasAllOf(before) && after.hasAllOf(sampled),
+        "site %s has samples of the transfers %s, between reads of %s and of %s", site.name(), sampled.records(),
+        before.records(), after.records());
+    world.note("a site's series has its transfers", sampled.records().cardinality());
   }
 
   private BankState state(List<RespReply> values) throws IOException {

@@ -76,6 +76,8 @@ public enum SimFeature {
   /** Indexes and their queries. Some runs also damage the indexes' files, or fail their disks. */
   SEARCH(Kind.WORKLOAD, 30, FRONT_END),
   VECTOR_SETS(Kind.WORKLOAD, 25, FRONT_END),
+  /** Time series with rules whose destinations are in other slots. */
+  SERIES_RULES(Kind.WORKLOAD, 25, FRONT_END),
   CHANGE_FEED(Kind.WORKLOAD, 30, FRONT_END),
   SNAPSHOTS(Kind.WORKLOAD, 25, FRONT_END),
   RANGES(Kind.WORKLOAD, 25, FRONT_END),
@@ -195,7 +197,7 @@ public enum SimFeature {
   /** What each cluster of a run with {@link #SECOND_COPY} may have. None of these faults loses a commit. */
   public static final List<SimFeature> AT_COPY_SITES = List.of(FRONT_END, REGIONS, MERGES, CRASHES, POWER_CUTS,
       BLACKOUTS,
-      PARTITIONS, PAUSES, LEADER_TRANSFERS, FALSE_SUSPICIONS, LOOP_MOVES, COLD_READS, SEARCH);
+      PARTITIONS, PAUSES, LEADER_TRANSFERS, FALSE_SUSPICIONS, LOOP_MOVES, COLD_READS, SERIES_RULES, SEARCH);
 
   /** A run that looks for a mutation draws only faults, and histories unless it names a workload. */
   public enum Kind {

@@ -64,7 +64,7 @@ final class OnlineClients extends ClientGroup {
         return;
       }
       asking++;
-      send(List.of(asked.command()));
+      send(asked.pipeline().stream().map(OnlineWorkload.Question::command).toList());
       OnlineWorkload.Question mine = asked;
       if (random.nextDouble() < cluster.profile().reset())
         within(20, () -> {
@@ -81,8 +81,8 @@ final class OnlineClients extends ClientGroup {
     public void lost() {
       connection = null;
       era++;
-      if (asked != null) end().failed().accept(true);
-      else workload.disconnected(number);
+      if (asked == null) workload.disconnected(number);
+      while (asked != null) end().failed().accept(true);
     }
 
     @Override
@@ -99,7 +99,8 @@ final class OnlineClients extends ClientGroup {
 
     private OnlineWorkload.Question end() {
       OnlineWorkload.Question question = asked;
-      asked = null;
+      asked = question.behind();
+      if (asked != null) return question;
       asking--;
       cluster.trace().note(number, "has asked " + question.command().getFirst(), node, 0);
       // A snapshot takes a question for each region, and placement may have made hundreds: the rests would outlast the time to heal.

@@ -39,6 +39,7 @@ import io.vertikv.proof.check.online.LimitWorkload;
 import io.vertikv.proof.check.online.LongReadWorkload;
 import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.check.online.SketchWorkload;
+import io.vertikv.proof.check.online.SeriesWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
@@ -129,6 +130,7 @@ public final class Workloads implements SimTraffic {
         _ -> new LargeValueWorkload(Workloads::violation, FaultProfile.LARGE_VALUE_BYTES));
     if (cluster.has(SimFeature.SEARCH)) startSearch();
     online(SimFeature.SKETCHES, "EVAL", _ -> new SketchWorkload(Workloads::violation));
+    online(SimFeature.SERIES_RULES, "TS.", _ -> new SeriesWorkload(Workloads::violation));
     online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation));
     online(HOT_COLLECTIONS, "EVAL", _ -> new HotCollectionWorkload(Workloads::violation));
     online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,

@@ -82,12 +82,15 @@ final class OnlineLoad implements SideLoad {
       if (question == null) return;
       asking++;
     }
+    List<OnlineWorkload.Question> pipeline = question.pipeline();
     Runnable end;
     try {
-      WireReply reply = session.ask(question.command());
-      end = () -> RequestOutcome.tell(question, reply);
+      List<WireReply> replies = session.askAll(pipeline.stream().map(OnlineWorkload.Question::command).toList());
+      end = () -> {
+        for (int i = 0; i < replies.size(); i++) RequestOutcome.tell(pipeline.get(i), replies.get(i));
+      };
     } catch (IOException broken) {
-      end = () -> question.failed().accept(true);
+      end = () -> pipeline.forEach(each -> each.failed().accept(true));
     }
     synchronized (workload) {
       asking--;

@@ -37,11 +37,14 @@ public final class RoamingSession implements AutoCloseable {
   }
 
   /** Only when {@link #connected}. After an exception nobody knows whether it has happened. */
-  public WireReply ask(List<String> command) throws IOException {
+  public WireReply ask(List<String> command) throws IOException { return askAll(List.of(command)).getFirst(); }
+
+  /** The same for a pipeline. */
+  List<WireReply> askAll(List<List<String>> commands) throws IOException {
     LoadSession open = session;
     if (open == null) throw new IOException("closed");
     try {
-      return open.ask(List.of(command)).getFirst();
+      return open.ask(commands);
     } catch (IOException broken) {
       close();
       node = endpoints.after(node);

@@ -6,6 +6,7 @@ import io.vertikv.proof.check.online.CopyWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.JsonWorkload;
 import io.vertikv.proof.check.online.LeaseLosses;
+import io.vertikv.proof.check.online.SeriesWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
@@ -22,6 +23,7 @@ public enum SideKind {
   USERS((nodes, plan) -> OnlineLoad.start(nodes, plan, UserWorkload::new)),
   FILTERS((nodes, plan) -> OnlineLoad.start(nodes, plan, FilterWorkload::new)),
   JSON((nodes, plan) -> OnlineLoad.start(nodes, plan, JsonWorkload::new)),
+  SERIES((nodes, plan) -> OnlineLoad.start(nodes, plan, SeriesWorkload::new)),
   COPY((nodes, plan) -> OnlineLoad.start(nodes, plan,
       violation -> new CopyWorkload(violation, LeaseLosses.OF_SNAPSHOTS, true))),
   RANGES((nodes, plan) -> OnlineLoad.start(nodes, plan,

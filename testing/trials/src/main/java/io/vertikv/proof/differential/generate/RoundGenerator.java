@@ -135,7 +135,13 @@ public final class RoundGenerator {
     List<TestCommand> requests = new ArrayList<>();
     if (!onlyNewer && words.chance(0.02)) requests.add(commands.draw(line("HELLO")));
     int length = 1 + random.nextInt(words.chance(0.1) ? LONG : SHORT);
-    while (requests.size() < length) some(requests);
+    while (requests.size() < length) {
+      int before = requests.size();
+      some(requests);
+      if (onlyNewer)
+        theme.type().flatMap(type -> type.faultProbe(requests.subList(before, requests.size())))
+            .ifPresent(probe -> requests.add(probe.behindTheOneBefore()));
+    }
     // Redis 8 lets a flush wait as well.
     if (words.chance(0.06) && !onlyNewer && requests.stream().noneMatch(this::waits)) return ending(client, requests);
     // Redis 8 says nothing of a broken request behind others.
@@ -171,6 +177,9 @@ public final class RoundGenerator {
   private void some(List<TestCommand> into) {
     if (words.chance(0.04)) {
       block(into);
+    } else if (theme.type().isPresent() && words.chance(0.25)) {
+      List<TestCommand> further = theme.type().orElseThrow().furtherCommands(words);
+      if (!onlyNewer || further.stream().noneMatch(RoundGenerator::isOddInRedis8)) into.addAll(further);
     } else if (theme == Theme.USERS && words.chance(0.2)) {
       into.add(TestCommand
           .of(Stream.concat(Stream.of("ACL", "DRYRUN", UserWords.name(words)), command().words().stream()).toList()));

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The measured turns of {@code trial search-bench}. Servers take turns, because the machine's speed drifts.
+ * The measured turns of {@code trial search-bench} and {@code series-bench}. Servers take turns, because the machine's speed drifts.
  *
- * @param seconds of each turn of queries
+ * @param seconds of each turn
  */
-record SearchTurns(int rounds, double seconds, double warmUpSeconds) {
+record TimedTurns(int rounds, double seconds, double warmUpSeconds) {
   private static final int IDLE_SECONDS_MAX = 120;
 
   /** One measured step of a client. */

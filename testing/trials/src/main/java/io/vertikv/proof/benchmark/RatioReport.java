@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints the turns of {@code trial search-bench} as they end, and at last its table and verdicts. */
-final class SearchBenchReport {
+/** Prints the turns of a benchmark of ratios as they end, and at last its table and verdicts. */
+final class RatioReport {
   static final Bounds QUERIES = new Bounds(0.5, 1.2);
   static final Bounds INSERTS = new Bounds(0.4, 1);
   static final Bounds ALTERNATING = new Bounds(0.25, 0.5);
@@ -21,7 +21,7 @@ final class SearchBenchReport {
   private final List<String> notes = new ArrayList<>();
   private final List<Result> results = new ArrayList<>();
 
-  SearchBenchReport(PrintWriter out) {
+  RatioReport(PrintWriter out) {
     this.out = out;
   }
 

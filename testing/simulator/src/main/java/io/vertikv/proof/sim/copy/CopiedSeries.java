@@ -1,0 +1,55 @@
+package io.vertikv.proof.sim.copy;
+
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.ReplyParts;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A series with one sample for each transfer, and a rule that keeps its sums in another slot. */
+final class CopiedSeries {
+  private static final String SOURCE = "amounts";
+  private static final String SUMS = "sums";
+  private static final int BUCKET = 4;
+  private static final String READ = """
+      if redis.call('EXISTS', KEYS[1], KEYS[2]) == 0 then return {{}, {}} end
+      return {redis.call('TS.RANGE', KEYS[1], '-', '+'), redis.call('TS.RANGE', KEYS[2], '-', '+', 'LATEST')}""";
+
+  private CopiedSeries() {}
+
+  /** For the transfer's block. Only in the first block do the first three commands succeed. */
+  static List<WriteCommand> commands(Histories.Transfer transfer) {
+    return List.of(WriteCommand.of(0, "TS.CREATE", SOURCE), WriteCommand.of(0, "TS.CREATE", SUMS),
+        WriteCommand.of(0, "TS.CREATERULE", SOURCE, SUMS, "AGGREGATION", "sum", BUCKET),
+        WriteCommand.of(0, "TS.ADD", SOURCE, transfer.id(), transfer.amount() + 1));
+  }
+
+  /** Returns the ids of the transfers in the series. The rule's destination and its open bucket must have their sums. */
+  static BitSet read(Site site, ClusterLink link) throws IOException {
+    List<RespReply> both = ReplyParts.items(link.call("EVAL_RO", READ, 2, SOURCE, SUMS));
+    BitSet ids = new BitSet();
+    Map<Long, Long> expected = new TreeMap<>();
+    samples(both.getFirst()).forEach((id, value) -> {
+      ids.set(id.intValue());
+      expected.merge(id - id % BUCKET, value, Long::sum);
+    });
+    Map<Long, Long> sums = samples(both.getLast());
+    SimViolation.check(sums.equals(expected), "site %s has the sums %s, but its samples give %s", site.name(), sums,
+        expected);
+    return ids;
+  }
+
+  private static Map<Long, Long> samples(RespReply range) throws IOException {
+    Map<Long, Long> samples = new TreeMap<>();
+    for (RespReply sample : ReplyParts.items(range)) {
+      List<RespReply> pair = ReplyParts.items(sample);
+      samples.put(ReplyParts.integer(pair.getFirst()), Long.parseLong(ReplyParts.text(pair.getLast())));
+    }
+    return samples;
+  }
+}
