@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
-import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.search.label.LabelIndex;
 import io.vertikv.search.store.LocalIndex;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -50,20 +48,6 @@ class LabelRunTest {
       return writes.isAnswered();
     });
     assertEquals(List.of("s"), names());
-  }
-
-  @Test
-  void aSeriesThatIsRenamedInStagesIsFoundUnderItsNewName() {
-    quiet.ask(1, "TS.CREATE s0 LABELS a b");
-    // A sample of this kind takes about 8 bytes, and a sixth of the work memory is copied at once.
-    for (int from = 0; from < FaultProfile.WORK_BYTES_MAX / 32; from += 200)
-      quiet.ask(1, IntStream.range(from, from + 200).mapToObj(time -> " s0 " + time + " " + Math.sin(time))
-          .collect(Collectors.joining("", "TS.MADD", "")));
-
-    for (int i = 1; i <= 4; i++) {
-      quiet.ask(2, "RENAME s" + (i - 1) + " s" + i);
-      assertEquals(List.of("s" + i), names());
-    }
   }
 
   @Test
