@@ -24,6 +24,8 @@ final class BucketWalk {
   private long last;
   /** Of the last sample that is not NaN. */
   private long numberTime;
+  /** Null: none was needed yet. */
+  private Gap recentGap;
 
   BucketWalk(RangeQuery query, Series series, boolean reverse, SampleRows rows) {
     this.query = query;
@@ -115,7 +117,14 @@ final class BucketWalk {
   /** The TWA of the open bucket if that has only NaN. */
   private double estimate() {
     long first = Math.max(0, start);
-    return new Gap(series, low(first), high(first)).mean(low(first), high(first));
+    return new Gap(gapAt(low(first)).earlier, gapAt(high(first)).later).mean(low(first), high(first));
+  }
+
+  /** The numbers before the time, and those from it on. Without the cache, each bucket in a long run of NaN would scan that run. */
+  private Gap gapAt(long time) {
+    if (recentGap == null || !recentGap.has(time))
+      recentGap = new Gap(series.before(time, 2, true), series.after(time - 1, 2, true));
+    return recentGap;
   }
 
   void finish() {
@@ -137,7 +146,7 @@ final class BucketWalk {
     if (!options.reportsEmpty() || first < 0 || (includesEnd && end < 0) || (reverse ? first < end : first > end)) return;
     long count = Buckets.plus(Long.divideUnsigned(reverse ? first - end : end - first, options.duration()),
         includesEnd ? 1 : 0);
-    Gap gap = interpolates && count > 0 ? new Gap(series, low(first), low(first)) : null;
+    Gap gap = interpolates && count > 0 ? gapAt(low(first)) : null;
     if (gap != null && !gap.isEnclosed()) return;
     long bucket = first;
     for (int left = rows.reserve(count); left > 0; left--, bucket += step) {
@@ -149,7 +158,9 @@ final class BucketWalk {
 
   /** The two numbers on each side of a time without any, the nearest first. */
   private record Gap(Samples earlier, Samples later) {
-    Gap(Series series, long low, long high) { this(series.before(low, 2, true), series.after(high - 1, 2, true)); }
+    boolean has(long time) {
+      return (earlier.size == 0 || earlier.times[0] < time) && (later.size == 0 || time <= later.times[0]);
+    }
 
     boolean isEnclosed() { return earlier.size > 0 && later.size > 0; }
 

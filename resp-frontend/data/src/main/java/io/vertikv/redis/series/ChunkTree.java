@@ -21,6 +21,8 @@ final class ChunkTree {
   private final SeriesRows rows;
   private long nextChunk;
   private long nextNode;
+  /** A chunk was begun or split since the header was read. */
+  private boolean hasGrown;
   /** Null: there are no chunks. */
   private Subtree root;
 
@@ -106,22 +108,31 @@ final class ChunkTree {
     return count;
   }
 
-  /** Adds the first samples of the buffer, which follow all others. Returns whether a chunk was begun. */
-  boolean append(Samples samples, int count) {
-    if (count == 0) return false;
+  /** Adds the first samples of the buffer, which follow all others. */
+  void append(Samples samples, int count) {
+    if (count == 0) return;
     Subtree last = chunkUpTo(Long.MAX_VALUE);
     if (last != null && last.bytes() < CHUNK_BYTES_TARGET && last.samples() + count <= Chunk.SAMPLES_MAX) {
       Samples all = rows.read(last, new Samples());
       all.addAll(samples, 0, count);
       rewrite(last, all);
-      return false;
+      return;
     }
     for (int from = 0; from < count; from += Chunk.SAMPLES_MAX) {
-      Subtree next = rows.putChunk(nextChunk++, samples, from, Math.min(count, from + Chunk.SAMPLES_MAX));
+      Subtree next = newChunk(samples, from, Math.min(count, from + Chunk.SAMPLES_MAX));
       plant(root == null ? List.of(next) : replace(root, last.first(), List.of(last, next)));
       last = next;
     }
-    return true;
+  }
+
+  private Subtree newChunk(Samples samples, int from, int until) {
+    hasGrown = true;
+    return rows.putChunk(nextChunk++, samples, from, until);
+  }
+
+  /** Applies retention, but only after a new chunk, so that the oldest rows are seldom read. */
+  void trimIfGrown(long keptFrom) {
+    if (hasGrown) remove(0, keptFrom - 1);
   }
 
   /** Gives a chunk other samples, which lie between those of its neighbours. */
@@ -129,7 +140,7 @@ final class ChunkTree {
     int cut = samples.size <= Chunk.SAMPLES_MAX ? samples.size : samples.size / 2;
     Subtree head = rows.putChunk(chunk.number(), samples, 0, cut);
     plant(replace(root, chunk.first(),
-        cut == samples.size ? List.of(head) : List.of(head, rows.putChunk(nextChunk++, samples, cut, samples.size))));
+        cut == samples.size ? List.of(head) : List.of(head, newChunk(samples, cut, samples.size))));
   }
 
   /** Puts chunks in the place of the one that has the time. Returns what takes the place of the subtree. */

@@ -141,7 +141,8 @@ final class Compactions {
     Buckets buckets = rule.buckets;
     long first = renew(source, rule, from, destination) ? buckets.endOf(from) : buckets.firstOf(from);
     boolean keepsLast = to >= open || renew(source, rule, to, destination);
-    destination.samples.remove(first, keepsLast ? Math.max(0, buckets.firstOf(to) - buckets.duration()) : buckets.firstOf(to));
+    long last = keepsLast ? Math.max(0, buckets.firstOf(to) - buckets.duration()) : buckets.firstOf(to);
+    destination.samples.remove(first, last);
   }
 
   /** The open bucket has lost all its samples, so the destination's last bucket is open again. */

@@ -42,10 +42,9 @@ final class SampleStore {
         : tree.countBefore(time);
   }
 
-  /** @param keptFrom older samples are removed whenever a chunk is begun */
-  void append(long time, double value, long keptFrom) {
+  void append(long time, double value) {
     if (tail.isFull()) {
-      if (tree.append(tail.decode(new Samples()), tail.size())) tree.remove(0, keptFrom - 1);
+      tree.append(tail.decode(new Samples()), tail.size());
       tail = new Tail();
     }
     tail.append(time, value);

@@ -28,6 +28,8 @@ public final class SampleText {
     BigDecimal decimal = new BigDecimal(text).abs().stripTrailingZeros();
     if (size < ONE_DIGIT_MAX && decimal.round(new MathContext(1)).doubleValue() == size)
       decimal = decimal.round(new MathContext(1));
+    // Redis also writes all 17 digits of an integer without an exponent.
+    if (decimal.scale() == 0) return Long.toString(value < 0 ? -decimal.longValue() : decimal.longValue());
     String digits = decimal.unscaledValue().toString();
     return (value < 0 ? "-" : "") + digits.charAt(0) + (digits.length() > 1 ? "." + digits.substring(1) : "") + "E"
         + (digits.length() - 1 - decimal.scale());

@@ -171,7 +171,7 @@ public final class Series {
     if (time < keptFrom()) return Outcome.TOO_OLD;
     if (policy == DuplicatePolicy.LAST && isCloseToLast(time, value)) return Outcome.IGNORED;
     if (!samples.isAfterAll(time)) return samples.put(time, value, policy) ? Outcome.INSERTED : Outcome.DUPLICATE;
-    samples.append(time, value, options.keptFrom(time));
+    samples.append(time, value);
     return Outcome.APPENDED;
   }
 
@@ -181,6 +181,11 @@ public final class Series {
   }
 
   void save() {
+    samples.tree().trimIfGrown(keptFrom());
+    saveUntrimmed();
+  }
+
+  void saveUntrimmed() {
     ByteWriter head = new ByteWriter().u8(VERSION).varint(labelChanges);
     options.writeTo(head);
     links.writeTo(head);

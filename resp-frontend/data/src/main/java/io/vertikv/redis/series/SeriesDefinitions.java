@@ -70,6 +70,8 @@ final class SeriesDefinitions {
 
   static RespReply createRule(Tx tx, Args args) {
     int at = SeriesArgs.find(args, 3, "AGGREGATION");
+    // Redis finds the word even in the place of a key.
+    if (at < 0) at = SeriesArgs.find(args, 1, "AGGREGATION");
     if ((args.count() != 6 && args.count() != 7) || at < 0) throw Parse.wrongArity(args);
     AggregationOptions aggregation = AggregationOptions.parsePlain(args, at);
     long alignment = args.count() == 7 ? SeriesArgs.time(args, at + 3, BAD_ALIGNMENT) : 0;

@@ -108,7 +108,8 @@ public final class SeriesType implements ModuleType {
     if (part.samples().size > 0 && !series.samples.isAfterAll(part.samples().times[0])) throw GAP;
     tx.execution().spend((long) part.samples().size * RDB_WORK / SeriesRows.SAMPLES_PER_ROW);
     series.samples.appendAll(part.samples());
-    series.save();
+    // The number of samples says which part comes next.
+    series.saveUntrimmed();
   }
 
   private static Series create(Tx tx, Key key, SeriesPart.Head head) {

@@ -128,6 +128,20 @@ class SeriesStorageTest {
         .items().size());
   }
 
+  @Test
+  void retentionAlsoDeletesIfMostSamplesComeLate() {
+    server.run("TS.CREATE", "k", "RETENTION", 500);
+    for (int time = 0; time < 10_000; time++) server.run("TS.ADD", "k", time / 500 * 500 + 499 - time % 500, 1);
+    assertTrue(server.series("k").samples.size() < 3_000, server.series("k").samples.size() + " samples");
+  }
+
+  @Test
+  void emptyBucketsInARunOfNaNReadItOnlyAFewTimes() {
+    server.run("TS.CREATE", "k");
+    server.fill("k", 0, 10_000, i -> i % 9_999 == 0 ? 1 : Double.NaN);
+    assertRows(3_000, "TS.RANGE", "k", "-", "+", "AGGREGATION", "twa", 20, "EMPTY");
+  }
+
   private void small() {
     server.run("TS.CREATE", "k", "CHUNK_SIZE", 48, "LABELS", "a", "b");
     server.run("TS.MADD", "k", 10, 1.5, "k", 20, 1.75, "k", 31, "nan");
