@@ -26,7 +26,9 @@ record FoundSeries(byte[] name, byte[] source, List<Label> labels, byte[] sample
 
   static FoundSeries named(byte[] name) { return new FoundSeries(name, null, List.of(), NO_SAMPLES); }
 
-  static FoundSeries needing(byte[] name, byte[] source) { return new FoundSeries(name, source, List.of(), NO_SAMPLES); }
+  static FoundSeries needing(byte[] name, byte[] source) {
+    return new FoundSeries(name, source, List.of(), NO_SAMPLES);
+  }
 
   /** With the objects that a reply has for its name and labels. */
   long heapBytes() {

@@ -20,7 +20,8 @@ class FoundSeriesTest {
     samples.add(5, 2);
     samples.add(6, -0.0);
     Label label = new Label(Slice.of(new byte[]{'l'}), Slice.of(new byte[]{'v'}));
-    ByteWriter out = new FoundSeries(new byte[]{'a'}, null, List.of(label), samples.encoded()).writeTo(new ByteWriter());
+    ByteWriter out = new FoundSeries(new byte[]{'a'}, null, List.of(label), samples.encoded())
+        .writeTo(new ByteWriter());
     byte[] part = FoundSeries.needing(new byte[]{'b'}, new byte[]{'c'}).writeTo(out).finish();
 
     assertEquals("0161 00 01 016c 0176 04 0502 0301 0162 01 0163".replace(" ", ""), HexFormat.of().formatHex(part));

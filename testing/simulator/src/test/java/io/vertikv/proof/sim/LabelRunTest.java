@@ -41,7 +41,8 @@ class LabelRunTest {
     assertEquals(QuietCluster.STORES, indexes().size());
 
     QuietCluster.Pipeline writes = quiet.send(2, IntStream.range(0, 300).boxed()
-        .flatMap(time -> Stream.of("TS.ADD s " + time + " " + Math.sqrt(time) + " LABELS a b", "SET k " + time)).toList());
+        .flatMap(time -> Stream.of("TS.ADD s " + time + " " + Math.sqrt(time) + " LABELS a b", "SET k " + time))
+        .toList());
 
     quiet.runUntil(() -> {
       for (LocalIndex index : indexes()) assertEquals(0, index.status().backlog());

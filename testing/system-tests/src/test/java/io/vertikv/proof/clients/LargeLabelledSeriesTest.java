@@ -24,7 +24,8 @@ class LargeLabelledSeriesTest {
         Dialogue client = new Dialogue(node.connect())) {
       client.ask("TS.CREATE s0 LABELS a b");
       for (int from = 0; from < SAMPLES; from += SAMPLES_PER_WRITE)
-        client.ask(IntStream.range(from, from + SAMPLES_PER_WRITE).mapToObj(time -> " s0 " + time + " " + Math.sin(time))
+        client.ask(IntStream.range(from, from + SAMPLES_PER_WRITE)
+            .mapToObj(time -> " s0 " + time + " " + Math.sin(time))
             .collect(Collectors.joining("", "TS.MADD", "")));
 
       for (int i = 1; i <= 3; i++) {
