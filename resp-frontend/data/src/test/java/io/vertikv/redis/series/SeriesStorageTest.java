@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.datatype.DataType;
 import io.vertikv.redis.datatype.ModuleType;
 import io.vertikv.redis.datatype.RowSample;
+import io.vertikv.redis.rdb.ModuleId;
 import io.vertikv.redis.rdb.ModuleJoiner;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
@@ -199,6 +201,30 @@ class SeriesStorageTest {
           ((RespReply.MapOf) server.run("TS.INFO", "c")).flat().get(1));
     }
     assertTrue(refused > 2 * ours.body().length, refused + " refused");
+  }
+
+  /** Each has four rules whose states have other fields today, and RedisTimeSeries 8.8 loads it. */
+  @Test
+  void oldVersionsOfRedisFormAreRead() {
+    Map<Integer, String> bodies = Map.of(
+        0, "05016b0200020302000204050164020a0201020004000000000000f03f04000000000000f03f050178050164020a02030200"
+            + "04000000000000f03f050164020a0204020004000000000000f03f04000000000000f03f050164020a020602000400000000"
+            + "0000f03f0201020504000000000000004000",
+        3, "05016b020002300201020504000000000000004002010202020002000204050164020a0201020004000000000000f03f0400"
+            + "0000000000f03f050178050164020a0203020004000000000000f03f0200050164020a0204020004000000000000f03f0400"
+            + "0000000000f03f050164020a0206020004000000000000f03f02000201020502010210051005000000000000000000000000"
+            + "00004000",
+        6, "05016b020002300201020504000000000000004002010202020002000204050164020a02000201020004000000000000f03f"
+            + "04000000000000f03f050164020a02000203020004000000000000f03f0200050164020a02000204020004000000000000f0"
+            + "3f04000000000000f03f0200050164020a02000206020004000000000000f03f020002010205020102100510050000000000"
+            + "0000000000000000004000");
+    bodies.forEach((version, body) -> {
+      RdbValue value = new RdbValue.OfModule(new ModuleId(type.name(), version), HEX.parseHex(body));
+      assertEquals(RespReply.OK, server.run("RESTORE", "k", 0, RdbPayload.encode(value), "REPLACE"));
+      assertEquals(Map.of(5L, 2.0), server.samples("k"));
+      assertEquals(List.of(1.0, 1.0, 1.0, 1.0),
+          server.series("k").links.rules.stream().map(rule -> rule.state.result()).toList());
+    });
   }
 
   @Test
