@@ -18,10 +18,10 @@ record AggregationOptions(List<Aggregator> aggregators, long duration, boolean r
   private static final CommandError EMPTY_NAME = SeriesArgs.error("Empty aggregation type in list");
   private static final CommandError TOO_MANY = SeriesArgs.error("Too many aggregation types");
   private static final CommandError BAD_DURATION = SeriesArgs.error("bucketDuration must be greater than zero");
-  private static final CommandError MISPLACED_EMPTY = SeriesArgs
-      .error("EMPTY flag should be the 3rd or 5th flag after AGGREGATION flag");
-  private static final CommandError MISPLACED_LABEL = SeriesArgs
-      .error("BUCKETTIMESTAMP flag should be the 3rd or 4th flag after AGGREGATION flag");
+  private static final CommandError MISPLACED_EMPTY = SeriesArgs.error(
+      "EMPTY flag should be the 3rd or 5th flag after AGGREGATION flag");
+  private static final CommandError MISPLACED_LABEL = SeriesArgs.error(
+      "BUCKETTIMESTAMP flag should be the 3rd or 4th flag after AGGREGATION flag");
   private static final CommandError BAD_LABEL = SeriesArgs.error("unknown BUCKETTIMESTAMP parameter");
 
   /** Only the aggregators and the duration. @param at the position of AGGREGATION */

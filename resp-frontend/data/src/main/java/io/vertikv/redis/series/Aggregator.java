@@ -30,17 +30,17 @@ public enum Aggregator {
   public boolean takes(double value) { return this == COUNTALL || Double.isNaN(value) == (this == COUNTNAN); }
 
   /** An empty one, for ascending times. */
-  public Accumulator accumulator() { return accumulator(false); }
+  public BucketState newState() { return newState(false); }
 
-  Accumulator accumulator(boolean reverse) {
+  BucketState newState(boolean reverse) {
     return switch (this) {
-      case MIN, MAX, RANGE -> new Accumulator.Extremes(this);
-      case SUM -> new Accumulator.Sum(false);
-      case COUNT, COUNTNAN, COUNTALL -> new Accumulator.Sum(true);
-      case AVG -> new Accumulator.Mean();
-      case FIRST -> new Accumulator.First();
-      case LAST -> new Accumulator.Last();
-      case STD_P, STD_S, VAR_P, VAR_S -> new Accumulator.Moments(this);
+      case MIN, MAX, RANGE -> new BucketState.Extremes(this);
+      case SUM -> new BucketState.Sum(false);
+      case COUNT, COUNTNAN, COUNTALL -> new BucketState.Sum(true);
+      case AVG -> new BucketState.Mean();
+      case FIRST -> new BucketState.First();
+      case LAST -> new BucketState.Last();
+      case STD_P, STD_S, VAR_P, VAR_S -> new BucketState.Moments(this);
       case TWA -> new TimeWeighted(reverse);
     };
   }

@@ -15,7 +15,7 @@ final class BucketWalk {
   private final long step;
   private final boolean interpolates;
   private final Aggregator[] aggregators;
-  private final Accumulator[] states;
+  private final BucketState[] states;
   private final boolean[] hasSamples;
   private final double[] row;
   private boolean isOpen;
@@ -37,7 +37,7 @@ final class BucketWalk {
     step = reverse ? -options.duration() : options.duration();
     interpolates = options.aggregators().contains(Aggregator.TWA);
     aggregators = options.aggregators().toArray(Aggregator[]::new);
-    states = options.aggregators().stream().map(each -> each.accumulator(reverse)).toArray(Accumulator[]::new);
+    states = options.aggregators().stream().map(each -> each.newState(reverse)).toArray(BucketState[]::new);
     hasSamples = new boolean[states.length];
     row = new double[states.length];
   }
@@ -55,7 +55,7 @@ final class BucketWalk {
     }
   }
 
-  private static boolean addRun(Aggregator aggregator, Accumulator state, Samples batch, int from, int until) {
+  private static boolean addRun(Aggregator aggregator, BucketState state, Samples batch, int from, int until) {
     boolean any = false;
     for (int i = from; i < until; i++) {
       if (!aggregator.takes(batch.values[i])) continue;
@@ -71,7 +71,7 @@ final class BucketWalk {
     if (interpolates) fill(buckets.startOf(reverse ? query.to : query.from), buckets.startOf(time), false);
     open(time);
     Samples neighbour = neighbour(time, !reverse);
-    if (neighbour.size > 0) for (Accumulator state : states) state.enterFrom(neighbour.times[0], neighbour.values[0]);
+    if (neighbour.size > 0) for (BucketState state : states) state.enterFrom(neighbour.times[0], neighbour.values[0]);
   }
 
   /** The nearest sample that is a number, whatever the filters say; none unless TWA needs it. */
@@ -84,7 +84,7 @@ final class BucketWalk {
     isOpen = true;
     start = buckets.startOf(time);
     last = buckets.lastOf(time);
-    for (Accumulator state : states) state.bound(low(start), high(start));
+    for (BucketState state : states) state.bound(low(start), high(start));
   }
 
   private long low(long bucket) { return Math.max(bucket, query.from); }
@@ -92,7 +92,7 @@ final class BucketWalk {
   private long high(long bucket) { return Math.min(Buckets.plus(bucket, options.duration()), query.to); }
 
   private void advance(long time, double value) {
-    if (!Double.isNaN(value)) for (Accumulator state : states) state.leaveTo(time, value);
+    if (!Double.isNaN(value)) for (BucketState state : states) state.leaveTo(time, value);
     close();
     fill(start + step, buckets.startOf(time), false);
     open(time);
@@ -135,7 +135,7 @@ final class BucketWalk {
       return;
     }
     Samples neighbour = neighbour(numberTime, reverse);
-    if (neighbour.size > 0) for (Accumulator state : states) state.leaveTo(neighbour.times[0], neighbour.values[0]);
+    if (neighbour.size > 0) for (BucketState state : states) state.leaveTo(neighbour.times[0], neighbour.values[0]);
     close();
     // Redis goes on from the reported timestamp, so BUCKETTIMESTAMP + shifts the first of these buckets.
     if (interpolates && label() >= 0 && buckets.startOf(label()) >= 0) fill(buckets.startOf(label()) + step, end, true);

@@ -17,7 +17,7 @@ final class Compactions {
       + "samples or compaction buckets beyond the series retention period is not possible");
 
   /** A bucket that was computed from the stored samples. */
-  private record Computed(Accumulator state, boolean isEmpty) {}
+  private record Computed(BucketState state, boolean isEmpty) {}
 
   private Compactions() {}
 
@@ -169,7 +169,7 @@ final class Compactions {
 
   /** Here Redis skips no NaN, unlike in an append. */
   private static Computed compute(Series source, Rule rule, long from, long to) {
-    Accumulator state = rule.aggregator.accumulator();
+    BucketState state = rule.aggregator.newState();
     boolean interpolates = rule.aggregator == Aggregator.TWA;
     state.bound(from, Buckets.plus(to, 1));
     Samples before = source.before(from, interpolates ? 1 : 0, false);

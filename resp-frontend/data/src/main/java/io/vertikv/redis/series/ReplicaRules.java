@@ -45,16 +45,16 @@ final class ReplicaRules {
   private ReplicaRules() {}
 
   /** The word that says which rules come and go; none for a key without rules. @param renewsAll no rule counts as staying */
-  static List<byte[]> changes(Links before, Links after, boolean renewsAll) {
+  static List<byte[]> changes(RuleLinks before, RuleLinks after, boolean renewsAll) {
     if (before.rules.isEmpty() && after.rules.isEmpty()) return List.of();
     // The first byte keeps Redis from taking the word for an option.
     ByteWriter out = new ByteWriter().u8(0);
-    writeMissing(before, renewsAll ? new Links() : after, out);
-    writeMissing(after, renewsAll ? new Links() : before, out);
+    writeMissing(before, renewsAll ? new RuleLinks() : after, out);
+    writeMissing(after, renewsAll ? new RuleLinks() : before, out);
     return List.of(out.finish());
   }
 
-  private static void writeMissing(Links links, Links others, ByteWriter out) {
+  private static void writeMissing(RuleLinks links, RuleLinks others, ByteWriter out) {
     List<Rule> missing = links.rules.stream()
         .filter(rule -> !(others.ruleTo(rule.destination) instanceof Rule other && other.id == rule.id)).toList();
     out.varint(missing.size());
@@ -88,7 +88,7 @@ final class ReplicaRules {
 
   private void endSource(WriteCommand command) {
     Key key = keyOf(command);
-    Links links = Links.decode(command.words().get(LINKS_AT));
+    RuleLinks links = RuleLinks.decode(command.words().get(LINKS_AT));
     ByteReader in = new ByteReader(command.words().get(CHANGES_AT));
     in.expectVersion(0, "changes of rules");
     for (byte[] destination : in.list(in.count(), ByteReader::sized))

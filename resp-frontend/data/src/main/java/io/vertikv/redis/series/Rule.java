@@ -9,7 +9,7 @@ import io.vertikv.store.bytes.MalformedBytes;
  * A compaction rule with its open bucket, in the header of its source.
  *
  * <pre>
- * destination sized | id varint | aggregator u8 | duration varint | alignment varint | open bucket + 1 varint | has samples u8 | {@link Accumulator}
+ * destination sized | id varint | aggregator u8 | duration varint | alignment varint | open bucket + 1 varint | has samples u8 | {@link BucketState}
  * </pre>
  */
 final class Rule {
@@ -24,14 +24,14 @@ final class Rule {
   long openBucket = NONE;
   /** A sample that the aggregator takes was appended to the open bucket. */
   boolean hasSamples;
-  Accumulator state;
+  BucketState state;
 
   Rule(Slice destination, long id, Aggregator aggregator, Buckets buckets) {
     this.destination = destination;
     this.id = id;
     this.aggregator = aggregator;
     this.buckets = buckets;
-    state = aggregator.accumulator();
+    state = aggregator.newState();
   }
 
   boolean isClosedBy(long time) { return openBucket != NONE && buckets.firstOf(time) > openBucket; }
@@ -62,7 +62,7 @@ final class Rule {
   void writeTo(ByteWriter out) {
     out.sized(destination.toByteArray()).varint(id).u8(aggregator.code).varint(buckets.duration())
         .varint(buckets.alignment()).varint(openBucket + 1).u8(hasSamples ? 1 : 0);
-    state.write(new Accumulator.StateOutput(real -> out.u64(Double.doubleToLongBits(real)), out::varint));
+    state.write(new BucketState.StateOutput(real -> out.u64(Double.doubleToLongBits(real)), out::varint));
   }
 
   static Rule readFrom(ByteReader in) {
@@ -70,7 +70,7 @@ final class Rule {
         new Buckets(in.varint(), in.varint()));
     rule.openBucket = in.varint() - 1;
     rule.hasSamples = in.u8() != 0;
-    rule.state.read(new Accumulator.StateInput(() -> Double.longBitsToDouble(in.u64()), in::varint));
+    rule.state.read(new BucketState.StateInput(() -> Double.longBitsToDouble(in.u64()), in::varint));
     return rule.checked();
   }
 

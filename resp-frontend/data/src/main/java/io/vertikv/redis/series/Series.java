@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * <pre>
  * header, SEGMENTS, whose size is the number of stored samples:
- *   version u8 = 1 | changes of the labels varint | {@link SeriesOptions} | {@link Links} | {@link SampleStore}
+ *   version u8 = 1 | changes of the labels varint | {@link SeriesOptions} | {@link RuleLinks} | {@link SampleStore}
  * </pre>
  */
 public final class Series {
@@ -35,7 +35,7 @@ public final class Series {
   final Tx tx;
   final SampleStore samples;
   SeriesOptions options;
-  Links links;
+  RuleLinks links;
   private final Key key;
   /** Null: the series is only read. */
   private final KeyEntry entry;
@@ -51,7 +51,7 @@ public final class Series {
     ByteReader in = own(header);
     labelChanges = in.varint();
     options = SeriesOptions.readFrom(in);
-    links = Links.readFrom(in);
+    links = RuleLinks.readFrom(in);
     SeriesRows rows = new SeriesRows(tx, key, generation);
     ChunkTree tree = new ChunkTree(rows, in);
     samples = new SampleStore(rows, tree, new Tail(new Slice(header.bytes(), in.position(), in.remaining())));
@@ -64,7 +64,7 @@ public final class Series {
     this.options = options;
     key = entry.key();
     generation = tx.uniqueId();
-    links = new Links();
+    links = new RuleLinks();
     SeriesRows rows = new SeriesRows(tx, key, generation);
     samples = new SampleStore(rows, new ChunkTree(rows), new Tail());
   }
@@ -98,13 +98,13 @@ public final class Series {
   /** True for the key of each row with labels, which only a change of the labels writes. A row of another type may end the same way. */
   public static boolean isLabelsRow(byte[] bytes, int at, int length) { return SeriesRows.isLabelsKey(bytes, at, length); }
 
-  /** The same header without {@link Links}; the given one if it has none. */
+  /** The same header without {@link RuleLinks}; the given one if it has none. */
   static Header unlinked(Header header) {
     ByteReader in = own(header);
     ByteWriter out = new ByteWriter().u8(VERSION).varint(in.varint());
     SeriesOptions.readFrom(in).writeTo(out);
-    if (Links.readFrom(in).isEmpty()) return header;
-    new Links().writeTo(out);
+    if (RuleLinks.readFrom(in).isEmpty()) return header;
+    new RuleLinks().writeTo(out);
     return Header.ofParts(header, header.generation(), header.size(), out.followedBy(in.rest()));
   }
 
@@ -113,7 +113,7 @@ public final class Series {
     ByteReader in = own(header);
     in.varint();
     SeriesOptions.readFrom(in);
-    Links.readFrom(in);
+    RuleLinks.readFrom(in);
     return Optional.ofNullable(ChunkTree.readRoot(in));
   }
 

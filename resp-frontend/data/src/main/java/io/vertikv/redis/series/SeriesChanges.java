@@ -27,7 +27,7 @@ final class SeriesChanges implements SampleDiff.Listener {
   /** Null: the copy has no such series. */
   private final Series before;
   private final Series after;
-  private final Links linksBefore;
+  private final RuleLinks linksBefore;
   /** Added samples that wait for one TS.MADD. */
   private final Samples batch = new Samples();
 
@@ -36,7 +36,7 @@ final class SeriesChanges implements SampleDiff.Listener {
     name = change.key().name();
     before = change.hasSameParts() ? Series.of(change.was(), change.key(), change.before()) : null;
     after = Series.of(change.is(), change.key(), change.after());
-    linksBefore = before == null ? new Links() : before.links;
+    linksBefore = before == null ? new RuleLinks() : before.links;
   }
 
   static void describe(KeyChange change) {
@@ -48,7 +48,7 @@ final class SeriesChanges implements SampleDiff.Listener {
   private void describe() {
     describeDefinition();
     boolean setsLinks = !linksFollowFromSamples();
-    if (setsLinks && !linksBefore.rules.isEmpty()) setLinks(new Links(), List.of());
+    if (setsLinks && !linksBefore.rules.isEmpty()) setLinks(new RuleLinks(), List.of());
     SampleDiff.run(before, after, row -> change.elements().containsKey(row), this);
     flush();
     // Redis would apply the removal of hidden samples to the destinations, so there the rules are created anew.
@@ -65,14 +65,14 @@ final class SeriesChanges implements SampleDiff.Listener {
     change.emit(before == null ? SeriesCommands.CREATE : SeriesCommands.ALTER, name, after.options.words(), labels);
   }
 
-  private void setLinks(Links links, List<byte[]> forRedis) {
+  private void setLinks(RuleLinks links, List<byte[]> forRedis) {
     change.emit(SeriesCommands.ALTER, name, SeriesDefinitions.SET_LINKS, links.encode(), forRedis);
   }
 
   /** True if the copy gets the right links by the commands on samples alone, and writes no destination. */
   private boolean linksFollowFromSamples() {
     if (linksBefore.isEmpty() && after.links.isEmpty()) return true;
-    Links expected = Links.decode(linksBefore.encode());
+    RuleLinks expected = RuleLinks.decode(linksBefore.encode());
     if (!expected.rules.isEmpty()) {
       if (!onlyAppendsToTail()) return false;
       Samples tail = after.samples.tail().decode(new Samples());

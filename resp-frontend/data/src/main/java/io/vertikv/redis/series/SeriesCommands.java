@@ -43,7 +43,7 @@ final class SeriesCommands {
           .doc(MODULE, "1.0.0", APPEND_COST, "Adds a sample to a time series, which is created if it is absent."),
       adding(ADD_MANY, -4, Keys.range(1, -1, 3), SampleWrites::addMany).uses(KeyUse.INSERT)
           .syntax("(key timestamp value:double)...")
-          .doc(MODULE, "1.0.0", "O(N*M) with N samples and M compaction rules", "Adds samples to existing time series."),
+          .doc(MODULE, "1.0.0", "O(N*M) with N samples and M rules", "Adds samples to existing time series."),
       adding("TS.INCRBY", -3, Keys.at(1), (tx, args) -> SampleWrites.increment(tx, args, false)).uses(KeyUse.UPDATE)
           .syntax("key addend:double [TIMESTAMP timestamp] " + ENCODING + OPTIONS)
           .doc(MODULE, "1.0.0", APPEND_COST, "Adds a sample whose value is the last one plus a number."),
@@ -56,7 +56,7 @@ final class SeriesCommands {
               "Deletes the samples in a range."),
       CommandSpec.write(CREATE_RULE, -5, Keys.range(1, 2, 1), SeriesDefinitions::createRule).fast()
           .with(CommandSpec.Trait.SEES_LINKED_WRITES)
-          .syntax("source-key:key dest-key:key AGGREGATION aggregator bucket-duration:integer [align-timestamp:integer]")
+          .syntax("source-key:key dest-key:key AGGREGATION aggregator bucket-duration:integer [alignment:integer]")
           .doc(MODULE, "1.0.0", "O(1)", "Creates a compaction rule."),
       CommandSpec.write(DELETE_RULE, 3, Keys.range(1, 2, 1), SeriesDefinitions::deleteRule).uses(KeyUse.UPDATE).fast()
           .with(CommandSpec.Trait.SEES_LINKED_WRITES).syntax("source-key:key dest-key:key")

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** TS.CREATE, TS.ALTER and the commands on rules. */
 final class SeriesDefinitions {
-  /** {@code TS.ALTER key VERTIKV.LINKS links} replaces the {@link Links} of one key, for the change feed. Redis ignores both words. */
+  /** {@code TS.ALTER key VERTIKV.LINKS links} replaces the {@link RuleLinks} of one key, for the change feed. Redis ignores both words. */
   static final String SET_LINKS = "VERTIKV.LINKS";
   private static final CommandError EXISTS = SeriesArgs.error("key already exists");
   private static final CommandError BAD_LINKS = SeriesArgs.error("Couldn't parse " + SET_LINKS);
@@ -22,7 +22,7 @@ final class SeriesDefinitions {
   private static final CommandError SOURCE_HAS_SOURCE = SeriesArgs.error("the source key already has a source rule");
   private static final CommandError HAS_RULES = SeriesArgs.error("the destination key already has a dst rule");
   private static final CommandError HAS_SOURCE = SeriesArgs.error("the destination key already has a src rule");
-  private static final CommandError TOO_MANY = SeriesArgs.error("a series has at most " + Links.RULES_MAX + " rules");
+  private static final CommandError TOO_MANY = SeriesArgs.error("a series has at most " + RuleLinks.RULES_MAX + " rules");
   private static final CommandError NO_RULE = SeriesArgs.error("compaction rule does not exist");
 
   private SeriesDefinitions() {}
@@ -60,7 +60,7 @@ final class SeriesDefinitions {
   /** Needs no permission for the partners, since a link holds only if they name this key too. */
   private static RespReply setLinks(Series series, byte[] links) {
     try {
-      series.links = Links.decode(links);
+      series.links = RuleLinks.decode(links);
     } catch (MalformedBytes _) {
       throw BAD_LINKS;
     }
@@ -82,7 +82,7 @@ final class SeriesDefinitions {
     Series destination = withoutStaleLinks(tx, args.key(2));
     if (!destination.links.rules.isEmpty()) throw HAS_RULES;
     if (destination.links.source != null) throw HAS_SOURCE;
-    if (source.links.rules.size() == Links.RULES_MAX) throw TOO_MANY;
+    if (source.links.rules.size() == RuleLinks.RULES_MAX) throw TOO_MANY;
     source.links.rules.add(new Rule(destination.name(), tx.uniqueId(), aggregation.aggregators().getFirst(),
         new Buckets(aggregation.duration(), alignment)));
     destination.links.source = source.name();

@@ -59,7 +59,7 @@ final class SeriesJoiner implements ModuleForm.Joiner {
       out.string(rule.destination.toByteArray());
       LongStream.of(rule.buckets.duration(), rule.buckets.alignment(), rule.aggregator.code, rule.openBucket,
           rule.hasSamples ? 1 : 0).forEach(out::unsigned);
-      rule.state.write(new Accumulator.StateOutput(out::float64, out::unsigned));
+      rule.state.write(new BucketState.StateOutput(out::float64, out::unsigned));
     }
     out.unsigned(chunkCount);
   }

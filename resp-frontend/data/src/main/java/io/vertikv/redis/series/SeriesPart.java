@@ -12,7 +12,7 @@ import java.util.List;
  *
  * <pre>
  * version u8 = 1 | samples before it varint | kept from varint | has a head u8 | head, if so | {@link Chunk} sized*
- * head:  key sized | {@link SeriesOptions} | {@link Label}s sized | {@link Links}
+ * head:  key sized | {@link SeriesOptions} | {@link Label}s sized | {@link RuleLinks}
  * </pre>
  *
  * @param keptFrom retention hides the samples before this time
@@ -25,7 +25,7 @@ record SeriesPart(long samplesBefore, long keptFrom, Head head, Samples samples)
   private static final int VERSION = 1;
 
   /** @param key Redis' form has the name of its key, and Redis checks links by that name */
-  record Head(Slice key, SeriesOptions options, List<Label> labels, Links links) {
+  record Head(Slice key, SeriesOptions options, List<Label> labels, RuleLinks links) {
     private void writeTo(ByteWriter out) {
       options.writeTo(out.sized(key.toByteArray()));
       links.writeTo(out.sized(Label.encode(labels)));
@@ -33,7 +33,7 @@ record SeriesPart(long samplesBefore, long keptFrom, Head head, Samples samples)
 
     private static Head readFrom(ByteReader in) {
       Head head = new Head(Slice.of(in.sized()), SeriesOptions.readFrom(in), Label.decode(in.sized()),
-          Links.readFrom(in));
+          RuleLinks.readFrom(in));
       if (!head.labels.stream().allMatch(Label::isValid)
           || head.labels.stream().mapToLong(Label::bytes).sum() > Label.BYTES_MAX)
         throw new MalformedBytes("labels that no command could have set");

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * <pre>
  * key | retention | chunk size | flags [1] | last time, last value, samples [2] | policy [3] | has a source, source [2] | IGNORE [8]
  *     | count | (name | value)* | count | rule* | count | chunk*,  or before version 2:  count | (time | value)*
- * rule:                destination | duration | alignment [6] | aggregator | open bucket | has samples [9] | {@link Accumulator}
+ * rule:                destination | duration | alignment [6] | aggregator | open bucket | has samples [9] | {@link BucketState}
  * uncompressed chunk:  first time | samples | bytes | string of (time u64 | value f64)*, little-endian
  * compressed chunk:    {@link GorillaChunk}
  * </pre>
@@ -83,7 +83,7 @@ final class SeriesRdb {
     if (version >= WITH_CHUNKS) in.float64();
     since(WITH_CHUNKS, 0);
     long policy = since(WITH_POLICY, 0);
-    Links links = new Links();
+    RuleLinks links = new RuleLinks();
     if (since(WITH_CHUNKS, 0) != 0) links.source = Slice.of(string(in));
     // Old versions allow any chunk size, and leave the policy to the server's default.
     SeriesOptions options = SeriesOptions.checked(retention,
@@ -93,8 +93,8 @@ final class SeriesRdb {
     keptFrom = options.keptFrom(Math.max(0, lastTime));
     head = new SeriesPart.Head(key, options, readLabels(), links);
     for (long left = in.unsigned(); left != 0; left--) {
-      if (links.rules.size() == Links.RULES_MAX)
-        throw BadPayload.unsupported("a time series with more than " + Links.RULES_MAX + " rules");
+      if (links.rules.size() == RuleLinks.RULES_MAX)
+        throw BadPayload.unsupported("a time series with more than " + RuleLinks.RULES_MAX + " rules");
       links.rules.add(readRule());
     }
   }
@@ -120,14 +120,14 @@ final class SeriesRdb {
     Rule rule = new Rule(destination, 0, Aggregator.ofCode(in.unsigned()), buckets);
     rule.openBucket = in.unsigned();
     rule.hasSamples = since(WITH_NAN, 1) != 0;
-    rule.state.read(new Accumulator.StateInput(in::float64, () -> switch (rule.aggregator) {
+    rule.state.read(new BucketState.StateInput(in::float64, () -> switch (rule.aggregator) {
       case FIRST -> since(WITH_POLICY, 1);
       case AVG -> since(WITH_OVERFLOW, 0);
       default -> in.unsigned();
     }));
     // Old versions have flags that are of no use.
-    if (rule.state instanceof Accumulator.Extremes && version < WITH_ALIGNMENT) string(in);
-    boolean isOneNumber = rule.state instanceof Accumulator.Sum || rule.state instanceof Accumulator.Last;
+    if (rule.state instanceof BucketState.Extremes && version < WITH_ALIGNMENT) string(in);
+    boolean isOneNumber = rule.state instanceof BucketState.Sum || rule.state instanceof BucketState.Last;
     if (isOneNumber && version < WITH_PLAIN_SUMS) since(WITH_POLICY, 0);
     return rule.checked();
   }

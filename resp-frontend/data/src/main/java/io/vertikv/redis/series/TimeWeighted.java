@@ -3,7 +3,7 @@ package io.vertikv.redis.series;
 import io.vertikv.store.bytes.MalformedBytes;
 
 /** The mean height of the line through the samples. Where a neighbour outside of the bucket is known, the line reaches the bucket's limit. */
-final class TimeWeighted extends Accumulator {
+final class TimeWeighted extends BucketState {
   private final boolean reverse;
   private double area;
   private long previousTime;

@@ -179,7 +179,8 @@ class SeriesStorageTest {
         0010a32060127000201e8ca0103da321405b6fb03
         006c6162656c7300f5 010101610162
         010000000000000000 010614120200000000000000014902ac029501070000000006401925e401027ff8000000000000
-        header 010b010000000000000003ea010100008004010201400000000000000001016b000000000a1f402a054741fab8be""", String.join("\n", lines));
+        header 010b010000000000000003ea010100008004010201400000000000000001016b000000000a1f402a054741fab8be""",
+        String.join("\n", lines));
   }
 
   @Test
@@ -196,7 +197,8 @@ class SeriesStorageTest {
     for (int i = 0; i < 8 * ours.body().length; i++) {
       byte[] body = ours.body().clone();
       body[i / 8] ^= (byte) (1 << i % 8);
-      if (server.run("RESTORE", "c", 0, RdbPayload.encode(new RdbValue.OfModule(ours.id(), body)), "REPLACE") instanceof RespReply.Failure) refused++;
+      byte[] payload = RdbPayload.encode(new RdbValue.OfModule(ours.id(), body));
+      if (server.run("RESTORE", "c", 0, payload, "REPLACE") instanceof RespReply.Failure) refused++;
       else assertEquals(RespReply.integer(server.samples("c").size()),
           ((RespReply.MapOf) server.run("TS.INFO", "c")).flat().get(1));
     }

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KeyspaceEventsTest {
   private static final Path EVENTS = Path.of("src/test/resources/events.txt");
   private static final Path OF_JSON = Path.of("src/test/resources/events-json.txt");
+  private static final Path OF_SERIES = Path.of("src/test/resources/events-series.txt");
   private static final Path OF_SCRIPTS = Path.of("src/test/resources/events-script.txt");
 
   /** What ends the connection, changes who hears what, or is told when it is committed. */
@@ -53,6 +54,13 @@ class KeyspaceEventsTest {
   void jsonCommandsSendAnEventForEachChange() throws IOException {
     try (TestServer server = TestServer.start(); TcpTarget ours = new TcpTarget("127.0.0.1", server.port())) {
       assertEquals(List.of(), new EventScript(OF_JSON).run(ours));
+    }
+  }
+
+  @Test
+  void aRuleTellsOfItsDestinationFirst() throws IOException {
+    try (TestServer server = TestServer.start(); TcpTarget ours = new TcpTarget("127.0.0.1", server.port())) {
+      assertEquals(List.of(), new EventScript(OF_SERIES).run(ours));
     }
   }
 

@@ -2,7 +2,7 @@ package io.vertikv.search.series;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
-import io.vertikv.redis.series.Accumulator;
+import io.vertikv.redis.series.BucketState;
 import io.vertikv.redis.series.Aggregator;
 import io.vertikv.redis.series.Label;
 import io.vertikv.redis.series.SeriesArgs;
@@ -40,7 +40,7 @@ record SeriesGrouping(byte[] label, Aggregator reducer) {
     PartSamples reduced = new PartSamples(budget::keep);
     while (!merge.isEmpty()) {
       long timestamp = merge.first().timestamp();
-      Accumulator state = reducer.accumulator();
+      BucketState state = reducer.newState();
       boolean hasValue = false;
       for (; !merge.isEmpty() && merge.first().timestamp() == timestamp; merge.advance()) {
         budget.spend(1);

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The manual's list of error codes and the sources name the same ones. */
 class ErrorCodesTest {
   private static final String CODE = "\"-?([A-Z]{3,}) ";
-  /** Commands, their syntax and help texts begin with capitals too, so the place of a literal decides. */
-  private static final String AS_ARGUMENT = "(?:Error|Refusal|(?<!log\\.|LOG\\.)error|refuse)\\(\\s*";
+  /** Commands, their syntax and help texts begin with capitals too, so the place of a literal decides. SeriesArgs adds the code itself. */
+  private static final String AS_ARGUMENT = "(?:Error|Refusal|(?<!log\\.|LOG\\.|SeriesArgs\\s{0,9}\\.)error|refuse)\\(\\s*";
   private static final String AS_CONSTANT_SENTENCE = "static final String \\w+ =\\s*(?=\"(?:\\w+ ){4})";
   private static final Pattern IN_ANY_CLASS = Pattern
       .compile("(?:" + AS_ARGUMENT + "|" + AS_CONSTANT_SENTENCE + ")" + CODE);

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
  * The state of an {@link Aggregator} within one bucket. The arithmetic has the order of Redis', so results agree to the last bit, and the state has
  * the fields of Redis' form, so an open bucket can move between the two servers.
  */
-public abstract sealed class Accumulator permits Accumulator.Extremes, Accumulator.Sum, Accumulator.Mean,
-    Accumulator.First, Accumulator.Last, Accumulator.Moments, TimeWeighted {
+public abstract sealed class BucketState permits BucketState.Extremes, BucketState.Sum, BucketState.Mean,
+    BucketState.First, BucketState.Last, BucketState.Moments, TimeWeighted {
   record StateOutput(DoubleConsumer reals, LongConsumer integers) {
     StateOutput real(double value) {
       reals.accept(value);
@@ -65,7 +65,7 @@ public abstract sealed class Accumulator permits Accumulator.Extremes, Accumulat
   /** Begins the bucket that follows one with samples. */
   void carryOver() { reset(); }
 
-  static final class Extremes extends Accumulator {
+  static final class Extremes extends BucketState {
     private final Aggregator function;
     private double min = Double.MAX_VALUE;
     private double max = -Double.MAX_VALUE;
@@ -97,7 +97,7 @@ public abstract sealed class Accumulator permits Accumulator.Extremes, Accumulat
     }
   }
 
-  static final class Sum extends Accumulator {
+  static final class Sum extends BucketState {
     private final boolean counts;
     private double sum;
 
@@ -122,7 +122,7 @@ public abstract sealed class Accumulator permits Accumulator.Extremes, Accumulat
     void read(StateInput in) { sum = in.real(); }
   }
 
-  static final class Mean extends Accumulator {
+  static final class Mean extends BucketState {
     /** The sum, or the mean once the sum has overflowed. */
     private double total;
     private double count;
@@ -171,7 +171,7 @@ public abstract sealed class Accumulator permits Accumulator.Extremes, Accumulat
     }
   }
 
-  static final class First extends Accumulator {
+  static final class First extends BucketState {
     private double first;
     private boolean isEmpty = true;
 
@@ -201,7 +201,7 @@ public abstract sealed class Accumulator permits Accumulator.Extremes, Accumulat
   }
 
   /** An empty bucket repeats the value of the bucket before it. */
-  static final class Last extends Accumulator {
+  static final class Last extends BucketState {
     private double last = Double.NaN;
 
     @Override
@@ -223,7 +223,7 @@ public abstract sealed class Accumulator permits Accumulator.Extremes, Accumulat
     void read(StateInput in) { last = in.real(); }
   }
 
-  static final class Moments extends Accumulator {
+  static final class Moments extends BucketState {
     private final Aggregator function;
     private double sum;
     private double squares;

@@ -15,7 +15,7 @@ import java.util.List;
  * has a source u8 | source sized, if so | count varint | {@link Rule}*
  * </pre>
  */
-final class Links {
+final class RuleLinks {
   /** Each append rewrites all rules. */
   static final int RULES_MAX = 256;
 
@@ -38,8 +38,8 @@ final class Links {
     for (Rule rule : rules) rule.writeTo(out);
   }
 
-  static Links readFrom(ByteReader in) {
-    Links links = new Links();
+  static RuleLinks readFrom(ByteReader in) {
+    RuleLinks links = new RuleLinks();
     if (in.u8() != 0) links.source = Slice.of(in.sized());
     int count = in.count();
     if (count > RULES_MAX) throw new MalformedBytes(count + " compaction rules");
@@ -53,9 +53,9 @@ final class Links {
     return out.finish();
   }
 
-  static Links decode(byte[] bytes) {
+  static RuleLinks decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    Links links = readFrom(in);
+    RuleLinks links = readFrom(in);
     in.expectEnd();
     return links;
   }
