@@ -128,7 +128,8 @@ final class SeriesWords {
 
   SeriesWords shortInterval() {
     int from = Integer.parseInt(past());
-    return add(draw.seldom(List.of("-", "-1", "x"), "" + from), draw.seldom(List.of("+", "x"), "" + (from + draw.number(50))));
+    return add(draw.seldom(List.of("-", "-1", "x"), "" + from),
+        draw.seldom(List.of("+", "x"), "" + (from + draw.number(50))));
   }
 
   SeriesWords latest() {
@@ -140,7 +141,8 @@ final class SeriesWords {
     int from = draw.number(now());
     add(draw.seldom(List.of("-1", "x"), draw.chance(0.4) ? "-" : "" + from));
     add(draw.seldom(List.of("0", "x"), draw.chance(0.4) ? "+" : "" + (from + draw.number(200)))).latest();
-    if (draw.chance(0.1)) add("FILTER_BY_TS").add(Stream.generate(this::past).limit(1 + draw.number(12)).toArray(String[]::new));
+    if (draw.chance(0.1))
+      add("FILTER_BY_TS").add(Stream.generate(this::past).limit(1 + draw.number(12)).toArray(String[]::new));
     perhaps(0.15, "FILTER_BY_VALUE", draw.between(-6, 5), draw.seldom(List.of("x", "inf"), draw.between(0, 20)));
     perhaps(0.35, "COUNT", draw.seldom(List.of("0", "-1", "x"), draw.between(1, 12)));
     return draw.chance(0.7) ? aggregation() : this;

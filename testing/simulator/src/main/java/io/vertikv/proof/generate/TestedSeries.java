@@ -126,15 +126,16 @@ final class TestedSeries implements TestedType {
           || (!request.word(1).equals(request.word(2)) && !DESTINATIONS.contains(request.words().get(2)));
       case "RENAME", "COPY" -> destinations == 1;
       // Redis answers nothing if the open bucket is outside the range.
-      case "TS.REVRANGE", "TS.MREVRANGE" -> (request.has("LATEST") && request.has("AGGREGATION")) || mayCrashRedis(request);
+      case "TS.REVRANGE", "TS.MREVRANGE" ->
+        (request.has("LATEST") && request.has("AGGREGATION")) || mayCrashRedis(request);
       default -> mayCrashRedis(request);
     };
   }
 
   /** Where Redis fills the empty buckets of TWA: if a filter has left no sample, or the first bucket begins before 0. */
   private static boolean mayCrashRedis(TestCommand request) {
-    return request.has("EMPTY") && (request.has("FILTER_BY_VALUE") || request.has("FILTER_BY_TS")
-        || request.has("ALIGN")) && request.words().stream().anyMatch(word -> word.contains("twa"));
+    return request.has("EMPTY") && Stream.of("FILTER_BY_VALUE", "FILTER_BY_TS", "ALIGN").anyMatch(request::has)
+        && request.words().stream().anyMatch(word -> word.contains("twa"));
   }
 
   @Override

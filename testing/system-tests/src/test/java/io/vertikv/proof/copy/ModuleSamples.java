@@ -7,6 +7,7 @@ import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,7 +49,8 @@ final class ModuleSamples {
     List<String> lines = new ArrayList<>(step == 0 ? creation() : List.of());
     int first = step * SAMPLES_PER_STEP;
     for (String key : List.of("packed", "plain", "brief"))
-      lines.add("TS.MADD " + each(first, SAMPLES_PER_STEP, n -> key + " " + n * INTERVAL_MILLIS + " " + n * n % 97 / 4.0));
+      lines.add("TS.MADD "
+          + each(first, SAMPLES_PER_STEP, n -> key + " " + n * INTERVAL_MILLIS + " " + n * n % 97 / 4.0));
     // Late, in a closed bucket of the first step.
     lines.add("TS.ADD packed " + (300 + step) + " 1000");
     lines.add("TS.DEL plain " + 50 * step + " " + (50 * step + 20));
@@ -71,17 +73,23 @@ final class ModuleSamples {
     List<WireReply> one = ask(expected, reads);
     List<WireReply> other = ask(actual, reads);
     for (int i = 0; i < reads.size(); i++) {
-      if (one.get(i) instanceof WireReply.Failure(String message)) throw new AssertionError(reads.get(i) + ": " + message);
-      assertEquals(withoutChunks(one.get(i)), withoutChunks(other.get(i)), reads.get(i));
+      if (one.get(i) instanceof WireReply.Failure(String message))
+        throw new AssertionError(reads.get(i) + ": " + message);
+      assertEquals(comparable(one.get(i)), comparable(other.get(i)), reads.get(i));
     }
   }
 
-  /** These figures of TS.INFO depend on each server's chunks, which may also hold samples beyond the retention. */
-  private static List<WireReply> withoutChunks(WireReply reply) {
+  private static List<Object> comparable(WireReply reply) {
     List<WireReply> items = WireReply.items(reply);
-    return IntStream.range(0, items.size()).filter(i -> i == 0
-        || !(items.get(i - 1) instanceof WireReply.Text(String name) && name.matches("totalSamples|memoryUsage|chunkCount")))
-        .mapToObj(items::get).toList();
+    List<Object> kept = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      String name = i > 0 && items.get(i - 1) instanceof WireReply.Text(String text) ? text : "";
+      // Redis reverses the order of the rules whenever it loads a file.
+      if (name.equals("rules")) kept.add(Set.copyOf(WireReply.items(items.get(i))));
+      // These depend on each server's chunks, which may also hold samples beyond the retention.
+      else if (!name.matches("totalSamples|memoryUsage|chunkCount")) kept.add(items.get(i));
+    }
+    return kept;
   }
 
   private static List<WireReply> ask(LocalServer server, List<String> lines) throws IOException {

@@ -37,7 +37,9 @@ enum RegularSeries {
       for (int first = 0; first < samples; first += BATCH) {
         List<String> command = new ArrayList<>(List.of("TS.MADD"));
         for (int sample = first; sample < Math.min(samples, first + BATCH); sample++) {
-          value = this == COUNTER ? value + random.nextInt(101) : Math.clamp(value + random.nextInt(-3, 4), 0, GAUGE_MAX);
+          value = this == COUNTER
+              ? value + random.nextInt(101)
+              : Math.clamp(value + random.nextInt(-3, 4), 0, GAUGE_MAX);
           command.addAll(List.of(key, "" + timestamp(sample), this == DECIMALS ? "" + value / 10.0 : "" + value));
         }
         SearchWire.askPatiently(wire, command);

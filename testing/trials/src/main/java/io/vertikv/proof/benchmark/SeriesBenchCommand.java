@@ -50,7 +50,8 @@ public final class SeriesBenchCommand extends TrialCommand {
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     for (String part : parts)
-      check(List.of(APPENDS, RANGE, GROWTH, DISK).contains(part), "--only: there is no " + part + "; --help names them");
+      check(List.of(APPENDS, RANGE, GROWTH, DISK).contains(part),
+          "--only: there is no " + part + "; --help names them");
     checkRange("--rounds", rounds, 1, ROUNDS_MAX);
     check(seconds > 0 && warmUpSeconds > 0, "--seconds and --warm-up must be more than 0");
     check(!needsRedis() || PeerProgram.REDIS_8.installed().isPresent(), PeerProgram.REDIS_8.missing());

@@ -34,7 +34,8 @@ public final class SeriesWorkload extends CheckingWorkload {
       return 1""";
   private static final String READ = """
       return {redis.call('TS.GET', KEYS[1]), redis.call('TS.RANGE', KEYS[1], ARGV[1], ARGV[2]),
-        redis.call('TS.RANGE', KEYS[2], ARGV[1], ARGV[2]), redis.call('TS.RANGE', KEYS[3], ARGV[1], ARGV[2], 'LATEST')}""";
+        redis.call('TS.RANGE', KEYS[2], ARGV[1], ARGV[2]),
+        redis.call('TS.RANGE', KEYS[3], ARGV[1], ARGV[2], 'LATEST')}""";
   /** Names only the source. */
   private static final String ADD = "return redis.call('TS.ADD', KEYS[1], ARGV[1], ARGV[2])";
 
@@ -97,7 +98,8 @@ public final class SeriesWorkload extends CheckingWorkload {
       if (stopped) return isChecked() ? null : readAll(checkedUntil, () -> checkedUntil += WINDOW);
       if (!created) return ask(List.of("EVAL", CREATE, "3", source, sums, counts, "" + BUCKET), _ -> created = true);
       int choice = random.nextInt(10);
-      if (choice < 2) return readAll(bucketOf(random.nextInt(choice == 0 ? 0 : Math.max(0, next - WINDOW), next + 1)), () -> {});
+      if (choice == 0) return readAll(bucketOf(random.nextInt(next + 1)), () -> {});
+      if (choice == 1) return readAll(bucketOf(Math.max(0, next - WINDOW / 2)), () -> {});
       if (choice == 2) return addMany(random);
       boolean late = !gaps.isEmpty() && random.nextInt(4) == 0;
       int timestamp = late ? gaps.remove(random.nextInt(gaps.size())) : advance(random);
@@ -127,7 +129,8 @@ public final class SeriesWorkload extends CheckingWorkload {
       timestamps.forEach(possible::set);
       return new Question(command, reply -> {
         List<WireReply> replies = reply instanceof WireReply.Items(List<WireReply> items) ? items : List.of(reply);
-        if (replies.equals(timestamps.stream().map(WireReply.Number::new).toList())) timestamps.forEach(acknowledged::set);
+        if (replies.equals(timestamps.stream().map(WireReply.Number::new).toList()))
+          timestamps.forEach(acknowledged::set);
         else violation.accept(command + " was answered " + reply);
       }, mayHappen -> timestamps.forEach(timestamp -> possible.set(timestamp, mayHappen)));
     }
