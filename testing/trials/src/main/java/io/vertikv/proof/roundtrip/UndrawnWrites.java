@@ -46,6 +46,7 @@ final class UndrawnWrites {
     for (String filter : List.of("BF", "CF")) loadChunks(filter);
     compact();
     indexes();
+    rules();
     node.call("JSON.SET", "document", "$", "[\"a\",3,true]");
     send(List.of("JSON.STRAPPEND", "document", "$[0]", "\"b\""));
     send(List.of("JSON.NUMPOWBY", "document", "$[1]", "2"));
@@ -62,6 +63,13 @@ final class UndrawnWrites {
     for (String line : List.of("FT._CREATEIFNX kept PREFIX 1 indexed: SCHEMA t TEXT",
         "FT._ALTERIFNX kept SCHEMA ADD n NUMERIC", "FT._ALIASADDIFNX stays kept", "FT._ALIASADDIFNX goes kept",
         "FT._ALIASDELIFX goes", "FT._CREATEIFNX dropped PREFIX 1 indexed: SCHEMA t TAG", "FT._DROPINDEXIFX dropped"))
+      send(List.of(line.split(" ")));
+  }
+
+  private void rules() throws IOException {
+    for (String line : List.of("TS.CREATE samples", "TS.CREATE sums", "TS.CREATERULE samples sums AGGREGATION min 10",
+        "TS.DELETERULE samples sums", "TS.CREATERULE samples sums AGGREGATION sum 10",
+        "TS.MADD samples 1 1 samples 11 2 samples 2 3"))
       send(List.of(line.split(" ")));
   }
 

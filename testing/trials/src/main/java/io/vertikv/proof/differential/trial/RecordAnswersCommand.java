@@ -24,8 +24,9 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial record-answers}. */
 @Command(name = "record-answers", header = "Record the replies of Redis' modules to generated commands.",
-    description = "Starts the redis-server 8 of the PATH with the modules, plays the differential test's rounds of each "
-        + "type, and writes one file for each type. ModuleAnswersTest replays the files without a Redis.")
+    description = "Starts the redis-server 8 of the PATH with the modules, plays the differential test's "
+        + "rounds of each type, and writes one file for each type. "
+        + "ModuleAnswersTest replays the files without a Redis.")
 public final class RecordAnswersCommand extends TrialCommand {
   @Option(names = "--module", paramLabel = "FILE", required = true,
       description = "A module that Redis loads. May be repeated.")
