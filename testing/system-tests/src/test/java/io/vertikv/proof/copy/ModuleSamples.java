@@ -34,7 +34,8 @@ final class ModuleSamples {
     List<String> lines = new ArrayList<>(List.of(
         "TS.CREATE packed CHUNK_SIZE 128 DUPLICATE_POLICY SUM LABELS kind raw room hall",
         "TS.CREATE plain ENCODING UNCOMPRESSED CHUNK_SIZE 512 DUPLICATE_POLICY LAST IGNORE 3 0.5 LABELS kind raw",
-        "TS.CREATE brief RETENTION 500 LABELS kind raw room cellar", "TS.CREATE empty", "TS.CREATE daily RETENTION 2000",
+        "TS.CREATE brief RETENTION 500 LABELS kind raw room cellar", "TS.CREATE empty",
+        "TS.CREATE daily RETENTION 2000",
         "TS.CREATERULE plain daily AGGREGATION max 400 30", "CMS.INITBYDIM counts 200 3",
         "TOPK.RESERVE top 3 400 3 0.9", "TDIGEST.CREATE digest COMPRESSION 100"));
     for (String name : AGGREGATIONS) {

@@ -13,7 +13,7 @@ final class SeriesOnDisk {
 
   private SeriesOnDisk() {}
 
-  /** True if whole numbers stay within the limit. Decimal fractions use all bits of a double, and are only shown. */
+  /** True if each kind of series stays within the limit. */
   static boolean measure(Contenders servers, PrintWriter out) throws IOException, InterruptedException {
     boolean met = true;
     for (RegularSeries series : RegularSeries.values()) {
@@ -21,12 +21,11 @@ final class SeriesOnDisk {
       series.load(servers.node(Competitor.thisBuild(), data, "always"), "series", SAMPLES);
       servers.stopLastNode();
       double bytes = (double) FolderUse.of(data).engineBytes() / SAMPLES;
-      boolean judged = series != RegularSeries.DECIMALS;
       // Less than a bit: the samples are not in the tables.
       boolean within = bytes <= BYTES_MAX && bytes >= 1.0 / Byte.SIZE;
-      out.printf(Locale.ROOT, "bytes on disk for a sample of %s, every 10 s: %.2f%s%n", series.title(), bytes,
-          judged ? ", with the limit 4: " + (within ? "met" : "MISSED") : "");
-      met &= within || !judged;
+      out.printf(Locale.ROOT, "bytes on disk for a sample of %s, every 10 s: %.2f, with the limit 4: %s%n",
+          series.title(), bytes, within ? "met" : "MISSED");
+      met &= within;
     }
     return met;
   }
