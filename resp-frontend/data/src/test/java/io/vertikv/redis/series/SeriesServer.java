@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -70,7 +69,7 @@ final class SeriesServer {
     for (byte[] row : committed.data().keySet()) if (!tx.data().containsKey(row)) rows.put(row, null);
     // A row that was written has another array, even with the same bytes.
     tx.data().forEach((row, value) -> {
-      if (!Objects.equals(value, committed.data().get(row))) rows.put(row, value);
+      if (value != committed.data().get(row)) rows.put(row, value);
     });
     CommittedWrite write = new CommittedWrite(1, 0, KeyRange.ALL, null, null, List.of(), rows, null);
     List<WriteCommand> commands = new ArrayList<>();

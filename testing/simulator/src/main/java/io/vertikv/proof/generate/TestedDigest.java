@@ -8,14 +8,16 @@ import java.util.stream.IntStream;
 /** T-digests. Those that Redis gets have so high a compression that no centroids are joined, whenever a server compresses. */
 final class TestedDigest implements TestedType {
   private static final String EXACT = "100000";
-  private static final Function<WordGenerator, String> QUANTILE = draw -> draw.chance(0.1)
-      ? draw.oneOf("0", "1", "0", "1", "1.1", "-0.5")
-      : "0." + draw.number(100);
   private static final Map<String, Function<WordGenerator, String>> NAMED = Map.of(
       "value", draw -> draw.chance(0.01) ? draw.oneOf("inf", "1e300") : draw.number(30) - 9 + draw.oneOf("", "", ".1"),
       "compression", draw -> draw.oneOf(EXACT, EXACT, "90000", "2", "2", "0"),
-      "quantile", QUANTILE, "low-quantile", QUANTILE, "high-quantile", QUANTILE,
+      "quantile", TestedDigest::quantile, "low-quantile", TestedDigest::quantile,
+      "high-quantile", TestedDigest::quantile,
       "rank", draw -> "" + (draw.number(draw.chance(0.5) ? 10 : 100) - (draw.chance(0.1) ? 1 : 0)));
+
+  private static String quantile(WordGenerator draw) {
+    return draw.chance(0.1) ? draw.oneOf("0", "1", "0", "1", "1.1", "-0.5") : "0." + draw.number(100);
+  }
 
   @Override
   public String name() { return "TDIS-TYPE"; }

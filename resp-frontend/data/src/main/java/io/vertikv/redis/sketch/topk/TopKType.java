@@ -51,7 +51,8 @@ public final class TopKType extends SketchType {
     TopKState state = TopKState.empty(in.unsigned(), in.unsigned(), in.unsigned(), in.float64());
     byte[] buckets = readArray(in, state.grid().bytes());
     ByteBuffer heap = littleEndian(readArray(in, (long) state.k() * SAVED_ENTRY_BYTES));
-    ByteBuffer array = littleEndian(new byte[state.arrayBytes()]).put(buckets);
+    byte[] stored = new byte[state.arrayBytes()];
+    ByteBuffer array = littleEndian(stored).put(buckets);
     SortedMap<Integer, byte[]> items = new TreeMap<>();
     for (int place = 0; place < state.k(); place++) {
       int fingerprint = heap.getInt(place * SAVED_ENTRY_BYTES);
@@ -64,7 +65,7 @@ public final class TopKType extends SketchType {
       // A free entry is saved like the empty item, but has no fingerprint.
       if (length > 0 || fingerprint != 0 || count != 0) items.put(place, item);
     }
-    return new SketchImage(state.encode(), array.array(), items);
+    return new SketchImage(state.encode(), stored, items);
   }
 
   @Override
@@ -76,10 +77,12 @@ public final class TopKType extends SketchType {
     out.float64(state.decay());
     out.string(Arrays.copyOf(image.array(), state.grid().bytes()));
     ByteBuffer entries = littleEndian(image.array()).position(state.entry(0));
-    ByteBuffer heap = littleEndian(new byte[state.k() * SAVED_ENTRY_BYTES]);
+    byte[] saved = new byte[state.k() * SAVED_ENTRY_BYTES];
+    ByteBuffer heap = littleEndian(saved);
     for (int place = 0; place < state.k(); place++)
       heap.putInt(entries.getInt()).putInt(item(image, place).length).putLong(0).putInt(entries.getInt()).putInt(0);
-    out.string(heap.putInt(SAVED_DRAWS_AT, state.draws()).array());
+    heap.putInt(SAVED_DRAWS_AT, state.draws());
+    out.string(saved);
     for (int place = 0; place < state.k(); place++) {
       byte[] item = item(image, place);
       out.string(Arrays.copyOf(item, item.length + 1));

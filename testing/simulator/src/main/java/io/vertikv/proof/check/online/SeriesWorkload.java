@@ -102,7 +102,7 @@ public final class SeriesWorkload extends CheckingWorkload {
       if (choice == 1) return readAll(bucketOf(Math.max(0, next - WINDOW / 2)), () -> {});
       if (choice == 2) return addMany(random);
       boolean late = !gaps.isEmpty() && random.nextInt(4) == 0;
-      int timestamp = late ? gaps.remove(random.nextInt(gaps.size())) : advance(random);
+      int timestamp = late ? gaps.remove(/* index */ random.nextInt(gaps.size())) : advance(random);
       List<String> sample = List.of(source, "" + timestamp, "" + valueAt(timestamp));
       List<String> command = new ArrayList<>(choice == 3 ? List.of("EVAL", ADD, "1") : List.of("TS.ADD"));
       command.addAll(sample);
