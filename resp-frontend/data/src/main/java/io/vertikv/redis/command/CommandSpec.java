@@ -139,6 +139,7 @@ public final class CommandSpec {
   /** Null: it follows from keys and scope. */
   private Subject subject;
   private Keys checkedKeys;
+  private Predicate<Args> needsAllKeys = _ -> false;
   private Doc doc = Doc.NONE;
   private boolean exclusive;
   private Scope scope = Scope.KEYS;
@@ -171,6 +172,7 @@ public final class CommandSpec {
     tips = original.tips;
     subject = original.subject;
     checkedKeys = original.checkedKeys;
+    needsAllKeys = original.needsAllKeys;
     doc = original.doc;
     exclusive = original.exclusive;
     scope = original.scope;
@@ -270,6 +272,9 @@ public final class CommandSpec {
     return changed(copy -> copy.checkedKeys = unreported);
   }
 
+  /** With such arguments, a user must be allowed to read and write all keys. {@code when} gets unchecked arguments. */
+  public CommandSpec needingAllKeys(Predicate<Args> when) { return changed(copy -> copy.needsAllKeys = when); }
+
   public CommandSpec doc(Group group, String since, String complexity, String summary) {
     return changed(copy -> copy.doc = new Doc(group, since, complexity, summary, doc.arguments()));
   }
@@ -354,6 +359,8 @@ public final class CommandSpec {
 
   /** The keys that a user needs permission for. */
   public Keys checkedKeys() { return checkedKeys; }
+
+  public boolean needsAllKeys(Args args) { return needsAllKeys.test(args); }
 
   public Subject subject() {
     if (subject != null) return subject;

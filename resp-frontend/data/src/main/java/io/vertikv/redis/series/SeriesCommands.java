@@ -36,7 +36,8 @@ final class SeriesCommands {
       CommandSpec.write(CREATE, -2, Keys.at(1), SeriesDefinitions::create).uses(KeyUse.INSERT).denyOom().fast()
           .syntax("key " + ENCODING + OPTIONS).doc(MODULE, "1.0.0", "O(1)", "Creates a time series."),
       CommandSpec.write(ALTER, -2, Keys.at(1), SeriesDefinitions::alter).uses(KeyUse.UPDATE).denyOom()
-          .with(CommandSpec.Trait.SEES_LINKED_WRITES).syntax("key " + OPTIONS)
+          .with(CommandSpec.Trait.SEES_LINKED_WRITES).needingAllKeys(SeriesDefinitions::setsLinks)
+          .syntax("key " + OPTIONS)
           .doc(MODULE, "1.0.0", "O(1)", "Changes the options or labels of a time series."),
       adding(ADD, -4, Keys.at(1), SampleWrites::add).uses(KeyUse.INSERT)
           .syntax("key timestamp value:double [ON_DUPLICATE " + POLICIES + "] " + ENCODING + OPTIONS)

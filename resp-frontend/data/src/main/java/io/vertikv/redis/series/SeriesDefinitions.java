@@ -45,7 +45,7 @@ final class SeriesDefinitions {
   }
 
   static RespReply alter(Tx tx, Args args) {
-    if (args.count() > 3 && args.is(2, SET_LINKS)) return setLinks(Series.existing(tx, args.key(1)), args.bytes(3));
+    if (setsLinks(args)) return setLinks(Series.existing(tx, args.key(1)), args.bytes(3));
     List<Label> labels = Label.parse(args, 2);
     // Redis reports a wrong option before a missing key.
     SeriesOptions.DEFAULT.with(args, 2);
@@ -57,7 +57,9 @@ final class SeriesDefinitions {
     return RespReply.OK;
   }
 
-  /** Needs no permission for the partners, since a link holds only if they name this key too. */
+  /** Such a command needs permission for all keys: it could revive an ended rule, of which a partner still has its half. */
+  static boolean setsLinks(Args args) { return args.count() > 3 && args.is(2, SET_LINKS); }
+
   private static RespReply setLinks(Series series, byte[] links) {
     try {
       series.links = RuleLinks.decode(links);

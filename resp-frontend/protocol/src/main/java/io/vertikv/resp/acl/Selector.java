@@ -144,6 +144,7 @@ final class Selector {
 
   private Denial checkKeys(BoundCommand command, CommandCatalog.Line line, Args args) {
     if (allKeys) return null;
+    if (command.command.needsAllKeys(args) && !allowsAllKeys(BOTH)) return Denial.OF_ALL_KEYS;
     int ofAll = line.access();
     IntUnaryOperator access = ofAll < 0 ? catalog.access(command, args) : null;
     int[] denied = {0};
