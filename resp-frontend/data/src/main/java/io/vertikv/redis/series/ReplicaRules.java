@@ -21,6 +21,7 @@ import java.util.function.Predicate;
  * <ol>
  * <li>all that is not about samples, so that both keys of a new rule exist;
  * <li>TS.DELETERULE;
+ * <li>the added samples of destinations whose sources have got late ones;
  * <li>the samples of sources, with TS.CREATERULE before those of the rule's open bucket;
  * <li>the other samples.
  * </ol>
@@ -41,6 +42,11 @@ final class ReplicaRules {
   private final List<WriteCommand> deletedRules = new ArrayList<>();
   private final Map<Key, List<WriteCommand>> samples = new LinkedHashMap<>();
   private final List<WriteCommand> ofSources = new ArrayList<>();
+  /**
+   * The destinations of late samples. When Redis appends a bucket for a late sample, it does not update the destination's last timestamp, and would
+   * store a TS.ADD of that bucket as a second sample. So Redis must have such a bucket before its rule runs.
+   */
+  private final List<Key> filledEarly = new ArrayList<>();
 
   private ReplicaRules() {}
 
@@ -67,6 +73,8 @@ final class ReplicaRules {
     commit.forEach(order::place);
     List<WriteCommand> all = order.first;
     all.addAll(order.deletedRules);
+    for (Key key : order.filledEarly)
+      order.samples.getOrDefault(key, List.of()).stream().filter(each -> !isRemoval(each)).forEach(all::add);
     all.addAll(order.ofSources);
     order.samples.values().forEach(all::addAll);
     return all;
@@ -79,6 +87,10 @@ final class ReplicaRules {
   }
 
   private static Key keyOf(WriteCommand command) { return new Key(command.db(), command.words().get(1)); }
+
+  private static boolean isRemoval(WriteCommand command) { return command.name().equals(SeriesCommands.DELETE); }
+
+  private static long firstTime(WriteCommand command) { return Slice.of(command.words().get(2)).toLong(); }
 
   private void place(WriteCommand command) {
     if (ON_SAMPLES.contains(command.name())) samples.computeIfAbsent(keyOf(command), _ -> new ArrayList<>()).add(command);
@@ -96,8 +108,16 @@ final class ReplicaRules {
     List<Rule> created = in.list(in.count(), each -> links.ruleTo(Slice.of(each.sized())));
     // A former source may be a destination by now, whose samples must come last.
     if (links.rules.isEmpty()) return;
-    for (WriteCommand each : Objects.requireNonNullElse(samples.remove(key), List.<WriteCommand>of())) {
-      long time = each.name().equals(SeriesCommands.ADD) ? Slice.of(each.words().get(2)).toLong() : -1;
+    List<WriteCommand> own = Objects.requireNonNullElse(samples.remove(key), List.of());
+    // A removal may make Redis take back the destination's last bucket, which must then be the old one.
+    if (!own.isEmpty() && own.stream().noneMatch(ReplicaRules::isRemoval)) {
+      for (Rule rule : links.rules) {
+        if (!created.contains(rule) && firstTime(own.getFirst()) < rule.openBucket)
+          filledEarly.add(new Key(key.db(), rule.destination.toByteArray()));
+      }
+    }
+    for (WriteCommand each : own) {
+      long time = isRemoval(each) ? -1 : firstTime(each);
       createRules(key, created, rule -> rule.openBucket != Rule.NONE && time >= rule.openBucket);
       ofSources.add(each);
     }

@@ -78,6 +78,9 @@ final class SampleDiff {
     }
   }
 
+  /** A copy appends at least so many samples in the time that it inserts one. */
+  private static final int APPENDS_PER_INSERT = 16;
+
   private final Listener listener;
   /** The removed samples since the last that was not removed; -1: there are none. */
   private long removedFrom = -1;
@@ -95,12 +98,24 @@ final class SampleDiff {
   static void run(Series before, Series after, Predicate<byte[]> isRewritten, Listener listener) {
     long lastTime = after.samples.isEmpty() ? -1 : after.samples.lastTime();
     long knownFrom = Math.max(after.keptFrom(), before == null ? 0 : before.keptFrom());
+    if (after.keptFrom() < knownFrom && revealsMany(after, knownFrom)) {
+      listener.removed(0, Long.MAX_VALUE);
+      run(null, after, isRewritten, listener);
+      return;
+    }
     // First of all, or the copy's retention would refuse samples that are added below.
     if (before != null && !before.samples.isEmpty() && before.samples.lastTime() > lastTime)
       listener.removed(before.after(lastTime, 1, false).times[0], before.samples.lastTime());
     if (after.keptFrom() < knownFrom) listener.removed(after.keptFrom(), knownFrom - 1);
     new SampleDiff(listener).compare(new Side(before == null ? null : before.samples, knownFrom, lastTime),
         new Side(after.samples, after.keptFrom(), lastTime), isRewritten);
+  }
+
+  /** True if a copy appends all samples faster than it inserts those that become visible before the time. */
+  private static boolean revealsMany(Series after, long knownFrom) {
+    long hidden = after.samples.countBefore(after.keptFrom());
+    long revealed = after.samples.countBefore(knownFrom) - hidden;
+    return revealed > Chunk.SAMPLES_MAX && revealed * APPENDS_PER_INSERT > after.samples.size() - hidden;
   }
 
   private void compare(Side old, Side now, Predicate<byte[]> isRewritten) {

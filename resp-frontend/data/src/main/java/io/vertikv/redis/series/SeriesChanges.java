@@ -101,14 +101,22 @@ final class SeriesChanges implements SampleDiff.Listener {
   @Override
   public void added(long time, double value) {
     // TS.MADD applies the series' policy, which matters where a Redis has run the rule already.
-    if (Double.isInfinite(value) || after.options.ignores() || !after.links.isEmpty() || !linksBefore.isEmpty()) {
+    if (Double.isInfinite(value) || after.options.ignores() || after.links.source != null
+        || linksBefore.source != null) {
       flush();
       // IGNORE applies only with LAST.
       add(time, value, after.options.ignores() ? DuplicatePolicy.FIRST : DuplicatePolicy.LAST);
       return;
     }
+    if (batch.size > 0 && entersOpenBucket(batch.lastTime(), time)) flush();
     batch.add(time, value);
     if (batch.size == BATCH_SAMPLES_MAX) flush();
+  }
+
+  /** There {@link ReplicaRules} may have to create a rule, between two commands. */
+  private boolean entersOpenBucket(long previous, long time) {
+    for (Rule rule : after.links.rules) if (previous < rule.openBucket && rule.openBucket <= time) return true;
+    return false;
   }
 
   @Override

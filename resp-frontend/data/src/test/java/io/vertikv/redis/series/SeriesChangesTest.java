@@ -85,6 +85,48 @@ class SeriesChangesTest {
     assertTrue(primary.oldRowsRead <= 14, primary.oldRowsRead + " rows");
   }
 
+  private List<String> forRedis() {
+    return ReplicaRules.rewrite(primary.commit(keys)).stream().map(SeriesChangesTest::text).toList();
+  }
+
+  @Test
+  void aRedisGetsTheBucketOfALateSampleBeforeAndAfterItsRuleRuns() {
+    primary.run("TS.CREATE", "a");
+    primary.run("TS.CREATE", "b");
+    primary.run("TS.CREATERULE", "a", "b", "AGGREGATION", "sum", 10);
+    primary.run("TS.ADD", "a", 5, 5);
+    primary.commit(keys);
+    primary.run("TS.ADD", "a", 20, 1);
+    assertEquals(List.of("TS.ADD a 20 1 ON_DUPLICATE LAST", "TS.ADD b 0 5 ON_DUPLICATE LAST"), forRedis());
+    primary.run("TS.ADD", "a", 14, 4);
+    String bucket = "TS.ADD b 10 4 ON_DUPLICATE LAST";
+    assertEquals(List.of(bucket, "TS.ADD a 14 4 ON_DUPLICATE LAST", bucket), forRedis());
+  }
+
+  @Test
+  void aRenamedSourceComesInBatchesThatEndAtItsOpenBucket() {
+    primary.run("TS.CREATE", "a");
+    primary.run("TS.CREATE", "b");
+    primary.run("TS.CREATERULE", "a", "b", "AGGREGATION", "sum", 20);
+    primary.fill("a", 0, 6, i -> i);
+    primary.commit(keys);
+    primary.run("RENAME", "a", "c");
+    assertEquals(List.of("TS.MADD c 0 0 c 10 1 c 20 2 c 30 3", "TS.CREATERULE c b AGGREGATION SUM 20 0",
+        "TS.MADD c 40 4 c 50 5"), forRedis().stream().skip(2).toList());
+  }
+
+  @Test
+  void aCopyAppendsAllSamplesWhenALongerRetentionShowsMany() {
+    primary.run("TS.CREATE", "a");
+    primary.fill("a", 0, 2_000, i -> i);
+    primary.run("TS.ALTER", "a", "RETENTION", 100);
+    primary.commit(keys);
+    primary.run("TS.ALTER", "a", "RETENTION", 0);
+    List<WriteCommand> commands = primary.commit(keys);
+    assertEquals("TS.DEL a 0 " + Long.MAX_VALUE, text(commands.get(1)));
+    assertEquals(2_000, commands.stream().skip(2).mapToInt(command -> command.words().size() / 3).sum());
+  }
+
   @Test
   void aRedisGetsANewRuleBeforeItsOpenBucketAndTheDestinationLast() {
     primary.run("TS.CREATE", "a");
