@@ -104,4 +104,7 @@ public interface DataType {
 
   /** Rewrites the commands of a commit, of all types, for a replica that is not a VertiKV. */
   default List<WriteCommand> forRedisReplica(List<WriteCommand> commit) { return commit; }
+
+  /** True for a command of {@link #forRedisReplica} that needs keys which a later page of a large commit may create. */
+  default boolean needsWholeCommit(WriteCommand command) { return false; }
 }

@@ -50,21 +50,27 @@ final class ReplicaRules {
 
   private ReplicaRules() {}
 
-  /** The word that says which rules come and go; none for a key without rules. @param renewsAll no rule counts as staying */
-  static List<byte[]> changes(RuleLinks before, RuleLinks after, boolean renewsAll) {
-    if (before.rules.isEmpty() && after.rules.isEmpty()) return List.of();
-    // The first byte keeps Redis from taking the word for an option.
-    ByteWriter out = new ByteWriter().u8(0);
-    writeMissing(before, renewsAll ? new RuleLinks() : after, out);
-    writeMissing(after, renewsAll ? new RuleLinks() : before, out);
-    return List.of(out.finish());
+  /** The word that precedes a source's samples. A large commit is rewritten page by page, so it must not follow them. */
+  static List<byte[]> deletions(RuleLinks before, RuleLinks after) { return word(missing(before, after), List.of()); }
+
+  /** The word that follows a source's samples; none for a key without rules. */
+  static List<byte[]> creations(RuleLinks before, RuleLinks after) {
+    return after.rules.isEmpty() ? List.of() : word(List.of(), missing(after, before));
   }
 
-  private static void writeMissing(RuleLinks links, RuleLinks others, ByteWriter out) {
-    List<Rule> missing = links.rules.stream()
+  private static List<Rule> missing(RuleLinks links, RuleLinks others) {
+    return links.rules.stream()
         .filter(rule -> !(others.ruleTo(rule.destination) instanceof Rule other && other.id == rule.id)).toList();
-    out.varint(missing.size());
-    for (Rule rule : missing) out.sized(rule.destination.toByteArray());
+  }
+
+  private static List<byte[]> word(List<Rule> deleted, List<Rule> created) {
+    // The first byte keeps Redis from taking the word for an option.
+    ByteWriter out = new ByteWriter().u8(0);
+    for (List<Rule> rules : List.of(deleted, created)) {
+      out.varint(rules.size());
+      for (Rule rule : rules) out.sized(rule.destination.toByteArray());
+    }
+    return List.of(out.finish());
   }
 
   static List<WriteCommand> rewrite(List<WriteCommand> commit) {
@@ -95,10 +101,10 @@ final class ReplicaRules {
   private void place(WriteCommand command) {
     if (ON_SAMPLES.contains(command.name())) samples.computeIfAbsent(keyOf(command), _ -> new ArrayList<>()).add(command);
     else if (!setsLinks(command)) first.add(command);
-    else if (command.words().size() > CHANGES_AT) endSource(command);
+    else if (command.words().size() > CHANGES_AT) changeRules(command);
   }
 
-  private void endSource(WriteCommand command) {
+  private void changeRules(WriteCommand command) {
     Key key = keyOf(command);
     RuleLinks links = RuleLinks.decode(command.words().get(LINKS_AT));
     ByteReader in = new ByteReader(command.words().get(CHANGES_AT));
@@ -106,7 +112,7 @@ final class ReplicaRules {
     for (byte[] destination : in.list(in.count(), ByteReader::sized))
       deletedRules.add(WriteCommand.of(key.db(), SeriesCommands.DELETE_RULE, key.name(), destination));
     List<Rule> created = in.list(in.count(), each -> links.ruleTo(Slice.of(each.sized())));
-    // A former source may be a destination by now, whose samples must come last.
+    // This is the command before the samples.
     if (links.rules.isEmpty()) return;
     List<WriteCommand> own = Objects.requireNonNullElse(samples.remove(key), List.of());
     // A removal may make Redis take back the destination's last bucket, which must then be the old one.

@@ -48,12 +48,14 @@ final class SeriesChanges implements SampleDiff.Listener {
   private void describe() {
     describeDefinition();
     boolean setsLinks = !linksFollowFromSamples();
-    if (setsLinks && !linksBefore.rules.isEmpty()) setLinks(new RuleLinks(), List.of());
-    SampleDiff.run(before, after, row -> change.elements().containsKey(row), this);
-    flush();
     // Redis would apply the removal of hidden samples to the destinations, so there the rules are created anew.
     boolean revealsSamples = before != null && after.keptFrom() < before.keptFrom();
-    if (setsLinks) setLinks(after.links, ReplicaRules.changes(linksBefore, after.links, revealsSamples));
+    if (setsLinks && !linksBefore.rules.isEmpty())
+      setLinks(new RuleLinks(), ReplicaRules.deletions(linksBefore, revealsSamples ? new RuleLinks() : after.links));
+    SampleDiff.run(before, after, row -> change.elements().containsKey(row), this);
+    flush();
+    if (setsLinks)
+      setLinks(after.links, ReplicaRules.creations(revealsSamples ? new RuleLinks() : linksBefore, after.links));
   }
 
   private void describeDefinition() {

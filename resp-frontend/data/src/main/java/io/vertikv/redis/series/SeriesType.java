@@ -136,4 +136,7 @@ public final class SeriesType implements ModuleType {
 
   @Override
   public List<WriteCommand> forRedisReplica(List<WriteCommand> commit) { return ReplicaRules.rewrite(commit); }
+
+  @Override
+  public boolean needsWholeCommit(WriteCommand command) { return command.name().equals(SeriesCommands.CREATE_RULE); }
 }

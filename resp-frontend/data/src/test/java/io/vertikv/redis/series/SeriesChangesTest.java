@@ -128,6 +128,19 @@ class SeriesChangesTest {
   }
 
   @Test
+  void aRedisLosesARuleInThePageThatRemovesHiddenSamples() {
+    primary.run("TS.CREATE", "a", "RETENTION", 10);
+    primary.run("TS.CREATE", "b");
+    primary.run("TS.CREATERULE", "a", "b", "AGGREGATION", "sum", 10);
+    primary.fill("a", 0, 6, i -> i);
+    primary.commit(keys);
+    primary.run("TS.ALTER", "a", "RETENTION", 0);
+    List<WriteCommand> page = primary.commit(keys).subList(0, 3);
+    assertEquals(List.of("TS.DELETERULE a b", "TS.DEL a 0 39"),
+        ReplicaRules.rewrite(page).stream().skip(1).map(SeriesChangesTest::text).toList());
+  }
+
+  @Test
   void aRedisGetsANewRuleBeforeItsOpenBucketAndTheDestinationLast() {
     primary.run("TS.CREATE", "a");
     primary.run("TS.CREATE", "b");

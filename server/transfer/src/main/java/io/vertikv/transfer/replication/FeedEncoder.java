@@ -52,6 +52,8 @@ final class FeedEncoder {
   private final RdbWriter.DroppedTtls dropped;
   private final RdbExport.DroppedKeys droppedKeys;
   private final Set<ExtraData> leaveOut;
+  /** Commands of earlier pages that wait for the end of their commit. */
+  private final List<WriteCommand> postponed = new ArrayList<>();
   private ByteWriter out = new ByteWriter();
   private int db = WriteCommand.NO_DATABASE;
   private boolean warned;
@@ -82,6 +84,7 @@ final class FeedEncoder {
       if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
       else if (!dialect.hasStreamsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
       else if (!toVertikv && name.equals("COPY")) known.add(asScript(command));
+      else if (continues && DataTypes.needsWholeCommit(command)) postponed.add(command);
       else if (!(KeySpaces.ofCommand(name) instanceof OrderedKeySpace)) known.add(command);
       else droppedKeys.check(command, leaveOut);
     }
@@ -91,6 +94,8 @@ final class FeedEncoder {
     }
     known.forEach(this::encode);
     if (inBlock && !continues) {
+      postponed.forEach(this::encode);
+      postponed.clear();
       command("EXEC");
       inBlock = false;
     }

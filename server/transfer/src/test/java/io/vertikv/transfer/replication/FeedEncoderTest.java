@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What replicas are sent of search indexes. */
+/** What replicas are sent of search indexes and of the rules of time series. */
 class FeedEncoderTest {
   private static final String CREATE = "FT._CREATEIFNX i SCHEMA t TEXT";
 
@@ -38,6 +38,15 @@ class FeedEncoderTest {
     assertEquals("| SELECT 1 | DEL b | EXEC | SELECT 0 | " + CREATE, sent(out, false, "1 DEL b"));
     assertEquals("| FT._ALTERIFNX i SCHEMA ADD n TAG", sent(out, false, "0 FT._ALTERIFNX i SCHEMA ADD n TAG"));
     assertEquals(List.of(), omissions);
+  }
+
+  @Test
+  void aRuleWaitsForTheLastPageOfItsCommitWhichMayCreateTheDestination() throws IOException {
+    FeedEncoder out = encoder(FeedEncoder.Receiver.REDIS_8);
+    String rule = "TS.CREATERULE a b AGGREGATION SUM 10 0";
+    assertEquals("| MULTI | SELECT 0 | TS.CREATE a", sent(out, true, "0 TS.CREATE a", "0 " + rule));
+    assertEquals("| TS.CREATE b | " + rule + " | EXEC", sent(out, false, "0 TS.CREATE b"));
+    assertEquals("| MULTI | DEL a | DEL b | EXEC", sent(out, false, "0 DEL a", "0 DEL b"));
   }
 
   @Test

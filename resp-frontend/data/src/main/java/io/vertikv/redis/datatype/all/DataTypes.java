@@ -98,6 +98,11 @@ public final class DataTypes {
     return rewritten;
   }
 
+  /** See {@link DataType#needsWholeCommit}. */
+  public static boolean needsWholeCommit(WriteCommand command) {
+    return ALL.stream().anyMatch(type -> type.needsWholeCommit(command));
+  }
+
   /** The commands of all types. Each needs the feature of its type. */
   public static List<CommandSpec> commands() {
     return ALL.stream().flatMap(type -> type.commands().stream().map(command -> gated(command, type.feature())))
