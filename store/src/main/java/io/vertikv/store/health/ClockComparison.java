@@ -85,7 +85,7 @@ public final class ClockComparison {
   /** A step counts only if later probes show it too: an old answer and a new one may be of clocks that were never wrong together. */
   private void follow(Collection<Answer> answers) {
     long offset = clock.offsetMillis();
-    long wanted = nearestToMajority(offset, machines(answers));
+    long wanted = nearestToMajority(latestOfPeers(offset, answers), machines(answers));
     if (Math.abs(wanted - offset) <= TOLERANCE_MILLIS) {
       stepSeenNanos = OptionalLong.empty();
       clock.setOffset(wanted);
@@ -94,9 +94,17 @@ public final class ClockComparison {
       probes.probeAll();
     } else {
       List<Answer> later = answers.stream().filter(each -> each.sentNanos() - stepSeenNanos.getAsLong() >= 0).toList();
-      clock.setOffset(nearestToMajority(offset, machines(later)));
+      clock.setOffset(nearestToMajority(latestOfPeers(offset, later), machines(later)));
       if (Math.abs(clock.offsetMillis() - offset) > TOLERANCE_MILLIS) stepSeenNanos = OptionalLong.empty();
     }
+  }
+
+  /** An even number of clocks may have two medians, far apart. Stores that have settled on different times between them take the latest. */
+  private long latestOfPeers(long offset, Collection<Answer> answers) {
+    if (answers.size() + 1 < probes.stores()) return offset;
+    long latest = answers.stream().filter(each -> each.status().clocks().confirmed())
+        .mapToLong(each -> offsetOf(each.status().clocks().clusterMillis(), each).least()).reduce(offset, Math::max);
+    return latest - offset > TOLERANCE_MILLIS ? latest : offset;
   }
 
   private void choose(Collection<Answer> answers) {

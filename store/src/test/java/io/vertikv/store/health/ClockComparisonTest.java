@@ -109,6 +109,16 @@ class ClockComparisonTest {
   }
 
   @Test
+  void storesBetweenTwoMediansAgreeOnOneTime() {
+    start(0, 0, HOUR, HOUR);
+    stores.forEach(each -> each.clock.setTrust(TimeTrust.CONFIRMED));
+    ClusterClock ahead = stores.getLast().clock;
+    ahead.setOffset(ahead.offsetMillis() + HOUR / 2);
+    rounds(3);
+    assertErrors(HOUR / 2, HOUR / 2, HOUR / 2, HOUR / 2);
+  }
+
+  @Test
   void ofTwoStoresBothMustStep() {
     start(0, 0);
     shift(-HOUR, 0);
