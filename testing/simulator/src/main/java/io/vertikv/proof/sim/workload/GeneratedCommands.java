@@ -39,6 +39,7 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
   private static final String EXEC_REFUSED = "EXECABORT Transaction discarded because of: ";
   /** These two limits are lower in the cluster than in the reference. */
   private static final String TOO_LONG = "ERR the reply would be too long";
+  private static final String TOO_LONG_BETWEEN_NODES = "too long to send between nodes";
   private static final String TOO_LARGE = "ERR the command would write or hold";
   /** At most, in RESP or between nodes. */
   private static final int FRAMING_BYTES = 16;
@@ -155,8 +156,10 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
     String error = reply instanceof WireReply.Failure(String message) ? message : "";
     boolean ends = command.word(0).equals("EXEC");
     boolean unknown = error.startsWith(RequestOutcome.UNKNOWN);
-    boolean refused = isRefusal(error) || ends && spoiled && error.startsWith("EXECABORT");
     boolean audits = !unread.isEmpty();
+    // A sketch is one part, which the simulator's small messages may never hold.
+    boolean tooLong = error.startsWith(TOO_LONG) || (audits && error.endsWith(TOO_LONG_BETWEEN_NODES));
+    boolean refused = (!tooLong && isRefusal(error)) || (ends && spoiled && error.startsWith("EXECABORT"));
     if (!unknown && !refused) unread.removeIf(read -> read.command().equals(command) && read.database() == selected);
     SimViolation.check(!(ends && spoiled) || refused, "a block with a refused command was answered %.300s", reply);
     if (unknown) {
@@ -164,7 +167,7 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
     } else if (refused || !audits && error.startsWith(TOO_LARGE)) {
       spoiled |= inBlock;
       if (ends) reference.ask(DISCARD.words());
-    } else if (error.startsWith(TOO_LONG)) {
+    } else if (tooLong) {
       WireReply expected = reference.ask(command.words());
       SimViolation.check(bytesAtMost(expected) > cluster.profile().replyBytesMax(),
           "%.500s was answered %s, and by a plain server %.1500s", command, error, expected);

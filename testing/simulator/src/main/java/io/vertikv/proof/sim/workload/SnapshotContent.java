@@ -2,8 +2,10 @@ package io.vertikv.proof.sim.workload;
 
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.wire.WireReply;
+import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.rdb.ModuleId;
+import io.vertikv.redis.rdb.ModuleJoiner;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.type.stream.PendingEntry;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 /** The data in the commands of {@code SNAPSHOT SCAN}, in a form that does not depend on regions or on the parts of a value. */
 final class SnapshotContent {
   private static final int CHANGES_SHOWN = 6;
+  private static final String SERIES = "TSDB-TYPE";
 
   /** By database and key. */
   private final SortedMap<String, List<String>> values = new TreeMap<>();
@@ -79,6 +82,9 @@ final class SnapshotContent {
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> deadlines) -> fields(flat, deadlines);
       case RdbValue.StreamOf(StreamValue stream) -> stream(stream, true);
       case RdbValue.OfModule(ModuleId id, byte[] body) -> Stream.of(id + " " + text(body));
+      // Each copy of a series cuts its own chunks. Redis' form of a part has the same samples and rules, in chunks of a fixed size.
+      case RdbValue.ModulePiece(ModuleId id, byte[] bytes) when id.name().equals(SERIES) ->
+        elements(ModuleJoiner.whole(DataTypes.module(SERIES), List.of(bytes)));
       case RdbValue.ModulePiece(ModuleId id, byte[] bytes) -> Stream.of(id + " " + text(bytes));
     };
   }
