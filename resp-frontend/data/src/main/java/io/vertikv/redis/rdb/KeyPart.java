@@ -17,6 +17,8 @@ import java.util.List;
 public record KeyPart(int db, byte[] key, long offset, long expireAtMillis, byte[] payload) {
   public static final String COMMAND = "RESTORE-PART";
   public static final long NEW = -1;
+  /** Begins the name under which a restore of single keys builds a value of several parts, before it renames the value. */
+  public static final String DRAFT_PREFIX = "vertikv-restore";
   private static final byte[] NAME = COMMAND.getBytes(StandardCharsets.US_ASCII);
   private static final byte[] NEW_WORD = "NEW".getBytes(StandardCharsets.US_ASCII);
 

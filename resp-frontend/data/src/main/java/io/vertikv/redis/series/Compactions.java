@@ -1,9 +1,11 @@
 package io.vertikv.redis.series;
 
+import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.Slice;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 
 /**
@@ -22,7 +24,9 @@ final class Compactions {
   private Compactions() {}
 
   /** Null: the rule is stale. */
-  static Series destinationOf(Series source, Rule rule) { return destinationOf(source, rule, source.name()); }
+  static Series destinationOf(Series source, Rule rule) {
+    return destinationOf(source, rule, source.name());
+  }
 
   private static Series destinationOf(Series source, Rule rule, Slice knownAs) {
     Series destination = partner(source, rule.destination);
@@ -30,7 +34,9 @@ final class Compactions {
   }
 
   /** Null: there is none, or the link is stale. */
-  static Series sourceOf(Series destination) { return sourceOf(destination, destination.name()); }
+  static Series sourceOf(Series destination) {
+    return sourceOf(destination, destination.name());
+  }
 
   private static Series sourceOf(Series destination, Slice knownAs) {
     Series source = destination.links.source == null ? null : partner(destination, destination.links.source);
@@ -185,6 +191,11 @@ final class Compactions {
 
   /** Tells the partners of the series' new name. */
   static void renamed(Series series, Slice oldName) {
+    // The partners of a restored value know its final name, and may be restored later.
+    if (new String(oldName.toByteArray(), StandardCharsets.ISO_8859_1).startsWith(KeyPart.DRAFT_PREFIX + "-")
+        && sourceOf(series, oldName) == null
+        && series.links.rules.stream().allMatch(rule -> destinationOf(series, rule, oldName) == null))
+      return;
     Series source = sourceOf(series, oldName);
     if (source == null) {
       series.links.source = null;

@@ -25,7 +25,7 @@ final class KeyInParts {
   private final MergeTally tally;
   private final int db;
   private final byte[] key;
-  private final byte[] draft = LeaseKeeper.newName("vertikv-restore").getBytes(StandardCharsets.UTF_8);
+  private final byte[] draft = LeaseKeeper.newName(KeyPart.DRAFT_PREFIX).getBytes(StandardCharsets.UTF_8);
   private final boolean existed;
   private boolean skipped;
 

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +71,20 @@ class PartialRestoreTest {
   }
 
   private List<String> files() throws IOException { return List.copyOf(new FolderStorage(folder).list().keySet()); }
+
+  @Test
+  void seriesOfSeveralPartsKeepTheirRule() throws IOException {
+    BackedUpNode node = emptiedNode();
+    node.run("TS.CREATE t:{a}raw", "TS.CREATE t:{a}sums", "TS.CREATERULE t:{a}raw t:{a}sums AGGREGATION sum 2");
+    for (int from = 0; from < 80_000; from += 4_000) {
+      node.call(0, "TS.MADD",
+          IntStream.range(from, from + 4_000).mapToObj(time -> List.<Object>of("t:{a}raw", time, 1)).toList());
+    }
+    node.backUp(folder).expect(0);
+    node.run("DEL t:{a}raw t:{a}sums");
+    node.restore(folder, "--match", "t:*", "--scratch-folder", scratch).expect(0, ": 2 keys");
+    assertEquals("[79998, 2]", node.run("TS.ADD t:{a}raw 80000 1", "TS.GET t:{a}sums"));
+  }
 
   @Test
   void aDeletedPrefixComesBackFromAnEncryptedBackupAndNewerWritesStay() throws IOException {
