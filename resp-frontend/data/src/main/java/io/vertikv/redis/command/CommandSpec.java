@@ -273,7 +273,9 @@ public final class CommandSpec {
   }
 
   /** With such arguments, a user must be allowed to read and write all keys. {@code when} gets unchecked arguments. */
-  public CommandSpec needingAllKeys(Predicate<Args> when) { return changed(copy -> copy.needsAllKeys = when); }
+  public CommandSpec needingAllKeys(Predicate<Args> when) {
+    return changed(copy -> copy.needsAllKeys = when);
+  }
 
   public CommandSpec doc(Group group, String since, String complexity, String summary) {
     return changed(copy -> copy.doc = new Doc(group, since, complexity, summary, doc.arguments()));

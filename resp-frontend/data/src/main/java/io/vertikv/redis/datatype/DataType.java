@@ -91,7 +91,9 @@ public interface DataType {
   default void afterStagedCopy(Tx tx, KeyEntry source, KeyEntry target) {}
 
   /** The header as COPY and DUMP see it: without links to other keys. The same object if there are none. */
-  default Header unlinked(Header header) { return header; }
+  default Header unlinked(Header header) {
+    return header;
+  }
 
   /** Called after RENAME has put the value under the entry's key, for the keys that are linked to it. */
   default void renamed(Tx tx, Key oldKey, KeyEntry entry) {}
@@ -100,11 +102,17 @@ public interface DataType {
   void describe(KeyChange change);
 
   /** What {@link #describe} emits for all of a value, if that is far more than its rows take; otherwise 0. A copy counts as that large. */
-  default long describedBytes(Header header) { return 0; }
+  default long describedBytes(Header header) {
+    return 0;
+  }
 
   /** Rewrites the commands of a commit, of all types, for a replica that is not a VertiKV. */
-  default List<WriteCommand> forRedisReplica(List<WriteCommand> commit) { return commit; }
+  default List<WriteCommand> forRedisReplica(List<WriteCommand> commit) {
+    return commit;
+  }
 
   /** True for a command of {@link #forRedisReplica} that needs keys which a later page of a large commit may create. */
-  default boolean needsWholeCommit(WriteCommand command) { return false; }
+  default boolean needsWholeCommit(WriteCommand command) {
+    return false;
+  }
 }

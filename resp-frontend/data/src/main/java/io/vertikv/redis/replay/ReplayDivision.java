@@ -66,7 +66,8 @@ final class ReplayDivision {
   /** RENAME also writes the keys that are linked to its own. */
   private static boolean isAnyLinked(Tx tx, List<byte[]> headers) {
     if (!headers.isEmpty()) tx.prefetch(headers);
-    return headers.stream().map(tx::get).anyMatch(stored -> stored != null && DataTypes.isLinked(Header.decode(stored)));
+    return headers.stream().map(tx::get)
+        .anyMatch(stored -> stored != null && DataTypes.isLinked(Header.decode(stored)));
   }
 
   boolean runsHere(int index) { return units[index] == null; }

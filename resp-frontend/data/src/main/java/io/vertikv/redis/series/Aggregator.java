@@ -27,7 +27,9 @@ public enum Aggregator {
   public String text() { return name().replace('_', '.'); }
 
   /** Whether the value counts. Most functions skip NaN. */
-  public boolean takes(double value) { return this == COUNTALL || Double.isNaN(value) == (this == COUNTNAN); }
+  public boolean takes(double value) {
+    return this == COUNTALL || Double.isNaN(value) == (this == COUNTNAN);
+  }
 
   /** An empty one, for ascending times. */
   public BucketState newState() { return newState(false); }

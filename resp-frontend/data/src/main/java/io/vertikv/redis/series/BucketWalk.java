@@ -143,7 +143,8 @@ final class BucketWalk {
 
   /** Adds the empty buckets from one start to another, if the query wants them. */
   private void fill(long first, long end, boolean includesEnd) {
-    if (!options.reportsEmpty() || first < 0 || (includesEnd && end < 0) || (reverse ? first < end : first > end)) return;
+    if (!options.reportsEmpty() || first < 0 || (includesEnd && end < 0) || (reverse ? first < end : first > end))
+      return;
     long count = Buckets.plus(Long.divideUnsigned(reverse ? first - end : end - first, options.duration()),
         includesEnd ? 1 : 0);
     Gap gap = interpolates && count > 0 ? gapAt(low(first)) : null;

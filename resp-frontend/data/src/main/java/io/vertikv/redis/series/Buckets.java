@@ -8,11 +8,15 @@ record Buckets(long duration, long alignment) {
   long firstOf(long time) { return Math.max(0, startOf(time)); }
 
   /** The last time in the bucket that has the time. */
-  long lastOf(long time) { return plus(startOf(time), duration - 1); }
+  long lastOf(long time) {
+    return plus(startOf(time), duration - 1);
+  }
 
   /** The start of the next bucket. */
   long endOf(long time) { return plus(startOf(time), duration); }
 
   /** At most the largest timestamp. */
-  static long plus(long time, long span) { return time > Long.MAX_VALUE - span ? Long.MAX_VALUE : time + span; }
+  static long plus(long time, long span) {
+    return time > Long.MAX_VALUE - span ? Long.MAX_VALUE : time + span;
+  }
 }

@@ -108,7 +108,9 @@ public final class RangeQuery {
   }
 
   /** Empty without AGGREGATION. */
-  public List<Aggregator> aggregators() { return aggregation == null ? List.of() : aggregation.aggregators(); }
+  public List<Aggregator> aggregators() {
+    return aggregation == null ? List.of() : aggregation.aggregators();
+  }
 
   /** {@link Long#MAX_VALUE} without COUNT. */
   public long count() { return count; }
@@ -119,7 +121,9 @@ public final class RangeQuery {
   public boolean isLatest() { return latest; }
 
   /** @param replyBytes see {@link SampleRows#SampleRows} */
-  public SampleRows run(Series series, LongConsumer replyBytes) { return run(series, reverse, count, replyBytes); }
+  public SampleRows run(Series series, LongConsumer replyBytes) {
+    return run(series, reverse, count, replyBytes);
+  }
 
   /** With another direction and COUNT: Redis applies those of a GROUPBY only to the reduced series. */
   public SampleRows run(Series series, boolean backwards, long limit, LongConsumer replyBytes) {

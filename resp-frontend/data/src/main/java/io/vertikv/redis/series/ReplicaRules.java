@@ -51,7 +51,9 @@ final class ReplicaRules {
   private ReplicaRules() {}
 
   /** The word that precedes a source's samples. A large commit is rewritten page by page, so it must not follow them. */
-  static List<byte[]> deletions(RuleLinks before, RuleLinks after) { return word(missing(before, after), List.of()); }
+  static List<byte[]> deletions(RuleLinks before, RuleLinks after) {
+    return word(missing(before, after), List.of());
+  }
 
   /** The word that follows a source's samples; none for a key without rules. */
   static List<byte[]> creations(RuleLinks before, RuleLinks after) {
@@ -99,7 +101,8 @@ final class ReplicaRules {
   private static long firstTime(WriteCommand command) { return Slice.of(command.words().get(2)).toLong(); }
 
   private void place(WriteCommand command) {
-    if (ON_SAMPLES.contains(command.name())) samples.computeIfAbsent(keyOf(command), _ -> new ArrayList<>()).add(command);
+    if (ON_SAMPLES.contains(command.name()))
+      samples.computeIfAbsent(keyOf(command), _ -> new ArrayList<>()).add(command);
     else if (!setsLinks(command)) first.add(command);
     else if (command.words().size() > CHANGES_AT) changeRules(command);
   }

@@ -52,7 +52,9 @@ final class SampleDiff {
     }
 
     /** What comes next; null: a single sample. */
-    Subtree subtree() { return at < decoded.size ? null : subtrees.peek(); }
+    Subtree subtree() {
+      return at < decoded.size ? null : subtrees.peek();
+    }
 
     int level() { return subtree() == null ? -1 : subtree().level(); }
 

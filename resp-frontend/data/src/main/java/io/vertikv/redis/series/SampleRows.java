@@ -79,7 +79,9 @@ public final class SampleRows {
   }
 
   /** The items are made when they are read, so a waiting reply holds only the numbers. No row may be added afterwards. */
-  public RespReply reply() { return RespReply.array(new Items(times, values, width, size)); }
+  public RespReply reply() {
+    return RespReply.array(new Items(times, values, width, size));
+  }
 
   private static final class Items extends AbstractList<RespReply> implements RandomAccess {
     private final long[] times;

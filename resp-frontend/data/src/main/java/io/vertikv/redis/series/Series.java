@@ -76,10 +76,14 @@ public final class Series {
   }
 
   /** @param header may be null */
-  public static boolean isSeries(Header header) { return header != null && header.type() == TAG; }
+  public static boolean isSeries(Header header) {
+    return header != null && header.type() == TAG;
+  }
 
   /** Null: the key is absent or of another type. */
-  public static Series find(Tx tx, Key key) { return find(tx, KeyEntry.of(tx, key)); }
+  public static Series find(Tx tx, Key key) {
+    return find(tx, KeyEntry.of(tx, key));
+  }
 
   static Series find(Tx tx, KeyEntry entry) {
     return isSeries(entry.header()) ? new Series(tx, entry.key(), entry, entry.header()) : null;
@@ -93,10 +97,14 @@ public final class Series {
   }
 
   /** For reading a header that the caller has already. */
-  static Series of(Tx tx, Key key, Header header) { return new Series(tx, key, null, header); }
+  static Series of(Tx tx, Key key, Header header) {
+    return new Series(tx, key, null, header);
+  }
 
   /** True for the key of each row with labels, which only a change of the labels writes. A row of another type may end the same way. */
-  public static boolean isLabelsRow(byte[] bytes, int at, int length) { return SeriesRows.isLabelsKey(bytes, at, length); }
+  public static boolean isLabelsRow(byte[] bytes, int at, int length) {
+    return SeriesRows.isLabelsKey(bytes, at, length);
+  }
 
   /** The same header without {@link RuleLinks}; the given one if it has none. */
   static Header unlinked(Header header) {
@@ -126,7 +134,9 @@ public final class Series {
   }
 
   /** @param earlier a state of the same series */
-  boolean hasOtherLabelsThan(Series earlier) { return labelChanges != earlier.labelChanges; }
+  boolean hasOtherLabelsThan(Series earlier) {
+    return labelChanges != earlier.labelChanges;
+  }
 
   void setLabels(List<Label> labels) {
     if (labels.isEmpty() && labelChanges == 0) return;
@@ -136,7 +146,9 @@ public final class Series {
   }
 
   /** The key of the series whose rule may write this one, and which LATEST reads; null: there is none. */
-  public Key sourceKey() { return links.source == null ? null : partnerKey(links.source); }
+  public Key sourceKey() {
+    return links.source == null ? null : partnerKey(links.source);
+  }
 
   Key partnerKey(Slice name) { return new Key(key.db(), name.toByteArray()); }
 
@@ -151,7 +163,9 @@ public final class Series {
   }
 
   /** Older samples are hidden, though some may still be stored. */
-  long keptFrom() { return options.keptFrom(samples.lastTime()); }
+  long keptFrom() {
+    return options.keptFrom(samples.lastTime());
+  }
 
   /** Over the samples of the range that retention keeps. */
   SampleCursor cursor(long from, long to, boolean reverse) {
@@ -159,7 +173,9 @@ public final class Series {
   }
 
   /** Up to so many samples before the time, the nearest first. */
-  Samples before(long time, int count, boolean skipsNaN) { return cursor(0, time - 1, true).take(count, skipsNaN); }
+  Samples before(long time, int count, boolean skipsNaN) {
+    return cursor(0, time - 1, true).take(count, skipsNaN);
+  }
 
   /** Up to so many samples after the time, the nearest first. */
   Samples after(long time, int count, boolean skipsNaN) {

@@ -22,7 +22,8 @@ final class SeriesDefinitions {
   private static final CommandError SOURCE_HAS_SOURCE = SeriesArgs.error("the source key already has a source rule");
   private static final CommandError HAS_RULES = SeriesArgs.error("the destination key already has a dst rule");
   private static final CommandError HAS_SOURCE = SeriesArgs.error("the destination key already has a src rule");
-  private static final CommandError TOO_MANY = SeriesArgs.error("a series has at most " + RuleLinks.RULES_MAX + " rules");
+  private static final CommandError TOO_MANY = SeriesArgs
+      .error("a series has at most " + RuleLinks.RULES_MAX + " rules");
   private static final CommandError NO_RULE = SeriesArgs.error("compaction rule does not exist");
 
   private SeriesDefinitions() {}
@@ -58,7 +59,9 @@ final class SeriesDefinitions {
   }
 
   /** Such a command needs permission for all keys: it could revive an ended rule, of which a partner still has its half. */
-  static boolean setsLinks(Args args) { return args.count() > 3 && args.is(2, SET_LINKS); }
+  static boolean setsLinks(Args args) {
+    return args.count() > 3 && args.is(2, SET_LINKS);
+  }
 
   private static RespReply setLinks(Series series, byte[] links) {
     try {

@@ -78,7 +78,9 @@ record SeriesOptions(long retention, int chunkBytes, boolean uncompressed, Dupli
   boolean ignores() { return ignoredTime != 0 || Double.compare(ignoredDifference, 0) != 0; }
 
   /** The time of the oldest sample that retention keeps. */
-  long keptFrom(long lastTime) { return retention == 0 ? 0 : Math.max(0, lastTime - retention); }
+  long keptFrom(long lastTime) {
+    return retention == 0 ? 0 : Math.max(0, lastTime - retention);
+  }
 
   void writeTo(ByteWriter out) {
     out.varint(retention).varint(chunkBytes / Long.BYTES).u8(policy.code)

@@ -76,7 +76,9 @@ public final class SeriesType implements ModuleType {
     long before = in.varint();
     long from = in.varint();
     ByteWriter out = SeriesPart.begin(before, series.keptFrom(),
-        position.length == 0 ? new SeriesPart.Head(series.name(), series.options, series.labels(), series.links) : null);
+        position.length == 0
+            ? new SeriesPart.Head(series.name(), series.options, series.labels(), series.links)
+            : null);
     long count = 0;
     for (Subtree chunk; (chunk = store.tree().chunkFrom(from)) != null; from = chunk.last() + 1) {
       if (count >= SeriesPart.SAMPLES_TARGET)

@@ -35,10 +35,14 @@ public abstract class SketchType implements ModuleType {
   protected abstract void check(SketchImage image);
 
   /** The image without what may differ between a sketch and its copy in a Redis. */
-  protected SketchImage comparable(SketchImage image) { return image; }
+  protected SketchImage comparable(SketchImage image) {
+    return image;
+  }
 
   /** The sketch need not exist. @throws CommandError WRONGTYPE */
-  public final StoredSketch open(Tx tx, Key key) { return new StoredSketch(tx, KeyEntry.of(tx, key, tag()), tag()); }
+  public final StoredSketch open(Tx tx, Key key) {
+    return new StoredSketch(tx, KeyEntry.of(tx, key, tag()), tag());
+  }
 
   /** @throws CommandError WRONGTYPE, or the given one */
   public final StoredSketch existing(Tx tx, Key key, CommandError ifAbsent) {

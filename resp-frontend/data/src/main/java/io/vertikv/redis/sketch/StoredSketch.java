@@ -118,7 +118,9 @@ public final class StoredSketch {
   SketchImage image() { return new SketchImage(state, wholeArray(), texts()); }
 
   /** A new array has zeros. A shorter one needs {@link #replaceArray}. */
-  public void growArray(long newLength) { length = newLength; }
+  public void growArray(long newLength) {
+    length = newLength;
+  }
 
   public void replaceArray(byte[] bytes) {
     array.replace(length, bytes);

@@ -51,7 +51,8 @@ class SeriesChangesTest {
       for (int left = random.nextInt(4); left >= 0; left--) change();
       Collections.shuffle(keys, random);
       for (WriteCommand command : primary.commit(keys)) {
-        RespReply reply = ReplayedCommands.run(FixedExpiry.none(copy.tx), Args.of(0, command.words().toArray(byte[][]::new)));
+        RespReply reply = ReplayedCommands.run(FixedExpiry.none(copy.tx),
+            Args.of(0, command.words().toArray(byte[][]::new)));
         assertFalse(reply.toString().contains("Failure"), () -> text(command) + ": " + reply);
       }
       for (String key : keys) {
@@ -78,7 +79,8 @@ class SeriesChangesTest {
     primary.run("TS.CREATERULE", "a", "b", "AGGREGATION", "sum", 1_000);
     primary.commit(keys);
     primary.run("TS.ADD", "a", 500_000, 1.5);
-    assertEquals(List.of("TS.ADD a 500000 1.5 ON_DUPLICATE LAST"), primary.commit(keys).stream().map(SeriesChangesTest::text).toList());
+    assertEquals(List.of("TS.ADD a 500000 1.5 ON_DUPLICATE LAST"),
+        primary.commit(keys).stream().map(SeriesChangesTest::text).toList());
     assertEquals(1, primary.oldRowsRead);
     primary.run("TS.DEL", "a", 15, 400_005);
     assertEquals("TS.DEL a 20 400000", text(primary.commit(keys).get(1)));

@@ -58,7 +58,8 @@ class SeriesStorageTest {
     for (int round = 0; round < 120; round++) {
       Samples samples = new Samples();
       Tail tail = new Tail();
-      for (long time : random.longs(1 + random.nextInt(Chunk.SAMPLES_MAX), 0, Long.MAX_VALUE >> round % 50).sorted().toArray()) {
+      for (long time : random.longs(1 + random.nextInt(Chunk.SAMPLES_MAX), 0, Long.MAX_VALUE >> round % 50).sorted()
+          .toArray()) {
         samples.add(time, kinds.get(round % kinds.size()).getAsDouble());
         tail.append(time, samples.values[samples.size - 1]);
       }
@@ -85,7 +86,8 @@ class SeriesStorageTest {
         assertEquals(RespReply.integer(range.size()), server.run("TS.DEL", "k", time, to));
         range.clear();
       } else if (step % 10 == 2) {
-        assertEquals(range.descendingMap().entrySet().stream().map(e -> new Sample(e.getKey(), e.getValue()).reply()).toList(),
+        assertEquals(
+            range.descendingMap().entrySet().stream().map(e -> new Sample(e.getKey(), e.getValue()).reply()).toList(),
             ((RespReply.Array) server.run("TS.REVRANGE", "k", time, to)).items());
         assertEquals(model.headMap(time).size(), server.series("k").samples.countBefore(time));
       } else {
@@ -108,7 +110,8 @@ class SeriesStorageTest {
   void aGaugeTakesUnderFourBytesAndNoCommandTouchesManyRows() {
     server.run("TS.CREATE", "k");
     server.fill("k", 0, 200_000, _ -> random.nextInt(10_000) / 100.0);
-    long bytes = server.tx.data().entrySet().stream().mapToLong(row -> RowSample.bytes(row.getKey(), row.getValue())).sum();
+    long bytes = server.tx.data().entrySet().stream().mapToLong(row -> RowSample.bytes(row.getKey(), row.getValue()))
+        .sum();
     assertTrue(bytes < 2.2 * 200_000, bytes + " bytes");
     for (int i = 0; i < 300; i++) assertRows(12, "TS.ADD", "k", 2_000_000 + i, 1);
     assertRows(12, "TS.ADD", "k", 555_555, 1);
@@ -126,8 +129,9 @@ class SeriesStorageTest {
     server.run("TS.ADD", "k", Long.MAX_VALUE, 1);
     assertEquals(RespReply.error("ERR TSDB: the result has too many samples"),
         server.run("TS.RANGE", "k", "-", "+", "AGGREGATION", "sum", 1, "EMPTY"));
-    assertEquals(3, ((RespReply.Array) server.run("TS.REVRANGE", "k", "-", "+", "COUNT", 3, "AGGREGATION", "sum", 1, "EMPTY"))
-        .items().size());
+    assertEquals(3,
+        ((RespReply.Array) server.run("TS.REVRANGE", "k", "-", "+", "COUNT", 3, "AGGREGATION", "sum", 1, "EMPTY"))
+            .items().size());
   }
 
   @Test
@@ -199,8 +203,9 @@ class SeriesStorageTest {
       body[i / 8] ^= (byte) (1 << i % 8);
       byte[] payload = RdbPayload.encode(new RdbValue.OfModule(ours.id(), body));
       if (server.run("RESTORE", "c", 0, payload, "REPLACE") instanceof RespReply.Failure) refused++;
-      else assertEquals(RespReply.integer(server.samples("c").size()),
-          ((RespReply.MapOf) server.run("TS.INFO", "c")).flat().get(1));
+      else
+        assertEquals(RespReply.integer(server.samples("c").size()),
+            ((RespReply.MapOf) server.run("TS.INFO", "c")).flat().get(1));
     }
     assertTrue(refused > 2 * ours.body().length, refused + " refused");
   }
@@ -239,7 +244,8 @@ class SeriesStorageTest {
     assertEquals(3, parts.size());
     Key copy = SeriesServer.key("c");
     type.writePiece(server.tx, copy, 0, parts.get(0));
-    assertEquals(DataType.GAP, assertThrows(CommandError.class, () -> type.writePiece(server.tx, copy, 2, parts.get(2))));
+    assertEquals(DataType.GAP,
+        assertThrows(CommandError.class, () -> type.writePiece(server.tx, copy, 2, parts.get(2))));
     for (int index : List.of(1, 1, 2)) type.writePiece(server.tx, copy, index, parts.get(index));
     assertEquals(server.samples("k"), server.samples("c"));
     assertArrayEquals(server.series("k").links.encode(), server.series("c").links.encode());

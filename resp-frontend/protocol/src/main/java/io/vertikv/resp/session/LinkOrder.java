@@ -31,5 +31,7 @@ public final class LinkOrder {
   }
 
   /** For WATCH, and for EXEC with watched keys. True: the operation must stand alone. */
-  public boolean hasWrites() { return afterWrite; }
+  public boolean hasWrites() {
+    return afterWrite;
+  }
 }

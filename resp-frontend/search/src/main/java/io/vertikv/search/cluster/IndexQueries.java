@@ -117,7 +117,9 @@ public final class IndexQueries {
     abstract void attempt(KnownCatalogs.Copy copy);
 
     /** False: the catalog's leader only confirms which stored database the client has selected. */
-    boolean needsCatalog() { return true; }
+    boolean needsCatalog() {
+      return true;
+    }
 
     final int db() { return db; }
 

@@ -38,7 +38,9 @@ public interface IndexRead {
   byte[] runAtStore(QueryScope scope);
 
   /** Not called for the part of a scope that {@linkplain QueryScope#isWhole is whole}. @param db as stored */
-  default List<Remainder> remainders(List<byte[]> parts, int db, QueryBudget budget) { return List.of(); }
+  default List<Remainder> remainders(List<byte[]> parts, int db, QueryBudget budget) {
+    return List.of();
+  }
 
   /** @param parts at least one, in any order; their scopes cover each key exactly once */
   RespReply merge(List<byte[]> parts, Asker asker, QueryBudget budget);

@@ -24,7 +24,9 @@ public record ReadCommand(CommandSpec spec, Parser parser, boolean acceptsPart) 
   public ReadCommand(CommandSpec spec, Parser parser) { this(spec, parser, false); }
 
   /** A line of the command table, still without syntax and doc. */
-  public static CommandSpec spec(String name, int arity) { return spec(name, arity, Category.SEARCH, Feature.SEARCH); }
+  public static CommandSpec spec(String name, int arity) {
+    return spec(name, arity, Category.SEARCH, Feature.SEARCH);
+  }
 
   public static CommandSpec spec(String name, int arity, Category category, Feature feature) {
     return CommandSpec.session(name, arity).with(CommandSpec.Flag.READONLY, CommandSpec.Flag.NOSCRIPT)

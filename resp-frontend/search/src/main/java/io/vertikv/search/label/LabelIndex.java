@@ -59,12 +59,16 @@ public final class LabelIndex {
   private LabelIndex() {}
 
   /** The ids of other indexes are positive. @param db as stored */
-  public static long id(int db) { return Long.MIN_VALUE + db; }
+  public static long id(int db) {
+    return Long.MIN_VALUE + db;
+  }
 
   public static boolean isId(long id) { return id < 0; }
 
   /** @param db as stored */
-  public static IndexSpec definition(int db) { return IndexSpec.of(id(db), NAME, DEFINITION); }
+  public static IndexSpec definition(int db) {
+    return IndexSpec.of(id(db), NAME, DEFINITION);
+  }
 
   /** Among all keys that are stored. For other rows this mostly reads one byte. */
   public static boolean isLabelsRow(byte[] bytes, int at, int length) {

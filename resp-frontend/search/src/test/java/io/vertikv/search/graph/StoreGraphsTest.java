@@ -201,7 +201,8 @@ class StoreGraphsTest implements SearchMemory {
   private List<String> similar(CommandTable table, List<Double> centre, List<String> options) {
     Args args = Args.of(0,
         WriteCommand.of(0, "VSIM", "k", "VALUES", 3, centre, "COUNT", 5, options).words().toArray(byte[][]::new));
-    return ((RespReply.Array) table.find(args).handler().run(onWorker, args)).items().stream().map(RespReply.Bulk.class::cast)
+    return ((RespReply.Array) table.find(args).handler().run(onWorker, args)).items().stream()
+        .map(RespReply.Bulk.class::cast)
         .map(name -> new String(name.array(), name.offset(), name.length(), StandardCharsets.UTF_8)).toList();
   }
 

@@ -29,25 +29,37 @@ public interface TestedType {
   Function<WordGenerator, String> word(String command, String argument);
 
   /** Draws all arguments of the commands whose arguments depend on each other, with keys by {@link WordGenerator#own}. */
-  default Map<String, Function<WordGenerator, List<String>>> wholeCommands() { return Map.of(); }
+  default Map<String, Function<WordGenerator, List<String>>> wholeCommands() {
+    return Map.of();
+  }
 
   /** What comes before a run of its commands, so that they find values. Keys are by {@link WordGenerator#own}. */
-  default List<TestCommand> opening(WordGenerator draw) { return List.of(); }
+  default List<TestCommand> opening(WordGenerator draw) {
+    return List.of();
+  }
 
   /** Commands that only the type's rounds of the differential test have, outside of blocks and scripts. */
-  default List<TestCommand> furtherCommands(WordGenerator draw) { return List.of(); }
+  default List<TestCommand> furtherCommands(WordGenerator draw) {
+    return List.of();
+  }
 
   /** Whether a word may be added, replaced by nonsense or left out. */
   default boolean maySpoil() { return true; }
 
   /** A pattern for the generic commands that a round of this type has besides. */
-  default String genericCommands() { return "RENAME|MOVE|TYPE|DEL|EXPIREAT"; }
+  default String genericCommands() {
+    return "RENAME|MOVE|TYPE|DEL|EXPIREAT";
+  }
 
   /** Whether {@code trial differential --newer} plays rounds of this type, if the Redis has it. */
-  default boolean isComparedWithRedis() { return true; }
+  default boolean isComparedWithRedis() {
+    return true;
+  }
 
   /** Whether the command is kept from Redis, which would answer by chance or fail. */
-  default boolean isOddInRedis(TestCommand request) { return false; }
+  default boolean isOddInRedis(TestCommand request) {
+    return false;
+  }
 
   /**
    * A command that answers 1 if the commands just sent have brought Redis into a state that is a fault of its own, and

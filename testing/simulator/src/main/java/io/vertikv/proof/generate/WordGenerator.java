@@ -284,7 +284,9 @@ public final class WordGenerator {
   }
 
   /** The key with the prefix that keeps it from other clients, if there is one. */
-  String own(String key) { return isolated == null ? key : isolated.key(key); }
+  String own(String key) {
+    return isolated == null ? key : isolated.key(key);
+  }
 
   public String anyKey() {
     if (chance(0.1)) return oneOf(LOOKED_UP);

@@ -30,7 +30,8 @@ public final class KeyMoveCommands {
           .uses(KeyUse.READ_DELETE, KeyUse.OVERWRITE).with(CommandSpec.Trait.SEES_LINKED_WRITES).syntax("key newkey")
           .doc(GENERIC, "1.0.0", COST, "Renames a key, and overwrites the destination."),
       CommandSpec.write("RENAMENX", 3, Keys.range(1, 2, 1), KeyMoveCommands::renameIfAbsent)
-          .uses(KeyUse.READ_DELETE, KeyUse.CREATE).with(CommandSpec.Trait.SEES_LINKED_WRITES).syntax("key newkey").fast()
+          .uses(KeyUse.READ_DELETE, KeyUse.CREATE).with(CommandSpec.Trait.SEES_LINKED_WRITES).syntax("key newkey")
+          .fast()
           .doc(GENERIC, "1.0.0", COST, "Renames a key only if the destination does not exist."),
       CommandSpec.write("COPY", -3, Keys.alsoElsewhere(Keys.range(1, 2, 1), KeyMoveCommands::namesDatabase),
           KeyMoveCommands::copy).uses(KeyUse.READ, KeyUse.OVERWRITE).with(CommandSpec.Trait.SEES_LINKED_WRITES)

@@ -78,7 +78,9 @@ public final class DataTypes {
   }
 
   /** Whether the value names other keys, as a time series with a compaction rule does. */
-  public static boolean isLinked(Header header) { return !of(header).unlinked(header).equals(header); }
+  public static boolean isLinked(Header header) {
+    return !of(header).unlinked(header).equals(header);
+  }
 
   /** By the answer of TYPE, in any case; null: there is none. */
   public static DataType named(String name) {

@@ -46,7 +46,9 @@ record DigestState(int compression, double min, double max, int merged, int unme
   int centroids() { return merged + unmerged; }
 
   /** Whether so many centroids can be appended without a compression. */
-  boolean hasRoomFor(int more) { return more < capacity() - centroids(); }
+  boolean hasRoomFor(int more) {
+    return more < capacity() - centroids();
+  }
 
   DigestState plus(Centroid next) {
     if (centroids() >= capacity() || next.weight() > Long.MAX_VALUE - weight) throw OVERFLOW;

@@ -36,10 +36,14 @@ final class TDigest {
   }
 
   /** Declares the time for sorting so many centroids. */
-  static void spend(Tx tx, long centroids) { tx.execution().spend(centroids / CENTROIDS_PER_ROW); }
+  static void spend(Tx tx, long centroids) {
+    tx.execution().spend(centroids / CENTROIDS_PER_ROW);
+  }
 
   /** Declares the memory of so many centroids. */
-  static void keep(Tx tx, long centroids) { tx.execution().keep(centroids * KEPT_BYTES); }
+  static void keep(Tx tx, long centroids) {
+    tx.execution().keep(centroids * KEPT_BYTES);
+  }
 
   DigestState state() { return state; }
 

@@ -34,7 +34,9 @@ final class HeavyKeeper {
   }
 
   /** See {@link Grid#items}. */
-  Iterable<Integer> items(Args args, int step) { return state.grid().items(array, args, step); }
+  Iterable<Integer> items(Args args, int step) {
+    return state.grid().items(array, args, step);
+  }
 
   /** Returns the item that has left the list, or null. */
   byte[] add(Slice item, long increment) {

@@ -31,7 +31,9 @@ public interface OnlineWorkload {
     public Question pipelinedWith(Question next) { return new Question(command, answered, failed, refused, next); }
 
     /** This question and those behind it. */
-    public List<Question> pipeline() { return Stream.iterate(this, Objects::nonNull, Question::behind).toList(); }
+    public List<Question> pipeline() {
+      return Stream.iterate(this, Objects::nonNull, Question::behind).toList();
+    }
   }
 
   int clients();

@@ -37,7 +37,9 @@ public final class RoamingSession implements AutoCloseable {
   }
 
   /** Only when {@link #connected}. After an exception nobody knows whether it has happened. */
-  public WireReply ask(List<String> command) throws IOException { return askAll(List.of(command)).getFirst(); }
+  public WireReply ask(List<String> command) throws IOException {
+    return askAll(List.of(command)).getFirst();
+  }
 
   /** The same for a pipeline. */
   List<WireReply> askAll(List<List<String>> commands) throws IOException {
