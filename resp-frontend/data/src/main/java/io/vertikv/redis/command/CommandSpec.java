@@ -83,7 +83,7 @@ public final class CommandSpec {
     FOLLOWS_BLOCK,
     /** May write keys that are linked to its own, in any region: the destinations of a time series. */
     WRITES_LINKED_KEYS,
-    /** Its outcome may depend on what an earlier command {@linkplain #WRITES_LINKED_KEYS has written} through a link. */
+    /** The outcome may depend on what an earlier command {@linkplain #WRITES_LINKED_KEYS has written} through a link. */
     SEES_LINKED_WRITES,
     /** Of its ACL categories only {@code +@admin} allows it, while each of them can forbid it. */
     GRANTED_ONLY_AS_ADMIN

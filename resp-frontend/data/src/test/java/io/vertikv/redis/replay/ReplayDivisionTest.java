@@ -8,6 +8,7 @@ import io.vertikv.redis.keyspace.ReplayedCommands;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
+import io.vertikv.txn.region.direct.CopiedRow;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,6 +26,9 @@ class ReplayDivisionTest {
 
   private List<String> delegated(String... lines) {
     tx.delegateIf(_ -> true);
+    // The keys of a RENAME are read, since they may be linked to others. Here they are absent.
+    tx.known().share(_ -> null);
+    tx.known().copyFrom(_ -> new CopiedRow(null, 0, 1, 0));
     ReplayDivision division = ReplayDivision.of(tx, Stream.of(lines).map(line -> command(0, line)).toList());
     return IntStream.range(0, lines.length).filter(i -> !division.runsHere(i)).mapToObj(i -> lines[i]).toList();
   }
@@ -39,6 +43,7 @@ class ReplayDivisionTest {
   void aCommandThatTouchesKeysWhichItDoesNotNameKeepsAllAtTheCoordinator() {
     assertEquals(List.of(), delegated("SET a 1", "MOVE b 1"));
     assertEquals(List.of(), delegated("SET a 1", "SORT list BY * STORE sorted"));
+    assertEquals(List.of(), delegated("SET a 1", "TS.ADD b 1 1"));
   }
 
   @Test

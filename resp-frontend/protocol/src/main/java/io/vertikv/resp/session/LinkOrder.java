@@ -19,7 +19,7 @@ public final class LinkOrder {
     if (!route.concernsLinks) return false;
     boolean isScript = route.kind == BoundCommand.Kind.SCRIPT;
     boolean sees = isScript || route.is(Trait.SEES_LINKED_WRITES);
-    // Nobody knows what a script calls. Only the type's own commands wait for one, so that other connections lose nothing.
+    // A script's calls are not known in advance. Only the type's own commands wait for one, so that other connections lose nothing.
     if (sees && (afterWrite || (afterScript && route.command.doc().group() == Group.MODULE))) {
       afterWrite = false;
       afterScript = false;

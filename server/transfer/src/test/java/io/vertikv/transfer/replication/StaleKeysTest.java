@@ -84,8 +84,8 @@ class StaleKeysTest {
   @Test
   void aCommandWhoseKeysAreUnknownIsALossThatTheCheckpointNames() {
     stale.clear();
-    stale.failed(command("TS.ADD doc 1 1"), "ERR unknown");
-    String names = "\"TS.ADD\" \"doc\": ERR unknown (the master does not name its keys: NOPERM no)";
+    stale.failed(command("OTHER.ADD doc 1 1"), "ERR unknown");
+    String names = "\"OTHER.ADD\" \"doc\": ERR unknown (the master does not name its keys: NOPERM no)";
     String text = FollowCheckpoint.position(7, "id", 10, 0) + stale.note();
     assertEquals("7 id 10 0 lost 1 [" + names + "]", text);
     assertEquals(new FollowCheckpoint(7, "id", 10, 0, 1, names, false), FollowCheckpoint.parse(text).orElseThrow());

@@ -114,10 +114,10 @@ class CopyToolsTest {
     Files.write(folder.resolve("a.2.aof"),
         commands("PERSIST session", "SELECT 2", "XADD s MAXLEN = 5 idmp p 1 1-1 IDMP v", "XADD s IDMPAUTO p 2-1 f v",
             "XADD s IDMPAUTO p * f v", "XADD s 3-1 IDMP a b c", "MULTI", "RPUSH list b",
-            "TS.ADD j 1 1", "EXEC", "MULTI", "RPUSH list c"));
+            "OTHER.ADD j 1 1", "EXEC", "MULTI", "RPUSH list c"));
     try (RunningNode node = RunningNode.start(Shape.BARE, Map.of()); Jedis target = client(node)) {
       Ran ran = run(new ImportCommand(), "-p", node.port(), folder);
-      expect(ExitCode.INCOMPLETE, "left out: \"TS.ADD\" \"j\"", ran);
+      expect(ExitCode.INCOMPLETE, "left out: \"OTHER.ADD\" \"j\"", ran);
       expect(ExitCode.INCOMPLETE, "an unfinished command or block", ran);
       assertEquals(Set.of("session"), target.keys("*"));
       expect(1, "see --merge", run(new ImportCommand(), "-p", node.port(), folder));
