@@ -25,6 +25,8 @@ final class CopiedBank {
   private static final String RECORD = "transfer:";
   /** In a run with search, each transfer also writes a hash with this prefix, and creates the index of them if there is none. */
   private static final String DOCUMENT = "document:";
+  /** A node with little work memory refuses a query for all documents of a long run. */
+  private static final int IDS_PER_QUERY = 128;
   private static final String INDEX = "documents";
   private static final int CLIENTS = 2;
   private static final int AMOUNT_MAX = 30;
@@ -118,8 +120,8 @@ final class CopiedBank {
     }
     block.add(WriteCommand.of(0, "SET", RECORD + transfer.id(), transfer.amount()));
     if (world.swarm.has(SimFeature.SEARCH)) {
-      block.add(WriteCommand.of(0, "FT._CREATEIFNX", INDEX, "PREFIX", 1, DOCUMENT, "SCHEMA", "amount", "NUMERIC"));
-      block.add(WriteCommand.of(0, "HSET", DOCUMENT + transfer.id(), "amount", transfer.amount()));
+      block.add(WriteCommand.of(0, "FT._CREATEIFNX", INDEX, "PREFIX", 1, DOCUMENT, "SCHEMA", "id", "NUMERIC"));
+      block.add(WriteCommand.of(0, "HSET", DOCUMENT + transfer.id(), "id", transfer.id()));
     }
     if (hasSeries()) block.addAll(CopiedSeries.commands(transfer));
     block.add(WriteCommand.of(0, "EXEC"));
@@ -154,15 +156,20 @@ final class CopiedBank {
   /** The index must have the transfers that were read before the query, and no others than are read after it. */
   private void search(Site site, ClusterLink link, BankState before, List<String> keys) throws IOException {
     if (before.records().isEmpty()) return;
-    List<RespReply> reply = ReplyParts.items(link.call("FT.SEARCH", INDEX, "*", "NOCONTENT", "LIMIT", 0, keys.size()));
     BitSet found = new BitSet();
-    for (RespReply key : reply.subList(1, reply.size()))
-      found.set(Integer.parseInt(ReplyParts.text(key).substring(DOCUMENT.length())));
+    int hits = 0;
+    for (int from = 0; from < keys.size(); from += IDS_PER_QUERY) {
+      String ids = "@id:[" + from + " (" + (from + IDS_PER_QUERY) + "]";
+      List<RespReply> reply = ReplyParts
+          .items(link.call("FT.SEARCH", INDEX, ids, "NOCONTENT", "LIMIT", 0, IDS_PER_QUERY));
+      for (RespReply key : reply.subList(1, reply.size()))
+        found.set(Integer.parseInt(ReplyParts.text(key).substring(DOCUMENT.length())));
+      hits += reply.size() - 1;
+    }
     BankState after = state(ReplyParts.items(link.call("MGET", keys)));
     BankState indexed = new BankState(List.of(), found.get(0, keys.size() - Histories.ACCOUNTS));
-    SimViolation.check(found.cardinality() == reply.size() - 1 && indexed.hasAllOf(before) && after.hasAllOf(indexed),
-        "site %s finds %s keys for the transfers %s, between reads of %s and of %s", site.name(), reply.size() - 1,
-        found,
+    SimViolation.check(found.cardinality() == hits && indexed.hasAllOf(before) && after.hasAllOf(indexed),
+        "site %s finds %s keys for the transfers %s, between reads of %s and of %s", site.name(), hits, found,
         before.records(), after.records());
     world.note("a site's index has its transfers", found.cardinality());
   }
