@@ -37,10 +37,10 @@ class LabelQueriesTest {
 
   private void send(String command) throws IOException { client.wire().write(List.of(command.split(" "))); }
 
-  /** {@code -Dredis=HOST:PORT} plays the script against a Redis with the module instead, and empties it. */
+  /** {@code -Dredis.modules=HOST:PORT} plays the script against a Redis with the module instead, and empties it. */
   @Test
   void theRepliesAreThoseOfRedis() throws IOException {
-    String redis = System.getProperty("redis", "");
+    String redis = System.getProperty("redis.modules", "");
     int colon = redis.indexOf(':');
     try (TcpTarget server = redis.isEmpty()
         ? RunningNode.target(node.login(), node.port())

@@ -67,7 +67,8 @@ class KeyPermissionsTest {
       "XSETID x1 9-9", "XGROUP CREATE x1 g2 0", "HELLO 3", "CLUSTER GETKEYSINSLOT 15495 9", "ACL DRYRUN reader GET s1",
       "ACL CAT", "COMMAND GETKEYS GET s1", "COMMAND GETKEYSANDFLAGS GET s1", "SENTINEL CKQUORUM mymaster",
       "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster", "SENTINEL MASTER mymaster", "SENTINEL REPLICAS mymaster",
-      "SENTINEL SENTINELS mymaster", "SENTINEL SLAVES mymaster", "SQL.SESSION ROLES");
+      "SENTINEL SENTINELS mymaster", "SENTINEL SLAVES mymaster", "SQL.SESSION ROLES",
+      "TS.DELETERULE source sums");
   /** What has to come before a command; commas separate commands. */
   private static final Map<String, String> BEFORE = Map.ofEntries(Map.entry("EXEC", "MULTI"),
       Map.entry("DISCARD", "MULTI"), Map.entry("LOCK", "BEGIN"), Map.entry("COMMIT", "BEGIN"),
@@ -76,7 +77,7 @@ class KeyPermissionsTest {
       Map.entry("CLIENT|CACHING", "CLIENT TRACKING ON OPTIN"), Map.entry("BF.RESERVE", "SELECT 1"),
       Map.entry("CMS.INITBYDIM", "SELECT 1"), Map.entry("CMS.INITBYPROB", "SELECT 1"),
       Map.entry("TOPK.RESERVE", "SELECT 1"), Map.entry("TDIGEST.CREATE", "SELECT 1"),
-      Map.entry("CF.RESERVE", "SELECT 1"));
+      Map.entry("CF.RESERVE", "SELECT 1"), Map.entry("TS.CREATE", "SELECT 1"));
 
   /** They send all data, or define indexes on it for a copy. They have to be refused as soon as one key may not be read. */
   private static final List<String> SENDING_ALL = List.of("SYNC", "PSYNC ? -1", "CHANGES 1", "SNAPSHOT SCAN 1 0",

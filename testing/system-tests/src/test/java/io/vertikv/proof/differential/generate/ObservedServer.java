@@ -63,6 +63,7 @@ final class ObservedServer implements AutoCloseable {
         fill(wire, key);
         for (Access access : Access.values()) addUser(wire, key, access);
       }
+      addRule(wire);
       assertEquals("OK", wire.ask("ACL", "SETUSER", "reader", "on", "nopass", "~*", "&*", "+@all", "-@write"));
       wire.ask("SET", "s2", "5");
       wire.ask("FUNCTION", "LOAD",
@@ -89,6 +90,16 @@ final class ObservedServer implements AutoCloseable {
       String reply = wire.ask(TestedType.words(command, key, secret(key)).toArray(String[]::new));
       assertFalse(reply.startsWith("(error)"), command + ": " + reply);
     }
+  }
+
+  /** Between keys that are never drawn, because a rule writes its destination for any user who may write the source. */
+  private void addRule(Wire wire) {
+    for (String key : List.of("source", "sums")) {
+      keys.add(key);
+      assertEquals("OK", wire.ask("TS.CREATE", key));
+      for (Access access : Access.values()) addUser(wire, key, access);
+    }
+    assertEquals("OK", wire.ask("TS.CREATERULE", "source", "sums", "AGGREGATION", "sum", "10"));
   }
 
   private static void addUser(Wire wire, String key, Access access) {
