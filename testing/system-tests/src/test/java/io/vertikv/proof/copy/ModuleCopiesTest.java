@@ -76,9 +76,11 @@ class ModuleCopiesTest {
     MoveTrial.await(() -> follower.shown("GET mark").equals("" + mark));
   }
 
-  private static void assertFollowsAndTakesOver(LocalServer master, LocalServer replica) throws IOException {
+  /** @param options FORCE for a node, which may have taken over in an earlier test */
+  private static void assertFollowsAndTakesOver(LocalServer master, LocalServer replica, String... options)
+      throws IOException {
     write(master, 0);
-    replica.follow(master);
+    replica.follow(master, options);
     write(master, 1);
     catchUp(replica, master);
     assertEquals("OK", replica.text("REPLICAOF", "NO", "ONE"));
@@ -132,7 +134,7 @@ class ModuleCopiesTest {
   }
 
   @Test
-  void aReplicaContinuesTheRules() throws IOException { assertFollowsAndTakesOver(source, target); }
+  void aReplicaContinuesTheRules() throws IOException { assertFollowsAndTakesOver(source, target, "FORCE"); }
 
   @Test
   @Tag("long")
@@ -158,7 +160,7 @@ class ModuleCopiesTest {
   @Tag("long")
   void aNodeFollowsRedis() throws IOException, InterruptedException {
     try (RedisProcess redis = redis("--repl-diskless-sync-delay", "0")) {
-      assertFollowsAndTakesOver(new LocalServer(redis.port()), target);
+      assertFollowsAndTakesOver(new LocalServer(redis.port()), target, "FORCE");
     }
   }
 
