@@ -106,7 +106,7 @@ public final class Series {
     return SeriesRows.isLabelsKey(bytes, at, length);
   }
 
-  /** The same header without {@link RuleLinks}; the given one if it has none. */
+  /** Returns the header without {@link RuleLinks}; the given object if the header has none. */
   static Header unlinked(Header header) {
     ByteReader in = own(header);
     ByteWriter out = new ByteWriter().u8(VERSION).varint(in.varint());

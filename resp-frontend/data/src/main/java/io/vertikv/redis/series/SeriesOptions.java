@@ -35,7 +35,7 @@ record SeriesOptions(long retention, int chunkBytes, boolean uncompressed, Dupli
   private static final CommandError BAD_IGNORE = SeriesArgs.error("Couldn't parse IGNORE");
   private static final CommandError NEGATIVE_IGNORE = SeriesArgs.error("IGNORE arguments cannot be negative");
 
-  /** These options, changed by those that the arguments have from a position on. */
+  /** Returns a copy with the options that the arguments have from a position on. */
   SeriesOptions with(Args args, int from) {
     int at = SeriesArgs.find(args, from, "RETENTION");
     long newRetention = at < 0 ? retention : SeriesArgs.integer(args, at + 1, BAD_RETENTION);

@@ -190,7 +190,7 @@ public final class RedisKeys {
 
   static boolean isStage(byte[] bytes) { return bytes[0] == DATA && bytes[OrderedBytes.endOf(bytes, FIXED)] == STAGE; }
 
-  /** The same among all keys that are stored. Cheap for other keys. */
+  /** Whether any stored key is the record of a stage. Cheap for other keys. */
   public static boolean isStage(byte[] bytes, int offset, int length) {
     int tagAt = length - GENERATION - 1;
     return tagAt > FIXED && bytes[offset + tagAt] == STAGE && bytes[offset] == DATA

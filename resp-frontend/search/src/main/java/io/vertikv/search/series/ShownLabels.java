@@ -37,7 +37,7 @@ record ShownLabels(boolean isAll, List<byte[]> selected) {
 
   static byte[] beforeZero(byte[] text) { return Arrays.copyOf(text, Letters.endOf(text)); }
 
-  /** Those of a series' labels that {@link #reply} may show. */
+  /** The labels of a series that {@link #reply} may show. */
   List<Label> needed(List<Label> labels) {
     return isAll
         ? labels

@@ -210,8 +210,8 @@ public final class Waiters implements Waiter.Owner {
   }
 
   /**
-   * The request is sent again, so nobody listens to its waiter. The region remembers a request only for a while, and a
-   * waiter that stayed longer would take an element for nobody.
+   * The request is sent again, so no client listens to its waiter. The region remembers a request only for a while, and a
+   * waiter that stayed longer would take an element that no client gets.
    */
   public void sentAgain(RequestId request) {
     if (!isEmpty() && byName.get(request.first()) instanceof Waiter waiter) sendBack(waiter);
