@@ -41,6 +41,7 @@
     <module>testing/simulator</module>
     <module>testing/trials</module>
     <module>testing/system-tests</module>
+    <module>testing/ci</module>
   </modules>
 
   <properties>

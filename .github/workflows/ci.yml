@@ -4,19 +4,24 @@ on:
   push:
     branches: [main]
   pull_request:
-  workflow_call: # by release.yml
+  workflow_call: # by nightly.yml
+    inputs:
+      part:
+        description: The part of .ci/run --all to run
+        type: string
+        required: true
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.ref }}-${{ inputs.part }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 100 # a new machine also compiles TiKV's Go and Rust clients
+    timeout-minutes: 60 # a new machine also compiles TiKV's Go and Rust clients
     steps:
       - uses: actions/checkout@v7
         with:
@@ -35,13 +40,28 @@ jobs:
         with:
           init-shell: none
 
-      - run: .ci/run
+      # A cache cannot be replaced, so each run saves a new one and restores the newest.
+      - name: Keep what has passed, and when
+        if: ${{ !inputs.part }}
+        uses: actions/cache@v5
+        with:
+          path: ~/.cache/vertikv/ci
+          key: ci-history-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ci-history-
+
+      - if: ${{ !inputs.part }}
+        run: .ci/run
+
+      - if: ${{ inputs.part }}
+        env:
+          PART: ${{ inputs.part }}
+        run: .ci/run --all "$PART"
 
       - name: Keep the logs of failed tests
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-logs
+          name: test-logs-${{ inputs.part }}
           path: |
             **/target/surefire-reports
             testing/system-tests/target/test-folders

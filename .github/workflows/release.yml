@@ -13,7 +13,7 @@ defaults:
 
 jobs:
   test:
-    uses: ./.github/workflows/ci.yml
+    uses: ./.github/workflows/nightly.yml
 
   build:
     runs-on: ubuntu-24.04 # has Maven, Helm and Go

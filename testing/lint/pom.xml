@@ -125,11 +125,12 @@
   </build>
 
   <profiles>
-    <!-- For .ci/change: checks only the files that match the regular expression lint.files. The classes that they use are read
+    <!-- For .ci/builds: checks only the files that match the regular expression lint.files. The classes that they use are read
          from the folders in lint.classes: Error Prone would check every file that javac finds on a source path. -->
     <profile>
       <id>some-files</id>
       <activation><property><name>lint.files</name></property></activation>
+      <properties><lint.jit>1</lint.jit></properties>
       <build>
         <directory>${project.basedir}/target/some-files</directory>
         <plugins>
@@ -151,7 +152,7 @@
               <includes combine.self="override"><include>%regex[${lint.files}]</include></includes>
               <compilerArgs combine.children="append">
                 <arg>--class-path=${lint.classes}:${lint.libraries}</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:TieredStopAtLevel=${lint.jit}</arg>
               </compilerArgs>
             </configuration>
           </plugin>

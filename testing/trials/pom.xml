@@ -71,31 +71,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- For .ci/change: the simulator runs its first seeds on the compiled classes, with no jars. -->
-    <profile>
-      <id>seeds</id>
-      <activation><property><name>change.seeds</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>seeds</id>
-                <phase>test</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>${build.java}</executable>
-                  <commandlineArgs>-ea ${test.jvm} ${test.jit.long} -cp %classpath io.vertikv.proof.ProofMain trial sim --seed 1 --seeds ${change.seeds} --threads 2</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

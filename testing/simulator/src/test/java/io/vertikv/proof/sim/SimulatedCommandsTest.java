@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Holds the simulator against the command table: a new command is simulated, or is named here with a reason. */
 class SimulatedCommandsTest {
   private static final int DRAWS_MAX = 100_000;
-  /** Sent by other workloads than that of generated commands. {@code SimRunTest} checks that they succeed in its seeds. */
+  /** Sent by other workloads than that of generated commands. {@code FixedSeedsTest} checks that they succeed in its seeds. */
   static final List<String> OF_OTHER_WORKLOADS = names(
       """
           ACL AUTH BEGIN CHANGES COMMIT CONFIG DBSIZE FCALL FLUSHDB FUNCTION HELLO INFO PSUBSCRIBE PUBLISH RAW.LOCK RELEASE REPLAY

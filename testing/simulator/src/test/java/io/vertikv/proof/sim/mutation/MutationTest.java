@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.vertikv.proof.sim.SimPlan;
 import io.vertikv.proof.sim.SimResult;
 import io.vertikv.proof.sim.SimRun;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Breaks the code in each named way and expects the simulator to notice: one that sees nothing proves nothing. */
 class MutationTest {
@@ -19,7 +20,7 @@ class MutationTest {
   @ParameterizedTest
   @Tag("slow")
   @Execution(ExecutionMode.CONCURRENT)
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @MethodSource("mutations")
   void theSimulatorNotices(Mutation mutation) {
     for (long seed = 1; seed <= SEEDS_MAX; seed++) {
       SimResult result = SimRun.once(SimPlan.of(seed, mutation));
@@ -29,5 +30,12 @@ class MutationTest {
       return;
     }
     fail("nothing was noticed in " + SEEDS_MAX + " seeds of " + mutation.option());
+  }
+
+  /** All, or those of {@code -Dsim.mutations=NAME,NAME}. */
+  static Stream<Mutation> mutations() {
+    String selected = System.getProperty("sim.mutations", "");
+    if (selected.isEmpty()) return Stream.of(Mutation.values()).filter(mutation -> mutation != Mutation.NONE);
+    return Stream.of(selected.split(",")).map(Mutation::valueOf);
   }
 }
