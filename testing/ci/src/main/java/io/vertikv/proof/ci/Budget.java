@@ -3,7 +3,7 @@ package io.vertikv.proof.ci;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
@@ -39,8 +39,8 @@ final class Budget {
   }
 
   /** The checks to add to the required ones. */
-  SortedSet<CiCheck> fill(Collection<CiCheck> required, Collection<CiCheck> related) {
-    SortedSet<CiCheck> added = new TreeSet<>();
+  Set<CiCheck> fill(Collection<CiCheck> required, Collection<CiCheck> related) {
+    Set<CiCheck> added = new TreeSet<>();
     List<CiCheck> waiting = byAge(rotating);
     // One run is spare, because the costs change from run to run.
     double share = costs.of(rotating) / (RUNS_MAX - 1);

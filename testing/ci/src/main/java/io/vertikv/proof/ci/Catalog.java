@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -28,7 +28,7 @@ final class Catalog {
   private final Path root;
   private final List<String> modules;
   private final Map<String, TestClass> tests = new TreeMap<>();
-  private final SortedSet<CiCheck> checks = new TreeSet<>();
+  private final Set<CiCheck> checks = new TreeSet<>();
 
   Catalog(Path root) throws IOException {
     this.root = root;

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -24,14 +23,14 @@ final class ChangeTable {
 
   /** What one change calls for. */
   static final class Demand {
-    private final SortedSet<CiCheck> required = new TreeSet<>();
-    private final SortedSet<CiCheck> related = new TreeSet<>();
+    private final Set<CiCheck> required = new TreeSet<>();
+    private final Set<CiCheck> related = new TreeSet<>();
     private boolean needsSeeds;
 
-    SortedSet<CiCheck> required() { return required; }
+    Set<CiCheck> required() { return required; }
 
     /** These checks go first where the budget has room. */
-    SortedSet<CiCheck> related() { return related; }
+    Set<CiCheck> related() { return related; }
 
     boolean needsSeeds() { return needsSeeds; }
   }

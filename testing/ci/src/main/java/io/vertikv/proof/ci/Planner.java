@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -85,7 +85,7 @@ public final class Planner {
     String base = arguments.getFirst().isEmpty() ? repository.lastChecked(history.commits()) : arguments.getFirst();
     Demand demand = demand(table, base, arguments.subList(1, arguments.size()));
     Budget budget = budget();
-    SortedSet<CiCheck> waiting = new TreeSet<>(catalog.rotating());
+    Set<CiCheck> waiting = new TreeSet<>(catalog.rotating());
     for (int run = 1; run <= runs; run++) {
       RunPlan plan = RunPlan.withinBudget(catalog, table.core(), demand, budget);
       if (run == 1) publish(plan);
@@ -138,7 +138,7 @@ public final class Planner {
     Builds builds = new Builds(catalog, Stream.of(selection.split(" ")).map(CiCheck::parse).toList());
     List<String> durations = Files.readAllLines(root.resolve("target/test-times.tsv")).stream()
         .filter(line -> line.contains("\tslow\t")).toList();
-    SortedSet<CiCheck> known = checksWithCosts();
+    Set<CiCheck> known = checksWithCosts();
     List<CiCheck> passed = new ArrayList<>();
     for (int i = 0; i < buildsAndSeconds.size(); i += 2) {
       Build build = Builds.named(buildsAndSeconds.get(i));
@@ -152,8 +152,8 @@ public final class Planner {
     history.write(historyFile);
   }
 
-  private SortedSet<CiCheck> checksWithCosts() {
-    SortedSet<CiCheck> checks = new TreeSet<>(catalog.rotating());
+  private Set<CiCheck> checksWithCosts() {
+    Set<CiCheck> checks = new TreeSet<>(catalog.rotating());
     checks.add(CiCheck.QUICK_TIER);
     return checks;
   }

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -16,14 +16,14 @@ final class RunPlan {
   private static final List<Kind> BESIDE_SLOW_PARTS = List.of(Kind.LINT, Kind.SEEDS, Kind.MUTATION, Kind.SLOW);
   static final List<String> PARTS = List.of("quick", "slow-1", "slow-2", "slow-3", "slow-4", "long");
 
-  private final Map<String, SortedSet<CiCheck>> byReason = new LinkedHashMap<>();
+  private final Map<String, Set<CiCheck>> byReason = new LinkedHashMap<>();
 
   /** The plan of {@code .ci/run}. */
   static RunPlan withinBudget(Catalog catalog, List<CiCheck> core, Demand demand, Budget budget) {
     RunPlan plan = new RunPlan().add("always", List.of(CiCheck.QUICK_TIER)).add("the core", core);
     plan.add("the change", demand.required().stream().filter(check -> !check.is(Kind.QUICK)).toList());
     plan.addSeeds(catalog, demand, budget);
-    SortedSet<CiCheck> added = budget.fill(plan.checks(), demand.related());
+    Set<CiCheck> added = budget.fill(plan.checks(), demand.related());
     return plan.add("near the change", added.stream().filter(demand.related()::contains).toList())
         .add("waited longest", added);
   }
@@ -67,13 +67,13 @@ final class RunPlan {
 
   /** A check keeps its first reason. */
   private RunPlan add(String reason, Collection<CiCheck> checks) {
-    SortedSet<CiCheck> added = new TreeSet<>(checks);
+    Set<CiCheck> added = new TreeSet<>(checks);
     added.removeAll(checks());
     if (!added.isEmpty()) byReason.computeIfAbsent(reason, _ -> new TreeSet<>()).addAll(added);
     return this;
   }
 
-  SortedSet<CiCheck> checks() {
+  Set<CiCheck> checks() {
     return byReason.values().stream().flatMap(Collection::stream).collect(Collectors.toCollection(TreeSet::new));
   }
 
