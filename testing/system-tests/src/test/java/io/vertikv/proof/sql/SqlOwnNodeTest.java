@@ -9,6 +9,7 @@ import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -46,9 +47,13 @@ class SqlOwnNodeTest {
   void aReadByPrimaryKeyOpensNoSessionAndIsCounted() {
     read(sql);
     long sessions = figure("total_connections_received:");
+    long began = System.nanoTime();
     long calls = figure("cmdstat_raw.mget:calls=");
     read(sql);
-    assertEquals(READS, figure("cmdstat_raw.mget:calls=") - calls);
+    long otherCalls = figure("cmdstat_raw.mget:calls=") - calls - READS;
+    // The lease on the schema reads the catalog's version with the same command, at most once a second.
+    long leaseCallsMax = 1 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
+    assertTrue(otherCalls >= 0 && otherCalls <= leaseCallsMax, otherCalls + " calls besides the reads");
     // A read that meets a turn of the region goes through a session.
     assertTrue(figure("total_connections_received:") - sessions < READS / 2);
   }
