@@ -14,8 +14,8 @@ package io.vertikv.store.version;
  */
 public final class ClusterVersion {
   /** What to do about a cluster below the floor. */
-  public static final String ADVICE = "upgrade all nodes to 1.0.0 first, without cluster-version-max, "
-      + "or stop all nodes once and start them with the new release";
+  public static final String ADVICE = "upgrade all nodes to " + Release.FLOOR.number()
+      + " first, without cluster-version-max, or stop all nodes once and start them with the new release";
   /** A program that supports this version works at the floor too. Release 1.0.0 does not support it. */
   public static final int ABOVE_FLOOR = Feature.FLOOR + 1;
 

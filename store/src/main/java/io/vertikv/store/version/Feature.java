@@ -5,6 +5,7 @@ package io.vertikv.store.version;
  * writes or sends one asks {@link ClusterVersion#supports} first. Whoever reads one need not ask.
  *
  * <p>A release with new kinds has one new number, one more than the newest here. None is ever changed or reused.
+ * {@link Release} has the number of each release.
  */
 public enum Feature {
   /** A CLIENT PAUSE at one node stops expiry and eviction on all nodes. */

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * What a node says of its program.
  *
- * @param program the release, for people; empty: it does not say
+ * @param program the version that the node reports, for people; empty: it does not say
  * @param newest the newest cluster version that it understands, and agrees to
  */
 public record NodeVersion(String program, int newest) {
@@ -19,11 +19,21 @@ public record NodeVersion(String program, int newest) {
       throw new IllegalArgumentException("a version of more than " + PROGRAM_BYTES_MAX + " bytes: " + program);
   }
 
+  /**
+   * The number to show. Release 1.1.0 reports 1.0.0, but a cluster version that 1.0.0 lacks. While {@code cluster-version-max} holds
+   * such a node at the floor, nothing tells the two releases apart.
+   */
+  public String release() {
+    return program.equals(Release.FLOOR.number()) && newest > Release.FLOOR.clusterVersion()
+        ? Release.MISNUMBERED.number()
+        : program;
+  }
+
   /** {@code VertiKV 0.2.0 (up to cluster version 2)}. */
   @Override
   public String toString() {
     return program.isEmpty()
         ? "an older VertiKV (up to cluster version " + newest + ")"
-        : "VertiKV " + program + " (up to cluster version " + newest + ")";
+        : "VertiKV " + release() + " (up to cluster version " + newest + ")";
   }
 }

@@ -48,7 +48,7 @@ public final class PlacementJson {
     for (StoreStatus store : overview.stores()) {
       JsonObject json = store(store).put("broken", overview.brokenReplicas(store.record().id()));
       upgrade.versionOf(overview.record(), store.record().id()).ifPresent(version -> json
-          .put("version", version.program()).put("clusterVersionMax", version.newest()));
+          .put("version", version.release()).put("clusterVersionMax", version.newest()));
       all.add(json);
     }
     return new JsonObject().put("collecting", overview.collecting())

@@ -2,6 +2,7 @@ package io.vertikv.server.cluster;
 
 import io.vertikv.store.rpc.ClusterSecret;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Release;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HexFormat;
@@ -52,7 +53,7 @@ record SignedMessage(ClusterMessage message, Sender sender, boolean proved) {
 
   /** What is wrong with the secrets of the two nodes, as a sentence without its subject, the sender; null: nothing. */
   String mismatch(ClusterSecret own) {
-    if (sender.older) return "runs a release before 1.0.0: " + ClusterVersion.ADVICE;
+    if (sender.older) return "runs a release before " + Release.FLOOR.number() + ": " + ClusterVersion.ADVICE;
     if (proved || !own.isRequired() && !sender.requiresSecret) return null;
     String fault = !own.isSet()
         ? "requires a cluster secret, and this node has none"

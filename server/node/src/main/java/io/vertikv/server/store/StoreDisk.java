@@ -50,6 +50,7 @@ import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
+import io.vertikv.store.version.Release;
 import io.vertikv.txn.coordinate.BlockingWorkers;
 import io.vertikv.txn.region.replica.ClientWorkers;
 import java.io.IOException;
@@ -245,7 +246,8 @@ public final class StoreDisk implements StoreStorage {
     if (max == 0 || max >= Feature.FLOOR) return;
     if (DataFolder.format(context.data()) < Feature.FLOOR)
       throw new StartRefused("cluster-version-max = " + max + ": this release works at cluster version " + Feature.FLOOR
-          + " or above. Use release 1.0.0 to stay at " + max + ", or remove the setting to upgrade the data");
+          + " or above. Use release " + Release.FLOOR.number() + " to stay at " + max
+          + ", or remove the setting to upgrade the data");
     LOG.warn("cluster-version-max = {} counts as {}, the lowest cluster version of this release", max, Feature.FLOOR);
   }
 

@@ -5,6 +5,7 @@ import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.Release;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
@@ -87,8 +88,8 @@ public final class RestoreCheck {
 
   private void limits(BackupContents contents) throws IOException {
     if (node.clusterVersion() < Feature.FLOOR)
-      obstacles.add("the cluster version is below " + Feature.FLOOR
-          + ", that of release 1.0.0: upgrade the cluster, or restore with the tools of its own release");
+      obstacles.add("the cluster version is below " + Feature.FLOOR + ", that of release " + Release.FLOOR.number()
+          + ": upgrade the cluster, or restore with the tools of its own release");
     require(contents.clusterVersion(), "the cluster version", node.clusterVersion());
     require(contents.databases(), "server.databases", LoadLimits.directive(link, "databases"));
     if (contents.wordBytes().amount() > BulkLoader.wordBytesMax(link))
