@@ -3,17 +3,19 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.run.CacheFolder;
 import io.vertikv.proof.run.Executables;
+import io.vertikv.store.version.Feature;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 
 /** The jars of an earlier commit, built from the git repository of the working folder. They stay in the cache for the next time. */
 public final class OlderBuild {
@@ -44,16 +46,22 @@ public final class OlderBuild {
     return build;
   }
 
-  /** True for release 1.0.0 and later ones. Its cluster version came with the commands of a standby. */
-  static boolean reachesTheFloor(Path build) throws IOException {
-    try (Stream<Path> files = Files.list(build.resolve("lib"))) {
-      for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {
-        try (ZipFile classes = new ZipFile(jar.toFile())) {
-          if (classes.stream().anyMatch(entry -> entry.getName().endsWith("/StandbyCommands.class"))) return true;
-        }
-      }
+  /**
+   * The newest cluster version of the build, to which its new cluster rises after some seconds. The jars are asked, because a build
+   * need not be a release. A build without the class {@link Feature} counts as the oldest.
+   */
+  public static int clusterVersion(Path build) throws IOException {
+    List<URL> jars = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(build.resolve("lib"), "*.jar")) {
+      for (Path jar : files) jars.add(jar.toUri().toURL());
     }
-    return false;
+    try (URLClassLoader classes = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+      return classes.loadClass(Feature.class.getName()).getField("NEWEST").getInt(null);
+    } catch (ClassNotFoundException absent) {
+      return Feature.OLDEST;
+    } catch (ReflectiveOperationException unreadable) {
+      throw new ChaosFailed("the cluster version of " + build + " cannot be read", unreadable);
+    }
   }
 
   private static void unpack(String id, Path source) throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.workload.WorkloadKind;
+import io.vertikv.store.version.Release;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -12,13 +13,11 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial upgrade}. */
 @Command(name = "upgrade", header = "Upgrade a cluster from an earlier program, node by node, under load.",
-    description = "Regions split, move and change leaders while both programs are members. No request may fail, nothing may be lost, and the cluster's version must rise in the end.")
+    description = "Regions split, move and change leaders while both programs are members. No request may fail, nothing may be lost, and the cluster's version must rise in the end if this program has a newer one.")
 public final class UpgradeCommand extends ClusterTrialCommand {
-  public static final String NEWEST_RELEASE = "91150464";
-
-  @Option(names = "--from", paramLabel = "COMMIT", defaultValue = NEWEST_RELEASE,
+  @Option(names = "--from", paramLabel = "COMMIT",
       description = "The program to upgrade from; built from git the first time. Default: ${DEFAULT-VALUE}.")
-  private String from;
+  private String from = Release.last().commit();
 
   @Option(names = "--from-build", paramLabel = "FOLDER", description = "The same as an unpacked distribution, instead.")
   private Path build;
@@ -39,9 +38,10 @@ public final class UpgradeCommand extends ClusterTrialCommand {
     if (noPassword) plan = plan.in(plan.shape().withoutPassword());
     try {
       Path older = build == null ? OlderBuild.of(from, out) : build.toAbsolutePath();
-      check(OlderBuild.reachesTheFloor(older),
-          "a rolling upgrade starts from 1.0.0 (" + NEWEST_RELEASE + "): use `trial reopen` for an older program");
-      return finish(plan, UpgradeTrial.run(plan, Program.of(older), downgrade, out));
+      int olderVersion = OlderBuild.clusterVersion(older);
+      check(olderVersion >= Release.FLOOR.clusterVersion(), "a rolling upgrade starts from " + Release.FLOOR.number()
+          + " (" + Release.FLOOR.commit() + "): use `trial reopen` for an older program");
+      return finish(plan, UpgradeTrial.run(plan, Program.of(older), olderVersion, downgrade, out));
     } catch (TrialFailed failed) {
       out.println("FAILED: " + failed.getMessage());
       return false;

@@ -22,7 +22,8 @@ import java.util.function.Predicate;
 /**
  * A cluster is upgraded as operators do it: drain a node, stop it, start it with the new program, go on with the next. Meanwhile
  * regions split, a further node joins and is given its share, and nodes of both programs lead everything in turn. Then the cluster's
- * version must rise by itself, regions merge, and the earlier program is refused.
+ * version must rise by itself, regions merge, and the earlier program is refused. If both programs have the same cluster version,
+ * the earlier one must run again instead.
  */
 final class UpgradeTrial {
   private static final int REPLICAS = 3;
@@ -38,22 +39,24 @@ final class UpgradeTrial {
 
   private final TrialRun stage;
   private final Program older;
+  private final int olderVersion;
   private final Program newer;
   /** Odd, so that each split makes new boundaries. */
   private int pieces = 3;
 
-  private UpgradeTrial(TrialRun stage, Program older, Program newer) {
+  private UpgradeTrial(TrialRun stage, Program older, int olderVersion, Program newer) {
     this.stage = stage;
     this.older = older;
+    this.olderVersion = olderVersion;
     this.newer = newer;
   }
 
-  /** True when all held and nothing failed. */
-  static boolean run(TrialPlan plan, Program older, boolean downgrade, PrintWriter out)
+  /** True when all held and nothing failed. @param olderVersion the newest cluster version of the older program */
+  static boolean run(TrialPlan plan, Program older, int olderVersion, boolean downgrade, PrintWriter out)
       throws IOException, InterruptedException {
     return TrialRun.play(plan, 1, out, stage -> {
       stage.say("upgrade of %d nodes, %d clients, in %s", plan.nodes(), plan.load().clients(), plan.folder());
-      UpgradeTrial trial = new UpgradeTrial(stage, older, Program.own(plan.mainClass()));
+      UpgradeTrial trial = new UpgradeTrial(stage, older, olderVersion, Program.own(plan.mainClass()));
       for (ChaosNode node : stage.cluster().nodes()) node.configure("--sql-read-committed", "true");
       try (UpgradedTables tables = new UpgradedTables(stage.cluster().serveSql(), stage.cluster().shape().login())) {
         trial.run(downgrade, tables);
@@ -67,9 +70,8 @@ final class UpgradeTrial {
     List<ChaosNode> founders = all.subList(0, all.size() - 1);
     Shape shape = stage.cluster().shape();
     founders.forEach(node -> node.run(older));
-    stage.open(Feature.FLOOR);
+    stage.open(olderVersion);
     stage.cluster().split(REGIONS);
-    int before = version(founders.getFirst());
     ChaosNode last = founders.getLast();
     tables.create(last);
     UpgradedIndex.writeDocuments(last);
@@ -79,7 +81,7 @@ final class UpgradeTrial {
       split();
       leadEverything(node);
       leadEverything(last);
-      expectVersion(node, before);
+      expectVersion(node, olderVersion);
     }
     if (downgrade) {
       for (ChaosNode node : founders.subList(0, founders.size() - 1)) restart(node, older, "downgraded");
@@ -87,16 +89,12 @@ final class UpgradeTrial {
     }
     tables.useTogether(founders.getFirst());
     stage.say("SQL sessions of both programs have worked on one table");
-    if (before < Feature.SEARCH.since()) {
-      UpgradedIndex.expectRefusals(founders.getFirst());
-      stage.say("an upgraded node refuses indexes and vector sets");
-    }
-    stage.say("an upgraded node refuses the types %s", UpgradedTypes.expectRefusals(founders.getFirst(), before));
+    expectRefusals(founders.getFirst());
     restart(last, newer, "upgraded, the last one");
     for (ChaosNode node : all)
       await(node.name() + " knows of cluster version " + Feature.NEWEST,
           () -> version(node) == Feature.NEWEST);
-    stage.say("the cluster's version has risen from %d to %d", before, Feature.NEWEST);
+    stage.say("the cluster's version was %d, and is %d", olderVersion, Feature.NEWEST);
     stage.add(List.of(SideKind.SERIES));
     merge(last);
     tables.useUpgraded(last);
@@ -106,8 +104,18 @@ final class UpgradeTrial {
     UpgradedTypes.expectEqualAnswers(all);
     stage.say("every node reads a new value of each module type");
     if (shape.lease()) expectLease(last);
-    if (before < Feature.NEWEST) refuse(founders.getFirst());
+    if (olderVersion < Feature.NEWEST) refuse(founders.getFirst());
     else restart(founders.getFirst(), older, "downgraded: no format is new");
+  }
+
+  /** An upgraded node must refuse what the earlier program lacks. */
+  private void expectRefusals(ChaosNode upgraded) throws IOException {
+    if (olderVersion < Feature.SEARCH.since()) {
+      UpgradedIndex.expectRefusals(upgraded);
+      stage.say("an upgraded node refuses indexes and vector sets");
+    }
+    List<String> types = UpgradedTypes.expectRefusals(upgraded, olderVersion);
+    if (!types.isEmpty()) stage.say("an upgraded node refuses the types %s", types);
   }
 
   /** 0: the node does not answer. */

@@ -1,12 +1,12 @@
 package io.vertikv.proof.copies;
 
+import io.vertikv.proof.chaos.OlderBuild;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.volume.FileTraffic;
 import io.vertikv.proof.volume.SteadySets;
-import io.vertikv.store.version.Feature;
 import io.vertikv.tools.folder.Folders;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -81,7 +81,7 @@ final class BulkCosts {
     if (Files.exists(file)) {
       report.say("the baseline's figures in %s are used again", file);
     } else {
-      LoadCosts costs = measureBaseline(program);
+      LoadCosts costs = measureBaseline(program, OlderBuild.clusterVersion(baseline));
       Files.writeString(file, JsonObject
           .of("conditions", conditions, "importSeconds", costs.importSeconds, "restoreSeconds", costs.restoreSeconds)
           .encode());
@@ -90,13 +90,13 @@ final class BulkCosts {
     return new LoadCosts(figures.getDouble("importSeconds"), figures.getDouble("restoreSeconds"));
   }
 
-  private LoadCosts measureBaseline(Program program) throws IOException, InterruptedException {
-    CopiedCluster source = fixtures.start("baseline-source", plan.regions(), program, Feature.FLOOR);
+  private LoadCosts measureBaseline(Program program, int clusterVersion) throws IOException, InterruptedException {
+    CopiedCluster source = fixtures.start("baseline-source", plan.regions(), program, clusterVersion);
     double importSeconds = load(source, "import", data.file()).cpuSeconds;
     Path storage = fixtures.newFolder("baseline-backup");
     report.say("%s", source.tool("backup", "create", storage, "--mib-per-second", 0).lastLine());
     source.discard();
-    CopiedCluster target = fixtures.start("baseline-restored", plan.regions(), program, Feature.FLOOR);
+    CopiedCluster target = fixtures.start("baseline-restored", plan.regions(), program, clusterVersion);
     double restoreSeconds = load(target, "restore", storage).cpuSeconds;
     long keys = target.keyCount();
     if (keys != data.keys())

@@ -15,6 +15,7 @@ import io.vertikv.tools.Main;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,10 +48,12 @@ public final class StandbyTrialCommand extends TrialCommand {
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     return ScratchFolder.use("vertikv-standby", out, folder -> {
       StoryRelease present = StoryRelease.of(Program.own(Main.class), folder, out);
-      release = from == null ? present : StoryRelease.of(Program.of(OlderBuild.of(from, out)), folder, out);
+      Path older = from == null ? null : OlderBuild.of(from, out);
+      release = older == null ? present : StoryRelease.of(Program.of(older), folder, out);
+      int clusterVersion = older == null ? Feature.NEWEST : OlderBuild.clusterVersion(older);
       try (bank) {
-        List<StoryNode> east = start("east");
-        List<StoryNode> west = start("west");
+        List<StoryNode> east = start("east", clusterVersion);
+        List<StoryNode> west = start("west", clusterVersion);
         east.forEach(node -> published.add(node.ports().redis()));
         bank.open();
         follow(west, east);
@@ -78,13 +81,13 @@ public final class StandbyTrialCommand extends TrialCommand {
     });
   }
 
-  private List<StoryNode> start(String site) throws IOException, InterruptedException {
+  private List<StoryNode> start(String site, int clusterVersion) throws IOException, InterruptedException {
     List<StoryNode> nodes = new ArrayList<>();
     for (int i = 1; i <= NODES; i++) nodes.add(new StoryNode(release.folder().resolve(site + "-" + i)));
     all.addAll(nodes);
     StoryTrial.startAll(release, nodes, "--join", StoryTrial.addresses(nodes, ChaosPorts::node));
     Shape.PRODUCTION.establish(nodes.stream().map(node -> node.ports().redis()).toList(),
-        nodes.getFirst().ports().admin(), from == null ? Feature.NEWEST : Feature.FLOOR);
+        nodes.getFirst().ports().admin(), clusterVersion);
     return nodes;
   }
 

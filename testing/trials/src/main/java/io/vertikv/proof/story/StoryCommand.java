@@ -1,11 +1,11 @@
 package io.vertikv.proof.story;
 
 import io.vertikv.proof.chaos.OlderBuild;
-import io.vertikv.proof.chaos.UpgradeCommand;
 import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.trial.TrialCommand;
+import io.vertikv.store.version.Release;
 import io.vertikv.tools.Main;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,9 +25,9 @@ public final class StoryCommand extends TrialCommand {
       description = "The release to upgrade to, which is unpacked in a temporary folder. Default: this build.")
   private Path archive;
 
-  @Option(names = "--from", paramLabel = "COMMIT", defaultValue = UpgradeCommand.NEWEST_RELEASE,
+  @Option(names = "--from", paramLabel = "COMMIT",
       description = "The single node's release, which must have SQL; built from git the first time. Default: ${DEFAULT-VALUE}.")
-  private String from;
+  private String from = Release.last().commit();
 
   @Option(names = "--standby-nodes", paramLabel = "N", defaultValue = "3",
       description = "0: end when the node has grown. Default: ${DEFAULT-VALUE}.")

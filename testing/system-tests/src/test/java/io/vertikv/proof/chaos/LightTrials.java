@@ -1,0 +1,28 @@
+package io.vertikv.proof.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+
+/** Runs the trials of restarts and upgrades under a light load. */
+final class LightTrials {
+  private LightTrials() {}
+
+  /** @param folder a new one, for the nodes */
+  static void assertHolds(ClusterTrialCommand trial, Path folder, String... options) {
+    List<String> words = new ArrayList<>(
+        List.of("--clients", "2", "--rate", "50", "--seed", "1", "--folder", folder.toString()));
+    words.addAll(List.of(options));
+    assertEquals(0, new CommandLine(trial).execute(words.toArray(String[]::new)), "see the output, and " + folder);
+  }
+
+  static void assumeCommit(String commit) throws IOException, InterruptedException {
+    Process git = new ProcessBuilder("git", "cat-file", "-e", commit).start();
+    assumeTrue(git.waitFor() == 0, "this checkout has no commit " + commit + " to build the older program from");
+  }
+}
