@@ -19,14 +19,13 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial pgbench}. */
 @Command(name = "pgbench", header = "Measure pgbench's loads on one node beside PostgreSQL.",
-    description = "Needs PostgreSQL's programs, on the PATH or where Debian has them. Both servers sync every commit and run "
-        + "at READ COMMITTED. Prints medians, and ratios beside their floors and goals. Fails if a load or a sum is wrong.")
+    description = "Needs PostgreSQL's programs, on the PATH or where Debian has them. Both servers sync every commit and have "
+        + "the same isolation level. Prints medians, and ratios beside their floors and goals. Fails if a load or a sum is wrong.")
 public final class PgbenchCommand extends TrialCommand {
   private static final Pattern RATE = Pattern.compile("tps = ([\\d.]+)");
   private static final String SUMS_AGREE = """
       select (select sum(abalance) from pgbench_accounts) = (select sum(delta) from pgbench_history)
         and (select sum(bbalance) from pgbench_branches) = (select sum(delta) from pgbench_history)""";
-  private static final String LEVEL = "read committed";
   private static final WantedRatio INITIALIZATION = new WantedRatio(4, 2);
   private static final List<PgbenchLoad> LOADS = List.of(
       new PgbenchLoad("select-only", "prepared", new WantedRatio(0.7, 1)),
@@ -57,6 +56,10 @@ public final class PgbenchCommand extends TrialCommand {
   @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "30",
       description = "Of each load on VertiKV, for its compiler. Default: ${DEFAULT-VALUE}.")
   private int warmUpSeconds;
+  @Option(names = "--read-committed", negatable = true, defaultValue = "true", fallbackValue = "true",
+      description = "Use READ COMMITTED on both servers, which is the default. Otherwise they use SERIALIZABLE, "
+          + "a transaction is tried until it commits, and the floors and goals do not apply.")
+  private boolean readCommitted;
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
@@ -69,10 +72,11 @@ public final class PgbenchCommand extends TrialCommand {
       int port = ChaosPorts.free(1).getFirst().admin();
       try (PostgresProcess postgres = PostgresProcess.start();
           NodeProcess node = NodeProcess.launch(Main.class, folder.resolve("data"), folder.resolve("node.log"),
-              List.of("--sync", "always", "--sql-port", Integer.toString(port), "--sql-read-committed", "true"))) {
+              List.of("--sync", "always", "--sql-port", Integer.toString(port), "--sql-read-committed",
+                  Boolean.toString(readCommitted)))) {
         node.awaitPort();
         postgres.run("psql", "-X", "-c",
-            "alter database postgres set default_transaction_isolation = '" + LEVEL + "'", postgres.url());
+            "alter database postgres set default_transaction_isolation = '" + level() + "'", postgres.url());
         compare(postgres, "postgresql://default@127.0.0.1:" + port + "/vertikv", out);
         node.kill();
       }
@@ -80,14 +84,16 @@ public final class PgbenchCommand extends TrialCommand {
     });
   }
 
+  String level() { return readCommitted ? "read committed" : "serializable"; }
+
   private void compare(PostgresProcess postgres, String ours, PrintWriter out)
       throws IOException, InterruptedException {
     require(postgres, postgres.url(), "fsync", "on");
     require(postgres, postgres.url(), "synchronous_commit", "on");
-    for (String url : List.of(ours, postgres.url())) require(postgres, url, "transaction_isolation", LEVEL);
+    for (String url : List.of(ours, postgres.url())) require(postgres, url, "transaction_isolation", level());
     out.printf(Locale.ROOT, "%s; %d processors, scale %d, %d clients, %s. Medians of %d turns of %d s.%n",
         postgres.run("postgres", "--version"),
-        Runtime.getRuntime().availableProcessors(), scale, clients, LEVEL, rounds, seconds);
+        Runtime.getRuntime().availableProcessors(), scale, clients, level(), rounds, seconds);
     out.printf("%-30s%12s%12s%8s%8s%8s%n", "", "VertiKV", "PostgreSQL", "ratio", "floor", "goal");
     for (String name : List.of("pgbench -i, seconds", "pgbench -i again, seconds"))
       row(out, name, initialize(postgres, ours), initialize(postgres, postgres.url()), INITIALIZATION);
@@ -113,9 +119,9 @@ public final class PgbenchCommand extends TrialCommand {
     if (!found.equals(value)) throw new TrialFailed(setting + " is " + found + " at " + url);
   }
 
-  private static void row(PrintWriter out, String name, double own, double theirs, WantedRatio wanted) {
+  private void row(PrintWriter out, String name, double own, double theirs, WantedRatio wanted) {
     out.printf(Locale.ROOT, "%-30s%,12.1f%,12.1f%8.2f%8.1f%8.1f  %s%n", name, own, theirs, own / theirs, wanted.floor,
-        wanted.goal, wanted.verdict(own / theirs));
+        wanted.goal, readCommitted ? wanted.verdict(own / theirs) : "not judged");
     out.flush();
   }
 
@@ -129,8 +135,10 @@ public final class PgbenchCommand extends TrialCommand {
   private double rate(PostgresProcess postgres, String url, PgbenchLoad load, int time)
       throws IOException, InterruptedException {
     String printed = postgres.run("pgbench", "--no-vacuum", "--builtin=" + load.script,
-        "--protocol=" + load.protocol, "--client=" + clients, "--time=" + time, url);
-    if (!printed.contains("number of failed transactions: 0 "))
+        "--protocol=" + load.protocol, "--client=" + clients, "--time=" + time,
+        "--max-tries=" + (readCommitted ? 1 : 0), url);
+    // With unlimited tries, pgbench counts a transaction as failed if the time ends between two tries.
+    if (readCommitted && !printed.contains("number of failed transactions: 0 "))
       throw new TrialFailed("transactions have failed: " + printed);
     Matcher rate = RATE.matcher(printed);
     if (!rate.find()) throw new TrialFailed("pgbench has printed no rate: " + printed);
