@@ -6,7 +6,7 @@
 
   <groupId>io.vertikv</groupId>
   <artifactId>vertikv</artifactId>
-  <version>1.0.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>VertiKV</name>
   <description>A distributed, transactional key-value database that speaks the Redis protocol.</description>
@@ -45,6 +45,8 @@
   </modules>
 
   <properties>
+    <!-- The version of VertiKV. After a change, follow "Making a release" in CONTRIBUTING.md. -->
+    <revision>1.2.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -351,6 +353,26 @@
             <id>format-is-checked</id>
             <phase>verify</phase>
             <goals><goal>check</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Maven 3 installs and deploys a POM as it is written, and no other build could resolve the revision in it.
+           The phase is the last before install, so that tests, bin/vertikv and the image do not need the plugin. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <id>resolve-revision</id>
+            <phase>verify</phase>
+            <goals><goal>flatten</goal></goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <flattenedPomFilename>resolved-pom.xml</flattenedPomFilename>
+            </configuration>
           </execution>
         </executions>
       </plugin>

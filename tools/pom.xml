@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.vertikv</groupId>
     <artifactId>vertikv</artifactId>
-    <version>1.0.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>tools</artifactId>
   <name>VertiKV tools: what operators type</name>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.vertikv</groupId>
     <artifactId>vertikv</artifactId>
-    <version>1.0.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <!-- A program's dependency management overrides ours, and Vert.x 5 does not run on Spring Boot 3's Netty 4.1. So these jars contain

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.vertikv</groupId>
     <artifactId>shaded</artifactId>
-    <version>1.0.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>client-shaded</artifactId>
   <name>VertiKV client-shaded: the client with its libraries</name>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.vertikv</groupId>
     <artifactId>shaded</artifactId>
-    <version>1.0.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>embedded-shaded</artifactId>
   <name>VertiKV embedded-shaded: the embedded node with its libraries</name>

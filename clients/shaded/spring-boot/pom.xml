@@ -12,7 +12,8 @@
   <!-- A program as a user writes it: it inherits nothing from VertiKV's pom, and overrides none of Spring Boot's versions. -->
   <groupId>io.vertikv</groupId>
   <artifactId>spring-boot-example</artifactId>
-  <version>1.0.0</version>
+  <!-- ReleasesTest writes VertiKV's version here. -->
+  <version>1.2.0</version>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

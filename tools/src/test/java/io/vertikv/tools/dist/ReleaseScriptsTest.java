@@ -28,8 +28,8 @@ class ReleaseScriptsTest {
         ".gitattributes"))
       Folders.copy(Path.of("..", file), folder.resolve(file));
     output("""
-        echo '  <version>2.1.0</version>' >pom.xml
-        echo '## 2.1.0 (since 2.0.0)' >CHANGELOG.md
+        echo '    <revision>2.1.0</revision>' >pom.xml
+        echo '## 2.1.0 (cluster version 40)' >CHANGELOG.md
         printf '%s: 2.1.0\\n' version appVersion >deploy/helm/vertikv/Chart.yaml
         echo '#!/bin/sh' | tee programs/mvn programs/helm
         chmod +x programs/*
@@ -74,11 +74,15 @@ class ReleaseScriptsTest {
     refused("bin/release v2.0.0", "the tag must be v2.1.0");
     refused("git tag v2.1.0; bin/release v2.1.0", "made no archive");
     refused("git commit --allow-empty -qm next; bin/release v2.1.0", "does not have the tag");
-    refused("echo '## Unreleased' >CHANGELOG.md; bin/release", "commit them first:\n M CHANGELOG.md");
-    refused("git commit -qam next; bin/release v2.1.0", "does not begin with 2.1.0");
+    refused("echo '## 2.1.0 (unreleased)' >CHANGELOG.md; bin/release", "commit them first:\n M CHANGELOG.md");
+    refused("git commit -qam next; git tag -f v2.1.0; bin/release v2.1.0", "marks 2.1.0 as unreleased");
     refused("bin/release", "do not publish them.\nrelease: the build made no archive");
-    refused("echo '## 2.0.0' >CHANGELOG.md; git commit -qam next; bin/release", "does not begin with 2.1.0");
-    refused("echo '  <version>3</version>' >pom.xml; git commit -qam next; bin/release", "Chart.yaml is not 3");
+    for (String heading : List.of("2.0.0 (cluster version 40)", "2.0.0 (unreleased)", "Unreleased", "2.1.0")) {
+      refused("echo '## " + heading + "' >CHANGELOG.md; git commit -qam next; git tag -f v2.1.0; bin/release v2.1.0",
+          "does not begin with 2.1.0");
+      refused("bin/release", "does not begin with 2.1.0");
+    }
+    refused("echo '    <revision>3</revision>' >pom.xml; git commit -qam next; bin/release", "Chart.yaml is not 3");
   }
 
   private void refused(String script, String reason) throws Exception {

@@ -19,7 +19,7 @@ class PagesAndScriptsTest {
   private static final Pattern DEPENDENCY = Pattern
       .compile("<artifactId>([^<]+)</artifactId><version>([^<]+)</version>");
   private static final Map<String, String> PROPERTIES = Map.of("vertx-hazelcast", "vertx.version", "hazelcast",
-      "hazelcast.version", "slf4j-simple", "slf4j.version");
+      "hazelcast.version", "slf4j-simple", "slf4j.version", "client", "revision");
   /** A reader that leaves before the end of what is written. */
   private static final Pattern LEAVES_EARLY = Pattern.compile("\\|\\s*(grep -\\w*[qm]|head\\b|sed \\S*\\s*'?\\d*q)");
 
@@ -30,9 +30,7 @@ class PagesAndScriptsTest {
     int found = 0;
     for (; told.find(); found++) {
       String property = PROPERTIES.get(told.group(1));
-      String wanted = property == null
-          ? "<version>" + told.group(2) + "</version>"
-          : "<" + property + ">" + told.group(2) + "</" + property + ">";
+      String wanted = "<" + property + ">" + told.group(2) + "</" + property + ">";
       assertTrue(build.contains(wanted), "another version than in pom.xml: " + told.group());
     }
     assertEquals(4, found);
