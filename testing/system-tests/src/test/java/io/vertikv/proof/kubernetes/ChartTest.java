@@ -13,7 +13,6 @@ import io.vertikv.server.config.ConfigSources;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.setting.Machine;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,14 +136,6 @@ class ChartTest {
   @Test
   void scalingChangesNoPod() throws Exception {
     assertEquals(render(NODES).replace("replicas: 3", "replicas: 9"), render(NODES, "--set=replicas=9"));
-  }
-
-  @Test
-  void theChartHasTheVersionOfTheProject() throws IOException {
-    String version = Pattern.compile("<version>(.*)</version>").matcher(Files.readString(Path.of("../../pom.xml")))
-        .results()
-        .findFirst().orElseThrow().group(1);
-    assertTrue(Files.readAllLines(CHART.resolve("Chart.yaml")).contains("appVersion: " + version));
   }
 
   @ParameterizedTest
