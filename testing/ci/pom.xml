@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.vertikv</groupId>
     <artifactId>vertikv</artifactId>
-    <version>1.0.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <!-- The scripts in .ci start it from its sources before anything is built, so it can use only the JDK. -->
