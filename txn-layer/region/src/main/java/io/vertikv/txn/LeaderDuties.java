@@ -32,7 +32,7 @@ public interface LeaderDuties {
 
   /**
    * Closes the region to all writers but the transaction that the operation acts for, until that ends or its heartbeats stop.
-   * Takes effect at once, even if the operation fails. Waits until no other transaction is prepared in the region.
+   * Takes effect at once, even if the operation fails. Waits until no other transaction is prepared in the region, and then for the turns of blocked clients.
    *
    * @param since   0 to close the region; otherwise checks that this closure still holds
    * @param patient whether to wait for another transaction that has closed it

@@ -9,14 +9,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
+import io.vertikv.txn.action.Action;
+import io.vertikv.txn.action.Decision;
+import io.vertikv.txn.action.Effects;
 import io.vertikv.txn.action.Lock;
+import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -34,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Turns of blocked clients, and batches on their keys, in virtual time. A key holds one element. Keys from "m" on lie in the second region. */
 class BlockedClientsTest {
@@ -65,13 +73,16 @@ class BlockedClientsTest {
   }
 
   private TestOperation coordinate(Lane lane, boolean hasTurn, Function<Tx, Object> body, String... keys) {
-    TestOperation operation = new TestOperation(Mode.WRITE, lane, body) {
+    return coordinate(new TestOperation(Mode.WRITE, lane, body) {
       @Override
       public void keys(Consumer<byte[]> each) { Stream.of(keys).forEach(key -> each.accept(bytes(key))); }
 
       @Override
       public boolean is(OperationTrait trait) { return hasTurn && trait == OperationTrait.HAS_TURN; }
-    };
+    });
+  }
+
+  private TestOperation coordinate(TestOperation operation) {
     regions.coordinator.run(operation, failure -> {
       if (failure == null) operation.completed();
       else operation.failed(failure);
@@ -155,6 +166,120 @@ class BlockedClientsTest {
     assertEquals("no turn", resultSoon(useTurn("q", OLDER)));
   }
 
+  /** The ways in which a command reaches all keys of a region. */
+  enum AllKeys { SCAN, FLUSH, SCAN_IN_BLOCK, COUNT_IN_BLOCK, FLUSH_IN_BLOCK }
+
+  /** The result is true if the operation has seen a key that begins with this one. */
+  private TestOperation begin(AllKeys way, String key) {
+    Function<Tx, Object> scan = tx -> {
+      try (Cursor cursor = tx.scan(KeyRange.prefix(bytes(key)), Direction.FORWARD)) {
+        return cursor.next();
+      }
+    };
+    Function<Tx, Object> flush = tx -> {
+      tx.region().deleteRange(KeyRange.prefix(bytes(key)));
+      return false;
+    };
+    return switch (way) {
+      case SCAN -> at(key, new TestOperation(Mode.READ, null, scan));
+      case FLUSH -> at(key, new TestOperation(Mode.EXCLUSIVE, null, flush));
+      case SCAN_IN_BLOCK -> closingRegions(Mode.READ, scan);
+      case COUNT_IN_BLOCK -> closingRegions(Mode.READ, tx -> tx.region().counter(0) != 0);
+      case FLUSH_IN_BLOCK -> closingRegions(Mode.EXCLUSIVE, flush);
+    };
+  }
+
+  private TestOperation closingRegions(Mode mode, Function<Tx, Object> body) {
+    TestOperation operation = coordinate(new TestOperation(mode, null, body) {
+      @Override
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.MAY_CLOSE_REGIONS; }
+    });
+    loop.elapse(SHORT_MILLIS / 2);
+    return operation;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCommandOnAllKeysLetsTheWokenClientTakeItsElement(AllKeys way) {
+    for (String key : List.of("b", "q")) {
+      blockForTurn(key, OLDER);
+      at(key, put(key, "x"));
+      TestOperation onAllKeys = begin(way, key);
+
+      assertFalse(onAllKeys.isDone());
+      assertEquals("x", resultSoon(useTurn(key, OLDER)));
+      assertEquals(false, resultSoon(onAllKeys));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCommandOnAllKeysWaitsForEachClientThatOneWriteServes(AllKeys way) {
+    blockForTurn("q", OLDER);
+    block("q", tx -> text(tx.get(bytes("q"))));
+    blockForTurn("q", YOUNGER);
+    at("q", put("q", "x"));
+    TestOperation onAllKeys = begin(way, "q");
+    passTurn("q", OLDER);
+    loop.elapse(SHORT_MILLIS);
+
+    assertFalse(onAllKeys.isDone());
+    assertEquals("x", resultSoon(useTurn("q", YOUNGER)));
+    assertEquals(false, resultSoon(onAllKeys));
+  }
+
+  private void passTurn(String key, TransactionId ticket) {
+    at(key, tx -> {
+      LeaderDuties.of(tx).passTurn(bytes(key), ticket);
+      return null;
+    });
+  }
+
+  /** A transaction's client has its reply before the regions commit, so that client's next command may find the push only prepared. */
+  @ParameterizedTest
+  @EnumSource
+  void aCommandOnAllKeysWaitsForTheClientThatAPreparedWriteWakes(AllKeys way) {
+    blockForTurn("q", OLDER);
+    blockForTurn("qq", YOUNGER);
+    at("qq", put("qq", "y"));
+    byte[] record = prepare("q", "x");
+    TestOperation onAllKeys = begin(way, "q");
+    step("q", new Decision(Decision.Intent.COMMIT, record));
+    step("q", new Decision(Decision.Intent.FORGET, record));
+    assertEquals("y", useTurn("qq", YOUNGER).result);
+    loop.elapse(SHORT_MILLIS);
+
+    assertFalse(onAllKeys.isDone());
+    assertEquals("x", resultSoon(useTurn("q", OLDER)));
+    assertEquals(false, resultSoon(onAllKeys));
+  }
+
+  /** Returns the key of the transaction's record. */
+  private byte[] prepare(String key, String value) {
+    TransactionId id = new TransactionId(loop.wallMillis(), 9);
+    byte[] record = new ByteWriter().raw(bytes("y")).u8(1).raw(id.toByteArray()).toByteArray();
+    Effects effects = new Effects(List.of(new Effects.Write(bytes(key), bytes(value))), List.of(), List.of(), 0);
+    Prewrite prewrite = new Prewrite(id, record,
+        TransactionRecord.prepared(new byte[0], List.of(), List.of(new Held(bytes(key), true)), effects),
+        List.of(new Prewrite.Expected(false, 0)));
+    step(key, prewrite);
+    assertEquals(Prewrite.Verdict.PREPARED, prewrite.verdict());
+    return record;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void laterWritesDoNotKeepACommandOnAllKeysWaiting(AllKeys way) {
+    blockForTurn("r", OLDER);
+    blockForTurn("r", YOUNGER);
+    at("r", put("r", "x"));
+    at("r", put("r", "y"));
+    TestOperation onAllKeys = begin(way, "r");
+
+    assertEquals("x", useTurn("r", OLDER).result);
+    resultSoon(onAllKeys);
+  }
+
   @Test
   void aClientWaitsOnlyForTheTurnsOfOlderClients() {
     blockForTurn("b", OLDER);
@@ -182,8 +307,12 @@ class BlockedClientsTest {
   }
 
   private void lock(Lock.Intent intent, String key) {
+    step(key, new Lock(intent, new TransactionId(7, 7), List.of(bytes(key))));
+  }
+
+  private void step(String key, Action action) {
     at(key, tx -> {
-      new Lock(intent, new TransactionId(7, 7), List.of(bytes(key))).run(tx);
+      action.run(tx);
       return null;
     });
   }

@@ -563,6 +563,7 @@ public final class OperationRunner implements MergeIntake {
         return true;
       }
     }
+    if (!waiters.hasWork()) turns.linesServed();
     if (!readsOnly() && replicationWaiters.hasWork()) {
       attempt(replicationWaiters.next(), null);
       return true;
@@ -595,7 +596,7 @@ public final class OperationRunner implements MergeIntake {
     table.evictIfGrown();
     boolean ofClient = operation.is(OperationTrait.OF_CLIENT);
     tx.beginOperation(ofClient);
-    tx.locks().turns().runs(operation, before == null ? 0 : before.heldSinceNanos);
+    tx.locks().turns().runs(operation, before == null ? 0 : before.turnsUntilNanos);
     if (ofClient) tx.countGets(operation.mode() != RegionOperation.Mode.READ);
     try {
       RequestId request = context.request();
@@ -606,7 +607,8 @@ public final class OperationRunner implements MergeIntake {
         return true;
       }
       if (operation.mode() == RegionOperation.Mode.EXCLUSIVE) {
-        tx.locks().turns().pass(KeyRange.ALL);
+        // Otherwise the operation first waits for the prepared transactions, and comes here again.
+        if (tx.locks().isEmpty()) tx.locks().turns().pass(KeyRange.ALL);
         standAlone(before == null ? new ParkedOperation(operation) : before);
         return false;
       }

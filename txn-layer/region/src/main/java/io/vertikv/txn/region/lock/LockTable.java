@@ -178,6 +178,9 @@ public final class LockTable implements Participant {
     return rank == LockRank.IN_TURN || actors != null && actors.rank == LockRank.IN_TURN;
   }
 
+  /** True if the operation is a step of the transaction that has closed the region. */
+  boolean actsForCloser() { return region.isHeldBy(actors); }
+
   /** For a write, when the region {@link #isClosed}. Steps write what they must: whether they may is decided by prewrites. */
   public void passClosed() {
     if (!acts()) stopAt(region.closer());
@@ -220,8 +223,11 @@ public final class LockTable implements Participant {
   /** For a scan, when anything is held. */
   public void pass(KeyRange range) {
     if (isAboutToBeCleared()) passClearer();
+    if (!alone.isEmpty()) passPrepared(range);
     if (!participates) turnAccess.pass(range);
-    if (alone.isEmpty()) return;
+  }
+
+  private void passPrepared(KeyRange range) {
     NavigableMap<byte[], LockableKey> part = alone.tailMap(range.start(), true);
     for (LockableKey row : part.values()) {
       if (!range.contains(row.key)) return;
@@ -231,9 +237,7 @@ public final class LockTable implements Participant {
 
   /** For what rests on every key of the region. */
   public void passAll() {
-    if (isAboutToBeCleared()) passClearer();
-    if (!participates) turnAccess.pass(KeyRange.ALL);
-    for (LockableKey row : alone.values()) pass(row, false);
+    pass(KeyRange.ALL);
   }
 
   /**
@@ -341,6 +345,8 @@ public final class LockTable implements Participant {
     if (remembered > 0) throw UnitLocked.INSTANCE;
     if (isClosed() && patient) stopAt(region.closer());
     if (isClosed()) return 0;
+    // A woken client takes its element with a write, which the closure would keep waiting until the turn has expired.
+    turnAccess.pass(KeyRange.ALL);
     if (actors == null) actors = new LockHolder(actor, null, nowNanos);
     all.put(actor, actors);
     actors.extraSilenceNanos = extraSilenceNanos;
@@ -602,6 +608,7 @@ public final class LockTable implements Participant {
 
   /** The operation that has just thrown {@link UnitLocked}. */
   public void await(ParkedOperation parked, long nowNanos) {
+    turnAccess.parks(parked, nowNanos);
     if (awaitedNames != null) awaitedNames.park(parked);
     else if (inTheWay == null) awaitEmpty(parked, nowNanos);
     else await(parked, inTheWay, stoppedAt, nowNanos);

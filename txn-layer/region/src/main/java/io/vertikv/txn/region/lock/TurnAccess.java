@@ -5,6 +5,7 @@ import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.lock.Turns.Turn;
+import io.vertikv.txn.region.wait.ParkedOperation;
 import java.util.function.Function;
 
 /** Decides which {@link Turns} the running operation waits for, and notes the turn that it takes. Belongs to the region's loop. */
@@ -14,7 +15,8 @@ public final class TurnAccess {
   private final LockTable locks;
   /** Null while the region runs something else than an operation of its inbox, such as a joint commit. */
   private RegionOperation operation;
-  private long arrivedNanos;
+  private long turnsUntilNanos;
+  private boolean stoppedInRange;
   private boolean ignoresTurns;
   /** Null: the operation takes no turn. */
   private LockableKey wanted;
@@ -29,13 +31,14 @@ public final class TurnAccess {
   void beginOperation() {
     operation = null;
     ignoresTurns = false;
+    stoppedInRange = false;
     wanted = null;
   }
 
-  /** Names the operation that has just begun. @param sinceNanos when it first had to wait in this region; 0 if it has not */
-  public void runs(RegionOperation running, long sinceNanos) {
+  /** Names the operation that has just begun. @param untilNanos its {@link ParkedOperation#turnsUntilNanos} */
+  public void runs(RegionOperation running, long untilNanos) {
     operation = running;
-    arrivedNanos = sinceNanos;
+    turnsUntilNanos = untilNanos;
   }
 
   /** Waits while the row is reserved for another client. */
@@ -43,10 +46,21 @@ public final class TurnAccess {
     if (stops(row.turn)) locks.stopAt(row.turn.queue, row.key);
   }
 
-  /** Waits for the turns in a range that began before the operation arrived. If later turns counted too, busy queues would starve a scan. */
+  /**
+   * Waits for the turns in a range that had begun when the operation first met one. If later turns counted too, busy queues would starve a scan.
+   * Call this after waiting for prepared transactions, because their clients may have their replies, and their commits begin turns.
+   */
   public void pass(KeyRange range) {
-    Turn turn = turns.isEmpty() || operation == null ? null : turns.firstIn(range, arrivedNanos);
-    if (stops(turn)) locks.stopAt(turn.queue, null);
+    Turn turn = turns.isEmpty() || operation == null ? null : turns.firstIn(range, turnsUntilNanos);
+    // No client can use its turn while the region is closed.
+    if (!stops(turn) || locks.actsForCloser()) return;
+    stoppedInRange = true;
+    locks.stopAt(turn.queue, null);
+  }
+
+  /** The running operation has been stopped, and is about to wait. */
+  void parks(ParkedOperation parked, long nowNanos) {
+    if (stoppedInRange && parked.turnsUntilNanos == 0) parked.turnsUntilNanos = nowNanos;
   }
 
   private boolean stops(Turn turn) {

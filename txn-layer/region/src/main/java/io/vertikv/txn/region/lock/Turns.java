@@ -36,12 +36,14 @@ public final class Turns {
     /** A woken operation that waits at this leader for the disk or for another key. */
     RegionOperation operation;
     long store;
-    long sinceNanos;
+    /** When the first of the turns began that have followed each other on the key, with no other operation between them. */
+    final long sinceNanos;
     Loop.Cancellable timer;
 
-    private Turn(LockableKey row, long nowNanos) {
+    private Turn(LockableKey row, long sinceNanos) {
       this.row = row;
-      this.queue = new LockHolder(null, null, nowNanos);
+      this.sinceNanos = sinceNanos;
+      this.queue = new LockHolder(null, null, sinceNanos);
     }
   }
 
@@ -52,6 +54,8 @@ public final class Turns {
   private final Consumer<byte[]> serveNext;
   private final NavigableMap<byte[], Turn> byKey = new TreeMap<>(Arrays::compareUnsigned);
   private final Map<RegionOperation, Turn> byOperation = new HashMap<>();
+  /** The {@link Turn#sinceNanos} of turns that have ended, by their keys, until {@link #linesServed}. */
+  private final Map<byte[], Long> justEnded = new TreeMap<>(Arrays::compareUnsigned);
   private final Map<Long, LateNode> lateByStore = new HashMap<>();
 
   /**
@@ -87,11 +91,10 @@ public final class Turns {
   }
 
   private Turn begin(LockableKey row) {
-    if (row.turn == null) row.turn = new Turn(row, loop.nanoTime());
+    if (row.turn == null) row.turn = new Turn(row, justEnded.getOrDefault(row.key, loop.nanoTime()));
     else release(row.turn);
     Turn turn = row.turn;
     byKey.put(row.key, turn);
-    turn.sinceNanos = loop.nanoTime();
     turn.timer = loop.schedule(TURN_MILLIS_MAX, () -> expire(turn));
     return turn;
   }
@@ -116,9 +119,15 @@ public final class Turns {
     if (turn != null) end(turn);
   }
 
+  /** Call this when no blocked client is left to run. A turn that begins afterwards is that of a new write. */
+  public void linesServed() {
+    if (!justEnded.isEmpty()) justEnded.clear();
+  }
+
   /** Call this before the region forgets its rows. */
   public void endAll() {
     List.copyOf(byKey.values()).forEach(this::end);
+    justEnded.clear();
   }
 
   private void expire(Turn turn) {
@@ -129,6 +138,7 @@ public final class Turns {
   private void end(Turn turn) {
     release(turn);
     byKey.remove(turn.row.key);
+    justEnded.put(turn.row.key, turn.sinceNanos);
     turn.row.turn = null;
     turn.queue.waiters.forEach(wake);
     serveNext.accept(turn.row.key);

@@ -11,6 +11,8 @@ public final class ParkedOperation {
   public int rounds;
   /** Since when it waits for transactions over several regions to end; 0: it never had to. */
   public long heldSinceNanos;
+  /** When it first waited for a blocked client's turn in a range; 0: it never had to. It does not wait for the turns of later writes there. */
+  public long turnsUntilNanos;
   /** The first key of the unit that it waited for last; null: none, or the whole region. */
   public byte[] heldAt;
 
