@@ -57,6 +57,8 @@ class OtherClientsTest {
       BZPOPMIN a b 0 | ZADD b 1 x; ZCARD b | b x 1 | 0
       BLMOVE b a LEFT LEFT 0 | RPUSH b x; LPOP b | x | nil
       BLPOP a b 0 | RPUSH b x; FLUSHALL | b x | OK
+      BLMOVE b a LEFT LEFT 0 | RPUSH b x; FLUSHALL | x | OK
+      BLMOVE a b LEFT LEFT 0 | RPUSH a x; FLUSHALL | x | OK
       BLPOP a b 0 | RPUSH c x; RENAME c b; LMOVE b c LEFT LEFT | b x | nil
       BLPOP b 0 | RPUSH c x; LMOVE c b LEFT LEFT; LMOVE b c LEFT LEFT | b x | nil
       BLPOP a b 0 | MULTI; RPUSH b x; RPUSH a y; EXEC; LPOP b | a y | x

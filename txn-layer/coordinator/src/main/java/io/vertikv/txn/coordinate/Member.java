@@ -96,6 +96,11 @@ final class Member {
 
   boolean onlyReads() { return operation.mode() == RegionOperation.Mode.READ; }
 
+  /** Whether it opens its regions when another is slow to close. Later attempts do not, or busy queues would starve it; nor do expensive ones. */
+  boolean mayGiveWay() {
+    return place != Place.WORKER && losses < LOSSES_MAX;
+  }
+
   boolean hasTurn() { return operation.is(OperationTrait.HAS_TURN); }
 
   Origin origin() { return foreign == null ? operation.context().origin() : foreign.handover().origin(); }

@@ -1,6 +1,7 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Prewrite;
@@ -27,12 +28,19 @@ final class ScanPhase {
   private final GatheredTx tx;
   private final TransactionId id;
   private final RegionLocks closures;
+  private final boolean mayGiveWay;
   private int reach = 1;
+  /** Scans under way that are to close their regions. */
+  private int closing;
+  /** Runs {@link #giveWay}; null: none is set. */
+  private Loop.Cancellable timer;
   private int open;
   private RegionFailure refusal;
   private Consumer<RegionFailure> told;
 
-  ScanPhase(Coordinator home, GatheredTx tx, TransactionId id, RegionLocks closures) {
+  /** @param mayGiveWay the transaction can afford to lose this attempt */
+  ScanPhase(Coordinator home, GatheredTx tx, TransactionId id, RegionLocks closures, boolean mayGiveWay) {
+    this.mayGiveWay = mayGiveWay;
     this.home = home;
     this.tx = tx;
     this.id = id;
@@ -51,6 +59,18 @@ final class ScanPhase {
       ask(wish, reach);
     }
     reach = Math.min(REACH_MAX, 2 * reach);
+    if (mayGiveWay && !patient && closing > 0 && !closures.areMany())
+      timer = home.loop().schedule(home.answers().lateMillis(), this::giveWay);
+  }
+
+  /**
+   * A region that is slow to close may be waiting for the turn of a client in BLMOVE, whose destination lies in a region that is closed already. So all
+   * regions are opened. The attempt is lost, but ends only when the slow region answers, or the next one would close the destination again.
+   */
+  private void giveWay() {
+    timer = null;
+    refusal = INTERFERENCE;
+    closures.open();
   }
 
   /** @param then null: all that was seen of these is still so */
@@ -102,6 +122,7 @@ final class ScanPhase {
 
   private void ask(RegionScan.Query wish, int pages) {
     open++;
+    if (wish.closedSince() == 0) closing++;
     RegionScan regionScan = scanOf(wish);
     home.steps().ask(regionScan, tx.settingsNumber(), failure -> heard(regionScan, pages, failure));
   }
@@ -114,6 +135,10 @@ final class ScanPhase {
   }
 
   private void heard(RegionScan regionScan, int pages, RegionFailure failure) {
+    if (regionScan.wish().closedSince() == 0 && --closing == 0 && timer != null) {
+      timer.cancel();
+      timer = null;
+    }
     if (failure != null) refusal = failure;
     else if (regionScan.closedSince() != 0) take(regionScan, pages);
     else interfered();

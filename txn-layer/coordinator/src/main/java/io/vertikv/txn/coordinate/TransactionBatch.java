@@ -77,7 +77,7 @@ final class TransactionBatch {
     locks = new AcquiredLocks(home, id, tx.place()::busy, members.lockIntent());
     // Only a member that runs alone closes regions.
     closures = new RegionLocks(home, id, tx.place()::busy, lineup.getFirst()::noteClosedRegions);
-    scans = new ScanPhase(home, tx, id, closures);
+    scans = new ScanPhase(home, tx, id, closures, lineup.getFirst().mayGiveWay());
     rounds = new RoundTimer(home);
     lone = lineup.getFirst().place == Member.Place.SHARED ? null : new LoneRun(this, lineup.getFirst());
   }

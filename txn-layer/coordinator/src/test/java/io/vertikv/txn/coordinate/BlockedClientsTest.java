@@ -167,7 +167,9 @@ class BlockedClientsTest {
   }
 
   /** The ways in which a command reaches all keys of a region. */
-  enum AllKeys { SCAN, FLUSH, SCAN_IN_BLOCK, COUNT_IN_BLOCK, FLUSH_IN_BLOCK }
+  enum AllKeys {
+    SCAN, FLUSH, SCAN_IN_BLOCK, COUNT_IN_BLOCK, FLUSH_IN_BLOCK
+  }
 
   /** The result is true if the operation has seen a key that begins with this one. */
   private TestOperation begin(AllKeys way, String key) {
@@ -226,6 +228,38 @@ class BlockedClientsTest {
     assertFalse(onAllKeys.isDone());
     assertEquals("x", resultSoon(useTurn("q", YOUNGER)));
     assertEquals(false, resultSoon(onAllKeys));
+  }
+
+  /** The block closes the destination's region first, and then waits for the turns in the source's. */
+  @ParameterizedTest
+  @CsvSource({"COUNT_IN_BLOCK, 1", "FLUSH_IN_BLOCK, 1", "FLUSH_IN_BLOCK, 4"})
+  void aBlockOpensItsRegionsForWokenClientsThatMoveElementsThere(AllKeys way, int clients) {
+    for (int i = 0; i < clients; i++) blockForTurn("q", new TransactionId(1, i));
+    at("q", put("q", "x"));
+    TestOperation onAllKeys = begin(way, "q");
+
+    for (int i = 0; i < clients; i++) {
+      TestOperation move = coordinate(null, true, tx -> write(tx, "b", text(tx.get(bytes("q")))), "q", "b");
+      loop.elapse(2 * SHORT_MILLIS);
+      assertEquals("x", resultSoon(move));
+      assertFalse(onAllKeys.isDone());
+      passTurn("q", new TransactionId(1, i));
+    }
+    resultSoon(onAllKeys);
+  }
+
+  @Test
+  void aBlockEndsAlthoughEachOfItsAttemptsMeetsATurn() {
+    TestOperation count = null;
+    for (int i = 0; i < 8; i++) {
+      at("q", put("q" + i, "x"));
+      blockForTurn("q" + i, OLDER);
+      if (i == 0) count = begin(AllKeys.COUNT_IN_BLOCK, "q");
+      else passTurn("q" + (i - 1), OLDER);
+      loop.elapse(2 * SHORT_MILLIS);
+    }
+
+    assertEquals(false, resultSoon(count));
   }
 
   private void passTurn(String key, TransactionId ticket) {

@@ -179,7 +179,9 @@ public final class LockTable implements Participant {
   }
 
   /** True if the operation is a step of the transaction that has closed the region. */
-  boolean actsForCloser() { return region.isHeldBy(actors); }
+  boolean actsForCloser() {
+    return region.isHeldBy(actors);
+  }
 
   /** For a write, when the region {@link #isClosed}. Steps write what they must: whether they may is decided by prewrites. */
   public void passClosed() {
@@ -339,7 +341,11 @@ public final class LockTable implements Participant {
     if (region.isHeldBy(actors)) actors.silentSinceNanos = nowNanos;
     if (since != 0) return since == closedSince() ? since : 0;
     if (closedSince() != 0) return closedSince();
-    if (region.hasLetGo(actor)) return 0;
+    if (region.hasLetGo(actor)) {
+      // The transaction may have given way to these turns, and begins anew with this answer.
+      turnAccess.pass(KeyRange.ALL);
+      return 0;
+    }
     // What is prepared may be about to write, and whoever clears the region would take along what is remembered of the others. Until all
     // have ended, no other transaction begins here.
     if (remembered > 0) throw UnitLocked.INSTANCE;
