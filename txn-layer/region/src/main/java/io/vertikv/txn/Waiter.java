@@ -57,6 +57,9 @@ public final class Waiter {
   /** One that waits for copies. */
   public Waiter() { this(Waiter.class, false, 0); }
 
+  /** False: it waits for copies. */
+  public boolean awaitsKeys() { return kind != Waiter.class; }
+
   /** How long it had waited when it was made. */
   public long waitedNanos() {
     return waitedNanos;

@@ -34,10 +34,15 @@ final class LocalWait extends ForwardingOperation implements WaitHandle, Request
 
   void send() {
     waiter.sentLocally(home.nanoTime());
+    count(1);
     replica.loop().execute(() -> {
       replica.gateway().submit(this);
       replica.gateway().flush();
     });
+  }
+
+  private void count(int change) {
+    if (replica.rows() != null && waiter.awaitsKeys()) replica.rows().countSentWaits(change);
   }
 
   @Override
@@ -53,8 +58,13 @@ final class LocalWait extends ForwardingOperation implements WaitHandle, Request
   public Origin origin() { return operation.context().origin(); }
 
   @Override
-  public void completed() { home.execute(() -> end.accept(null)); }
+  public void completed() { ended(null); }
 
   @Override
-  public void failed(RegionFailure failure) { home.execute(() -> end.accept(failure)); }
+  public void failed(RegionFailure failure) { ended(failure); }
+
+  private void ended(RegionFailure failure) {
+    count(-1);
+    home.execute(() -> end.accept(failure));
+  }
 }

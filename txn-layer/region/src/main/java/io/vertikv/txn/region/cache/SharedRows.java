@@ -7,6 +7,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.batch.KeyState;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 
@@ -65,6 +66,8 @@ public final class SharedRows {
   private final CacheBudget budget;
   /** The time of expiry. Readers advance it too, or a key that one of them has found expired could come back. */
   private final AtomicLong clockMillis = new AtomicLong();
+  /** Waits for keys that this process has sent to the region, and that have not ended. The region's loop may not have seen them yet. */
+  private final AtomicInteger sentWaits = new AtomicInteger();
   private volatile long sequence = 1;
   /** The sequence of the last batch that is committed. */
   private volatile long committed;
@@ -153,6 +156,11 @@ public final class SharedRows {
     return changedNanos;
   }
 
+  /** Counts a wait for keys from before it is sent until its end. Its client counts as blocked at once, so no copy may overtake the wait. */
+  public void countSentWaits(int change) {
+    sentWaits.addAndGet(change);
+  }
+
   /** False if the store has so few rows that they lie in the processor's cache anyway. */
   public boolean gainsByPrefetch() {
     return budget.exceedsProcessorCache();
@@ -169,7 +177,7 @@ public final class SharedRows {
   public boolean readForPrewrite(Row row, int valueBytesMax) {
     row.sequence = sequence;
     row.uniqueId = lastUniqueId;
-    return !isOdd(row.sequence) && !hasBlockedClients && copyUntouched(row, valueBytesMax);
+    return !isOdd(row.sequence) && !hasBlockedClients && sentWaits.get() == 0 && copyUntouched(row, valueBytesMax);
   }
 
   private boolean copyUntouched(Row row, int valueBytesMax) {
