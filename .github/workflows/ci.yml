@@ -41,9 +41,9 @@ jobs:
           init-shell: none
 
       # A cache cannot be replaced, so each run saves a new one and restores the newest.
-      - name: Keep what has passed, and when
+      - name: Restore what has passed, and when
         if: ${{ !inputs.part }}
-        uses: actions/cache@v5
+        uses: actions/cache/restore@v5
         with:
           path: ~/.cache/vertikv/ci
           key: ci-history-${{ github.run_id }}-${{ github.run_attempt }}
@@ -56,6 +56,13 @@ jobs:
         env:
           PART: ${{ inputs.part }}
         run: .ci/run --all "$PART"
+
+      - name: Keep what has passed or failed
+        if: ${{ !inputs.part && !cancelled() }}
+        uses: actions/cache/save@v5
+        with:
+          path: ~/.cache/vertikv/ci
+          key: ci-history-${{ github.run_id }}-${{ github.run_attempt }}
 
       - name: Keep the logs of failed tests
         if: failure()

@@ -128,6 +128,8 @@ final class ChangeTable {
   private void require(List<TestClass> tests, Demand demand) {
     relate(tests, demand);
     demand.required.addAll(slowChecks(tests));
+    if (tests.stream().anyMatch(test -> test.name().equals(Catalog.MUTATIONS_CLASS)))
+      demand.required.add(catalog.ofKind(Kind.MUTATION).getFirst());
     demand.needsSeeds |= tests.stream().anyMatch(test -> test.name().equals(Catalog.SEEDS_CLASS));
   }
 

@@ -31,7 +31,7 @@ final class PassHistory {
     for (String line : Files.readAllLines(file)) {
       String[] fields = line.split("\t");
       if (line.matches(COMMIT + "\t\\w+")) history.commits.add(fields[1]);
-      else if (line.matches("\\S+\t\\d{1,18}\t\\d+\\.\\d+"))
+      else if (line.matches("\\S+\t-?\\d{1,18}\t\\d+\\.\\d+"))
         history.passes.put(CiCheck.parse(fields[0]),
             new Pass(Long.parseLong(fields[1]), Double.parseDouble(fields[2])));
       else System.err.println("This line of " + file + " is ignored: " + line);
@@ -49,7 +49,7 @@ final class PassHistory {
     Files.move(Files.write(draft, lines), file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** 0 if the check has never passed. */
+  /** 0 if the check has never passed, and less if it has failed since. */
   long lastRun(CiCheck check) {
     return passes.containsKey(check) ? passes.get(check).run() : 0;
   }
@@ -62,8 +62,13 @@ final class PassHistory {
 
   /** Counts one more run, in which these checks have passed. */
   void passed(Collection<CiCheck> checks) {
-    long run = 1 + passes.values().stream().mapToLong(Pass::run).max().orElse(0);
+    long run = 1 + passes.values().stream().mapToLong(Pass::run).reduce(0, Math::max);
     for (CiCheck check : checks) passes.put(check, new Pass(run, cpuSeconds(check).orElse(0.0)));
+  }
+
+  /** Puts the check before all others, so that a later run cannot pass by leaving the check out. */
+  void failed(CiCheck check) {
+    passes.put(check, new Pass(-1, cpuSeconds(check).orElse(0.0)));
   }
 
   /** Averages with the earlier figure, because a check's share of a build depends on what ran beside the check. */

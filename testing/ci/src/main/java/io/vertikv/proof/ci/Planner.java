@@ -1,16 +1,16 @@
 package io.vertikv.proof.ci;
 
-import io.vertikv.proof.ci.Builds.Build;
 import io.vertikv.proof.ci.ChangeTable.Demand;
 import io.vertikv.proof.ci.CiCheck.Kind;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -25,14 +25,14 @@ import java.util.stream.Stream;
  * named CHECK...
  * part PART
  * parts                    prints the parts of a full run
- * passed BUILD SECONDS...  the checks of these builds of the plan have passed, with this CPU time
+ * passed SELECTION BUILD SECONDS...  the checks of these builds have passed, with this CPU time
+ * failed SELECTION NAME...           the checks of these test classes, or of "lint", have failed
  * commit-passed COMMIT
  * write-costs
  * </pre>
  */
 public final class Planner {
   private static final String PLAN = "target/ci/plan";
-  private static final String SELECTION = "selection ";
 
   private final Path root;
   private final Path historyFile;
@@ -70,7 +70,8 @@ public final class Planner {
       case "named" -> publish(RunPlan.named(catalog, arguments));
       case "part" -> publish(RunPlan.ofPart(catalog, arguments.getFirst()));
       case "parts" -> out.println(String.join(" ", RunPlan.PARTS));
-      case "passed" -> passed(arguments);
+      case "passed" -> passed(buildsOf(arguments.getFirst()), arguments.subList(1, arguments.size()));
+      case "failed" -> failed(buildsOf(arguments.getFirst()), arguments.subList(1, arguments.size()));
       case "commit-passed" -> {
         history.commitPassed(arguments.getFirst());
         history.write(historyFile);
@@ -98,7 +99,7 @@ public final class Planner {
     }
     if (runs == 1) return;
     out.println(waiting.isEmpty()
-        ? "These runs select every slow test, seed and mutation, and lint every file."
+        ? "These runs select every slow test, fixed seed and mutation, and lint every file."
         : "These runs never select: " + RunPlan.text(waiting));
     out.println("Only .ci/run --all has: " + RunPlan.text(catalog.ofKind(Kind.LONG)));
   }
@@ -116,7 +117,9 @@ public final class Planner {
   }
 
   private Demand demand(ChangeTable table, String base, List<String> paths) throws IOException {
-    Change change = paths.isEmpty() ? Change.since(repository.commit(base), repository) : Change.named(paths, root);
+    Change change = paths.isEmpty()
+        ? Change.since(repository.commit(base), repository)
+        : Change.named(paths, repository);
     out.println("The change is " + change.description());
     return table.demandOf(change);
   }
@@ -132,24 +135,30 @@ public final class Planner {
     Files.write(root.resolve(PLAN), new Builds(catalog, plan.checks()).arguments());
   }
 
-  private void passed(List<String> buildsAndSeconds) throws IOException {
-    String selection = Files.readAllLines(root.resolve(PLAN)).stream().filter(line -> line.startsWith(SELECTION))
-        .findFirst().orElseThrow().substring(SELECTION.length());
-    Builds builds = new Builds(catalog, Stream.of(selection.split(" ")).map(CiCheck::parse).toList());
+  private void passed(Builds builds, List<String> buildsAndSeconds) throws IOException {
     List<String> durations = Files.readAllLines(root.resolve("target/test-times.tsv")).stream()
         .filter(line -> line.contains("\tslow\t")).toList();
-    Set<CiCheck> known = checksWithCosts();
-    List<CiCheck> passed = new ArrayList<>();
+    Map<CiCheck, Double> cpuSeconds = new TreeMap<>();
     for (int i = 0; i < buildsAndSeconds.size(); i += 2) {
-      Build build = Builds.named(buildsAndSeconds.get(i));
-      builds.cpuSeconds(build, Double.parseDouble(buildsAndSeconds.get(i + 1)), durations).forEach((check, seconds) -> {
-        if (!known.contains(check)) return;
-        history.measured(check, seconds);
-        passed.add(check);
-      });
+      cpuSeconds.putAll(builds.cpuSeconds(Builds.named(buildsAndSeconds.get(i)),
+          Double.parseDouble(buildsAndSeconds.get(i + 1)), durations));
     }
-    history.passed(passed);
+    cpuSeconds.keySet().retainAll(checksWithCosts());
+    cpuSeconds.forEach(history::measured);
+    history.passed(cpuSeconds.keySet());
     history.write(historyFile);
+  }
+
+  private void failed(Builds builds, List<String> names) throws IOException {
+    for (CiCheck check : checksWithCosts()) {
+      String name = check.is(Kind.LINT) ? "lint" : catalog.classOf(check).map(TestClass::name).orElse("");
+      if (builds.selection().contains(check) && names.contains(name)) history.failed(check);
+    }
+    history.write(historyFile);
+  }
+
+  private Builds buildsOf(String selection) {
+    return new Builds(catalog, Stream.of(selection.split(" ")).map(CiCheck::parse).toList());
   }
 
   private Set<CiCheck> checksWithCosts() {

@@ -21,8 +21,6 @@ record Repository(Path root) {
 
   String head() throws IOException { return output("rev-parse", "HEAD").strip(); }
 
-  boolean isClean() throws IOException { return output("status", "--porcelain").isEmpty(); }
-
   String commit(String name) throws IOException {
     return tryOutput("rev-parse", "--quiet", "--verify", "--end-of-options", name + "^{commit}")
         .orElseThrow(() -> new SelectionRefused(name + " is not a commit")).strip();
@@ -37,8 +35,7 @@ record Repository(Path root) {
     String head = head();
     List<String> checked = new ArrayList<>(passed);
     // A fresh clone is at origin's main, which says nothing about the commit.
-    Optional<String> shared = mergeBase("origin/main");
-    if (shared.isPresent() && (!shared.get().equals(head) || !isClean())) checked.add(shared.get());
+    mergeBase("origin/main").filter(shared -> !shared.equals(head)).ifPresent(checked::add);
     List<String> commits = output("rev-list", "--first-parent", "--max-count=" + COMMITS_SEARCHED_MAX, head).lines()
         .toList();
     Optional<String> newest = commits.stream().filter(checked::contains).findFirst();
@@ -50,8 +47,18 @@ record Repository(Path root) {
 
   /** Includes the files that are not committed, and those that are deleted. */
   List<String> filesChangedSince(String base) throws IOException {
-    String names = output("diff", "-z", "--name-only", "--no-renames", base, "--")
-        + output("ls-files", "-z", "--others", "--exclude-standard");
+    return names(output("diff", "-z", "--name-only", "--no-renames", base, "--")
+        + output("ls-files", "-z", "--others", "--exclude-standard"));
+  }
+
+  /** The file with this path, or the files in this folder. */
+  List<String> filesAt(String path) throws IOException {
+    List<String> files = names(output("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", path));
+    if (files.isEmpty()) throw new SelectionRefused(path + " does not exist in " + root);
+    return files;
+  }
+
+  private static List<String> names(String names) {
     return Stream.of(names.split("\0")).filter(name -> !name.isEmpty()).toList();
   }
 

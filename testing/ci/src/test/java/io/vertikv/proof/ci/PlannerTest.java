@@ -64,7 +64,8 @@ class PlannerTest {
   @Test
   void theSlowTestsNearAChangeAreNotRequired() throws IOException {
     assertEquals("FarTest", group("near the change", plan("budget", "", "b/src/main")));
-    assertEquals("quick:CoreTest quick:FarTest", group("the change", plan("change", "", "b/src/main")));
+    assertEquals("quick:CoreTest quick:FarTest lint:b/src/main/java/B.java",
+        group("the change", plan("change", "", "b/src/main")));
   }
 
   @Test
@@ -84,6 +85,9 @@ class PlannerTest {
     assertTrue(plan("budget", "").contains(": 3\n"), "one sitting");
     shell("git update-ref refs/remotes/origin/main HEAD");
     assertTrue(plan("budget", "").contains(": 3\n"), "a fresh clone");
+    write("run.log", "");
+    assertTrue(plan("budget", "").contains(": 4\n"), "a fresh clone with a further file");
+    Files.delete(root.resolve("run.log"));
     shell("git update-ref refs/remotes/origin/main HEAD~2");
     assertTrue(plan("budget", "").contains(": 2\n"), "commits that origin lacks");
     plan("commit-passed", new Repository(root).commit("HEAD~1"));
@@ -97,6 +101,7 @@ class PlannerTest {
     String printed = plan("budget", "");
     assertEquals("lint:" + MUTATIONS + " mutation:LATE", group("the change", printed));
     assertEquals("mutation:EARLY", group("near the change", printed));
+    assertTrue(group("the change", plan("budget", "", SIMULATED + "MutationTest.java")).endsWith("mutation:EARLY"));
   }
 
   @Test
@@ -128,11 +133,20 @@ class PlannerTest {
 
   @Test
   void aBuildThatHasPassedIsSharedAmongItsChecksAndTheOthersKeepWaiting() throws IOException {
-    plan("named", "ATest", "FarTest", "mutation:EARLY");
     write("target/test-times.tsv",
         "9\tquick\ta\tx.ATest\n1\tslow\ta\tx.ATest\n1\tslow\ta\tx.ATest$Inner\n6\tslow\tb\tx.FarTest\n");
-    plan("passed", "slow_real", "40");
+    plan("passed", "ATest FarTest mutation:EARLY", "slow_real", "40");
     assertEquals(List.of("ATest\t1\t10.0", "FarTest\t1\t30.0"), Files.readAllLines(cache.resolve("history")));
+  }
+
+  @Test
+  void aCheckThatHasFailedIsSelectedAgainWhateverTheCommit() throws Exception {
+    write(".ci/costs", "tier:quick 9000\n");
+    plan("failed", "ATest FarTest lint:a", "FarTest", "lint");
+    for (int i = 0; i < 3; i++) {
+      shell("touch " + i + "; commit");
+      assertEquals("lint:a FarTest", group("waited longest", plan("budget", "HEAD")));
+    }
   }
 
   @Test

@@ -28,7 +28,10 @@ class ProjectChecksTest {
 
   ProjectChecksTest() throws IOException {}
 
-  private Demand demandOf(List<String> paths) { return table.demandOf(Change.named(paths, ROOT)); }
+  private Demand demandOf(List<String> paths) {
+    for (String path : paths) assertTrue(Files.exists(ROOT.resolve(path)), path);
+    return table.demandOf(new Change("", paths, ""));
+  }
 
   @Test
   void everyModuleHasARow() {
@@ -59,6 +62,12 @@ class ProjectChecksTest {
   void theCoreHasOnlySlowTests() {
     assertFalse(table.core().isEmpty());
     assertEquals(List.of(), table.core().stream().filter(check -> !catalog.has(check)).toList());
+  }
+
+  /** The other costs are scaled by that of the quick tier. */
+  @Test
+  void theTableOfCostsHasTheQuickTier() throws IOException {
+    assertTrue(Files.readString(ROOT.resolve(".ci/costs")).contains("\n" + CiCheck.QUICK_TIER + " "));
   }
 
   @Test

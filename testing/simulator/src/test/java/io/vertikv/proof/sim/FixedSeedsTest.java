@@ -27,7 +27,6 @@ class FixedSeedsTest {
   /** Pairs that the first seeds have not combined are looked for up to here. */
   private static final int PAIR_SEEDS_MAX = 3_000;
   private static final int QUICK_SEEDS = 6;
-  private static final int FENCE_SEEDS = 20;
 
   /** What must have happened in the fixed set, for the set to be worth anything. */
   private static final Set<String> HAPPENS = Set.of("acknowledges", "answers a read", "is at snapshot",
@@ -94,9 +93,7 @@ class FixedSeedsTest {
       mustHold(more);
       totals.add(more.totals());
     }
-    SeedSearch fenced = search(
-        LongStream.rangeClosed(1, FENCE_SEEDS)
-            .mapToObj(seed -> SimPlan.of(seed, SimFeature.WRITE_FENCE, SimFeature.REGIONS)));
+    SeedSearch fenced = SeedRuns.withWriteFences();
     mustHold(fenced);
     totals.add(fenced.totals());
     System.out.println(totals.text());

@@ -24,6 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimRunTest {
   private static final int WRITE_SKEW_SEEDS_MAX = 60;
 
+  @Test
+  @Tag("slow")
+  void seedsWithWriteFencesHold() throws InterruptedException { mustHold(SeedRuns.withWriteFences()); }
+
   /** The checker has refused every other anomaly, or the seeds would not hold. */
   @Test
   @Tag("slow")
