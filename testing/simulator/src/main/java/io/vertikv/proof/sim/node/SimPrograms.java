@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.cluster.StoreLife;
+import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.host.PlacementRequest;
 import io.vertikv.placement.host.PlacementWire;
 import io.vertikv.placement.version.StoreVersion;
@@ -18,8 +19,10 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.ActionOperation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Which program each store runs, in runs in which the cluster is being upgraded: every start draws an earlier one or this one, as long as
@@ -130,20 +133,29 @@ public final class SimPrograms {
   }
 
   /**
-   * Nothing holds the cluster's version back, so it must have risen, and every store must know: but one that is removed for good, which nobody
-   * tells anything any more. A store that was lost may have run anything.
+   * Nothing holds the cluster's version back, so it must have risen, and every store must know, except one that can never be a member.
+   * A store that was lost may have run anything.
    */
   public boolean risen() {
     if (!present || cluster.living().size() < cluster.nodes().size()) return true;
-    return cluster.nodes().stream()
-        .allMatch(node -> stores.get(node.id()).remembered == Feature.NEWEST || isRemoved(node.id()));
+    return cluster.nodes().stream().map(SimNode::id)
+        .allMatch(store -> stores.get(store).remembered == Feature.NEWEST || isRemoved(store) || hasLostItsName(store));
   }
 
   /** By any record of the cluster: nobody comes back from that. */
   private boolean isRemoved(long store) {
+    return recordsOf(store).anyMatch(record -> record.life() == StoreLife.REMOVED);
+  }
+
+  /** The store was lost before it had registered, and its successor has registered under its name. Placement refuses such a store. */
+  private boolean hasLostItsName(long store) {
+    return recordsOf(store).findAny().isEmpty() && cluster.nodes().stream()
+        .anyMatch(node -> node.predecessor() == store && recordsOf(node.id()).findAny().isPresent());
+  }
+
+  private Stream<StoreRecord> recordsOf(long store) {
     return cluster.living().stream().filter(SimNode::up)
-        .map(node -> node.store().replicas().oracle().oracle().cluster().stores().get(store))
-        .anyMatch(record -> record != null && record.life() == StoreLife.REMOVED);
+        .map(node -> node.store().replicas().oracle().oracle().cluster().stores().get(store)).filter(Objects::nonNull);
   }
 
   /** All stores that run may send and get it, as far as they know. */
