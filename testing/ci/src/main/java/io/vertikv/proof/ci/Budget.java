@@ -15,8 +15,8 @@ import java.util.TreeSet;
  * waiting one falls by that fraction with each run. This share and the required checks can exceed the budget; nothing else does.
  */
 final class Budget {
-  /** With two processors, about 19 minutes. */
-  static final int CPU_SECONDS = 2_000;
+  /** Tests with real nodes leave two processors partly idle, so a run takes more than half as many seconds. */
+  static final int CPU_SECONDS = 1_600;
   static final int RUNS_MAX = 10;
 
   private final List<CiCheck> rotating;
