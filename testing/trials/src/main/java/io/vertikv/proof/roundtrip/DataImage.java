@@ -45,6 +45,8 @@ final class DataImage {
   /** XINFO STREAM shows these defaults only while one of the two counters above is not 0. */
   private static final Map<String, Integer> STREAM_DEFAULTS = Map.of("idmp-duration", 100, "idmp-maxsize", 100,
       "pids-tracked", 0, "iids-tracked", 0);
+  private static final Set<String> SERIES_FIELDS_OF_ONE_NODE = Set.of("memoryUsage", "chunkCount");
+  private static final int DUMPED_SAMPLES_MAX = 1_000;
 
   private final SmallNode node;
   private final ReadPipeline reads;
@@ -129,6 +131,7 @@ final class DataImage {
       case "hash" -> readHash(name, key);
       case "stream" -> readStream(name, key);
       case "ReJSON-RL" -> read(name, 0, "JSON.GET", key);
+      case "TSDB-TYPE" -> readSeries(name, key);
       default -> read(name, 0, "DUMP", key);
     }
   }
@@ -154,6 +157,20 @@ final class DataImage {
       for (int i = 0; i < fields.size(); i++) {
         into.accept(fields.get(i));
         into.accept(items(times).get(i));
+      }
+    });
+  }
+
+  /** DUMP also shows the sums of open buckets. But it shows the chunks too, and each copy of a long series cuts its own. */
+  private void readSeries(String name, String key) {
+    read(name, 0, "TS.RANGE", key, "-", "+", "LATEST");
+    reads.ask(List.of("TS.INFO", key), reply -> {
+      List<WireReply> fields = items(reply);
+      for (int i = 0; i < fields.size(); i += 2) {
+        String field = text(fields.get(i));
+        if (!SERIES_FIELDS_OF_ONE_NODE.contains(field)) digest(Space.KEYS, name, field, 0).accept(fields.get(i + 1));
+        if (field.equals("totalSamples") && WireReply.number(fields.get(i + 1)) <= DUMPED_SAMPLES_MAX)
+          reads.stream(List.of("DUMP", key), digest(Space.KEYS, name, "dump", 0));
       }
     });
   }
