@@ -168,11 +168,17 @@ final class DataImage {
       List<WireReply> fields = items(reply);
       for (int i = 0; i < fields.size(); i += 2) {
         String field = text(fields.get(i));
-        if (!SERIES_FIELDS_OF_ONE_NODE.contains(field)) digest(Space.KEYS, name, field, 0).accept(fields.get(i + 1));
+        if (!SERIES_FIELDS_OF_ONE_NODE.contains(field))
+          addLeaves(fields.get(i + 1), digest(Space.KEYS, name, field, 0));
         if (field.equals("totalSamples") && WireReply.number(fields.get(i + 1)) <= DUMPED_SAMPLES_MAX)
           reads.stream(List.of("DUMP", key), digest(Space.KEYS, name, "dump", 0));
       }
     });
+  }
+
+  private static void addLeaves(WireReply reply, ReplyDigest into) {
+    if (reply instanceof WireReply.Items(List<WireReply> items)) items.forEach(item -> addLeaves(item, into));
+    else into.accept(reply);
   }
 
   private void readStream(String name, String key) {
