@@ -12,6 +12,7 @@ import io.vertikv.store.rpc.RequestKind;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ class FixedSeedsTest {
   /** Pairs that the first seeds have not combined are looked for up to here. */
   private static final int PAIR_SEEDS_MAX = 3_000;
   private static final int QUICK_SEEDS = 6;
+  private static final String UNRECORDED_CHANGES = "has lost unrecorded changes";
 
   /** What must have happened in the fixed set, for the set to be worth anything. */
   private static final Set<String> HAPPENS = Set.of("acknowledges", "answers a read", "is at snapshot",
@@ -46,7 +48,7 @@ class FixedSeedsTest {
       "knows of a newer cluster version", "moves to another loop its replica of", "has 1 loops", "has 4 loops",
       "returns empty under the name of", "is ready in place of", "has handed over its leaders",
       "has checked a streamed reply", "compares a generated command", "has compared a whole copy",
-      "becomes a cluster", "has lost unrecorded changes", "lowers the replicas", "has collected all of TiKV's garbage",
+      "becomes a cluster", UNRECORDED_CHANGES, "lowers the replicas", "has collected all of TiKV's garbage",
       "TiKV client commits in two phases", "TiKV client commits in one phase", "TiKV client commits async",
       "TiKV client commits another client's lock", "TiKV client is refused an old snapshot",
       "TiKV client reads commits at a resolved timestamp",
@@ -79,20 +81,15 @@ class FixedSeedsTest {
       Set<SimFeature> drawn = SimPlan.of(seed).profile().swarm().present();
       if (totals.pairs().empty().stream().anyMatch(pair -> pair.isIn(drawn))) totals.add(allHold(LongStream.of(seed)));
     }
+    // A commit goes unrecorded only in a seed with little memory for changes, and with a large value.
+    addSeeds(totals, () -> totals.happened().containsKey(UNRECORDED_CHANGES),
+        Set.of(SimFeature.CHANGE_FEED, SimFeature.GENERATED_COMMANDS), EnumSet.allOf(SimFeature.class));
     // The rarest events need merges and crashes, which are cheap without a front end.
-    for (long seed = 1; seed <= SEEDS && !totals.happened().keySet().containsAll(HAPPENS); seed++) {
-      SeedSearch more = search(Stream.of(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false,
-          Set.of(SimFeature.MERGES, SimFeature.CRASHES), Set.of(SimFeature.FRONT_END, SimFeature.PLACEMENT))));
-      mustHold(more);
-      totals.add(more.totals());
-    }
+    addSeeds(totals, () -> totals.happened().keySet().containsAll(HAPPENS),
+        Set.of(SimFeature.MERGES, SimFeature.CRASHES), Set.of(SimFeature.FRONT_END, SimFeature.PLACEMENT));
     // A seed changes few definitions of indexes, and there are many commands for that.
-    for (long seed = 1; seed <= SEEDS && unsent(totals).stream().anyMatch(name -> name.startsWith("FT.")); seed++) {
-      SeedSearch more = search(Stream.of(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false,
-          Set.of(SimFeature.SEARCH), EnumSet.allOf(SimFeature.class))));
-      mustHold(more);
-      totals.add(more.totals());
-    }
+    addSeeds(totals, () -> unsent(totals).stream().noneMatch(name -> name.startsWith("FT.")),
+        Set.of(SimFeature.SEARCH), EnumSet.allOf(SimFeature.class));
     SeedSearch fenced = SeedRuns.withWriteFences();
     mustHold(fenced);
     totals.add(fenced.totals());
@@ -100,9 +97,19 @@ class FixedSeedsTest {
     assertEquals(List.of(), totals.pairs().empty());
     assertEquals(List.of(), unsent(totals));
     Set<String> happened = totals.happened().keySet();
-    assertTrue(happened.containsAll(HAPPENS), () -> "in all seeds together there was only " + happened);
+    assertEquals(List.of(), HAPPENS.stream().filter(event -> !happened.contains(event)).toList(), "in no seed");
     for (RequestKind kind : RequestKind.values())
       assertTrue(happened.contains("gets a request of kind " + kind), () -> "no seed sent " + kind);
+  }
+
+  /** Runs seeds with these features until the totals have what they lacked. */
+  private static void addSeeds(SimTotals totals, BooleanSupplier reached, Set<SimFeature> with, Set<SimFeature> without)
+      throws InterruptedException {
+    for (long seed = 1; seed <= SEEDS && !reached.getAsBoolean(); seed++) {
+      SeedSearch more = search(Stream.of(new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, with, without)));
+      mustHold(more);
+      totals.add(more.totals());
+    }
   }
 
   private static List<String> unsent(SimTotals totals) {
