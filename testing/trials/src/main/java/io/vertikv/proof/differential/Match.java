@@ -40,8 +40,7 @@ public final class Match {
 
   /** Whether the server that the others are compared with has a command. */
   public boolean firstKnows(String command, int patienceMillis) throws IOException {
-    try (ServerClients clients = new ServerClients(servers.getFirst().doors(), servers.getFirst().login(),
-        patienceMillis)) {
+    try (ServerClients clients = new ServerClients(servers.getFirst(), patienceMillis)) {
       Pipeline question = new Pipeline(0, List.of(TestCommand.of("COMMAND", "DOCS", command)), 1, false, "");
       return !clients.send(question).getFirst().items().isEmpty();
     }
@@ -79,7 +78,7 @@ public final class Match {
   }
 
   private static Transcript play(Round round, Server server, int patienceMillis) {
-    try (ServerClients contender = new ServerClients(server.doors(), server.login(), patienceMillis)) {
+    try (ServerClients contender = new ServerClients(server, patienceMillis)) {
       return Transcript.of(round, contender);
     } catch (IOException failed) {
       throw new UncheckedIOException(server.name() + " takes no connection", failed);

@@ -2,6 +2,7 @@ package io.vertikv.proof.differential;
 
 import io.vertikv.proof.generate.CommandWords;
 import io.vertikv.proof.generate.TestCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,18 @@ public record Pipeline(int client, List<TestCommand> requests, int pieces, boole
   Pipeline with(List<TestCommand> others) { return new Pipeline(client, others, pieces, ends, unfinished); }
 
   boolean isEmpty() { return requests.isEmpty() && !ends; }
+
+  boolean has(String command) { return requests.stream().anyMatch(each -> each.word(0).equals(command)); }
+
+  /** A pipeline for each command. The last pipeline ends as this one does. */
+  List<Pipeline> oneByOne() {
+    if (requests.isEmpty()) return List.of(this);
+    List<Pipeline> singles = new ArrayList<>();
+    for (TestCommand each : requests.subList(0, requests.size() - 1))
+      singles.add(new Pipeline(client, List.of(each), 1, false, ""));
+    singles.add(with(List.of(requests.getLast())));
+    return singles;
+  }
 
   String encoded() {
     return requests.stream().map(TestCommand::encoded).collect(Collectors.joining()) + unfinished;

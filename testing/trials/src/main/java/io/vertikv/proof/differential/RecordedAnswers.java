@@ -37,7 +37,7 @@ public final class RecordedAnswers {
     int commands = 0;
     for (Round round : rounds) {
       Transcript transcript;
-      try (ServerClients clients = new ServerClients(redis.doors(), redis.login(), PATIENCE_MILLIS)) {
+      try (ServerClients clients = new ServerClients(redis, PATIENCE_MILLIS)) {
         transcript = Transcript.of(round, clients);
       } catch (ConnectException ended) {
         throw new TrialFailed("Redis has ended in round " + round.seed(), ended);
@@ -65,7 +65,7 @@ public final class RecordedAnswers {
     for (Value round : new Replies(new BufferedInputStream(new GZIPInputStream(file))).next().items()) {
       Transcript recorded = new Transcript();
       Transcript played = new Transcript();
-      try (ServerClients clients = new ServerClients(server.doors(), server.login(), PATIENCE_MILLIS)) {
+      try (ServerClients clients = new ServerClients(server, PATIENCE_MILLIS)) {
         for (Value each : round.items()) {
           Pipeline pipeline = decode(each);
           recorded.add(pipeline, each.items().getLast().items());

@@ -75,8 +75,9 @@ final class ScriptComparison {
 
   static Counts run(Plan plan, InetSocketAddress redis, InetSocketAddress other, Credentials login, PrintWriter out)
       throws IOException {
-    try (ServerClients first = new ServerClients(List.of(redis), Credentials.NONE, PATIENCE_MILLIS);
-        ServerClients second = new ServerClients(List.of(other), login, PATIENCE_MILLIS)) {
+    Server reference = new Server("redis", List.of(redis), Credentials.NONE, true);
+    try (ServerClients first = new ServerClients(reference, PATIENCE_MILLIS);
+        ServerClients second = new ServerClients(new Server("other", List.of(other), login, false), PATIENCE_MILLIS)) {
       return new ScriptComparison(first, second, out).run(plan);
     }
   }

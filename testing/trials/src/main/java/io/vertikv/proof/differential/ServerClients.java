@@ -5,15 +5,16 @@ import io.vertikv.proof.run.Credentials;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,20 +26,37 @@ final class ServerClients implements AutoCloseable {
 
   private record Connection(Socket socket, Replies replies) {}
 
-  private final List<InetSocketAddress> doors;
-  private final Credentials login;
+  private final Server server;
   private final int patienceMillis;
   private final Map<Integer, Connection> connections = new HashMap<>();
+  /** Clients of a Redis with a password that have sent RESET on their connection. */
+  private final Set<Integer> loggedOut = new HashSet<>();
 
-  /** @param doors clients are spread over them */
-  ServerClients(List<InetSocketAddress> doors, Credentials login, int patienceMillis) {
-    this.login = login;
-    this.doors = doors;
+  ServerClients(Server server, int patienceMillis) {
+    this.server = server;
     this.patienceMillis = patienceMillis;
   }
 
   /** As many replies as commands, or those that came and then what ended them. */
   List<Value> send(Pipeline pipeline) throws IOException {
+    if (server.redis() && server.login().isNeeded() && pipeline.has("RESET")) loggedOut.add(pipeline.client());
+    return loggedOut.contains(pipeline.client()) ? sendOneByOne(pipeline) : sendAtOnce(pipeline);
+  }
+
+  /**
+   * Redis drops a client that is not logged in, with all unsent replies, when those exceed the client's first buffer. A timer shrinks that buffer to
+   * 1 KB, so the result of a pipeline would depend on the load of the machine.
+   */
+  private List<Value> sendOneByOne(Pipeline pipeline) throws IOException {
+    List<Value> replies = new ArrayList<>();
+    for (Pipeline single : pipeline.oneByOne()) {
+      replies.addAll(sendAtOnce(single));
+      if (!connections.containsKey(pipeline.client())) break;
+    }
+    return replies;
+  }
+
+  private List<Value> sendAtOnce(Pipeline pipeline) throws IOException {
     Connection connection = connections.get(pipeline.client());
     if (connection == null) connections.put(pipeline.client(), connection = connect(pipeline.client()));
     List<Value> replies = new ArrayList<>();
@@ -71,8 +89,9 @@ final class ServerClients implements AutoCloseable {
     Socket socket = new Socket();
     socket.setTcpNoDelay(true);
     socket.setSoTimeout(patienceMillis);
-    socket.connect(doors.get(client % doors.size()), patienceMillis);
+    socket.connect(server.doors().get(client % server.doors().size()), patienceMillis);
     Replies replies = new Replies(new BufferedInputStream(socket.getInputStream(), 64 << 10));
+    Credentials login = server.login();
     if (login.isNeeded()) {
       socket.getOutputStream().write(TestCommand.of(login.auth()).encoded().getBytes(StandardCharsets.ISO_8859_1));
       Value reply = replies.next();
@@ -125,7 +144,10 @@ final class ServerClients implements AutoCloseable {
     return Value.nothing("no end after " + CALLS_MAX + " calls");
   }
 
-  private void end(int client) throws IOException { connections.remove(client).socket.close(); }
+  private void end(int client) throws IOException {
+    loggedOut.remove(client);
+    connections.remove(client).socket.close();
+  }
 
   @Override
   public void close() throws IOException {
