@@ -39,8 +39,8 @@ final class LargeValue implements Closeable {
 
   static RdbValue decode(byte[] payload) { return RdbPayload.decode(payload, Integer.MAX_VALUE); }
 
-  /** Its type in the file. */
-  int code() { return joiner.code(); }
+  /** It has measured the parts that were added. */
+  ValueJoiner joiner() { return joiner; }
 
   /** What follows the key. */
   void writeTo(Sink sink) throws IOException {

@@ -1,6 +1,7 @@
 package io.vertikv.redis.rdb;
 
 import io.vertikv.redis.type.ValueType;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -18,6 +19,12 @@ public interface ModuleForm {
   interface Joiner {
     default void measure(byte[] part) {}
 
+    /** The version that it writes, once all parts are measured. An older one than the form's {@code newest} lets older servers read the value. */
+    default int rdbVersion(int newest) { return newest; }
+
+    /** Once all parts are measured: the oldest Redis that reads the value, if some servers of the dialect do not. */
+    default Optional<String> newerServerThan(RdbDialect dialect) { return Optional.empty(); }
+
     void write(byte[] part, ModuleOutput out);
 
     default void end(ModuleOutput out) {}
@@ -31,7 +38,7 @@ public interface ModuleForm {
   /** See {@link ModuleId}. */
   String name();
 
-  /** The version of the form that {@link #joiner} writes. */
+  /** The newest version of the form that {@link #joiner} writes. */
   int rdbVersion();
 
   default ModuleId id() { return new ModuleId(name(), rdbVersion()); }

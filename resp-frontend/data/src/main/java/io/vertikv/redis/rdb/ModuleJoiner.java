@@ -1,16 +1,17 @@
 package io.vertikv.redis.rdb;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Puts the id and the end mark around what a {@link ModuleForm} writes. */
 public final class ModuleJoiner implements ValueJoiner {
-  private final ModuleId id;
+  private final ModuleForm form;
   private final ModuleForm.Joiner joiner;
   private final RdbEncoder out = new RdbEncoder();
   private final ModuleOutput items = new ModuleOutput(out);
 
   ModuleJoiner(ModuleForm form) {
-    id = form.id();
+    this.form = form;
     joiner = form.joiner();
   }
 
@@ -19,8 +20,10 @@ public final class ModuleJoiner implements ValueJoiner {
     ModuleJoiner all = new ModuleJoiner(form);
     parts.forEach(all.joiner::measure);
     for (byte[] part : parts) all.joiner.write(part, all.items);
-    return new RdbValue.OfModule(all.id, all.end());
+    return new RdbValue.OfModule(all.id(), all.end());
   }
+
+  private ModuleId id() { return new ModuleId(form.name(), joiner.rdbVersion(form.rdbVersion())); }
 
   @Override
   public void measure(RdbValue part) { joiner.measure(((RdbValue.ModulePiece) part).bytes()); }
@@ -29,11 +32,14 @@ public final class ModuleJoiner implements ValueJoiner {
   public long heldBytes() { return joiner.heldBytes(); }
 
   @Override
+  public Optional<String> newerServerThan(RdbDialect dialect) { return joiner.newerServerThan(dialect); }
+
+  @Override
   public int code() { return RdbDecoder.MODULE_2; }
 
   @Override
   public byte[] begin() {
-    out.length(id.bits());
+    out.length(id().bits());
     return out.take();
   }
 

@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,7 @@ public final class RdbWriter implements Closeable {
   private final Map<RdbDialect, Long> checksums = new EnumMap<>(RdbDialect.class);
   private RdbDialect version = RdbDialect.REDIS72;
   private boolean warned;
+  private final Set<String> neededServers = new HashSet<>();
   private int db = WriteCommand.NO_DATABASE;
   /** The latest part of a key that may have more; null: none. */
   private KeyPart latest;
@@ -159,8 +162,16 @@ public final class RdbWriter implements Closeable {
     write(out.take());
   }
 
+  /** An older server refuses the whole file, and does not name the key. */
+  private void writeKey(ValueJoiner measured) throws IOException {
+    measured.newerServerThan(dialect).filter(neededServers::add)
+        .ifPresent(server -> LOG.warn("data is written for {}, but some values need {} or later, first {} of database {}",
+            dialect.label(), server, KeyUnits.printable(latest.key()), latest.db()));
+    writeKey(measured.code());
+  }
+
   private void writeLarge() throws IOException {
-    writeKey(large.code());
+    writeKey(large.joiner());
     large.writeTo(this::write);
   }
 
@@ -176,7 +187,7 @@ public final class RdbWriter implements Closeable {
     RdbValue part = LargeValue.decode(latest.payload());
     ValueJoiner joiner = ValueJoiner.of(part, dialect, modules);
     joiner.measure(part);
-    writeKey(joiner.code());
+    writeKey(joiner);
     write(joiner.begin());
     write(joiner.write(part));
     write(joiner.end());

@@ -1,5 +1,7 @@
 package io.vertikv.redis.rdb;
 
+import java.util.Optional;
+
 /**
  * Makes Redis' form of one value from its parts, without holding them. Counts come first in that form, so it is shown all parts twice: by {@link #measure},
  * and then by {@link #write} between {@link #begin} and {@link #end}. These three return the bytes that follow the key in a file.
@@ -20,6 +22,9 @@ public interface ValueJoiner {
 
   /** The memory that a module's form holds of the parts that were measured. */
   default long heldBytes() { return 0; }
+
+  /** See {@link ModuleForm.Joiner#newerServerThan}. */
+  default Optional<String> newerServerThan(RdbDialect dialect) { return Optional.empty(); }
 
   byte[] begin();
 

@@ -31,9 +31,9 @@ final class SeriesRdb {
   private static final int WITH_POLICY = 3;
   private static final int WITH_OVERFLOW = 4;
   private static final int WITH_ALIGNMENT = 6;
-  private static final int WITH_PLAIN_SUMS = 7;
-  private static final int WITH_IGNORE = 8;
-  private static final int WITH_NAN = 9;
+  static final int WITH_PLAIN_SUMS = 7;
+  static final int WITH_IGNORE = 8;
+  static final int WITH_NAN = 9;
   /** Late samples let a chunk grow beyond its size, though not by this much. */
   private static final int STRING_BYTES_MAX = 8 * SeriesOptions.CHUNK_BYTES_MAX;
 
@@ -119,7 +119,7 @@ final class SeriesRdb {
     Buckets buckets = new Buckets(in.unsigned(), since(WITH_ALIGNMENT, 0));
     Rule rule = new Rule(destination, 0, Aggregator.ofCode(in.unsigned()), buckets);
     rule.openBucket = in.unsigned();
-    rule.hasSamples = since(WITH_NAN, 1) != 0;
+    rule.hasSamples = version >= WITH_NAN ? in.unsigned() != 0 : rule.openBucket != Rule.NONE;
     rule.state.read(new BucketState.StateInput(in::float64, () -> switch (rule.aggregator) {
       case FIRST -> since(WITH_POLICY, 1);
       case AVG -> since(WITH_OVERFLOW, 0);

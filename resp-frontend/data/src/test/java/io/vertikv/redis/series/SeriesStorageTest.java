@@ -9,8 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.datatype.DataType;
 import io.vertikv.redis.datatype.ModuleType;
 import io.vertikv.redis.datatype.RowSample;
+import io.vertikv.redis.rdb.ModuleForm;
 import io.vertikv.redis.rdb.ModuleId;
+import io.vertikv.redis.rdb.ModuleInput;
 import io.vertikv.redis.rdb.ModuleJoiner;
+import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.reply.CommandError;
@@ -25,10 +28,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Samples, costs and stored bytes. The replies are in the session scripts. */
 class SeriesStorageTest {
@@ -232,6 +238,37 @@ class SeriesStorageTest {
       assertEquals(List.of(1.0, 1.0, 1.0, 1.0),
           server.series("k").links.rules.stream().map(rule -> rule.state.result()).toList());
     });
+  }
+
+  /** A server refuses a later encoding than its own: Redis Stack 7.2 has 7, Redis 8.0 to 8.4 have 8. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      7 |                 | TS.CREATE k
+      7 |                 | TS.CREATE k; TS.CREATERULE k d AGGREGATION sum 10
+      7 |                 | TS.CREATE k; TS.CREATERULE k d AGGREGATION twa 10 3; TS.ADD k 5 1; TS.ADD k 25 2
+      8 | Redis Stack 7.4 | TS.CREATE k DUPLICATE_POLICY last IGNORE 5 0; TS.ADD k 5 1
+      8 | Redis Stack 7.4 | TS.CREATE k DUPLICATE_POLICY last IGNORE 0 0.5
+      9 | Redis 8.6       | TS.CREATE k DUPLICATE_POLICY last IGNORE 5 0; TS.ADD k 5 1; TS.ADD k 20 nan
+      9 | Redis 8.6       | TS.CREATE k; TS.CREATERULE k d AGGREGATION countnan 10
+      9 | Redis 8.6       | TS.CREATE k; TS.CREATERULE k d AGGREGATION countall 10
+      9 | Redis 8.6       | TS.CREATE k DUPLICATE_POLICY last; TS.CREATERULE k d AGGREGATION sum 10; TS.ADD k 5 nan
+      """)
+  void aSeriesIsWrittenInTheOldestEncodingThatHoldsIt(int encoding, String reader, String commands) {
+    server.run("TS.CREATE", "d");
+    for (String command : commands.split("; ", -1))
+      assertFalse(server.run((Object[]) command.split(" ", -1)) instanceof RespReply.Failure, command);
+    List<byte[]> parts = parts("k");
+    RdbValue.OfModule written = ModuleJoiner.whole(type, parts);
+    assertEquals(encoding, written.id().version());
+
+    List<byte[]> read = new ArrayList<>();
+    ModuleInput.cut(written, type, read::add);
+    assertEquals(type.nextChecksum(0, parts.getFirst()), type.nextChecksum(0, read.getFirst()));
+    ModuleForm.Joiner joiner = type.joiner();
+    parts.forEach(joiner::measure);
+    assertEquals(Optional.ofNullable(reader), joiner.newerServerThan(RdbDialect.REDIS72));
+    assertEquals(encoding == 9, joiner.newerServerThan(RdbDialect.REDIS74).isPresent());
+    assertEquals(Optional.empty(), joiner.newerServerThan(RdbDialect.AUTO));
   }
 
   @Test
