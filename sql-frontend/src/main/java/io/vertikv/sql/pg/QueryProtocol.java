@@ -51,6 +51,8 @@ final class QueryProtocol {
   private final NamedObjects<Portal> portals;
   /** After an error in an extended query, messages are dropped until Sync. */
   private boolean skips;
+  /** From Parse, Bind, Describe or Execute, which begin a transaction, until Sync or an error. */
+  private boolean inExtendedQuery;
   /** May be null. */
   private Postponed postponed;
   /** The statement that the previous message has parsed and analysed; else null. */
@@ -75,7 +77,7 @@ final class QueryProtocol {
   /** Returns when the client says goodbye. */
   void serve() {
     ready();
-    for (PgMessage message = in.take(); message.type() != 'X'; message = in.take()) {
+    for (PgMessage message = next(); message.type() != 'X'; message = next()) {
       boolean endsExchange = message.type() == 'S' || message.type() == 'Q' || message.type() == 'F';
       if (skips && message.type() != 'S') continue;
       try {
@@ -96,6 +98,17 @@ final class QueryProtocol {
     }
   }
 
+  /** Passes notifications on while it waits between transactions, also after messages that have no reply, such as the rest of a failed COPY. */
+  private PgMessage next() {
+    if (!inExtendedQuery && session.status() == SqlSession.Status.IDLE && !session.channels().names().isEmpty()) {
+      do {
+        session.channels().deliver(out::notification);
+        out.flush();
+      } while (in.awaitWake());
+    }
+    return in.take();
+  }
+
   private void fail(SqlError failure) {
     if (failure.state() == SqlState.CONNECTION_FAILURE || failure.state() == SqlState.ADMIN_SHUTDOWN
         || failure.state() == SqlState.INVALID_PASSWORD)
@@ -104,6 +117,7 @@ final class QueryProtocol {
     watched.end();
     session.fail();
     skips = true;
+    inExtendedQuery = false;
     memory.current().close();
     portals.remove("");
     if (postponed != null && postponed.prepared.preparation.hasFailed()) {
@@ -122,6 +136,7 @@ final class QueryProtocol {
     boolean isIdle = session.status() == SqlSession.Status.IDLE;
     if (isIdle) named.idle(!skips);
     skips = false;
+    inExtendedQuery = false;
     watched.idle(session.settings().millis(isIdle ? "idle_session_timeout" : "idle_in_transaction_session_timeout"),
         !isIdle);
     session.settings()
@@ -129,15 +144,12 @@ final class QueryProtocol {
     if (isIdle) session.channels().deliver(out::notification);
     out.send('Z', body -> body.appendByte((byte) session.status().code()));
     out.flush();
-    while (isIdle && !session.channels().names().isEmpty() && in.awaitWake()) {
-      session.channels().deliver(out::notification);
-      out.flush();
-    }
   }
 
   private void handle(PgMessage message) {
     watched.begin(session.settings().timeoutMillis());
     turns.received(message);
+    inExtendedQuery |= "PBDE".indexOf(message.type()) >= 0;
     if (message.type() != 'D') justParsed = null;
     if (message.type() != 'd') memory.current().hold(OBJECT_BYTES + MESSAGE_COPIES * message.size());
     switch (message.type()) {

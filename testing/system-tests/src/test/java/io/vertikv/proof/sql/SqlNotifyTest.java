@@ -21,6 +21,9 @@ import io.vertikv.client.VertikvException;
 import io.vertikv.client.tcp.FailureKind;
 import io.vertikv.client.tuple.Tuple;
 import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -35,6 +38,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGNotification;
 
 /** LISTEN and NOTIFY between a node and a separate server. Without a note, the answers are those of PostgreSQL 15. */
@@ -85,6 +90,25 @@ class SqlNotifyTest {
       run(sender, "select pg_notify('a', g || repeat('x', 4000)) from generate_series(1, 200) g");
       assertEquals(IntStream.rangeClosed(1, 200).mapToObj(i -> "a:" + i + "x".repeat(4000)).toList(),
           heard(listener, 200));
+    }
+  }
+
+  /** Flush, Close, and what a client sends of a COPY that has failed. */
+  @ParameterizedTest
+  @ValueSource(chars = {'H', 'C', 'd', 'c', 'f'})
+  void aListenerStillHearsAfterAMessageThatBeginsNoTransaction(char kind) throws SQLException, IOException {
+    try (PgWire listener = new PgWire(URI.create("postgresql://default@127.0.0.1:" + node.port() + "/vertikv"))) {
+      listener.run("listen a");
+      assertEquals("42P01", listener.ask("copy missing from stdin").state());
+      listener.send(kind, Buffer.buffer(kind == 'C' ? "Snone\0" : kind == 'd' || kind == 'f' ? "x\0" : ""));
+      // The first notification may overtake the message.
+      for (String payload : List.of("first", "second", "third")) {
+        run(sender, "notify a, '" + payload + "'");
+        PgWire.Message heard = listener.receive();
+        if (heard.kind() == '3') heard = listener.receive();
+        assertEquals('A', heard.kind());
+        assertTrue(new String(heard.body().array(), StandardCharsets.UTF_8).endsWith("a\0" + payload + "\0"));
+      }
     }
   }
 
