@@ -9,6 +9,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -29,6 +30,8 @@ public final class Main {
 
   /** The same with further picocli commands, which a plain start does not load. */
   public static void main(String[] arguments, NodeServices services, Supplier<List<?>> more) {
+    // Programs read what the commands and the log print.
+    Locale.setDefault(Locale.ROOT);
     Thread.currentThread().setUncaughtExceptionHandler((thread, defect) -> end(defect));
     int code = run(arguments, services, more);
     if (code != ExitCode.OK) System.exit(code);

@@ -61,6 +61,21 @@ class MainProcessTest {
   }
 
   @Test
+  @Tag("slow")
+  void theBannerAdvisesAnAddressThatClientsCanUse() throws Exception {
+    int sqlPort;
+    try (ServerSocket free = new ServerSocket(0)) {
+      sqlPort = free.getLocalPort();
+    }
+    Process node = start("start", "--bind=0.0.0.0", "--port=0", "--admin-port=0", "--node-port=0",
+        "--sql-port=" + sqlPort, "--data", data.toString());
+    List<String> advice = node.inputReader(StandardCharsets.UTF_8).lines()
+        .takeWhile(line -> !line.startsWith("Ready after ")).filter(line -> line.contains(" -h "))
+        .map(line -> line.replaceAll(".* (\\S+ -h \\S+) .*", "$1")).sorted().toList();
+    assertEquals(List.of("psql -h 127.0.0.1", "redis-cli -h 127.0.0.1"), advice);
+  }
+
+  @Test
   void aRefusedConfigurationEndsWithItsOwnCode() throws Exception {
     Process refused = start("start", "--sync", "maybe");
     assertEquals(ExitCode.USAGE, refused.waitFor());

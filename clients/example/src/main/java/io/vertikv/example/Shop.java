@@ -7,6 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /** A shop that keeps all it knows in VertiKV: visits by plain commands, sales in transactions, receipts under raw keys. */
 public final class Shop {
@@ -38,7 +39,7 @@ public final class Shop {
 
   /** Raw keys lie in the order of their bytes: digits in front keep that of the numbers. */
   private static String receipt(long order) {
-    return RECEIPTS + "%012d".formatted(order);
+    return RECEIPTS + String.format(Locale.ROOT, "%012d", order);
   }
 
   /** The newest first. */

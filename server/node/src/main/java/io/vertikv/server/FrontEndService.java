@@ -170,7 +170,7 @@ final class FrontEndService implements Service {
     int port = servers.getFirst().port();
     if (!context.config().tls().plainPort())
       return Optional.of(new OpenPort("Redis protocol over TLS", host, port,
-          "redis-cli --tls -h " + host + " -p " + port));
-    return Optional.of(new OpenPort("Redis protocol", host, port, "redis-cli -h " + host + " -p " + port));
+          "redis-cli --tls -h " + Ports.reachable(host) + " -p " + port));
+    return Optional.of(new OpenPort("Redis protocol", host, port, "redis-cli -h " + Ports.reachable(host) + " -p " + port));
   }
 }

@@ -37,6 +37,7 @@ import io.vertikv.server.support.SupportPages;
 import io.vertikv.server.tikv.TikvPorts;
 import io.vertikv.server.tracing.TraceCounts;
 import io.vertikv.server.tracing.TraceExport;
+import io.vertikv.store.loop.SystemClock;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.job.JobNode;
 import io.vertikv.transfer.job.JobService;
@@ -83,7 +84,7 @@ public final class NodeAssembly implements NodeServices {
     UsersService users = new UsersService(context, member.startsAlone());
     StoreService store = StoreService.open(context, volume, member);
     store.serve(admin);
-    Scripts scripts = new Scripts(System::nanoTime);
+    Scripts scripts = new Scripts(SystemClock::nanos);
     // The front end answers REPLICAOF through the replication, which writes through the front end's loops.
     AtomicReference<FrontEndService> served = new AtomicReference<>();
     ReplicationService replication = new ReplicationService(context.vertx(), context.config().replication(),

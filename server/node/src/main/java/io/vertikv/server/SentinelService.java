@@ -83,7 +83,7 @@ final class SentinelService implements Service {
   public Optional<OpenPort> listening() {
     String host = frontEnd.config().host();
     return Optional.of(new OpenPort("Sentinel", host, ports.port(),
-        "redis-cli" + (ports.tls() ? " --tls" : "") + " -h " + host + " -p " + ports.port()));
+        "redis-cli" + (ports.tls() ? " --tls" : "") + " -h " + Ports.reachable(host) + " -p " + ports.port()));
   }
 
   private static final class NoRegions implements RegionGateway {

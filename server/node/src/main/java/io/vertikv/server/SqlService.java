@@ -77,6 +77,6 @@ final class SqlService implements Service {
   public Optional<OpenPort> listening() {
     String host = config.listen().bind();
     return Optional.of(new OpenPort("SQL", host, config.sql().port(),
-        "psql -h " + host + " -p " + config.sql().port() + " -U default"));
+        "psql -h " + Ports.reachable(host) + " -p " + config.sql().port() + " -U default"));
   }
 }

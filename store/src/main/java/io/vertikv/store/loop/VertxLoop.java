@@ -21,8 +21,6 @@ public final class VertxLoop implements Loop {
 
   private static final Logger LOG = LoggerFactory.getLogger(VertxLoop.class);
   private static final long LOG_INTERVAL_NANOS = 1_000_000_000;
-  /** Other loops read the time for every command that they run for this one, and a new clock costs native memory. */
-  private static final ThreadLocal<SystemClock> OTHER_THREADS_CLOCK = ThreadLocal.withInitial(SystemClock::new);
 
   private final EventLoop loop;
   private final WallClock wall;
@@ -82,10 +80,7 @@ public final class VertxLoop implements Loop {
   }
 
   @Override
-  public long nanoTime() {
-    if (!SystemClock.exists()) return System.nanoTime();
-    return loop.inEventLoop() ? clock.nanoTime() : OTHER_THREADS_CLOCK.get().nanoTime();
-  }
+  public long nanoTime() { return loop.inEventLoop() ? clock.nanoTime() : SystemClock.nanos(); }
 
   @Override
   public long wallMillis() { return wall.millis(); }

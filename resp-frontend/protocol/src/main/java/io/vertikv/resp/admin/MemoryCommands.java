@@ -11,6 +11,7 @@ import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.resp.session.stats.MemoryAccount;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** MEMORY's subcommands without USAGE, which is one on data. */
@@ -52,8 +53,9 @@ final class MemoryCommands {
   }
 
   private static String kinds(ServerFacts.Memory memory) {
-    return "heap used %d, committed %d, at most %d\ndirect buffers %d\nengine %d\nresident %d, at its highest %d\n"
-        .formatted(memory.heapUsed(), memory.heapCommitted(), memory.heapMax(), memory.direct(), memory.engine(),
+    return String.format(Locale.ROOT,
+        "heap used %d, committed %d, at most %d\ndirect buffers %d\nengine %d\nresident %d, at its highest %d\n",
+        memory.heapUsed(), memory.heapCommitted(), memory.heapMax(), memory.direct(), memory.engine(),
             memory.resident(), memory.residentPeak());
   }
 

@@ -21,6 +21,7 @@ import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.client.Connection;
+import io.vertikv.store.os.SystemError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -118,7 +119,7 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   /** Neither Java nor Netty has a type for a reset. */
   private static CloseReason reasonFor(Throwable cause) {
     if (!(cause instanceof IOException)) return CloseReason.DEFECT;
-    return String.valueOf(cause.getMessage()).contains("Connection reset") ? CloseReason.RESET : CloseReason.NETWORK;
+    return SystemError.CONNECTION_RESET.isIn(cause.getMessage()) ? CloseReason.RESET : CloseReason.NETWORK;
   }
 
   @Override

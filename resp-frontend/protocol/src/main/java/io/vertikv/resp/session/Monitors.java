@@ -11,6 +11,7 @@ import io.vertikv.resp.table.BoundCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -106,7 +107,7 @@ public final class Monitors {
 
   private String time() {
     long millis = home.loop().wallMillis();
-    return "+%d.%03d000".formatted(millis / 1000, millis % 1000);
+    return String.format(Locale.ROOT, "+%d.%03d000", millis / 1000, millis % 1000);
   }
 
   private void text(String text) { lines.writeCharSequence(text, StandardCharsets.UTF_8); }

@@ -1,6 +1,5 @@
 package io.vertikv.search.store;
 
-import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchView;

@@ -22,7 +22,7 @@ public record ListenConfig(int port, String bind, int adminPort, int nodePort) {
 
   public ListenConfig {
     if (port != 0 && (port == adminPort || port == nodePort) || adminPort != 0 && adminPort == nodePort)
-      throw new IllegalArgumentException("port = %d, admin-port = %d, node-port = %d: must be three different ports"
+      throw new IllegalArgumentException("port = %s, admin-port = %s, node-port = %s: must be three different ports"
           .formatted(port, adminPort, nodePort));
   }
 

@@ -109,7 +109,7 @@ public record NodeConfig(ListenConfig listen, ClusterConfig cluster, StorageConf
     if (ports.contains(discoveryPort(listen, cluster)) || ports.contains(busPort(listen, cluster))
         || discoveryPort(listen, cluster) == busPort(listen, cluster))
       throw new IllegalArgumentException(
-          "discovery.port = %d, discovery.bus-port = %d: must differ from each other and from port, admin-port and node-port"
+          "discovery.port = %s, discovery.bus-port = %s: must differ from each other and from port, admin-port and node-port"
               .formatted(discoveryPort(listen, cluster), busPort(listen, cluster)));
   }
 

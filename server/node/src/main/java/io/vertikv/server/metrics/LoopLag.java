@@ -2,6 +2,7 @@ package io.vertikv.server.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.vertikv.store.loop.SystemClock;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
@@ -24,8 +25,8 @@ public final class LoopLag extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    lastNanos = System.nanoTime();
-    vertx.setPeriodic(INTERVAL_MILLIS, timer -> note(System.nanoTime()));
+    lastNanos = SystemClock.nanos();
+    vertx.setPeriodic(INTERVAL_MILLIS, timer -> note(SystemClock.nanos()));
     return Future.succeededFuture();
   }
 

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Timer;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.pg.SqlMonitor;
 import io.vertikv.sql.pg.SqlServer;
+import io.vertikv.store.loop.SystemClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ public final class SqlMeters implements SqlMonitor {
   }
 
   @Override
-  public long nanoTime() { return System.nanoTime(); }
+  public long nanoTime() { return SystemClock.nanos(); }
 
   @Override
   public void statement(String kind, long nanos, Supplier<String> text, String peerAddress, String application) {

@@ -1,13 +1,11 @@
 package io.vertikv.server.node;
 
 import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.os.SystemError;
 import io.vertikv.store.raftlog.device.LogDevice;
 
 /** Tells a start that fails for want of room on the disk from one that fails for another reason. */
 public final class FullDiskStart {
-  private static final String NO_SPACE = "No space left on device";
-  private static final String QUOTA = "quota exceeded";
-
   private FullDiskStart() {}
 
   public static StartRefused refused(String message, Exception failure) {
@@ -21,8 +19,8 @@ public final class FullDiskStart {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof LogDevice.NoSpace) return true;
       if (cause instanceof EngineFailure engine && engine.kind() == EngineFailure.Kind.DISK_FULL) return true;
-      String said = String.valueOf(cause.getMessage());
-      if (said.contains(NO_SPACE) || said.contains(QUOTA)) return true;
+      String said = cause.getMessage();
+      if (SystemError.NO_SPACE.isIn(said) || SystemError.QUOTA_EXCEEDED.isIn(said)) return true;
     }
     return false;
   }

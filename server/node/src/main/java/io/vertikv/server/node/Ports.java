@@ -1,6 +1,8 @@
 package io.vertikv.server.node;
 
 import io.vertikv.server.config.NodeConfig;
+import io.vertikv.store.loop.SystemClock;
+import io.vertikv.store.os.SystemError;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -51,12 +53,12 @@ public final class Ports {
 
   /** Blocks until all ports of a cluster's node can be opened. Returns false if one still cannot after the timeout. */
   public static boolean awaitFree(NodeConfig config, Duration timeout) {
-    for (long startNanos = System.nanoTime();; LockSupport.parkNanos(PROBE_PAUSE.toNanos())) {
+    for (long startNanos = SystemClock.nanos();; LockSupport.parkNanos(PROBE_PAUSE.toNanos())) {
       try {
         requireFree(config, true);
         return true;
       } catch (StartRefused taken) {
-        if (System.nanoTime() - startNanos >= timeout.toNanos()) return false;
+        if (SystemClock.nanos() - startNanos >= timeout.toNanos()) return false;
       }
     }
   }
@@ -79,13 +81,19 @@ public final class Ports {
     }
   }
 
-  /** The address to connect to: one that listens everywhere is reached on this machine. */
-  public static String reachable(String host, int port) {
+  /** The host to connect to: a port that listens everywhere is reached on this machine. */
+  public static String reachable(String host) {
     return switch (host) {
-      case "0.0.0.0" -> "127.0.0.1:" + port;
-      case "::" -> "[::1]:" + port;
-      default -> host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
+      case "0.0.0.0" -> "127.0.0.1";
+      case "::" -> "::1";
+      default -> host;
     };
+  }
+
+  /** The same with the port, as in a URL. */
+  public static String reachable(String host, int port) {
+    String reached = reachable(host);
+    return (reached.indexOf(':') >= 0 ? "[" + reached + "]" : reached) + ":" + port;
   }
 
   private static StartRefused refused(Throwable failure, String setting, String host, int port) {
@@ -93,16 +101,16 @@ public final class Ports {
     return isTaken(failure) ? StartRefused.forNow(reason, failure) : new StartRefused(reason, failure);
   }
 
-  private static boolean isTaken(Throwable failure) { return String.valueOf(failure.getMessage()).contains("in use"); }
+  private static boolean isTaken(Throwable failure) { return SystemError.ADDRESS_IN_USE.isIn(failure.getMessage()); }
 
   private static String reason(Throwable failure, String setting, String flag, String host, int port) {
     String at = setting + " = " + port + " on " + host;
     String message = String.valueOf(failure.getMessage());
     if (isTaken(failure))
       return at + " is taken by another process: stop that one, or choose another port with " + flag;
-    if (message.contains("ermission denied"))
+    if (SystemError.PERMISSION_DENIED.isIn(message))
       return at + " may not be opened by this user: choose a port from 1024 up with " + flag;
-    if (message.contains("assign requested address") || failure instanceof UnknownHostException)
+    if (SystemError.NO_SUCH_ADDRESS.isIn(message) || failure instanceof UnknownHostException)
       return "bind = " + host + " is not an address of this machine: choose one that is with --bind";
     return at + " cannot be opened: " + message;
   }

@@ -1,5 +1,6 @@
 package io.vertikv.server.node;
 
+import io.vertikv.store.loop.SystemClock;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +19,7 @@ public final class StopDeadline {
 
   private StopDeadline(long endNanos) { this.endNanos = endNanos; }
 
-  public static StopDeadline in(Duration time) { return new StopDeadline(System.nanoTime() + time.toNanos()); }
+  public static StopDeadline in(Duration time) { return new StopDeadline(SystemClock.nanos() + time.toNanos()); }
 
   /** Blocks until the step is done or late. */
   public void await(String what, Future<?> step) {
@@ -28,7 +29,7 @@ public final class StopDeadline {
   /** The same for one that is given this much even with the time used up. */
   public void await(String what, Future<?> step, Duration least) {
     try {
-      long left = Math.max(least.toNanos(), endNanos - System.nanoTime());
+      long left = Math.max(least.toNanos(), endNanos - SystemClock.nanos());
       step.toCompletionStage().toCompletableFuture().get(left, TimeUnit.NANOSECONDS);
     } catch (ExecutionException failed) {
       log.warn("stopping {} failed", what, failed.getCause());

@@ -106,10 +106,10 @@ public final class UnsafeRecovery {
           throw new StartRefused(name + " still has a majority without stores " + order.lost + ", " + group.before()
               + ": it needs no recovery, and recovery would cause a split brain");
       }
-      case STRANGER -> out.printf("%s: the local replica, peer %d, is not among the surviving peers of %s: unchanged%n",
+      case STRANGER -> out.printf("%s: the local replica, peer %s, is not among the surviving peers of %s: unchanged%n",
           name, group.replica().peer(), group.before());
       case LOST -> {
-        out.printf("%s: %s %s %s. Its log ends here at entry %d of term %d%n", name, group.before(),
+        out.printf("%s: %s %s %s. Its log ends here at entry %s of term %s%n", name, group.before(),
             order.agreed ? "is now" : "would become", group.after(), group.last().index(), group.last().term());
         group.recover(batch);
         if (id == StoreGroups.PLACEMENT_GROUP) PlacementState.skipIds(store.engine(), IDS_SKIPPED, batch);

@@ -17,7 +17,7 @@ final class Banner {
 
   static String text(String version, NodeConfig config, Path data, List<OpenPort> open, Duration sinceLaunch) {
     StringBuilder text = new StringBuilder(
-        "VertiKV %s, process %d%n".formatted(version, ProcessHandle.current().pid()));
+        "VertiKV %s, process %s%n".formatted(version, ProcessHandle.current().pid()));
     for (OpenPort port : open)
       text.append(
           "  %-11s %-21s  %s%n".formatted(port.what(), Ports.reachable(port.host(), port.port()), port.howToConnect()));
@@ -28,15 +28,15 @@ final class Banner {
     text.append(
         "  %-11s %s (sync = %s)%n".formatted("data", data, config.storage().sync().name().toLowerCase(Locale.ROOT)));
     for (String warning : warnings(config, OpenFiles.limit())) text.append("  WARNING     %s%n".formatted(warning));
-    return text.append("Ready after %.2f s. Stop with Ctrl-C or SIGTERM.%n".formatted(sinceLaunch.toMillis() / 1000.0))
-        .toString();
+    double seconds = sinceLaunch.toMillis() / 1000.0;
+    return text + String.format(Locale.ROOT, "Ready after %.2f s. Stop with Ctrl-C or SIGTERM.%n", seconds);
   }
 
   /** The same in one line and without the warnings, for a log of JSON lines. */
   static String line(String version, Path data, List<OpenPort> open, Duration sinceLaunch) {
     String ports = open.stream().map(port -> Ports.reachable(port.host(), port.port()) + " (" + port.what() + ")")
         .collect(Collectors.joining(", "));
-    return "VertiKV %s ready after %d ms, listening on %s, data in %s".formatted(version, sinceLaunch.toMillis(), ports,
+    return "VertiKV %s ready after %s ms, listening on %s, data in %s".formatted(version, sinceLaunch.toMillis(), ports,
         data);
   }
 

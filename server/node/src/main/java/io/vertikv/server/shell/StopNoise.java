@@ -6,11 +6,11 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
+import io.vertikv.store.os.SystemError;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Libraries log a warning or an error with a stack trace when this node or another one stops in the middle of their work. That is
@@ -25,7 +25,6 @@ final class StopNoise {
 
   /** It reports the failure of a socket without a handler, as those of the event bus are, by the exception's message alone. */
   private static final String SOCKET_LOGGER = "io.vertx.core.net.impl.ConnectionBase";
-  private static final Pattern PEER_GONE = Pattern.compile("Connection reset|Broken pipe");
   /** Vert.x removes a server's event loops before it closes the port, so a connection in between finds none. */
   private static final String ACCEPTED_LATE = "Failed to register an accepted channel";
 
@@ -45,7 +44,9 @@ final class StopNoise {
   private static String shortText(ILoggingEvent event) {
     if (LIBRARIES.stream().noneMatch(event.getLoggerName()::startsWith)) return null;
     String message = String.valueOf(event.getFormattedMessage());
-    if (event.getLoggerName().equals(SOCKET_LOGGER) && PEER_GONE.matcher(message).find()) return message;
+    if (event.getLoggerName().equals(SOCKET_LOGGER)
+        && (SystemError.CONNECTION_RESET.isIn(message) || SystemError.BROKEN_PIPE.isIn(message)))
+      return message;
     IThrowableProxy cause = event.getThrowableProxy();
     if (cause != null && cause.getClassName().equals(IllegalStateException.class.getName())
         && message.startsWith(ACCEPTED_LATE))

@@ -36,6 +36,7 @@ import io.vertikv.store.group.catchup.CatchUpProgress;
 import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.loop.Durations;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.SystemClock;
 import io.vertikv.store.loop.ThreadWorker;
 import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.GroupHealth;
@@ -60,6 +61,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -189,7 +191,7 @@ public final class StoreDisk implements StoreStorage {
     if (report.damage().isEmpty()) return;
     List<String> places = new ArrayList<>();
     for (RecoveryReport.Damage damage : report.damage()) {
-      places.add("%s, bytes %,d to %,d: %s".formatted(device.name(damage.segment()), damage.from(), damage.to(),
+      places.add(String.format(Locale.ROOT, "%s, bytes %,d to %,d: %s", device.name(damage.segment()), damage.from(), damage.to(),
           damage.what()));
       LOG.error("damage in the Raft log: {}", places.getLast());
     }
@@ -199,7 +201,7 @@ public final class StoreDisk implements StoreStorage {
         ? "any group may be touched"
         : report.quarantined().keySet().stream().map(group -> DamagedStore.name(group) + " (group " + group + ")")
             .collect(Collectors.joining(" and ", "", " may be touched"));
-    throw lost.refused("the Raft log is damaged in %d places; %s; the first is %s".formatted(places.size(), touched,
+    throw lost.refused("the Raft log is damaged in %s places; %s; the first is %s".formatted(places.size(), touched,
         places.getFirst()), null);
   }
 
@@ -307,7 +309,7 @@ public final class StoreDisk implements StoreStorage {
 
   @Override
   public void startWriting() {
-    writer = LogWriter.start(log, ModuleConfigs.writer(context.config()), System::nanoTime, syncs::record,
+    writer = LogWriter.start(log, ModuleConfigs.writer(context.config()), SystemClock::nanos, syncs::record,
         context.fatal());
     look();
     saveSpace();

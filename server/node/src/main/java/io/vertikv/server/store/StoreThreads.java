@@ -1,6 +1,7 @@
 package io.vertikv.server.store;
 
 import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.loop.SystemClock;
 import io.vertikv.txn.region.execute.ColdReads;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -44,7 +45,7 @@ final class StoreThreads {
     // ColdReads limits these threads itself. Only a pool that was shut down rejects a task.
     readers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(),
         factory("worker-read-"), new ThreadPoolExecutor.DiscardPolicy());
-    coldReads = new ColdReads(engine, readers, readDepth, System::nanoTime);
+    coldReads = new ColdReads(engine, readers, readDepth, SystemClock::nanos);
   }
 
   private ExecutorService fixed(String name, int threads) {
@@ -80,9 +81,9 @@ final class StoreThreads {
     coldReads.close();
     List<ExecutorService> pools = List.of(readers, commands, longJobs, splits, space, shortJobs);
     pools.forEach(ExecutorService::shutdown);
-    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    long endNanos = SystemClock.nanos() + TimeUnit.SECONDS.toNanos(seconds);
     for (ExecutorService pool : pools) {
-      if (!pool.awaitTermination(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) return false;
+      if (!pool.awaitTermination(endNanos - SystemClock.nanos(), TimeUnit.NANOSECONDS)) return false;
     }
     return true;
   }

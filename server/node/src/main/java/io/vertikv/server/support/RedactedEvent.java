@@ -5,6 +5,7 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import io.vertikv.redis.command.Secrets;
 import io.vertikv.store.bytes.Printable;
 import io.vertikv.store.health.StoreCondition;
+import io.vertikv.store.os.SystemError;
 import io.vertikv.store.rpc.StoreAddress;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,9 +27,9 @@ final class RedactedEvent {
   private static final Set<String> LOGGERS_WITHOUT_DATA = Set.of("BlockedThreadChecker", "ClusterClientPorts",
       "ClusterNode", "ClusterUpgrade", "DiskWatch", "Eviction", "IncomingLink", "MemberCheck", "OutgoingLink",
       "PlacementLeadership", "PlacementRepair", "SocketDialer", "TimestampClient");
-  private static final List<String> SYSTEM_ERRORS = List.of("No space left on device", "Input/output error",
-      "Too many open files", "Read-only file system", "Permission denied", "Connection refused", "Connection reset",
-      "Broken pipe");
+  private static final List<SystemError> SYSTEM_ERRORS = List.of(SystemError.NO_SPACE, SystemError.IO,
+      SystemError.TOO_MANY_FILES, SystemError.READ_ONLY, SystemError.PERMISSION_DENIED, SystemError.CONNECTION_REFUSED,
+      SystemError.CONNECTION_RESET, SystemError.BROKEN_PIPE);
 
   private RedactedEvent() {}
 
@@ -60,8 +61,8 @@ final class RedactedEvent {
       case null -> "null";
       case Integer _, Long _, Boolean _, Enum<?> _, Path _, Instant _, StoreAddress _ -> part.toString();
       case String text when text.isEmpty() || isConstant(text) || isCondition(text) -> text;
-      case String text -> SYSTEM_ERRORS.stream().filter(text::contains).findFirst()
-          .map(error -> Secrets.REDACTED + " " + error).orElse(Secrets.REDACTED);
+      case String text -> SYSTEM_ERRORS.stream().filter(error -> error.isIn(text)).findFirst()
+          .map(error -> Secrets.REDACTED + " " + error.english()).orElse(Secrets.REDACTED);
       default -> Secrets.REDACTED;
     };
   }

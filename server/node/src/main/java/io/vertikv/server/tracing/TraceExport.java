@@ -12,6 +12,7 @@ import io.vertikv.server.config.TracingConfig;
 import io.vertikv.server.node.ProductVersion;
 import io.vertikv.server.node.Service;
 import io.vertikv.store.loop.Backoff;
+import io.vertikv.store.loop.SystemClock;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,7 @@ public final class TraceExport implements Service, TraceSink {
   private final CountDownLatch stopping = new CountDownLatch(1);
   private volatile boolean failing;
   private boolean warned;
-  private long nextWarningNanos = System.nanoTime();
+  private long nextWarningNanos = SystemClock.nanos();
 
   private TraceExport(TracingConfig config, String cluster, long store, TraceCounts counts) {
     this.config = config;
@@ -141,7 +142,7 @@ public final class TraceExport implements Service, TraceSink {
   /** Ends with a request that empties the queue or fails. */
   private void sendQueued() throws InterruptedException {
     for (boolean more = !queue.isEmpty(); more;) {
-      long epochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - System.nanoTime();
+      long epochNanos = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()) - SystemClock.nanos();
       List<SpanData> spans = new ArrayList<>();
       int traces = 0;
       while (more && spans.size() + FinishedSpan.OF_A_TRACE_MAX <= batchSpans) {
@@ -164,11 +165,11 @@ public final class TraceExport implements Service, TraceSink {
     if (problem.isEmpty()) {
       if (warned) LOG.info("{} takes traces again", config.url());
       warned = false;
-    } else if (System.nanoTime() - nextWarningNanos >= 0) {
+    } else if (SystemClock.nanos() - nextWarningNanos >= 0) {
       if (lost == 0) LOG.warn("{} takes traces, with a warning: {}", config.url(), problem);
       else LOG.warn("traces are dropped, because {} does not take them: {}", config.url(), problem);
       warned = true;
-      nextWarningNanos = System.nanoTime() + WARNING_GAP_NANOS;
+      nextWarningNanos = SystemClock.nanos() + WARNING_GAP_NANOS;
     }
   }
 }

@@ -6,6 +6,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.os.PosixLocale;
 import java.lang.foreign.FunctionDescriptor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -146,7 +147,8 @@ final class RocksOptions implements AutoCloseable {
   /** Changes options of an open family. */
   static void change(RocksDB db, ColumnFamilyHandle family, MutableColumnFamilyOptions changes)
       throws RocksDBException {
-    try {
+    // RocksDB reads the values by the locale: with a decimal comma, 0.25 would be 0.
+    try (PosixLocale _ = PosixLocale.use()) {
       db.setOptions(family, changes);
     } catch (RocksDBException e) {
       // The options are in force before RocksDB writes its OPTIONS file, and no start reads that file.

@@ -27,8 +27,7 @@ class TidyTest {
    */
   private static final String[] ERROR_CLASSIFIERS = {"/reply/ErrorKind.java", "/tcp/FailureKind.java",
       "/RegionFailure.java", "/BusLine.java", "/NodeConnection.java", "/JsonSyntaxErrors.java", "/RocksFailures.java",
-      "/RespChannel.java", "/Ports.java",
-      "/FullDiskStart.java", "/StopNoise.java"};
+      "/SystemError.java", "/StopNoise.java"};
   /** These hold an error as text, or get it from a wire, and give it its kind. */
   private static final String[] ERROR_WIRES = {"/RespReply.java", "/CommandError.java", "/Errors.java", "/Refusal.java",
       "/Migration.java", "/AdminClient.java", "/VertikvException.java", "/TcpFailure.java", "/KnownNodes.java"};
@@ -124,8 +123,27 @@ class TidyTest {
 
   @Test
   void nobodySleepsOrReadsAClockOrDrawsByChanceOutsideTheShell() {
-    assertEquals(NO_VIOLATIONS, sources.main().except(SHELL).except("/loop/VertxLoop.java").code(
-        "Thread\\.sleep|System\\.currentTimeMillis|System\\.nanoTime|new Random\\(\\)|Math\\.random|ThreadLocalRandom|UUID\\.randomUUID|Instant\\.now"));
+    assertEquals(NO_VIOLATIONS, sources.main().except(SHELL).except("/loop/VertxLoop.java", "/loop/SystemClock.java").code(
+        "Thread\\.sleep|System\\.currentTimeMillis|System(\\.|::)nanoTime|SystemClock(\\.|::)nanos|new Random\\(\\)|Math\\.random|ThreadLocalRandom|UUID\\.randomUUID|Instant\\.now"));
+  }
+
+  @Test
+  void aNodeHasOneMonotonicClock() {
+    for (String module : List.of("server/node", "clients/embedded"))
+      assertEquals(NO_VIOLATIONS, sources.main(module).code("System(\\.|::)nanoTime"),
+          "use SystemClock.nanos(): after a suspension of the machine, Java's clock is behind that of the loops");
+  }
+
+  /** Our own programs set the default locale. */
+  @Test
+  void anEmbeddedNodeDoesNotDependOnTheLocaleOfItsProgram() {
+    String localized = "\"[^\"]*%[\\d$,.+(#-]*[dfegS][^\"]*\"";
+    Pattern format = Pattern.compile(localized + "\\s*\\.formatted\\(|(String\\.format|printf)\\(\\s*" + localized);
+    Sources code = sources.main().except("/vertikv/tools/", "/vertikv/proof/");
+    assertEquals(NO_VIOLATIONS, code.where((lines, i) -> lines.get(i).contains("%")
+        && format.matcher(String.join("", lines.subList(i - 1, i + 2))).find()), "name Locale.ROOT");
+    assertEquals(NO_VIOLATIONS, code.having("Case", "Locale.getDefault", "systemDefault", "TimeZone.getDefault")
+        .code("to(Lower|Upper)Case\\(\\)|String::to(Lower|Upper)Case|(Locale|TimeZone)\\.getDefault|systemDefault"));
   }
 
   @Test
@@ -134,7 +152,7 @@ class TidyTest {
       assertEquals(NO_VIOLATIONS, sources.main().only(folder).lines(
           "^import (io\\.vertx|java\\.nio\\.file|java\\.security|io\\.vertikv\\.server\\.(store|node|shell|admin))\\..*"));
       assertEquals(NO_VIOLATIONS,
-          sources.main().only(folder).code("Thread\\.|Executors\\.|System\\.(currentTimeMillis|nanoTime)"));
+          sources.main().only(folder).code("Thread\\.|Executors\\.|System\\.currentTimeMillis|SystemClock"));
     }
   }
 
@@ -224,12 +242,13 @@ class TidyTest {
 
   /**
    * Java initializes such an interface before its own records, and the constant needs a record: two threads can wait for each other.
-   * The client's NIL is released, and only its own initializer creates that record.
+   * The client's NIL is released, and only its own initializer creates that record. So does that of a row's NULL.
    */
   @Test
   void noInterfaceWithDefaultMethodsHasAConstantOfItsOwnRecords() {
     Pattern constant = Pattern.compile("  (\\w+)(?:<.*>)? [A-Z_]+ = new (\\w+)\\b.*");
-    assertEquals(NO_VIOLATIONS, sources.main().except("/client/Reply.java").where((lines, i) -> {
+    assertEquals(1, sources.main("resp-frontend/search").code("new (RowValue\\.)?Null\\(|Null::new").size());
+    assertEquals(NO_VIOLATIONS, sources.main().except("/client/Reply.java", "/expression/RowValue.java").where((lines, i) -> {
       Matcher found = constant.matcher(lines.get(i));
       return found.matches() && lines.stream().anyMatch(line -> line.startsWith("  default "))
           && lines.stream().anyMatch(line -> line.matches("  (record|final class) " + found.group(2) + "\\b.*"));
