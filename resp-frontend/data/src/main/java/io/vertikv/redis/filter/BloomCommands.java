@@ -34,7 +34,7 @@ final class BloomCommands extends FilterCommands<BloomShape> {
 
   List<CommandSpec> table() {
     return List.of(
-        writing("BF.RESERVE", -4, (tx, args) -> create(tx, args, BloomOptions.ofReserve(args)::shape)).denyOom()
+        writing("BF.RESERVE", -4, (tx, args) -> create(tx, args, BloomOptions.ofReserve(args)::shape)).denyOom().fast()
             .syntax("key error-rate:double capacity:integer [EXPANSION expansion:integer] [NONSCALING]")
             .doc(MODULE, "1.0.0", CONSTANT, "Creates an empty Bloom filter."),
         writing("BF.ADD", 3, this::addOne).denyOom().syntax("key item")

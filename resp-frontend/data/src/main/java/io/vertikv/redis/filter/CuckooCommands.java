@@ -30,7 +30,7 @@ final class CuckooCommands extends FilterCommands<CuckooShape> {
 
   List<CommandSpec> table() {
     return List.of(
-        writing("CF.RESERVE", -3, this::reserve).denyOom()
+        writing("CF.RESERVE", -3, this::reserve).denyOom().fast()
             .syntax("key capacity:integer [BUCKETSIZE bucketsize:integer] [MAXITERATIONS maxiterations:integer] "
                 + "[EXPANSION expansion:integer]")
             .doc(MODULE, "1.0.0", CONSTANT, "Creates an empty Cuckoo filter."),

@@ -46,7 +46,8 @@ public final class CatalogCommands {
   public static final List<CommandSpec> TABLE = List.of(
       write(CREATE, -5, "index argument...", "FT.CREATE, unless the index exists."),
       write(ALTER, -6, "index [SKIPINITIALSCAN] SCHEMA ADD argument...", "FT.ALTER, unless the index has the fields."),
-      write(DROP, -2, "index [argument]", "Drops an index if it exists, and no document."),
+      write(DROP, -2, "index [argument]", "Drops an index if it exists, and no document.")
+          .in(Category.SEARCH, Category.DANGEROUS),
       write(ADD_ALIAS, 3, "alias index", "FT.ALIASADD, unless the alias exists."),
       write(DELETE_ALIAS, 2, "alias", "FT.ALIASDEL, if the alias exists."),
       forCopies(CommandSpec.read(READ, 1, CATALOG, CatalogCommands::definitions)).doc(MODULE, "VertiKV", COMPLEXITY,

@@ -2,6 +2,7 @@ package io.vertikv.search.command;
 
 import static io.vertikv.redis.command.CommandSpec.Group.MODULE;
 
+import io.vertikv.redis.command.Category;
 import io.vertikv.redis.index.IndexField;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.reply.CommandError;
@@ -24,8 +25,8 @@ import java.util.TreeSet;
  * </pre>
  */
 final class TagValues implements IndexRead {
-  static final ReadCommand COMMAND = new ReadCommand(ReadCommand.spec("FT.TAGVALS", 3).syntax("index field").doc(MODULE,
-      "8.0.0", "O(N) with N tags", "Lists the different values of a tag field."),
+  static final ReadCommand COMMAND = new ReadCommand(ReadCommand.spec("FT.TAGVALS", 3).syntax("index field")
+      .in(Category.SEARCH, Category.DANGEROUS).doc(MODULE, "8.0.0", "O(N) with N tags", "Lists the different values of a tag field."),
       (index, args, _) -> new TagValues(index, args.text(2)));
   private static final int TAG_BYTES = 128;
 
