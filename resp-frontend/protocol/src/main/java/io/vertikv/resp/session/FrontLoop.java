@@ -279,12 +279,21 @@ public final class FrontLoop {
 
   /** A command has run; failure is its error reply, or null. */
   public void executed(Session session, BoundCommand route, Args args, long nanos, RespReply failure) {
-    int index = route.index;
-    statistics.ran(index, nanos);
+    show(session, route, args, failure != null);
+    count(session, route, args, nanos, failure);
+  }
+
+  /** The first half of {@link #executed}, for a command that answers later. */
+  void show(Session session, BoundCommand route, Args args, boolean failed) {
     keySampler.ran(route, args);
     // An EXEC that has begun is shown behind what it runs.
-    if (frontEnd.clients().isMonitored() && (route.kind != Kind.EXEC || failure != null))
-      monitors.ran(session, route, args);
+    if (frontEnd.clients().isMonitored() && (route.kind != Kind.EXEC || failed)) monitors.ran(session, route, args);
+  }
+
+  /** The second half, at the reply. */
+  void count(Session session, BoundCommand route, Args args, long nanos, RespReply failure) {
+    int index = route.index;
+    statistics.ran(index, nanos);
     long slowMicros = frontEnd.config().slowMicros();
     if (slowMicros >= 0 && nanos / 1000 >= slowMicros && !route.is(Flag.SKIP_SLOWLOG)) {
       frontEnd.slowLog().add(args, nanos / 1000, loop.wallMillis(), session.peerAddress(), session.name());

@@ -154,11 +154,35 @@ public final class Session implements ReplicaConnection.Link {
     } catch (CommandError error) {
       reply = RespReply.error(error.text());
     }
-    if (audit != null && reply == SessionCommand.LATER) deferred.observe(given -> audit.ended(route, args, given));
-    else if (audit != null) audit.ended(route, args, reply);
-    RespReply failure = reply instanceof RespReply.Failure ? reply : null;
-    frontLoop.executed(this, route, args, frontLoop.loop().nanoTime() - start, failure);
+    long nanos = frontLoop.loop().nanoTime() - start;
+    if (reply == SessionCommand.LATER) {
+      DeferredReply promise = deferred;
+      frontLoop.show(this, route, args, false);
+      promise.observe(given -> {
+        if (audit != null) audit.ended(route, args, given);
+        frontLoop.count(this, route, args, nanos + promise.workNanos(frontLoop.loop()), failureIn(given));
+      });
+    } else {
+      if (audit != null) audit.ended(route, args, reply);
+      frontLoop.executed(this, route, args, nanos, failureIn(reply));
+    }
     return reply;
+  }
+
+  private static RespReply failureIn(RespReply reply) { return reply instanceof RespReply.Failure ? reply : null; }
+
+  /**
+   * For a session command that works elsewhere, once all that came before the command is answered. Returns LATER. Unlike with {@link #later}, the time
+   * until the reply is no wait, and counts in SLOWLOG and INFO.
+   */
+  public RespReply workLater(Consumer<ReplyPromise> work) {
+    DeferredReply promise = new DeferredReply();
+    deferred = promise;
+    whenAnswered(() -> {
+      promise.beginWork(frontLoop.loop());
+      work.accept(promise);
+    });
+    return SessionCommand.LATER;
   }
 
   /** For a session command that answers later: see {@link SessionCommand}. */

@@ -3,6 +3,7 @@ package io.vertikv.search.command;
 import static io.vertikv.redis.command.CommandSpec.Group.MODULE;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Category;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.index.IndexCatalog;
@@ -10,7 +11,6 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
-import io.vertikv.resp.session.output.ReplyPromise;
 import io.vertikv.search.aggregate.AggregateRead;
 import io.vertikv.search.aggregate.CursorCommands;
 import io.vertikv.search.cluster.IndexQueries;
@@ -32,8 +32,8 @@ public final class SearchCommands {
       TagValues.COMMAND,
       IndexInfo.COMMAND);
 
-  private static final CommandSpec LIST = ReadCommand.spec("FT._LIST", 1).doc(MODULE, "8.0.0", "O(N) with N indexes",
-      "Lists the indexes of the database.");
+  private static final CommandSpec LIST = ReadCommand.spec("FT._LIST", 1).in(Category.SEARCH, Category.ADMIN)
+      .doc(MODULE, "8.0.0", "O(N) with N indexes", "Lists the indexes of the database.");
 
   public static final List<CommandSpec> TABLE = Stream
       .of(DefinitionCommands.TABLE, READS.stream().map(ReadCommand::spec).toList(), List.of(LIST, CursorCommands.SPEC),
@@ -73,11 +73,9 @@ public final class SearchCommands {
   /** Starts a session command when the earlier commands of its connection have their replies, so that it sees their writes. */
   public static RespReply inTurn(Session session, Consumer<Consumer<RespReply>> start) {
     if (session.state().transaction() != null) throw Errors.IN_TRANSACTION;
-    ReplyPromise promise = session.later();
     long bytesMax = session.frontEnd().config().limits().outputBytesMax();
-    session.whenAnswered(() -> start.accept(reply -> promise.reply(
+    return session.workLater(promise -> start.accept(reply -> promise.reply(
         RespEncoder.lengthUpTo(reply, bytesMax) > bytesMax ? RespReply.error(Errors.REPLY_TOO_LARGE.text()) : reply)));
-    return SessionCommand.LATER;
   }
 
   private static RespReply names(Session session, Args args, IndexCatalog catalog) {

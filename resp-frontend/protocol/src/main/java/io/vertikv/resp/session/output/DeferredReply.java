@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.output;
 
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.store.loop.Loop;
 import java.util.function.Consumer;
 
 /** An {@link ReplyPromise} and the one who waits for it; either may come first. */
@@ -9,6 +10,18 @@ public final class DeferredReply implements ReplyPromise {
   private Consumer<RespReply> then;
   private Consumer<RespReply> observer = _ -> {};
   private boolean given;
+  private boolean works;
+  private long workBeganNanos;
+
+  public void beginWork(Loop loop) {
+    works = true;
+    workBeganNanos = loop.nanoTime();
+  }
+
+  /** Since {@link #beginWork}; 0 for a command that only waits. */
+  public long workNanos(Loop loop) {
+    return works ? loop.nanoTime() - workBeganNanos : 0;
+  }
 
   @Override
   public void reply(RespReply reply) {
