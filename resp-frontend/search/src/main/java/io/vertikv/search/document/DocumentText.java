@@ -14,8 +14,6 @@ import java.util.Set;
 
 /** The words and marked stems of a document, with their {@linkplain TextLayout positions}. Immutable once the document is made. */
 public final class DocumentText {
-  /** Lucene's limit. */
-  static final int TERM_BYTES_MAX = 32_766;
   static final int TERMS_MAX = 200_000;
   /** Redis leaves so many places between the values of one field, so that no phrase spans two. */
   private static final int VALUE_GAP = 99;
@@ -90,18 +88,15 @@ public final class DocumentText {
   private Occurrences occurrences(Bytes term) throws Unindexable {
     Occurrences known = terms.get(term);
     if (known != null) return known;
-    check(term, terms.size());
+    checkCount(terms.size() + 1);
     heapBytes += HEAP_BYTES_PER_TERM + term.length();
     Occurrences added = new Occurrences(term);
     terms.put(term, added);
     return added;
   }
 
-  /** For a word or tag that is added to so many others. */
-  static void check(Bytes term, int others) throws Unindexable {
-    if (term.length() > TERM_BYTES_MAX)
-      throw new Unindexable("A word or tag is longer than " + TERM_BYTES_MAX + " bytes");
-    if (others >= TERMS_MAX) throw new Unindexable("There are more than " + TERMS_MAX + " different words or tags");
+  static void checkCount(int wordsOrTags) throws Unindexable {
+    if (wordsOrTags > TERMS_MAX) throw new Unindexable("There are more than " + TERMS_MAX + " different words or tags");
   }
 
   private void record(Occurrences term, int position) {

@@ -42,7 +42,7 @@ public record IndexedDocument(Key key, String failure, float score, DocumentText
     }
 
     private static byte[] sortText(IndexField field, byte[] text) {
-      return field.is(IndexField.Flag.UNF) || field.is(IndexField.Flag.CASESENSITIVE) ? text : Letters.lower(text);
+      return field.is(IndexField.Flag.UNF) || field.is(IndexField.Flag.CASESENSITIVE) ? text : Letters.folded(text);
     }
 
     private static Set<Bytes> tags(IndexField field, List<byte[]> texts) throws Unindexable {
@@ -52,7 +52,7 @@ public record IndexedDocument(Key key, String failure, float score, DocumentText
           if (tags.size() <= DocumentText.TERMS_MAX) tags.add(tag);
         });
       }
-      for (Bytes tag : tags) DocumentText.check(tag, tags.size() - 1);
+      DocumentText.checkCount(tags.size());
       return tags;
     }
 

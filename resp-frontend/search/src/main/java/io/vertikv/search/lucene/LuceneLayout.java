@@ -38,7 +38,7 @@ import org.apache.lucene.util.NumericUtils;
 
 /** The fields of a document in Lucene. A change of them needs another {@link #VERSION}, which makes stores build their indexes again. */
 final class LuceneLayout {
-  static final String VERSION = "1";
+  static final String VERSION = "2";
 
   /** A term: the key's name, or a hash of a long one. */
   static final String ID = "id";

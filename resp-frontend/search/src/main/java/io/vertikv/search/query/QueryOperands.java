@@ -4,6 +4,7 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.Numbers;
 import io.vertikv.search.query.QueryToken.Kind;
 import io.vertikv.search.text.Letters;
+import io.vertikv.search.text.LongTerms;
 import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -67,7 +68,7 @@ final class QueryOperands {
 
   byte[] word(QueryToken token, boolean keepsCase) {
     byte[] word = Letters.unescaped(value(token));
-    return keepsCase ? word : Letters.lower(word);
+    return LongTerms.fit(keepsCase ? word : Letters.lower(word));
   }
 
   boolean hasPattern() {

@@ -3,11 +3,16 @@ package io.vertikv.search.text;
 import io.vertikv.store.bytes.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.function.IntFunction;
 
 /** Characters in text that is meant to be UTF-8, but may be any bytes. */
 public final class Letters {
   /** A byte that is no part of a character counts as this plus its value, which is no code point. */
   private static final int STRAY = Character.MAX_CODE_POINT + 1;
+
+  private static final int CAPITAL_DOTTED_I = 0x130;
+  private static final int SMALL_DOTLESS_I = 0x131;
 
   private Letters() {}
 
@@ -51,7 +56,7 @@ public final class Letters {
   public static byte[] lower(byte[] text, int from, int to) {
     byte[] lower = new byte[to - from];
     for (int at = from; at < to; at++) {
-      if (text[at] < 0) return lowerBeyondAscii(text, from, to);
+      if (text[at] < 0) return converted(text, from, to, Letters::lower);
       lower[at - from] = text[at] >= 'A' && text[at] <= 'Z' ? (byte) (text[at] + 'a' - 'A') : text[at];
     }
     return lower;
@@ -59,18 +64,43 @@ public final class Letters {
 
   public static byte[] lower(byte[] text) { return lower(text, 0, text.length); }
 
-  private static byte[] lowerBeyondAscii(byte[] text, int from, int to) {
+  /** Unicode's full mapping, which is longer for this one letter. */
+  private static String lower(int letter) {
+    return letter == CAPITAL_DOTTED_I ? "i\u0307" : Character.toString(Character.toLowerCase(letter));
+  }
+
+  /** A copy with Unicode's full case folding, by which Redis sorts and groups: ß becomes ss. */
+  public static byte[] folded(byte[] text) {
+    for (byte each : text) if (each < 0) return converted(text, 0, text.length, Letters::folded);
+    return lower(text);
+  }
+
+  /** Java has no folding. The way through upper case gives the same, but for these two exceptions of the standard. */
+  private static String folded(int letter) {
+    if (letter == SMALL_DOTLESS_I) return Character.toString(letter);
+    String upper = lower(letter).toUpperCase(Locale.ROOT);
+    return Character.UnicodeScript.of(letter) == Character.UnicodeScript.CHEROKEE
+        ? upper
+        : upper.toLowerCase(Locale.ROOT);
+  }
+
+  private static byte[] converted(byte[] text, int from, int to, IntFunction<String> conversion) {
     ByteWriter out = new ByteWriter(to - from);
     for (int at = from; at < to;) {
       int length = lengthAt(text, at, to);
       int letter = at(text, at, length);
-      int lower = Character.toLowerCase(letter);
-      if (lower == letter) out.raw(text, at, length);
-      else if (lower < 0x80) out.u8(lower);
-      else out.raw(Character.toString(lower).getBytes(StandardCharsets.UTF_8));
+      if (letter < 0x80) out.u8(Character.toLowerCase(letter));
+      else if (hasCase(letter, length)) out.raw(conversion.apply(letter).getBytes(StandardCharsets.UTF_8));
+      else out.raw(text, at, length);
       at += length;
     }
     return out.toByteArray();
+  }
+
+  /** Bytes that only look like a character, such as too long a form of one, stay as they are. */
+  private static boolean hasCase(int letter, int length) {
+    return length == (letter < 0x800 ? 2 : letter < 0x10000 ? 3 : 4)
+        && (Character.isLowerCase(letter) || Character.isUpperCase(letter) || Character.isTitleCase(letter));
   }
 
   /** Drops each backslash that precedes punctuation or white space, as in a query. */

@@ -30,8 +30,8 @@ public final class TagSplitter {
 
   private static void add(IndexField field, byte[] value, int from, int to, Consumer<Bytes> tags) {
     if (from == to && !field.is(IndexField.Flag.INDEXEMPTY)) return;
-    tags.accept(Bytes.of(field.is(IndexField.Flag.CASESENSITIVE)
+    tags.accept(Bytes.of(LongTerms.fit(field.is(IndexField.Flag.CASESENSITIVE)
         ? Arrays.copyOfRange(value, from, to)
-        : Letters.lower(value, from, to)));
+        : Letters.lower(value, from, to))));
   }
 }

@@ -33,7 +33,7 @@ public final class WordScanner {
         isPlain &= !escaped && !Letters.isControl(text[end]);
       }
       if (start == end) continue;
-      word = Bytes.of(isPlain ? Letters.lower(text, start, end) : Letters.lower(cleaned()));
+      word = Bytes.of(LongTerms.fit(isPlain ? Letters.lower(text, start, end) : Letters.lower(cleaned())));
       if (word.length() > 0) return true;
     }
     return false;

@@ -38,7 +38,7 @@ class LuceneIndexTest {
   @TempDir
   Path folder;
   private final IndexFixture.LimitedMemory memory = new IndexFixture.LimitedMemory(12 << 20);
-  private final IndexFixture fixture = new IndexFixture("SCHEMA t TEXT g TAG");
+  private final IndexFixture fixture = new IndexFixture("SCHEMA t TEXT g TAG n NUMERIC");
   private LuceneStorage storage;
 
   @BeforeEach
@@ -220,7 +220,7 @@ class LuceneIndexTest {
   @Tag("slow")
   void manyIndexesShareAThirdOfTheMemory() {
     for (int id = 1; id <= 12; id++)
-      fixture.indexes.add(storage.open(IndexFixture.definition(id, "SCHEMA t TEXT g TAG")));
+      fixture.indexes.add(storage.open(IndexFixture.definition(id, "SCHEMA t TEXT g TAG n NUMERIC")));
     for (int i = 0; i < 300; i++) fixture.write("HSET", "k" + i, "g", i + "x".repeat(2000), "t", "word");
     assertTrue(memory.mostTaken() > memory.bytesMax() / 4 && memory.mostTaken() <= memory.bytesMax() / 3,
         memory.mostTaken() + " bytes");
@@ -239,15 +239,33 @@ class LuceneIndexTest {
   }
 
   @Test
-  void aTermOverLucenesLimitIsAFailureOfItsKey() {
+  void aWordOverLucenesLimitHidesNothing() {
     SearchIndex index = fixture.open(storage);
+    String text = "東京の天気".repeat(2_600);
     fixture.write("HSET", "fits", "t", "x".repeat(32_766));
     fixture.write("HSET", "long", "t", "x".repeat(32_767));
+    fixture.write("HSET", "rain", "t", "weather " + text + "雨");
+    fixture.write("HSET", "snow", "t", text + "雪 weather");
+    index.commit(RECORD);
+    try (SearchView view = index.view()) {
+      assertEquals(List.of("fits", "long", "rain", "snow"), fixture.find(view, "-other"));
+      assertEquals(List.of("rain", "snow"), fixture.find(view, "weather"));
+      assertEquals(List.of("rain", "snow"), fixture.find(view, "東京*"));
+      assertEquals(List.of("snow"), fixture.find(view, text + "雪"));
+      assertEquals(List.of("long"), fixture.find(view, "X".repeat(32_767)));
+    }
+  }
+
+  @Test
+  void aFailureOfAKeyIsCounted() {
+    SearchIndex index = fixture.open(storage);
+    fixture.write("HSET", "fits", "n", "1");
+    fixture.write("HSET", "fails", "n", "one");
     index.commit(RECORD);
     try (SearchView view = index.view()) {
       assertEquals(List.of("fits"), fixture.find(view, "-other"));
       SearchView.Figures figures = view.figures(fixture.scope(view, IndexFixture.DATABASE));
-      assertEquals("1 1 long A word or tag is longer than 32766 bytes", figures.documents() + " " + figures.failures()
+      assertEquals("1 1 fails Invalid numeric value: 'one'", figures.documents() + " " + figures.failures()
           + " " + new String(figures.lastErrorKey(), StandardCharsets.UTF_8) + " " + figures.lastError());
     }
   }

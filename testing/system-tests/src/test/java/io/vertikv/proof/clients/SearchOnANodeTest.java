@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Indexes together with the node's other features, in the production shape. The query language has tests of its own. */
 @ExtendWith(NodeExtension.class)
@@ -42,6 +46,46 @@ class SearchOnANodeTest {
     client.ask("COPY d:2 d:copy");
     assertEquals(99, count("@t:{new}"));
     Dialogue.assertHas("num_docs 299 ", client.ask("FT.INFO i"));
+  }
+
+  /** The second column is what Python's lower() makes of the first, and the third what its casefold() makes. */
+  @ParameterizedTest
+  @CsvSource({"İzmir, i\u0307zmir, i\u0307zmir", "Weiß, weiß, weiss", "GROẞ, groß, gross", "ﬁLE, ﬁle, file",
+      "Dıyar, dıyar, dıyar", "Οδός, οδός, οδόσ", "ᏣᎳᎩ, ꮳꮃꭹ, ᏣᎳᎩ"})
+  void wordsAndTagsAreFoundInLowerCaseAndGroupedWithFoldedCase(String text, String lower, String folded)
+      throws IOException {
+    client.ask("FT.CREATE i SCHEMA w TEXT SORTABLE t TAG SORTABLE");
+    client.ask(utf8("HSET k w " + text + " t " + text));
+
+    assertEquals(1, count(utf8("@w:" + lower)));
+    assertEquals(1, count(utf8("@t:{" + lower + "}")));
+    assertEquals(utf8("1 w " + folded + " t " + folded), client.ask("FT.AGGREGATE i * GROUPBY 2 @w @t"));
+  }
+
+  /** The client sends a byte for each character. */
+  private static String utf8(String text) {
+    return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Reading the keys takes many milliseconds, and handing the query to a worker far less than one. */
+  @Test
+  void aQueryCountsWithItsWholeTimeAndItsError() throws IOException {
+    String slow = "FT.AGGREGATE i * LOAD * APPLY upper(@t) AS u GROUPBY 1 @u";
+    client.ask(CREATE);
+    write(5_000);
+    client.ask(slow);
+    client.ask("CONFIG SET slowlog-log-slower-than 1000");
+    client.ask("CONFIG RESETSTAT");
+    client.ask("SLOWLOG RESET");
+    assertEquals("1 u OLD", client.ask(slow));
+    client.ask("FT.SEARCH missing *");
+
+    String log = client.ask("SLOWLOG GET");
+    client.ask("CONFIG SET slowlog-log-slower-than 10000");
+    Dialogue.assertHas(slow, log);
+    String statistics = client.ask("INFO commandstats errorstats");
+    assertTrue(Pattern.compile("ft.search:calls=1,.*,failed_calls=1").matcher(statistics).find(), statistics);
+    Dialogue.assertHas("errorstat_Unknown:count=1", statistics);
   }
 
   @Test
