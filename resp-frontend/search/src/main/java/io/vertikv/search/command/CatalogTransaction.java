@@ -7,6 +7,7 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.database.NodeDatabases;
+import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.shared.RecordAccess;
 import io.vertikv.txn.SharedSettings;
@@ -47,7 +48,10 @@ final class CatalogTransaction {
       if (follows || !WriteFence.admits(tx, writer)) throw Errors.REPLICA;
       if (settings.number() > databases.settings().number()) databases.learn(settings);
       if (databases.of(settings).stored(number) != db) throw SWAPPED;
+      KeyspaceEvents events = session.frontEnd().events();
+      events.listen(tx.execution().tally(), false);
       body.accept(tx);
+      events.leave(tx, databases.of(settings));
       return true;
     }, outcome -> then.accept(outcome.failure()));
   }

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -152,6 +154,28 @@ class SearchOnANodeTest {
     assertEquals("OK", client.ask("FT.DROPINDEX i DD"));
     assertEquals("2", client.ask("DBSIZE"));
     assertEquals("", client.ask("FT._LIST"));
+  }
+
+  @Test
+  void subscribersHearOfEachDocumentThatIsDeletedWithItsIndex() throws IOException {
+    client.ask("SELECT 2");
+    client.ask(CREATE);
+    write(300);
+    client.ask("CONFIG SET notify-keyspace-events Eg");
+    try (Dialogue subscriber = new Dialogue(node.connect())) {
+      subscriber.ask("SUBSCRIBE __keyevent@2__:del");
+      assertEquals("OK", client.ask("FT.DROPINDEX i DD"));
+      client.ask("PUBLISH __keyevent@2__:del end");
+
+      List<String> heard = new ArrayList<>();
+      for (String message = subscriber.read(); !message.endsWith(" end"); message = subscriber.read())
+        heard.add(message.substring(message.lastIndexOf(' ') + 1));
+      assertEquals(IntStream.range(0, 300).mapToObj(i -> "d:" + i).sorted().toList(), heard.stream().sorted().toList());
+    } finally {
+      client.wire().write(List.of("CONFIG", "SET", "notify-keyspace-events", ""));
+      client.wire().flush();
+      client.read();
+    }
   }
 
   @Test
