@@ -2,6 +2,7 @@ package io.vertikv.redis.command;
 
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
@@ -49,6 +50,11 @@ public final class Errors {
 
   public static CommandError loading(IncompleteCopy copy) {
     return new CommandError(ErrorKind.INCOMPLETE_COPY, copy.cause());
+  }
+
+  /** For a write that the fence does not admit. Clients take READONLY for a failover, so a restore answers LOADING. */
+  public static CommandError fencedOff(Tx tx) {
+    return IncompleteCopy.isRestoring(tx.region().settings()) ? loading(IncompleteCopy.OF_BACKUP) : REPLICA;
   }
 
   public static CommandError unknownCommand(Args args) {

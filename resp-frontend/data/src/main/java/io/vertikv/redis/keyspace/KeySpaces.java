@@ -8,6 +8,7 @@ import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.ordered.EtcdUnit;
 import io.vertikv.txn.split.KeyCounting;
@@ -112,7 +113,9 @@ public final class KeySpaces {
 
     @Override
     public boolean haveSameWriter(SharedSettings before, SharedSettings after) {
-      return WriteFence.writerOf(before) == WriteFence.writerOf(after);
+      // A restore that is no job has no token, and shuts out the clients by its mark alone.
+      return WriteFence.writerOf(before) == WriteFence.writerOf(after)
+          && IncompleteCopy.isRestoring(before) == IncompleteCopy.isRestoring(after);
     }
 
     @Override

@@ -121,7 +121,10 @@ public final class ReplayCommand implements Keys {
     boolean ofStandby = args.writer() != WriteFence.CLIENTS;
     if ((ofStandby || !commands.isEmpty() || FENCED.contains(args.text(1)))
         && !WriteFence.admits(tx, args.writer()))
-      throw Errors.REPLICA;
+      throw Errors.fencedOff(tx);
+    if (!commands.isEmpty() && !ofStandby && IncompleteCopy.isRestoring(tx.region().settings())
+        && !args.writes(IncompleteCopy.OF_BACKUP))
+      throw Errors.loading(IncompleteCopy.OF_BACKUP);
     if (Arrays.equals(checkpoint, args.bytes(3)))
       return record == null ? RespReply.EMPTY_ARRAY : ReplyCodec.read(record);
     if (!Arrays.equals(checkpoint, args.bytes(2))) throw MOVED;

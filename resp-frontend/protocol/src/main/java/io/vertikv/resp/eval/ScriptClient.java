@@ -119,7 +119,7 @@ final class ScriptClient {
     if (readOnly && route.mayWrite()) throw READ_ONLY;
     if (route.fenced && !WriteFence.admits(tx, WriteFence.CLIENTS)) {
       DatabaseNumbers.confirmSettings(tx);
-      throw Errors.REPLICA;
+      throw Errors.fencedOff(tx);
     }
     if (!frontEnd.isUnderstood(command, args)) throw Errors.UNKNOWN_TO_SOME;
     // What a script has written stays when it fails, and MISCONF promises that nothing was done.

@@ -19,6 +19,8 @@ import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.resp.tracking.TrackingLoop;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.Lane;
@@ -93,9 +95,10 @@ public final class FrontLoop {
     roleWatch = new RoleWatch(loop, this::role);
   }
 
-  /** A node that follows a master refuses writes too. */
+  /** A node that follows a master refuses writes too. The fence of a restore job makes no standby. */
   private String role() {
-    boolean isFenced = WriteFence.writerOf(frontEnd.databases().settings()) != WriteFence.CLIENTS;
+    SharedSettings settings = frontEnd.databases().settings();
+    boolean isFenced = WriteFence.writerOf(settings) != WriteFence.CLIENTS && !IncompleteCopy.isRestoring(settings);
     return isFenced || frontEnd.replication().isFollowing() ? "standby" : "primary";
   }
 

@@ -35,7 +35,7 @@ final class RecordTransactions<T> {
 
   private T changed(Tx tx, long writer, UnaryOperator<T> change) {
     T before = newest(tx);
-    if (content.followsPrimary() && !WriteFence.admits(tx, writer)) throw Errors.REPLICA;
+    if (content.followsPrimary() && !WriteFence.admits(tx, writer)) throw Errors.fencedOff(tx);
     T next = change.apply(before);
     if (content.number(next) != content.number(before)) RecordAccess.put(tx, content.key(), content.encode(next));
     return next;

@@ -144,7 +144,7 @@ public final class BoundCommand {
     if (KeySpaces.isLeftOutOfSettings(tx)) return;
     if (scope == Scope.KEYSPACE && tx.region().settingsMayBeStale()) DatabaseNumbers.confirmSettings(tx);
     // In the order of Redis.
-    throw isFencedOff ? Errors.REPLICA : Errors.loading(copy);
+    throw isFencedOff ? Errors.fencedOff(tx) : Errors.loading(copy);
   }
 
   /** False: it runs alone, and is not known over several regions. */

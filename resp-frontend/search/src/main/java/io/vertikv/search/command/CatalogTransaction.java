@@ -12,6 +12,7 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.shared.RecordAccess;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.fence.WriteFence;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -40,12 +41,14 @@ final class CatalogTransaction {
     NodeDatabases databases = session.frontEnd().databases();
     boolean follows = session.frontEnd().replication().isFollowing() && !session.isInternal();
     long writer = session.login().writer();
+    boolean restores = session.login().restores();
     int number = session.db();
     new RecordAccess(session.loop(), session.frontLoop()::begin).run(headers, true, tx -> {
       // The transaction's settings are those of the regions that it has read.
       headers.forEach(tx::get);
       SharedSettings settings = tx.region().settings();
-      if (follows || !WriteFence.admits(tx, writer)) throw Errors.REPLICA;
+      if (follows || !WriteFence.admits(tx, writer)) throw Errors.fencedOff(tx);
+      if (!restores && IncompleteCopy.isRestoring(settings)) throw Errors.loading(IncompleteCopy.OF_BACKUP);
       if (settings.number() > databases.settings().number()) databases.learn(settings);
       if (databases.of(settings).stored(number) != db) throw SWAPPED;
       KeyspaceEvents events = session.frontEnd().events();

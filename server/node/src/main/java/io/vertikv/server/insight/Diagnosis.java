@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /** What is wrong with a cluster, and what to do about it. A fault that only follows from another one is left out. */
 final class Diagnosis {
   static final String WRITES_STUCK = "writes-stuck";
+  static final String RESTORE_UNFINISHED = "restore-unfinished";
   /** An election is over sooner. */
   private static final long CANARY_WAIT_MILLIS_MAX = 5_000;
   private static final long CERTIFICATE_WARNING_DAYS = 14;
@@ -70,6 +71,7 @@ final class Diagnosis {
       node.objects("following").forEach(master -> diagnosis.checkFollowing(store, master));
     });
     BackupsPage.standby(sight.pulse()).ifPresent(diagnosis::checkStandby);
+    diagnosis.checkRestore();
     diagnosis.checkCopies();
     if (available) diagnosis.checkObstacles();
     diagnosis.checkGateways();
@@ -200,7 +202,7 @@ final class Diagnosis {
   }
 
   private void checkReadiness(long store, NodePulse node) {
-    if (!node.notReady().isEmpty()
+    if (!node.notReady().stream().allMatch(reason -> node.isRestoring() && reason.startsWith("copy:"))
         && !hasAny(node, StoreCondition.DISK_STALLED, StoreCondition.LOOP_STALLED, StoreCondition.NO_TIMESTAMPS))
       add("not-ready", WARNING, "stores", List.of(store),
           "Store " + store + " is not ready (" + String.join("; ", node.notReady()) + ").",
@@ -277,6 +279,14 @@ final class Diagnosis {
         "This cluster takes no writes, and does not follow " + role.getString("primary") + " ("
             + role.getString("problem") + ").",
         "Check that cluster, the network and the password. The standby keeps trying.");
+  }
+
+  private void checkRestore() {
+    if (sight.pulse().answering().values().stream().anyMatch(NodePulse::isRestoring))
+      add(RESTORE_UNFINISHED, CRITICAL, "backups", List.of(),
+          "A restore is loading, or has failed. Clients can neither read nor write, and get LOADING.",
+          "Wait for the restore; `vertikv backup jobs list` shows a job. If it has failed, repeat it with --replace, "
+              + "or run `vertikv backup accept-restore`.");
   }
 
   private void checkPlacement() {

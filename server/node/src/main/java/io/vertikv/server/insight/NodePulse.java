@@ -40,6 +40,11 @@ record NodePulse(JsonObject json) {
     return json.getJsonArray("notReady", new JsonArray()).stream().map(String::valueOf).toList();
   }
 
+  /** True if the node knows that a restore of the whole cluster has not finished. */
+  boolean isRestoring() {
+    return json.getBoolean("restoring", false);
+  }
+
   /** The details of the store's conditions, by label; none from an older release. */
   Map<String, Object> conditions() {
     return json.getJsonObject("conditions", new JsonObject()).getMap();

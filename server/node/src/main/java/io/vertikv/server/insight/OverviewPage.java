@@ -24,6 +24,8 @@ final class OverviewPage {
     if (sight.leaderless() > 0)
       return sight.leaderless() >= sight.totals().regions() ? "Not serving." : "Some keys are not served.";
     if (symptoms.stream().anyMatch(each -> each.id().equals(Diagnosis.WRITES_STUCK))) return "Writes do not commit.";
+    if (symptoms.stream().anyMatch(each -> each.id().equals(Diagnosis.RESTORE_UNFINISHED)))
+      return "Not serving until the restore has finished.";
     String needed = Diagnosis.counted(problems, "problem") + (problems == 1 ? " needs" : " need") + " attention";
     return status.equals("critical") ? needed + " now." : "Serving, but " + needed + ".";
   }

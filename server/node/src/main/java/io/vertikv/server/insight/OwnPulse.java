@@ -23,6 +23,7 @@ import io.vertikv.store.loop.Durations;
 import io.vertikv.store.rpc.net.TlsFiles;
 import io.vertikv.transfer.job.JobsStatus;
 import io.vertikv.transfer.replication.ReplicationService;
+import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -162,7 +163,8 @@ final class OwnPulse {
         .toList();
     condition.put("lastBackupAt", Timestamps.millis(leases.lastBackupTs())).put("leases", new JsonArray(largest))
         .put("following", FollowPage.masters(replication)).put("replicas", new JsonArray(replicas))
-        .put("standbys", StandbyPages.standbys(replication)).put("backupSchedule", jobs.get().scheduleJson());
+        .put("standbys", StandbyPages.standbys(replication)).put("backupSchedule", jobs.get().scheduleJson())
+        .put("restoring", replication.incompleteCopy() == IncompleteCopy.OF_BACKUP);
     if (replication instanceof ReplicationService service && service.primary().isPresent())
       condition.put("standby", StandbyPages.json(service.standbyWatch().status()));
   }

@@ -35,6 +35,11 @@ public enum IncompleteCopy {
     return null;
   }
 
+  /** True for {@link #OF_BACKUP}. */
+  public static boolean isRestoring(SharedSettings settings) {
+    return WriteFence.recordStartsWith(settings, OF_BACKUP.roleStart);
+  }
+
   /** True if the raw keys, SQL's tables and the keys of TiKV's transactions are incomplete too. */
   public boolean affectsAllKeySpaces() {
     return this != OF_MASTER;

@@ -134,7 +134,7 @@ public final class StandbyCommands {
   private static boolean changesOnlyRestoreMark(Tx tx, Args args) {
     if (!args.writes(IncompleteCopy.OF_BACKUP) || args.integer(3) != WriteFence.CLIENTS) return false;
     DatabaseNumbers.confirmSettings(tx);
-    if (!WriteFence.admits(tx, WriteFence.CLIENTS)) throw Errors.REPLICA;
+    if (!WriteFence.admits(tx, WriteFence.CLIENTS)) throw Errors.fencedOff(tx);
     // The mark would hide that of a full sync.
     if (IncompleteCopy.of(tx.region().settings()) == IncompleteCopy.OF_MASTER)
       throw Errors.loading(IncompleteCopy.OF_MASTER);

@@ -2,6 +2,7 @@ package io.vertikv.resp.session.operation;
 
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
@@ -172,10 +173,11 @@ final class BlockRun implements OperationRun {
     }
   }
 
-  /** After the outcome has come: this is a standby, so none of its writes was done. */
-  boolean wasFencedOff() {
-    for (CommandRun command : commands) if (command.route().fenced && command.wasFencedOff()) return true;
-    return false;
+  /** After the outcome has come: the error with which a standby or a restore has refused all its writes, or null. */
+  CommandError fenceError() {
+    for (CommandRun command : commands)
+      if (command.route().fenced && command.fenceError() instanceof CommandError error) return error;
+    return null;
   }
 
   long replyBytes() {

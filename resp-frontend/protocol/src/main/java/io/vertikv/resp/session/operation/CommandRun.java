@@ -5,6 +5,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Group;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
+import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.command.raw.RawRangeCommands;
 import io.vertikv.redis.reply.CommandError;
@@ -31,6 +32,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.AccessCounts;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.role.OperationTrait;
 import java.util.List;
@@ -270,8 +272,15 @@ final class CommandRun implements OperationRun, ReplyMeter {
 
   boolean isFencedOff(Tx tx) { return route.isFencedOff(tx, args); }
 
-  /** After its outcome has come. */
-  boolean wasFencedOff() { return failed() && reply.is(ErrorKind.READ_ONLY); }
+  /** After its outcome has come: the error with which a standby or a restore has refused it, or null. */
+  CommandError fenceError() {
+    if (!failed()) return null;
+    if (reply.is(ErrorKind.READ_ONLY)) return Errors.REPLICA;
+    if (!reply.is(ErrorKind.INCOMPLETE_COPY)) return null;
+    // During a master's copy, the block's writes of raw keys are done.
+    CommandError restoring = Errors.loading(IncompleteCopy.OF_BACKUP);
+    return reply.equals(RespReply.error(restoring.text())) ? restoring : null;
+  }
 
   @Override
   public void expects(long bytes) {

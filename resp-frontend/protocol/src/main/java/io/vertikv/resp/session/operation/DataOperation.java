@@ -262,8 +262,8 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   }
 
   private void finish() {
-    // After a switchover its later writes would succeed, and a pipelined COMMIT would store a part of it.
-    if (transaction != null && run.wasFencedOff()) transaction.spoil(new RegionFailure.Conflict());
+    // After a switchover or a restore its later writes would succeed, and a pipelined COMMIT would store a part of it.
+    if (transaction != null && run.fenceError() != null) transaction.spoil(new RegionFailure.Conflict());
     // What has walked over regions was neither run nor recalled.
     replies(run.outcomeBytes());
     run.count(session);

@@ -161,8 +161,8 @@ public final class ExecOperation extends DataReply {
       end(RespReply.NIL_ARRAY);
       return;
     }
-    if (run.wasFencedOff()) {
-      end(RespReply.error(Errors.execAborted(Errors.REPLICA).text()));
+    if (run.fenceError() instanceof CommandError refusal) {
+      end(RespReply.error(Errors.execAborted(refusal).text()));
       return;
     }
     int at = 0;

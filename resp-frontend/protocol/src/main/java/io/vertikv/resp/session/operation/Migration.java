@@ -198,7 +198,8 @@ public final class Migration {
     BlockRun block = new BlockRun(frontEnd.replyMemory(), session.loop(), List.of(),
         commands.stream().map(args -> new Queued(frontEnd.routes().find(args), args)).toList());
     transaction.submit(new RegionOperation() {
-      private boolean fencedOff;
+      /** Null: the fence admits the write. */
+      private CommandError fencedOff;
 
       @Override
       public Mode mode() { return mode; }
@@ -209,13 +210,13 @@ public final class Migration {
       @Override
       public void run(Tx tx) {
         // Already when it dumps, or the target would get keys that cannot be deleted here.
-        fencedOff = mode != Mode.READ && !WriteFence.admits(tx, WriteFence.CLIENTS);
+        fencedOff = mode == Mode.READ || WriteFence.admits(tx, WriteFence.CLIENTS) ? null : Errors.fencedOff(tx);
         block.run(tx, frontEnd.databases(), frontEnd.events(), frontEnd.config().limits().travellingReplyBytesMax());
       }
 
       @Override
       public void completed() {
-        if (fencedOff) abandon(link == null ? RespReply.error(Errors.REPLICA.text()) : kept(Errors.REPLICA.text()));
+        if (fencedOff != null) abandon(link == null ? RespReply.error(fencedOff.text()) : kept(fencedOff.text()));
         else then.accept(block.commands().stream().map(CommandRun::reply).toList());
       }
 
