@@ -6,6 +6,7 @@ import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Reports;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.job.JobClient;
+import io.vertikv.transfer.job.JobOrder;
 import io.vertikv.transfer.load.Report;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -55,7 +56,8 @@ final class BackupJobsCommand implements Callable<Integer> {
     if (job.getBoolean("active")) return JobClient.progress(job);
     JsonArray lines = job.getJsonArray("lines");
     if (!job.getString("cause").isEmpty() || lines.isEmpty()) return job.getString("cause");
-    return lines.getJsonObject(lines.size() - 1).getString("text");
+    long losses = job.getLong("losses");
+    return lines.getJsonObject(lines.size() - 1).getString("text") + (losses == 0 ? "" : "; left out in all: " + losses);
   }
 
   @Command(name = "follow", sortOptions = false,
@@ -94,8 +96,14 @@ final class BackupJobsCommand implements Callable<Integer> {
     return Reports.run(spec.commandLine(), report -> {
       try (ClusterLink link = new ClusterLink(job.cluster.connect())) {
         report.ifStopped("The order may have reached the cluster; see backup jobs list.");
-        new JobClient(link).control(control, job.id);
+        JobClient jobs = new JobClient(link);
+        boolean restores = jobs.job(job.id).getString("kind").equals(JobOrder.RESTORE);
+        jobs.control(control, job.id);
         report.say("job " + job.id + " " + outcome);
+        if (restores && control != ClusterJobs.Control.RESUME)
+          report.warn("if the restore has begun to load, clients get LOADING until " + (control == ClusterJobs.Control.PAUSE
+              ? "it is resumed and has finished"
+              : "you restore again, with --replace, or run backup accept-restore"));
       }
     });
   }

@@ -75,15 +75,12 @@ final class BackupScheduleCommand implements Callable<Integer> {
 
   private Map<String, String> options() throws IOException {
     if (keep < 1) throw new IllegalArgumentException("--keep must be at least 1");
-    if (sendsCredentials && !where.isS3())
-      throw new IllegalArgumentException("--send-credentials needs s3://BUCKET/PREFIX");
-    Map<String, String> options = where.forJob();
+    Map<String, String> options = where.forJob(sendsCredentials);
     options.putAll(reading.forJob(false));
     options.remove("incremental");
     options.putAll(Map.of("full-every", Long.toString(full.toSeconds()), "keep", Integer.toString(keep), "cpu-percent",
         Integer.toString(cpuPercent), "force", force ? "yes" : "no"));
     if (incremental != null) options.put("incremental-every", Long.toString(incremental.toSeconds()));
-    if (sendsCredentials) OnNodesOptions.addCredentials(options);
     return options;
   }
 }

@@ -9,10 +9,6 @@ import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Option;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.core.exception.SdkException;
 
 /** The options that make a backup or a restore a job of the cluster. */
 final class OnNodesOptions {
@@ -44,31 +40,27 @@ final class OnNodesOptions {
   void run(ClusterJobs.JobKind kind, StorageOptions where, Map<String, String> ofKind, ClusterOptions cluster,
       Report report)
       throws IOException {
-    Map<String, String> options = where.forJob();
+    Map<String, String> options = where.forJob(sendsCredentials);
     options.putAll(ofKind);
     if (cpuPercent != null && (cpuPercent < 1 || cpuPercent > 100))
       throw new IllegalArgumentException("--cpu-percent must be from 1 to 100");
     if (cpuPercent != null) options.put("cpu-percent", cpuPercent.toString());
-    if (sendsCredentials && !where.isS3())
-      throw new IllegalArgumentException("--send-credentials needs s3://BUCKET/PREFIX");
-    if (sendsCredentials) addCredentials(options);
     try (ClusterLink link = new ClusterLink(cluster.connect())) {
       JobClient jobs = new JobClient(link);
       report.ifStopped("The job may have begun; see backup jobs list.");
       String id = jobs.submit(kind, where.location(), options);
       report.say("job " + id);
-      if (!detaches) BackupJobsCommand.follow(jobs, id, report);
+      if (detaches) showWarnings(jobs, id, report);
+      else BackupJobsCommand.follow(jobs, id, report);
     }
   }
 
-  static void addCredentials(Map<String, String> options) throws IOException {
-    try (DefaultCredentialsProvider sources = DefaultCredentialsProvider.builder().build()) {
-      AwsCredentials found = sources.resolveCredentials();
-      options.put("s3-access-key-id", found.accessKeyId());
-      options.put("s3-secret-access-key", found.secretAccessKey());
-      if (found instanceof AwsSessionCredentials temporary) options.put("s3-session-token", temporary.sessionToken());
-    } catch (SdkException missing) {
-      throw new IOException("--send-credentials: " + missing.getMessage(), missing);
+  /** The job has begun, so the command must not fail any more. */
+  private static void showWarnings(JobClient jobs, String id, Report report) {
+    try {
+      jobs.showWarnings(id, report);
+    } catch (IOException unread) {
+      report.warn("the job's warnings are not known; see backup jobs follow: " + unread.getMessage());
     }
   }
 }

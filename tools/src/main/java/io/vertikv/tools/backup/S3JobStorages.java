@@ -7,6 +7,7 @@ import io.vertikv.transfer.job.TargetSecrets;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -20,6 +21,9 @@ public final class S3JobStorages implements JobStorages {
         target.region().isEmpty() ? null : target.region(), credentials(secrets),
         new S3Requests(Duration.ofSeconds(target.timeoutSeconds()), Duration.ofSeconds(target.retrySeconds()), warn));
   }
+
+  @Override
+  public Optional<URI> ownEndpoint() throws IOException { return S3Environment.read().endpoint(); }
 
   /** Null: those of the node. */
   private static AwsCredentials credentials(TargetSecrets secrets) {

@@ -9,23 +9,17 @@ import java.net.URI;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
-import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
-import software.amazon.awssdk.profiles.ProfileFile;
-import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
-import software.amazon.awssdk.profiles.ProfileProperty;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -43,7 +37,7 @@ final class S3Storage implements BackupStorage {
   private final S3Requests requests;
 
   /**
-   * @param endpoint null: Amazon's, or what AWS_ENDPOINT_URL says
+   * @param endpoint null: that of the environment, or else Amazon's
    * @param region null: that of the environment
    * @param credentials null: those of the environment
    */
@@ -54,8 +48,8 @@ final class S3Storage implements BackupStorage {
     if (bucket.isEmpty()) throw new IllegalArgumentException(location + " is not s3://BUCKET/PREFIX");
     prefix = parts.length == 1 || parts[1].isEmpty() ? "" : parts[1].replaceAll("/*$", "") + "/";
     this.requests = requests;
-    boolean elsewhere = endpoint != null || System.getenv("AWS_ENDPOINT_URL") != null
-        || System.getenv("AWS_ENDPOINT_URL_S3") != null;
+    S3Environment environment = S3Environment.read();
+    boolean elsewhere = endpoint != null || environment.endpoint().isPresent();
     // Many servers lack the newer checksums. All know Content-MD5, and ours are in the manifest.
     S3ClientBuilder builder = S3Client.builder()
         .httpClientBuilder(
@@ -67,7 +61,8 @@ final class S3Storage implements BackupStorage {
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
     // Without one the SDK asks the EC2 metadata service, which knows nothing about another server.
-    configuredRegion(region).map(Region::of).or(() -> elsewhere ? Optional.of(Region.US_EAST_1) : Optional.empty())
+    Optional.ofNullable(region).filter(name -> !name.isBlank()).or(environment::region)
+        .or(() -> elsewhere ? Optional.of(S3Environment.REGION_ELSEWHERE) : Optional.empty()).map(Region::of)
         .ifPresent(builder::region);
     if (credentials != null) builder.credentialsProvider(StaticCredentialsProvider.create(credentials));
     try {
@@ -75,14 +70,6 @@ final class S3Storage implements BackupStorage {
     } catch (SdkException failure) {
       throw new IOException(this + ": " + failure.getMessage(), failure);
     }
-  }
-
-  private static Optional<String> configuredRegion(String given) {
-    return Stream
-        .of(given, SdkSystemSetting.AWS_REGION.getStringValue().orElse(null), System.getenv("AWS_DEFAULT_REGION"))
-        .filter(Objects::nonNull).filter(name -> !name.isBlank()).findFirst()
-        .or(() -> ProfileFile.defaultProfileFile().profile(ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow())
-            .flatMap(profile -> profile.property(ProfileProperty.REGION)));
   }
 
   /** With a checksum header: a bucket with Object Lock takes no upload without one. */

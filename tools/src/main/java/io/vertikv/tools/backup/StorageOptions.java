@@ -18,6 +18,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
 
 /** The arguments that name where backups lie. */
 final class StorageOptions {
@@ -56,21 +60,49 @@ final class StorageOptions {
   String location() { return location; }
 
   /** Returns the values as options of JOB BACKUP and JOB RESTORE, with the keys. */
-  Map<String, String> forJob() {
+  Map<String, String> forJob(boolean sendsCredentials) throws IOException {
     check();
+    if (sendsCredentials && !isS3()) throw new IllegalArgumentException("--send-credentials needs s3://BUCKET/PREFIX");
     if (!isS3() && !Path.of(location).isAbsolute())
       throw new IllegalArgumentException(location + ": a job needs an absolute folder that all nodes share");
     Map<String, String> options = new TreeMap<>(
         Map.of("s3-timeout", Integer.toString(timeoutSeconds), "s3-retry-for", Integer.toString(retrySeconds)));
-    if (endpoint != null) options.put("s3-endpoint", endpoint.toString());
-    if (region != null) options.put("s3-region", region);
+    if (isS3()) addServer(options, sendsCredentials);
+    if (sendsCredentials) addCredentials(options);
     if (keyFile != null)
       options.put("encryption-keys",
           BackupKeyFile.secrets(keyFile).stream().map(HexFormat.of()::formatHex).collect(Collectors.joining(",")));
     return options;
   }
 
-  boolean isS3() { return location.toLowerCase(Locale.ROOT).startsWith(S3Storage.SCHEME); }
+  /**
+   * The nodes have another environment, so this one's server is named to them. Its region goes with its server or its credentials:
+   * nodes that use their own of both also know their region better than an operator's default profile does.
+   */
+  private void addServer(Map<String, String> options, boolean sendsCredentials) throws IOException {
+    S3Environment environment = S3Environment.read();
+    if (endpoint != null) {
+      options.put("s3-endpoint", endpoint.toString());
+    } else if (environment.endpoint().isPresent()) {
+      options.put("s3-endpoint", environment.endpoint().get().toString());
+      options.put("s3-region", environment.region().orElse(S3Environment.REGION_ELSEWHERE));
+    }
+    if (region != null) options.put("s3-region", region);
+    else if (sendsCredentials) environment.region().ifPresent(name -> options.put("s3-region", name));
+  }
+
+  private static void addCredentials(Map<String, String> options) throws IOException {
+    try (DefaultCredentialsProvider sources = DefaultCredentialsProvider.builder().build()) {
+      AwsCredentials found = sources.resolveCredentials();
+      options.put("s3-access-key-id", found.accessKeyId());
+      options.put("s3-secret-access-key", found.secretAccessKey());
+      if (found instanceof AwsSessionCredentials temporary) options.put("s3-session-token", temporary.sessionToken());
+    } catch (SdkException missing) {
+      throw new IOException("--send-credentials: " + missing.getMessage(), missing);
+    }
+  }
+
+  private boolean isS3() { return location.toLowerCase(Locale.ROOT).startsWith(S3Storage.SCHEME); }
 
   private BackupStorage openPlain(Report report) throws IOException {
     check();

@@ -67,6 +67,10 @@ public record Job(String id, JobOrder order, long submittedMillis, JobState stat
         Claim.reservedFor(claim.store), progress.doing(""));
   }
 
+  Job withWarning(String text) {
+    return new Job(id, order, submittedMillis, state, cause, endedMillis, claim, progress.withLine(true, text));
+  }
+
   Job withLastLineOnly() {
     return new Job(id, order, submittedMillis, state, cause, endedMillis, claim, progress.withLastLineOnly());
   }

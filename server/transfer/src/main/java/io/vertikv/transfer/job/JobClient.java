@@ -79,11 +79,22 @@ public final class JobClient {
     }
   }
 
+  /** As {@link Job#toJson} has it. */
+  public JsonObject job(String id) throws IOException {
+    return jobsIn(call(List.of("LIST", id))).getFirst();
+  }
+
+  /** Reports the warnings that the job has so far, for an operator who does not follow it. */
+  public void showWarnings(String id, Report report) throws IOException {
+    for (JsonObject line : objects(job(id).getJsonArray("lines")))
+      if (line.getBoolean("warning")) report.warn(line.getString("text"));
+  }
+
   /** Reports the job's lines, progress and losses until it has ended. @throws IOException also if the job has not succeeded */
   public void follow(String id, Report report) throws IOException {
     Set<JsonObject> shown = new HashSet<>();
     for (Backoff backoff = new Backoff(LOOK_MILLIS_MIN, LOOK_MILLIS_MAX);; link.runtime().pause(backoff.nextMillis())) {
-      JsonObject job = jobsIn(call(List.of("LIST", id))).getFirst();
+      JsonObject job = job(id);
       for (JsonObject line : objects(job.getJsonArray("lines"))) {
         if (!shown.add(line)) continue;
         if (line.getBoolean("warning")) report.warn(line.getString("text"));

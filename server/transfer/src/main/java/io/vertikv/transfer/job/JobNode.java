@@ -5,6 +5,8 @@ import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,8 +35,21 @@ public record JobNode(long store, RespLink.Opener cluster, JobStorages storages,
   }
 
   /** Blocks. */
-  BackupStorage open(JobTarget target) throws IOException {
-    return TargetSecrets.of(target, cipher).withEncryption(openPlain(target));
+  BackupStorage open(JobOrder order) throws IOException {
+    JobTarget target = order.target();
+    TargetSecrets secrets = TargetSecrets.of(target, cipher);
+    // A schedule that is in force already has its backups at this node's server.
+    boolean isNew = !(order.goal() instanceof JobOrder.Scheduled goal) || goal.step().setsPlan();
+    if (isNew && target.isS3() && target.endpoint().isEmpty() && !secrets.accessKeyId().isEmpty()) requireAmazon();
+    return secrets.withEncryption(openPlain(target));
+  }
+
+  /** An operator who sends credentials and names no server means Amazon's. */
+  private void requireAmazon() throws IOException {
+    Optional<URI> own = storages.ownEndpoint();
+    if (own.isPresent())
+      throw new IOException("the job has credentials but names no server, and the node's environment names "
+          + own.get().getHost() + " instead of Amazon S3. The node does not send them there; give --s3-endpoint");
   }
 
   /** Without the encryption. Blocks. */

@@ -18,6 +18,8 @@ import java.util.function.Supplier;
 public final class JobService implements ClusterJobs {
   static final String UNPROTECTED = "the credentials and keys of this job can be recovered from the data folders "
       + "until a cluster-secret is required";
+  private static final String TEMPORARY = "the credentials of this job are temporary, and are not renewed: "
+      + "the job fails if they expire before its end. Nodes renew their own credentials";
 
   private final JobNode node;
   private JobHost host;
@@ -98,8 +100,7 @@ public final class JobService implements ClusterJobs {
    *
    * @param told on the home loop; null: the job is on record. Otherwise another job is active, or the record cannot be written
    */
-  public void submit(String id, JobOrder order, Consumer<CommandError> told) {
-    Job job = newJob(id, order);
+  private void submit(Job job, Consumer<CommandError> told) {
     records.change(board -> board.withSubmitted(job), told);
   }
 
@@ -108,6 +109,12 @@ public final class JobService implements ClusterJobs {
     return new Job(id, order, host.loop().wallMillis(), Job.JobState.RUNNING, "", 0,
         Job.Claim.reservedFor(node.gateway() ? Job.Claim.NOBODY : node.store()),
         isExposed ? JobProgress.NONE.withLine(true, UNPROTECTED) : JobProgress.NONE);
+  }
+
+  /** The cipher must be prepared. */
+  private Job newJob(String id, JobOrder order, TargetSecrets secrets) {
+    Job job = newJob(id, order.withSealed(secrets.seal(node.cipher())));
+    return secrets.sessionToken().isEmpty() ? job : job.withWarning(TEMPORARY);
   }
 
   /** An id for a new job. */
@@ -123,8 +130,8 @@ public final class JobService implements ClusterJobs {
     JobOrder order = options.order(kind, target, user);
     String id = named.isEmpty() ? newId(node.runtime()) : named;
     Consumer<CommandError> told = replying(done, () -> RespReply.bulk(id));
-    if (secrets.equals(TargetSecrets.NONE)) submit(id, order, told);
-    else node.cipher().prepare(() -> submit(id, order.withSealed(secrets.seal(node.cipher())), told));
+    if (secrets.equals(TargetSecrets.NONE)) submit(newJob(id, order), told);
+    else node.cipher().prepare(() -> submit(newJob(id, order, secrets), told));
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.vertikv.transfer.job;
 
 import io.vertikv.transfer.backup.BackupStorage;
 import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Opens the targets of jobs at one node. Any thread; blocks. */
@@ -14,4 +16,9 @@ public interface JobStorages {
    * @throws IOException this node cannot or must not use the target
    */
   BackupStorage open(JobTarget target, TargetSecrets secrets, Consumer<String> warn) throws IOException;
+
+  /** The server other than Amazon's that this node uses for a target on S3 without an endpoint. */
+  default Optional<URI> ownEndpoint() throws IOException {
+    return Optional.empty();
+  }
 }

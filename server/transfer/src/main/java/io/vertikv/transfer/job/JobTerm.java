@@ -69,7 +69,7 @@ final class JobTerm implements Closeable {
   }
 
   BackupStorage storage() throws IOException {
-    if (storage == null) storage = node.open(job.order().target());
+    if (storage == null) storage = node.open(job.order());
     return storage;
   }
 

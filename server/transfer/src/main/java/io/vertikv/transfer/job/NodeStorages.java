@@ -3,6 +3,7 @@ package io.vertikv.transfer.job;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.FolderStorage;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -19,9 +20,18 @@ public record NodeStorages(Path data, boolean embedded) implements JobStorages {
   @Override
   public BackupStorage open(JobTarget target, TargetSecrets secrets, Consumer<String> warn) throws IOException {
     if (!target.isS3()) return new FolderStorage(outsideOfData(Path.of(target.location())));
-    Optional<JobStorages> s3 = embedded ? Optional.empty() : ServiceLoader.load(JobStorages.class).findFirst();
-    return s3.orElseThrow(() -> new IOException(target.location() + ": an embedded node has no client for s3://"))
+    return s3().orElseThrow(() -> new IOException(target.location() + ": an embedded node has no client for s3://"))
         .open(target, secrets, warn);
+  }
+
+  @Override
+  public Optional<URI> ownEndpoint() throws IOException {
+    Optional<JobStorages> s3 = s3();
+    return s3.isPresent() ? s3.get().ownEndpoint() : Optional.empty();
+  }
+
+  private Optional<JobStorages> s3() {
+    return embedded ? Optional.empty() : ServiceLoader.load(JobStorages.class).findFirst();
   }
 
   /** Another node's data folder on this machine counts too. Links are followed as far as the folder exists. */

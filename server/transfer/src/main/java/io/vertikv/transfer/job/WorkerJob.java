@@ -48,7 +48,7 @@ final class WorkerJob {
 
   BackupStorage storage() throws IOException {
     if (storage.get() == null) {
-      BackupStorage opened = node.open(job.order().target());
+      BackupStorage opened = node.open(job.order());
       if (!storage.compareAndSet(null, opened)) opened.close();
     }
     return storage.get();

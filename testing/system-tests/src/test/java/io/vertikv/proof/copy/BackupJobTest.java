@@ -43,7 +43,7 @@ class BackupJobTest {
 
   private static String idIn(ToolRun detached) {
     detached.expect(0, "job ");
-    return detached.output().strip().substring("job ".length());
+    return detached.output().lines().findFirst().orElseThrow().substring("job ".length());
   }
 
   @Test
