@@ -15,6 +15,7 @@ import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
 import io.vertikv.transfer.backup.DamagedBackup;
 import io.vertikv.transfer.backup.EncryptedStorage;
+import io.vertikv.transfer.backup.OtherRestores;
 import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -161,6 +162,7 @@ public final class BackupCommand implements Callable<Integer> {
       try (ClusterLink link = new ClusterLink(CopyState.restoring(options.connect().allowingOom()))) {
         if (new JobClient(link).active().filter(job -> job.getString("kind").equals(JobOrder.RESTORE)).isPresent())
           throw new IOException("a restore job has not ended. Nothing was done; see backup jobs");
+        new OtherRestores(link, report).requireNone("");
         report.say(CopyState.endRestore(link) ? "the data is accepted as it is" : "no restore is unfinished");
       }
     });

@@ -39,9 +39,14 @@ record LocalRestoreWork(BackupMoment moment, Report report) implements RestoreWo
 
   @Override
   public RespLink.Opener beginWrites(RespLink.Opener cluster, ClusterLink link) throws IOException {
-    CopyState.refuseClients(link)
-        .ifPresent(why -> report.warn("clients can read partial data until the restore ends: " + why));
+    CopyState.refuseClients(link).ifPresent(why -> report
+        .warn("clients can read partial data until the restore ends, and must not write until then: " + why));
     return cluster;
+  }
+
+  @Override
+  public void cancelWrites(ClusterLink link) throws IOException {
+    if (!CopyState.isRestoreUnfinished(link)) CopyState.admitClients(link);
   }
 
   @Override

@@ -2,13 +2,16 @@ package io.vertikv.transfer.backup;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.transfer.backup.RestoreWork.RestoreStep;
 import io.vertikv.transfer.copy.ClusterIndexes;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
 import io.vertikv.txn.lease.RetentionLease;
@@ -19,14 +22,15 @@ import java.util.Optional;
 /** Restores one full backup, and the changes after it, into a running cluster. Blocks; for one thread and one run. */
 public final class Restore {
   private static final String LEASE = "restore";
+  private static final String WRITTEN_MEANWHILE = ", which were written after this restore had found it empty";
 
   private final BackupMoment moment;
   private final RestoreWork work;
   private final Report report;
   private final boolean replaces;
   private final boolean keepsSettings;
-  /** The ordered key spaces that are emptied; null: not known yet. */
-  private List<OrderedKeySpace> cleared;
+  /** The cluster's libraries of functions when it was found empty; null: this process has not checked that. */
+  private Bytes checkedLibraries;
 
   /**
    * @param replaces      the cluster's data is removed, once it is known that the cluster would take the backup
@@ -54,13 +58,17 @@ public final class Restore {
     try (ClusterLink link = new ClusterLink(cluster)) {
       RestoreCheck.requireNotFollowing(link);
       RestoredKeySpaces spaces = new RestoredKeySpaces(link, report);
+      OtherRestores others = new OtherRestores(link, report);
+      if (!work.hasDone(RestoreStep.CHECKED)) others.requireNone("");
       Optional<WriteCommand> functions = work.hasDone(RestoreStep.CHECKED)
           ? Optional.empty()
           : check(cluster, link, spaces);
       // The lease stops expiry and eviction, on whose absence the changes rely. Its creation shows that all regions have leaders.
-      LeaseKeeper lease = work.leases().hold(cluster, LeaseKeeper.newName(LEASE, cluster.runtime()), LeaseKeeper.SHORT,
-          RetentionLease.Kind.EXPIRED);
+      String name = LeaseKeeper.newName(LEASE, cluster.runtime());
+      LeaseKeeper lease = work.leases().hold(cluster, name, LeaseKeeper.SHORT, RetentionLease.Kind.EXPIRED);
       try {
+        // Of two restores that begin together, at least one sees the other's lease here.
+        if (!work.hasDone(RestoreStep.CLEARED)) others.requireNone(name);
         if (!work.hasDone(RestoreStep.CHECKED)) {
           if (Timestamps.millis(lease.ts()) <= Timestamps.millis(moment.ts()) && work.findVersions())
             spaces.awaitOracle(moment.ts());
@@ -83,44 +91,94 @@ public final class Restore {
       throw new IOException("the backup has " + hidden.get().title() + ", so the user needs permission for "
           + hidden.get().command("SCAN") + ". Nothing was done");
     if (!replaces) {
-      if (!spaces.areEmpty() || link.hasRedisKeys())
-        throw new IOException("the cluster has keys. Nothing was done; see --replace");
-      if (ClusterIndexes.exist(link))
-        throw new IOException("the cluster has search indexes. Nothing was done; see --replace");
+      checkedLibraries = libraries(link);
+      requireEmpty(link, spaces, "");
       // The reading refuses a file that was changed after its encryption.
       if (moment.isEncrypted()) work.findVersions();
       return Optional.empty();
     }
-    cleared = spaces.toClear();
+    List<OrderedKeySpace> cleared = spaces.toClear();
     BackupContents contents = work.contents();
     refuse(
         RestoreCheck.obstacles(cluster, link, cleared, contents, moment.full().bytes(), users(link), settings(link)));
     return contents.functions();
   }
 
+  private static void requireEmpty(ClusterLink link, RestoredKeySpaces spaces, String detail) throws IOException {
+    if (!spaces.areEmpty() || link.hasRedisKeys())
+      throw new IOException("the cluster has keys" + detail + ". Nothing was done; see --replace");
+    if (ClusterIndexes.exist(link))
+      throw new IOException("the cluster has search indexes" + detail + ". Nothing was done; see --replace");
+  }
+
+  /** A cluster with functions counts as empty, because programs load theirs when they connect. */
+  private void requireSameFunctions(ClusterLink link) throws IOException {
+    Bytes present = libraries(link);
+    if (checkedLibraries != null && !present.equals(checkedLibraries))
+      throw new IOException("the cluster has functions" + WRITTEN_MEANWHILE + ". Nothing was done");
+    if (present.length() > 0) report.warn("the cluster has functions. If the backup has any, those replace them");
+  }
+
+  /** The dump of the functions. Empty: there are none, or the user may not read them. */
+  private static Bytes libraries(ClusterLink link) throws IOException {
+    try {
+      if (ReplyParts.items(link.call("FUNCTION", "LIST")).isEmpty()) return Bytes.EMPTY;
+      return Bytes.of(ReplyParts.bytes(link.call("FUNCTION", "DUMP")));
+    } catch (Refusal refusal) {
+      if (refusal.is(ErrorKind.NO_PERMISSION)) return Bytes.EMPTY;
+      throw refusal;
+    }
+  }
+
   private void restore(RespLink.Opener cluster, ClusterLink link, RestoredKeySpaces spaces, LeaseKeeper lease)
       throws IOException {
-    report.ifStopped((replaces ? "The cluster's data was deleted, and it has" : "The cluster has")
-        + " only a part of the backup, or none of it: restore again, with --replace.");
-    if (!work.hasDone(RestoreStep.WRITTEN)) write(work.beginWrites(cluster, link), spaces);
+    boolean writes = !work.hasDone(RestoreStep.WRITTEN);
+    if (writes) write(shutOutClients(cluster, link, spaces), spaces);
     try {
-      lease.check();
+      lease.confirm(link);
+      // A job that goes on after its last write may have ended the restore itself.
+      if (writes && !CopyState.isRestoreUnfinished(link))
+        throw new IOException("accept-restore has let clients in while the restore was loading");
       work.endWrites();
       report.ifStopped("The data is restored, but the users and settings may not be: restore again, with --replace.");
       CopyState.endRestore(link);
+    } catch (IOException failure) {
+      throw unfinished(failure);
+    }
+    try {
       users(link).apply(report);
       settings(link).apply(report);
     } catch (IOException failure) {
-      throw unfinished(failure);
+      throw new IOException(
+          failure.getMessage() + ". The data is restored and clients are served, but not all users and settings are",
+          failure);
+    }
+  }
+
+  /** Clients could write until now, so only from here on does it count whether the cluster is empty. */
+  private RespLink.Opener shutOutClients(RespLink.Opener cluster, ClusterLink link, RestoredKeySpaces spaces)
+      throws IOException {
+    report.ifStopped("No key was changed, but clients may get LOADING until you run backup accept-restore.");
+    RespLink.Opener writer = work.beginWrites(cluster, link);
+    if (replaces || work.hasDone(RestoreStep.CLEARED)) return writer;
+    try {
+      requireEmpty(link, spaces, WRITTEN_MEANWHILE);
+      requireSameFunctions(link);
+      return writer;
+    } catch (IOException failure) {
+      work.cancelWrites(link);
+      throw failure;
     }
   }
 
   private void write(RespLink.Opener writer, RestoredKeySpaces spaces) throws IOException {
+    report.ifStopped((replaces ? "The cluster's data was deleted, and it has" : "The cluster has")
+        + " only a part of the backup, or none of it: restore again, with --replace.");
     try (ClusterLink writing = new ClusterLink(writer)) {
       CopyState.beginRestore(writing);
       try {
-        if (replaces && !work.hasDone(RestoreStep.CLEARED)) {
-          clear(writing, cleared == null ? spaces.toClear() : cleared);
+        if (!work.hasDone(RestoreStep.CLEARED)) {
+          if (replaces) clear(writing, spaces.toClear());
           work.done(RestoreStep.CLEARED);
         }
         work.write(writer);

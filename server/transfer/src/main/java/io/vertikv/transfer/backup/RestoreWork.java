@@ -8,7 +8,10 @@ import java.io.IOException;
 public interface RestoreWork {
   /** What a restore that goes on from another process must not do again. */
   enum RestoreStep {
-    CHECKED, CLEARED, WRITTEN
+    CHECKED,
+    /** With the clients shut out, the cluster was emptied or found empty. */
+    CLEARED,
+    WRITTEN
   }
 
   CopyLeases leases();
@@ -28,6 +31,9 @@ public interface RestoreWork {
 
   /** Makes the cluster answer its clients with LOADING. Returns the connections that may write until {@link #endWrites}. */
   RespLink.Opener beginWrites(RespLink.Opener cluster, ClusterLink link) throws IOException;
+
+  /** Undoes {@link #beginWrites} before the first write. The clients stay shut out if an earlier restore is unfinished. */
+  void cancelWrites(ClusterLink link) throws IOException;
 
   /** Loads the snapshot and repeats the changes. */
   void write(RespLink.Opener writer) throws IOException;

@@ -7,8 +7,10 @@ import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Prepares the ordered key spaces of a cluster for a restore. Blocks; for one thread. */
 final class RestoredKeySpaces {
@@ -18,6 +20,7 @@ final class RestoredKeySpaces {
 
   private final ClusterLink link;
   private final Report report;
+  private final Set<OrderedKeySpace> namedAsHidden = new HashSet<>();
 
   RestoredKeySpaces(ClusterLink link, Report report) {
     this.link = link;
@@ -46,7 +49,9 @@ final class RestoredKeySpaces {
   /** Locks and deleted keys count, since their rows would mix with the restored ones. */
   private boolean hasRows(OrderedKeySpace space) throws IOException {
     if (link.hides(space)) {
-      report.warn("if the cluster has " + space.title() + ", they stay: the user may not run " + space.command("SCAN"));
+      if (namedAsHidden.add(space))
+        report.warn(
+            "if the cluster has " + space.title() + ", they stay: the user may not run " + space.command("SCAN"));
       return false;
     }
     return link.hasRows(space);

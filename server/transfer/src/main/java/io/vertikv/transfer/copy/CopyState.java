@@ -191,12 +191,22 @@ public record CopyState(String role, String restore) {
    * @return false: no restore was unfinished
    */
   public static boolean endRestore(ClusterLink cluster) throws IOException {
-    boolean unfinished = cluster.checkpoint(RESTORE).equals(UNFINISHED);
+    boolean unfinished = isRestoreUnfinished(cluster);
     if (unfinished) {
       IncompleteSpans.end(cluster);
       cluster.call("REPLAY", RESTORE, UNFINISHED, FINISHED + " " + cluster.now());
     }
-    if (!refusesClients(cluster)) return unfinished;
+    return admitClients(cluster) || unfinished;
+  }
+
+  /** True from {@link #beginRestore} to {@link #endRestore}. */
+  public static boolean isRestoreUnfinished(ClusterLink cluster) throws IOException {
+    return cluster.checkpoint(RESTORE).equals(UNFINISHED);
+  }
+
+  /** Undoes {@link #refuseClients}. False: the clients were not refused. */
+  public static boolean admitClients(ClusterLink cluster) throws IOException {
+    if (!refusesClients(cluster)) return false;
     changeRole(cluster, RestoreMark::removedFrom);
     // A node refuses commands such as PING until its replicas have applied the change, which is a moment after the reply.
     for (int looks = 0; looks < LOOKS_MAX && isLoading(cluster); looks++) cluster.runtime().pause(LOOK_MILLIS);

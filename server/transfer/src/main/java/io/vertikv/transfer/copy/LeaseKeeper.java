@@ -30,6 +30,7 @@ public final class LeaseKeeper implements Closeable {
   private static final Duration FAREWELL = Duration.ofSeconds(3);
   private static final int NAME_AT = 1;
   private static final int FROM_AT = 5;
+  private static final int TTL_AT = 7;
 
   private final RespLink.Opener cluster;
   private final String name;
@@ -100,11 +101,20 @@ public final class LeaseKeeper implements Closeable {
 
   /** From when each lease keeps, by its name. A name may have any bytes, and each is one character here. */
   public static Map<String, Long> all(ClusterLink link) throws IOException {
+    return fieldByName(link, FROM_AT);
+  }
+
+  /** The seconds after which each lease lapses, by its name as in {@link #all}. */
+  public static Map<String, Long> secondsLeft(ClusterLink link) throws IOException {
+    return fieldByName(link, TTL_AT);
+  }
+
+  private static Map<String, Long> fieldByName(ClusterLink link, int at) throws IOException {
     Map<String, Long> all = new LinkedHashMap<>();
     for (RespReply lease : ReplyParts.items(link.call("RETENTION", "LIST"))) {
       List<RespReply> fields = ReplyParts.items(lease);
       all.put(new String(ReplyParts.bytes(fields.get(NAME_AT)), StandardCharsets.ISO_8859_1),
-          ReplyParts.integer(fields.get(FROM_AT)));
+          ReplyParts.integer(fields.get(at)));
     }
     return all;
   }
@@ -131,13 +141,23 @@ public final class LeaseKeeper implements Closeable {
     if (lost != null) throw lost;
   }
 
+  /** As {@link #check}, but asks the cluster instead of relying on the last renewal. */
+  public void confirm(ClusterLink link) throws IOException {
+    renewOnce(link);
+    check();
+  }
+
+  private void renewOnce(ClusterLink link) throws IOException {
+    if (!renew(link, name, doneTs))
+      lost = new Refusal(ErrorKind.NO_LEASE,
+          "the retention lease " + name + " has lapsed, was dropped, or exceeded disk.lease-max");
+  }
+
   private void renew() {
     while (lost == null && !Thread.currentThread().isInterrupted()) {
       try (ClusterLink link = new ClusterLink(cluster)) {
         cluster.runtime().pause(RENEWAL_MILLIS);
-        if (!renew(link, name, doneTs))
-          lost = new Refusal(ErrorKind.NO_LEASE,
-              "the retention lease " + name + " has lapsed, was dropped, or exceeded disk.lease-max");
+        renewOnce(link);
       } catch (IOException failure) {
         LOG.debug("the lease {} was not renewed: {}", name, failure.toString());
       }

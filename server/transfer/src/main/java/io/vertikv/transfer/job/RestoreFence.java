@@ -27,14 +27,20 @@ final class RestoreFence {
     }
   }
 
-  /** Shuts out all tokens, and leaves the rest to the code of a restore or to the operator. True: clients still get LOADING. */
+  /**
+   * Shuts out all tokens. If the data is incomplete, the mark stays for the code of a restore or for the operator. True: clients
+   * still get LOADING.
+   */
   static boolean release(RespLink.Opener cluster, long token) throws IOException {
     try (ClusterLink link = new ClusterLink(writingAs(cluster, token))) {
       WriteFence fence = WriteFence.of(CopyState.settings(link));
       String role = roleIn(fence);
-      if (RestoreMark.isIn(role) && fence.writer() != WriteFence.CLIENTS)
-        link.call("STANDBY", "SET", role, WriteFence.CLIENTS, role);
-      return RestoreMark.isIn(role);
+      if (!RestoreMark.isIn(role) || fence.writer() == WriteFence.CLIENTS) return RestoreMark.isIn(role);
+      // An earlier coordinator must not begin to write after the question below.
+      link.call("STANDBY", "SET", role, token, role);
+      boolean isUnfinished = CopyState.isRestoreUnfinished(link);
+      link.call("STANDBY", "SET", role, WriteFence.CLIENTS, isUnfinished ? role : RestoreMark.removedFrom(role));
+      return isUnfinished;
     }
   }
 

@@ -102,6 +102,10 @@ final class RestoreProgram implements JobProgram, RestoreWork {
     return RestoreFence.writingAs(term.cluster(), term.token());
   }
 
+  /** {@link #cleanUp} does that, also after the loss of this coordinator. */
+  @Override
+  public void cancelWrites(ClusterLink link) {}
+
   @Override
   public void write(RespLink.Opener writer) throws IOException {
     List<UnitResult> loaded = spread(UnitTask.FileUse.LOAD, "loading the snapshot", files.snapshotCount());

@@ -146,9 +146,9 @@ final class CheckedBackups {
   }
 
   /** In a run with crashes, one node is killed at some point of the job. */
-  private void restoreByJob(SimProcess tool, Site target) throws IOException {
+  private void restoreByJob(SimProcess tool, Site target, boolean replaces) throws IOException {
     SimJobs jobs = new SimJobs(world, tool, target);
-    String id = jobs.submitRestore(folder, random.nextBoolean());
+    String id = jobs.submitRestore(folder, replaces);
     if (world.swarm.has(SimFeature.CRASHES)) {
       world.pass(random.nextInt(KILL_AFTER_MILLIS_MAX));
       target.kill(1 + random.nextInt(target.size()));
@@ -157,15 +157,31 @@ final class CheckedBackups {
     world.note("a job has restored a backup", target.size());
   }
 
+  private void restoreInto(SimProcess tool, Site target, boolean asJob, boolean replaces) throws IOException {
+    if (asJob) restoreByJob(tool, target, replaces);
+    else
+      new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, replaces, false)
+          .run(tool.to(target).allowingOom());
+  }
+
+  private void restoreBesideClient(SimProcess tool, Site target, boolean asJob, boolean replaces) throws IOException {
+    RestoreRival rival = new RestoreRival(world, world.random.of("rival at " + target.name()), tool, target);
+    try {
+      restoreInto(tool, target, asJob, replaces);
+    } catch (IOException failure) {
+      rival.checkAfter(failure);
+      restoreInto(tool, target, asJob, true);
+      return;
+    }
+    rival.checkAfterSuccess(replaces);
+  }
+
   private BankState restore() {
     boolean asJob = random.nextInt(RESTORES_PER_JOB) == 0;
     Site target = new Site(world, source.name() + "-restored-" + ++restores, !asJob || source.size() == 1, Set.of());
     SimProcess tool = new SimProcess(world, random.nextLong());
     try {
-      if (asJob) restoreByJob(tool, target);
-      else
-        new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, random.nextBoolean(), false)
-            .run(tool.to(target).allowingOom());
+      restoreBesideClient(tool, target, asJob, random.nextBoolean());
     } catch (IOException failure) {
       throw new SimViolation("a backup that has reported success cannot be restored: " + failure.getMessage(), failure);
     }

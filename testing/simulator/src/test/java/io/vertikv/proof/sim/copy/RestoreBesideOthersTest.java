@@ -1,0 +1,218 @@
+package io.vertikv.proof.sim.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.sim.kernel.SimRandom;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimThreads;
+import io.vertikv.proof.sim.kernel.SimTrace;
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.profile.Focus;
+import io.vertikv.proof.sim.profile.Swarm;
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.backup.BackupChain;
+import io.vertikv.transfer.backup.BackupMoment;
+import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.ReadThrottle;
+import io.vertikv.transfer.backup.Restore;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.CopyJob;
+import io.vertikv.transfer.copy.CopyState;
+import io.vertikv.transfer.copy.IncompleteSpans;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.load.Report;
+import io.vertikv.txn.lease.RetentionLease;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A whole restore beside clients and other restores, on three nodes. */
+class RestoreBesideOthersTest {
+  private static final String WRITTEN_MEANWHILE = "written after this restore had found it empty. Nothing was done";
+
+  private final SimRandom random = new SimRandom(1);
+  private final SimScheduler time = new SimScheduler(random.of("ties"));
+  private final SimThreads threads = new SimThreads(time, () -> {});
+  private final CopyWorld world = new CopyWorld(random, time, threads, new SimTrace(time, false),
+      new Swarm(random, Focus.NONE, Set.of(), Set.of(), true), Mutation.NONE);
+  private final Site site = new Site(world, "site", false, Set.of());
+  private final SimProcess tool = new SimProcess(world, 1);
+  private final SimJobs jobs = new SimJobs(world, tool, site);
+  private final ClusterLink client = new ClusterLink(tool.to(site));
+  private final MemoryBackups storage = new MemoryBackups(world, random.of("storage"));
+  private final Report report = new Report(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
+  private boolean holdsLoad;
+  private boolean isHeld;
+
+  /** While {@link #holdsLoad} is set, a restore waits at the first file that it reads with the clients shut out. */
+  private final class HoldingStorage implements BackupStorage {
+    @Override
+    public void put(String name, byte[] content) { storage.put(name, content); }
+
+    @Override
+    public byte[] get(String name) throws IOException {
+      if (holdsLoad && name.contains("/part-")) {
+        isHeld = true;
+        if (!threads.await(() -> !holdsLoad, SimThreads.FOREVER, true)) throw ClusterLink.interrupted();
+      }
+      return storage.get(name);
+    }
+
+    @Override
+    public NavigableMap<String, Long> list() { return storage.list(); }
+
+    @Override
+    public void delete(String name) { storage.delete(name); }
+
+    @Override
+    public void close() {}
+  }
+
+  @BeforeEach
+  void backUpAndEmpty() throws IOException {
+    new CopiedBank(world, new Histories()).read(site);
+    client.call("SET", "n", 41);
+    new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage, client,
+        Duration.ofDays(1), report).full();
+    client.call("FLUSHALL");
+  }
+
+  @AfterEach
+  void close() {
+    threads.close();
+    world.close();
+  }
+
+  private static RespReply send(ClusterLink link, String line) throws IOException {
+    return link.once(List.of(WriteCommand.of(0, List.of(line.split(" ", -1))))).getFirst();
+  }
+
+  private void write(String line) {
+    try {
+      Refusal.unless(send(client, line));
+    } catch (IOException failure) {
+      throw new AssertionError(line, failure);
+    }
+  }
+
+  /** The second connection of a local restore, and the second opening of a job's storage, follow the check that the cluster is empty. */
+  private void restore(boolean asJob, boolean replaces, Runnable afterCheck) throws IOException {
+    int[] opened = {0};
+    Runnable opening = () -> { if (++opened[0] == 2) afterCheck.run(); };
+    if (asJob) {
+      jobs.follow(jobs.submitRestore(world.mount(_ -> {
+        opening.run();
+        return new HoldingStorage();
+      }), replaces), report);
+      return;
+    }
+    RespLink.Opener cluster = () -> {
+      opening.run();
+      return tool.to(site).open();
+    };
+    new Restore(new BackupMoment(new HoldingStorage(), null, Long.MAX_VALUE, report), report, replaces, false)
+        .run(cluster.in(tool));
+  }
+
+  private CopyJob beginHeldRestore(boolean asJob) {
+    holdsLoad = true;
+    CopyJob restore = new CopyJob(tool, "restore", () -> restore(asJob, false, () -> {}));
+    assertTrue(world.eventually(() -> isHeld));
+    return restore;
+  }
+
+  private void finish(CopyJob restore) throws IOException {
+    holdsLoad = false;
+    restore.await();
+    assertEquals(List.of("41", RespReply.integer(1)),
+        List.of(ReplyParts.text(client.call("GET", "n")), client.call("DBSIZE")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, INCR n, EXISTS n", "false, INCR n, EXISTS n", "true, RAW.SET r 1, RAW.DEL r",
+      "false, RAW.SET r 1, RAW.DEL r"})
+  void aWriteAfterTheCheckFailsTheRestoreAndStays(boolean asJob, String write, String count) throws IOException {
+    String said = assertThrows(IOException.class, () -> restore(asJob, false, () -> write(write))).getMessage();
+    assertTrue(said.contains(WRITTEN_MEANWHILE), said);
+    assertEquals(RespReply.integer(1), send(client, count));
+    CopyState.requireComplete(client);
+    assertEquals(List.of(), IncompleteSpans.between(client, 0, Long.MAX_VALUE));
+    assertEquals(Map.of(), LeaseKeeper.all(client));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void everyWriteGetsLoadingWhileTheRestoreLoads(boolean asJob) throws IOException {
+    ClusterLink block = new ClusterLink(tool.to(site));
+    for (String line : List.of("MULTI", "INCR n")) Refusal.unless(send(block, line));
+    CopyJob restore = beginHeldRestore(asJob);
+    for (String line : List.of("INCR n", "MSET a 1 b 1", "RAW.SET r 1", "FLUSHALL", "BLPOP l 0", "FUNCTION FLUSH",
+        "EVAL redis.call('incr','n') 1 n", "REPLAY import  1 0 3 SET a 1")) {
+      RespReply reply = send(client, line);
+      assertTrue(reply.is(ErrorKind.INCOMPLETE_COPY), line + ": " + reply);
+    }
+    String refusal = assertThrows(Refusal.class, () -> Refusal.unless(send(block, "EXEC"))).getMessage();
+    assertTrue(refusal.matches("EXECABORT .*LOADING .*"), refusal);
+    finish(restore);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aTransactionThatWroteBeforeTheRestoreDoesNotCommitDuringIt(boolean asJob) throws IOException {
+    List<ClusterLink> open = new ArrayList<>();
+    for (SiteNode node : site.running()) {
+      // The node's own sessions stand for clients of a node that has not yet heard of the restore.
+      open.add(new ClusterLink(tool.inside(node)));
+      for (String line : List.of("BEGIN OPTIMISTIC", "INCR n")) Refusal.unless(send(open.getLast(), line));
+    }
+    CopyJob restore = beginHeldRestore(asJob);
+    for (ClusterLink link : open) assertInstanceOf(RespReply.Failure.class, send(link, "COMMIT"));
+    finish(restore);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, true", "false, false"})
+  void aSecondRestoreIsRefusedAndLeavesTheFirstAlone(boolean firstIsJob, boolean secondIsJob) throws IOException {
+    CopyJob first = beginHeldRestore(firstIsJob);
+    String said = assertThrows(IOException.class, () -> restore(secondIsJob, true, () -> {})).getMessage();
+    assertTrue(said.startsWith("a restore into this cluster is running"), said);
+    assertTrue(send(client, "GET n").is(ErrorKind.INCOMPLETE_COPY));
+    finish(first);
+  }
+
+  @Test
+  void theLeaseOfAKilledRestoreDoesNotKeepTheNextOneOut() throws IOException {
+    LeaseKeeper.create(client, "restore-killed", LeaseKeeper.SHORT.minusSeconds(18), RetentionLease.Kind.EXPIRED);
+    finish(new CopyJob(tool, "restore", () -> restore(false, false, () -> {})));
+    assertEquals(Map.of(), LeaseKeeper.all(client));
+  }
+
+  @Test
+  void aRestoreFailsIfItsPartialDataWasAcceptedMeanwhile() throws IOException {
+    CopyJob restore = beginHeldRestore(false);
+    CopyState.endRestore(new ClusterLink(CopyState.restoring(tool.to(site))));
+    String said = assertThrows(IOException.class, () -> finish(restore)).getMessage();
+    assertTrue(said.contains("accept-restore has let clients in"), said);
+  }
+}
