@@ -202,7 +202,7 @@ final class Diagnosis {
   }
 
   private void checkReadiness(long store, NodePulse node) {
-    if (!node.notReady().stream().allMatch(reason -> node.isRestoring() && reason.startsWith("copy:"))
+    if (!node.notReady().isEmpty()
         && !hasAny(node, StoreCondition.DISK_STALLED, StoreCondition.LOOP_STALLED, StoreCondition.NO_TIMESTAMPS))
       add("not-ready", WARNING, "stores", List.of(store),
           "Store " + store + " is not ready (" + String.join("; ", node.notReady()) + ").",

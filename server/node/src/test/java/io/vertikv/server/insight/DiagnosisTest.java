@@ -82,7 +82,6 @@ class DiagnosisTest {
           warning standby-interrupted  | {"standby": {"primary": "a:1", "state": "interrupted", "problem": "x", "appliedTs": 1}}
           critical standby-interrupted | {"standby": {"primary": "a:1", "state": "yielded", "problem": "x", "appliedTs": 0}}
           critical restore-unfinished  | {"restoring": true}
-          critical restore-unfinished  | {"restoring": true, "notReady": ["copy: a restore has not finished"]}
           warning follow-losses      | {"following": [{"master": "r:1", "state": "connected", "problem": "", "losses": 3}]}
           """)
   void aFaultOfANodeIsOneFinding(String finding, String pulse) {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A client that writes one key into a new site, at a random point of a restore into that site. The site must refuse the write with
- * LOADING, or the restore must fail, or {@code --replace} must delete the key. Blocks.
+ * A client that writes one key into a new site, at a random point of a restore into that site. The site must refuse the write,
+ * never with READONLY, or the restore must fail, or {@code --replace} must delete the key. Blocks.
  */
 final class RestoreRival {
   private static final String KEY = "rival";
