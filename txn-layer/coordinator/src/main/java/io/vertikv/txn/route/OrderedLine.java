@@ -26,7 +26,8 @@ import java.util.List;
  *      └─────────────────────────── the channel has a target ◄────────────────────┘
  * </pre>
  *
- * <p>An attempt also ends when the line is empty. So neither the channel nor the leader has to remember an idle line.
+ * <p>An attempt takes one way: the transport, or the direct one to the replica here. It also ends when the line is empty. So neither the
+ * channel nor the leader has to remember an idle line.
  *
  * <p><b>When the region moves</b> ({@link RegionRouter}), everything leaves: what is under way comes back, and what has no outcome
  * then is placed anew, by its keys. Until then what belonged to the region goes on joining the line, so that it is not
@@ -109,10 +110,7 @@ final class OrderedLine implements RemoteSender.Listener {
   private void place(PendingOperation pending, boolean reads) {
     renewAttempt();
     // A replica that came after the last look tells the channel nothing, and what is refused here never bounces.
-    if (replica == null && !pending.travels()) {
-      channel.findReplica();
-      adoptReplica();
-    }
+    if (replica == null && !pending.travels()) lookForReplica();
     if (state == State.RESTING && !mayReadHere(pending)) channel.findsTarget();
     boolean readsHere = mayReadHere(pending);
     if (!leadsHere() && !pending.travels() && !readsHere) {
@@ -130,6 +128,20 @@ final class OrderedLine implements RemoteSender.Listener {
       if (refused == null) enter(pending);
       else refuse(pending, refused);
     }
+  }
+
+  /**
+   * While this store had no replica, the attempt may have been sent to this store through the transport. The direct way to the new replica
+   * would overtake those operations, so the attempt ends.
+   */
+  private void lookForReplica() {
+    channel.findReplica();
+    LocalReplica found = channel.replica();
+    if (found != null && found.store() == target && line.count() > 0) {
+      turnAway();
+      afterLanding();
+    }
+    adoptReplica();
   }
 
   private boolean mayReadHere(PendingOperation pending) {

@@ -386,6 +386,19 @@ class OrderedLineTest {
   }
 
   @Test
+  void theDirectWayToANewReplicaDoesNotOvertakeWhatWasSentToThisStoreBefore() {
+    RouteCluster cluster = new RouteCluster(true, RouteConfig.defaults());
+    cluster.withoutReplica.add(1L);
+    cluster.lead(1);
+    cluster.send(Note.write("first"));
+    assertEquals(1, cluster.wire.requests, "the first write is in the transport");
+    cluster.withoutReplica.clear();
+    cluster.run(Note.bound(Mode.READ, "finds the replica"), Note.write("second"));
+    assertEquals(List.of("first", "finds the replica", "second"), cluster.notebook.lines);
+    assertEquals(1, cluster.wire.requests, "the others take the direct way");
+  }
+
+  @Test
   void whatIsForTheLeaderOnlyIsRefusedElsewhere() {
     RouteCluster cluster = RouteCluster.ledBy(2);
     Note read = Note.bound(Mode.READ, "r");

@@ -9,9 +9,11 @@ import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.remote.OperationServer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 
 /** Three stores with a replica of one region each, and a router on store 1. */
 public final class RouteCluster {
@@ -24,6 +26,8 @@ public final class RouteCluster {
   public final Map<Long, OperationServer> servers = new HashMap<>();
   public final RouteNetwork wire = new RouteNetwork(time, store -> servers.get(store));
   final RegionRouter gateway;
+  /** Stores that do not find their replica, as while it moves to another loop. */
+  final Set<Long> withoutReplica = new HashSet<>();
 
   RouteCluster(boolean sameLoop, RouteConfig config) {
     Loop home = time.loop();
@@ -35,13 +39,13 @@ public final class RouteCluster {
       replicas.put(store, replica);
       views.put(store, view);
       LocalReplica local = new LocalReplica(REGION, store, region, replica, replica, null, view);
-      locals.put(store, id -> id == REGION ? local : null);
+      locals.put(store, id -> id == REGION && !withoutReplica.contains(local.store()) ? local : null);
       servers.put(store,
           new OperationServer(new OperationServer.Environment(region, wire, locals.get(store), null, () -> true),
               Note::decode, new SingleKeys(), config.limits()));
     }
     RouteCache cache = new RouteCache();
-    cache.put(List.of(new RegionRoute(REGION, KeyRange.ALL, RegionEpoch.FIRST, 0, List.of())));
+    cache.put(List.of(new RegionRoute(REGION, KeyRange.ALL, RegionEpoch.FIRST, 0, List.of(1L, 2L, 3L))));
     gateway = new RegionRouter(home, wire, locals.get(1L), cache, (_, done) -> done.accept(List.of()), config,
         new Random(7));
   }
