@@ -64,12 +64,13 @@ final class SnapshotPage {
   /** Goes on as long as each key is one row. Returns where to go on behind another; null: the page is complete. */
   private byte[] scan(byte[] from) {
     try (Cursor cursor = tx.scan(new KeyRange(from, range.end()), Direction.FORWARD)) {
-      while (cursor.next()) {
+      for (byte[] last = from; cursor.next();) {
         byte[] key = cursor.key();
-        if (isFull()) {
-          next = SnapshotCursor.at(from(key));
+        if (isFull() && boundBefore(key, last) instanceof byte[] bound) {
+          next = SnapshotCursor.at(from(bound));
           return null;
         }
+        last = key;
         rows++;
         if (RedisKeys.isOfKey(key)) {
           Header header = Header.decode(cursor.value());
@@ -88,6 +89,17 @@ final class SnapshotPage {
       }
     }
     return null;
+  }
+
+  /**
+   * Where the next page can begin, behind {@code last}. Clients send that bound back as text, so it leaves out the names of keys and members,
+   * which may be as long as an argument. Null: the row is one that no header names, and can be skipped on this page.
+   */
+  private static byte[] boundBefore(byte[] row, byte[] last) {
+    if (!RedisUnits.INSTANCE.contains(row)) return row;
+    byte[] place = Arrays.copyOf(row, RedisKeys.PLACE_BYTES);
+    if (Arrays.compareUnsigned(place, last) > 0) return place;
+    return RedisKeys.isHeader(row) ? row : null;
   }
 
   private void parts(Key key, Header header) {

@@ -28,18 +28,23 @@ abstract class CollectionType extends CoreType {
     return header.encoding().hasParts() ? largeEncoding : header.encoding() == Encoding.INTSET ? "intset" : "listpack";
   }
 
-  /** The position is the end of a row's key. */
+  /**
+   * The position is the start of the next row's name, as far as it differs from the last row's. A client sends it back as text, so the whole
+   * name of a long member would exceed the limit of an argument.
+   */
   @Override
   final Part readRows(Tx tx, Key key, Header header, long offset, byte[] position) {
     KeyRange all = RedisKeys.elements(key, header.generation());
     PartBuilder part = new PartBuilder(header.type());
     byte[] from = new ByteWriter().raw(all.start()).raw(position).toByteArray();
     try (Cursor rows = Removals.of(header).visible(key, tx.scan(new KeyRange(from, all.end()), Direction.FORWARD))) {
-      while (rows.next()) {
+      for (byte[] last = from; rows.next();) {
         byte[] row = rows.key();
         if (!part.takes(elementsIn(rows.value()), (long) row.length + rows.value().length))
-          return new Part(part.value(), part.count(), Arrays.copyOfRange(row, all.start().length, row.length));
+          return new Part(part.value(), part.count(),
+              Arrays.copyOfRange(row, all.start().length, Arrays.mismatch(last, row) + 1));
         add(RedisKeys.subOf(key, row), rows.value(), part);
+        last = row;
       }
     }
     return new Part(part.value(), part.count(), null);
