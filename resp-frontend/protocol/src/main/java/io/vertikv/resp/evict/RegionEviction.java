@@ -217,9 +217,14 @@ final class RegionEviction {
     @Override
     public void keys(Consumer<byte[]> each) {}
 
-    /** Only figures that may lead to an eviction are worth waking a sleeping group. */
+    /**
+     * Only figures that may lead to an eviction are worth waking a sleeping group. A round has one operation in each region, and needs
+     * them all: the limit on operations would refuse the same regions in every round, and no excess would be proven.
+     */
     @Override
-    public boolean is(OperationTrait trait) { return trait == OperationTrait.NEEDS_NO_PROOF && !samples(); }
+    public boolean is(OperationTrait trait) {
+      return trait == OperationTrait.PART_OF_FAN_OUT || trait == OperationTrait.NEEDS_NO_PROOF && !samples();
+    }
 
     private boolean samples() { return request != null && request.samples(); }
 

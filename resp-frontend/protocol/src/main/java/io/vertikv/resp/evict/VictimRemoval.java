@@ -12,6 +12,7 @@ import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -49,6 +50,10 @@ final class VictimRemoval implements RegionOperation {
 
   @Override
   public Mode mode() { return Mode.WRITE; }
+
+  /** A region has one removal under way, and the clients that fill the limit on operations may wait for the room that it makes. */
+  @Override
+  public boolean is(OperationTrait trait) { return trait == OperationTrait.PART_OF_FAN_OUT; }
 
   @Override
   public void keys(Consumer<byte[]> each) { victims.forEach(victim -> each.accept(victim.key())); }

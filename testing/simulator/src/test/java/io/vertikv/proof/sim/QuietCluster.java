@@ -13,10 +13,12 @@ import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.ClusterSize;
+import io.vertikv.proof.sim.profile.SizedProfile;
 import io.vertikv.proof.sim.workload.ReplyParser;
 import io.vertikv.proof.sim.workload.RespClients;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.route.RouteConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,14 +38,17 @@ public final class QuietCluster implements AutoCloseable {
   private final SimScheduler time;
   private final SimCluster cluster;
 
-  public QuietCluster(int regions) {
+  public QuietCluster(int regions) { this(regions, RouteConfig.defaults()); }
+
+  public QuietCluster(int regions, RouteConfig route) {
     SimPlan plan = LongStream.iterate(1, seed -> seed + 1)
         .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(), Set.of(),
             Optional.of(new ClusterSize(STORES, regions))))
         .filter(each -> each.profile().requestIds).findFirst().orElseThrow();
     SimRandom random = new SimRandom(plan.seed());
     time = new SimScheduler(random.of("ties"));
-    cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE, plan.profile());
+    cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE,
+        new SizedProfile(new SimRandom(plan.seed()), plan.size().orElseThrow(), route));
     cluster.network().keepOrder();
     pass(SETTLING_MILLIS);
   }

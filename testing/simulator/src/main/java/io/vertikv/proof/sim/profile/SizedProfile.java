@@ -27,9 +27,14 @@ public final class SizedProfile extends FaultProfile {
   private static final int DELAY_MICROS_MAX = 500;
   private static final int CLIENT_PATIENCE_MILLIS = 10_000;
 
-  public SizedProfile(SimRandom random, ClusterSize size) {
+  private final RouteConfig route;
+
+  public SizedProfile(SimRandom random, ClusterSize size) { this(random, size, RouteConfig.defaults()); }
+
+  public SizedProfile(SimRandom random, ClusterSize size, RouteConfig route) {
     super(random, new Swarm(random, Focus.SIZED, Set.of(), EnumSet.allOf(SimFeature.class), true), Focus.SIZED,
         Optional.of(size));
+    this.route = route;
   }
 
   @Override
@@ -54,7 +59,7 @@ public final class SizedProfile extends FaultProfile {
   public RegionConfig region() { return RegionConfig.defaults(); }
 
   @Override
-  public RouteConfig route() { return RouteConfig.defaults(); }
+  public RouteConfig route() { return route; }
 
   @Override
   public RaftConfig raft() { return RaftConfig.defaults(); }

@@ -13,6 +13,7 @@ import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.txn.route.RouteConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,19 @@ class IdleEvictionTest {
     }
   }
 
+  @Test
+  void aLoopEvictsInMoreRegionsThanItAdmitsOperations() {
+    RouteConfig usual = RouteConfig.defaults();
+    RouteConfig.Limits oneOperation = new RouteConfig.Limits(1, 1 << 20, 1 << 20, 1 << 16, 1 << 16, 100, 1 << 20, 8, 8);
+    try (Cache cache = new Cache(new QuietCluster(30, new RouteConfig(true, usual.leaderWaitNanos(),
+        usual.answerWaitNanos(), usual.retryMillis(), usual.busyRegionNanos(), oneOperation)))) {
+      for (int i = 0; i < KEYS; i++) cache.ask("SET", "key" + i, VALUE);
+      cache.limit(LIMIT_BYTES / 2, EvictionPolicy.ALLKEYS_LRU);
+      cache.pass(IDLE_MILLIS);
+      assertJustBelow(LIMIT_BYTES / 2, cache);
+    }
+  }
+
   private static void assertJustBelow(long limitBytes, Cache cache) {
     long used = cache.usedBytes();
     assertTrue(used <= limitBytes && used > limitBytes - 2L * VALUE.length(), used + " bytes");
@@ -102,8 +116,10 @@ class IdleEvictionTest {
     private final QuietCluster quiet;
     private final SimCluster cluster;
 
-    Cache(int regions) {
-      quiet = new QuietCluster(regions);
+    Cache(int regions) { this(new QuietCluster(regions)); }
+
+    Cache(QuietCluster quiet) {
+      this.quiet = quiet;
       cluster = quiet.cluster();
       pass(IDLE_MILLIS);
     }

@@ -19,7 +19,7 @@ public enum OperationTrait {
   COVERS_RANGE,
   /** The waiting operation changes no data, though it runs as a write. A region need not remember its request, and so cannot forget it. */
   MAY_BE_REPEATED,
-  /** The operation is one region's part of a command that limits its parts under way. The limit on operations does not refuse it. */
+  /** The operation is one region's part of a command or a round of eviction, which limits its parts. The limit on operations does not refuse it. */
   PART_OF_FAN_OUT,
 
   // These concern a run over several regions.
