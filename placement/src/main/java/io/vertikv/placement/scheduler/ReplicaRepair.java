@@ -26,6 +26,8 @@ import java.util.List;
  * <li>the leader moves to where the rule wants it;
  * <li>a replica that could be farther from the others is replaced by one that is.
  * </ol>
+ *
+ * While no store can take a lost or missing replica, learners are still promoted, and the leader still moves.
  */
 public final class ReplicaRepair implements RegionCheck {
   @Override
@@ -40,10 +42,15 @@ public final class ReplicaRepair implements RegionCheck {
     Targets targets = new Targets(view, tally, name());
     for (int p = 0; p < region.peers().size(); p++) {
       RegionPeer peer = region.peers().at(p);
-      if (fit.demandOf(p) != null && fit.lost(peer)) return replaceLost(region, peer, fit.demandOf(p), view, targets);
+      if (fit.demandOf(p) == null || !fit.lost(peer)) continue;
+      Proposal replacement = replaceLost(region, peer, fit.demandOf(p), view, targets);
+      return replacement != null ? replacement : moveLeader(region, fit, view);
     }
     List<RegionPeer> extra = fit.extra();
-    if (fit.missing() != null) return fill(region, fit.missing(), extra, targets);
+    if (fit.missing() != null) {
+      Proposal addition = fill(region, fit.missing(), extra, targets);
+      return addition != null ? addition : moveLeader(region, fit, view);
+    }
     // Until the split, a part of the region may be under a rule that wants the replica.
     if (!extra.isEmpty() && !fit.lost(extra.getFirst()) && view.spansRules(region))
       return tally.none(name(), Reason.NOTHING_TO_DO);
@@ -148,6 +155,7 @@ public final class ReplicaRepair implements RegionCheck {
     boolean wrong = fit.demandOf(leader) != null && !fit.demandOf(leader).role().mayLead();
     for (int p = 0; p < region.peers().size(); p++) {
       RegionPeer peer = region.peers().at(p);
+      if (fit.demandOf(p) == null || fit.lost(peer)) continue;
       DemandRole role = fit.demandOf(p).role();
       if (role.votes() && peer.role() == PeerRole.LEARNER && region.health().good(peer.id())) {
         return promote(region, peer);

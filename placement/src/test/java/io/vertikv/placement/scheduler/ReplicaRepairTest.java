@@ -156,6 +156,45 @@ class ReplicaRepairTest {
     nothing(Reason.NO_TARGET, region);
   }
 
+  private void leadFromStore(long leader, int replicas) {
+    rule(new Demand(DemandRole.LEADER, 1, List.of(LabelConstraint.in("host", "h" + leader)), List.of()),
+        Demand.voters(replicas - 1, List.of()));
+  }
+
+  private void startWithHosts(int stores) {
+    cluster = new SmallCluster(0);
+    for (int id = 1; id <= stores; id++) cluster.store(id, StoreLabels.of("host", "h" + id));
+  }
+
+  @Test
+  void theLeaderMovesWhileNoStoreCanReplaceALostReplica() {
+    startWithHosts(3);
+    leadFromStore(2, 3);
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    cluster.pass(2_000_000, 3);
+    assertEquals(new OperatorGoal.MoveLeader(2), wish(region));
+    nothing(Reason.NO_TARGET, cluster.region(2, 2, 1, 3));
+  }
+
+  @Test
+  void theLeaderMovesWhileNoStoreCanTakeAMissingReplica() {
+    startWithHosts(3);
+    leadFromStore(2, 4);
+    assertEquals(new OperatorGoal.MoveLeader(2), wish(cluster.region(1, 1, 2, 3)));
+  }
+
+  @Test
+  void aLearnerIsPromotedWhileARemovalWaitsForAStore() {
+    startWithHosts(4);
+    cluster.region(1, 1, 2, 3);
+    cluster.apply(new ClusterCommand.ChangeLife(1, StoreLife.REMOVING));
+    leadFromStore(4, 4);
+    RegionPeer[] halfway = {voter(101, 1), voter(102, 2), voter(103, 3), learner(104, 4)};
+    assertEquals(new OperatorGoal.PromoteReplica(4), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, halfway)));
+    RegionPeer[] leaving = {learner(101, 1), voter(102, 2), voter(103, 3), voter(104, 4)};
+    nothing(Reason.NO_TARGET, cluster.report(1, new RegionEpoch(1, 10), 104, PeerHealth.GOOD, leaving));
+  }
+
   @Test
   void aJointPhaseThatNobodyEndsIsEnded() {
     RegionPeer[] joint = {voter(101, 1), voter(102, 2), new RegionPeer(103, 3, PeerRole.OUTGOING), new RegionPeer(104,
