@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.invariant;
 
 import io.vertikv.placement.cluster.ClusterState;
+import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.rule.PlacementRule;
@@ -43,7 +44,7 @@ public record ReplicaCount(SimCluster cluster) {
   private String lacking(long region, Set<Long> staying) {
     ReferenceStore reference = cluster.ledger().reference();
     Membership members = reference.membership(region);
-    Set<Long> stores = stores(members, reference.addresses(region));
+    Set<Long> stores = stores(members.voters(), reference.addresses(region));
     KeyRange range = RegionRecord.read(reference.engine(), region).orElseThrow().range();
     RuleBook rules = record().rules();
     if (rules.edgeWithin(Bytes.of(range.start()), Bytes.of(range.end())) != null)
@@ -52,9 +53,24 @@ public record ReplicaCount(SimCluster cluster) {
     int wanted = rule == null ? REPLICAS : rule.replicas();
     if (rule != null && !isLedAsWanted(region, rule, stores, staying))
       return " region " + region + " on stores " + stores + " is not led where its rule demands";
-    boolean right = members.voters().size() == wanted && members.peers().size() == wanted && !members.isJoint()
-        && stores.size() == wanted && staying.containsAll(stores);
-    return right ? unreported(region, stores) : " region " + region + " has " + members + " on stores " + stores;
+    Set<Long> holders = stores(members.peers(), reference.addresses(region));
+    boolean placed = rule != null && removalMustWait(wanted, staying)
+        ? stores.containsAll(staying) && holders.size() <= wanted
+        : members.voters().size() == wanted && stores.size() == wanted && holders.equals(stores)
+            && staying.containsAll(stores);
+    return placed && holders.size() == members.peers().size() && !members.isJoint()
+        ? unreported(region, holders)
+        : " region " + region + " has " + members + " on stores " + stores;
+  }
+
+  /**
+   * The operator does not see a removal that is in the log but not yet applied, and may set a rule that needs that store. Then every other
+   * store must have a voter, and no store is left for the replicas of the one that is being removed.
+   */
+  private boolean removalMustWait(int wanted, Set<Long> staying) {
+    long removing = record().stores().values().stream()
+        .filter(store -> store.life() == StoreLife.REMOVING && !cluster.node(store.id()).lost()).count();
+    return staying.size() < wanted && staying.size() + removing >= wanted;
   }
 
   /** Empty if placement knows the region's stores, its leader and its epoch, and so its range. */
@@ -91,7 +107,7 @@ public record ReplicaCount(SimCluster cluster) {
     for (SimNode node : cluster.living()) {
       RaftGroup group = node.up() ? node.store().replicas().oracle().group() : null;
       if (group == null || !group.leads()) continue;
-      Set<Long> stores = stores(group.membership(), group.addresses());
+      Set<Long> stores = stores(group.membership().voters(), group.addresses());
       boolean right = !group.membership().isJoint() && stores.size() >= REPLICAS && staying.containsAll(stores);
       if (right && !leadsWhereWanted(node.id(), staying))
         return " the placement group is led outside the leaders' zone";
@@ -111,10 +127,9 @@ public record ReplicaCount(SimCluster cluster) {
     return true;
   }
 
-  private static Set<Long> stores(Membership members, PeerAddresses addresses) {
+  private static Set<Long> stores(PeerSet peers, PeerAddresses addresses) {
     Set<Long> stores = new TreeSet<>();
-    PeerSet voters = members.voters();
-    for (int i = 0; i < voters.size(); i++) stores.add(addresses.storeOf(voters.at(i)));
+    for (int i = 0; i < peers.size(); i++) stores.add(addresses.storeOf(peers.at(i)));
     return stores;
   }
 
