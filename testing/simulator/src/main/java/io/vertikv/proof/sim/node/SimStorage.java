@@ -57,6 +57,9 @@ final class SimStorage implements StoreStorage {
   private final ClientWorkers clientWorkers;
   private final List<SimWorker> lanes = new ArrayList<>();
   private LogWriter writer;
+  /** How long the log's next step waits for a processor, and the sum of such waits within syncs. */
+  private long stepProcessorWaitNanos;
+  private long syncProcessorWaitNanos;
   private LogSink sink;
   private final Map<Loop, ApplyWorker> applies = new HashMap<>();
   private boolean dead;
@@ -125,11 +128,23 @@ final class SimStorage implements StoreStorage {
     SimAilments machine = node.ailments();
     return (_, work, laneFailed) -> {
       SimWorker lane = new SimWorker(cluster.time(), work, cluster.mutation() != Mutation.SLEEPING_THREAD_NOT_WOKEN,
-          () -> node.diskNanos() + (ofLog ? machine.logDelayNanos() : 0),
-          step -> machine.access(ofLog, step), laneFailed);
+          ofLog ? this::logStepNanos : node::diskNanos,
+          step -> machine.access(ofLog, ofLog ? () -> runLogStep(step) : step), laneFailed);
       lanes.add(lane);
       return lane;
     };
+  }
+
+  private long logStepNanos() {
+    stepProcessorWaitNanos = node.ailments().processorWaitNanos();
+    return node.diskNanos() + node.ailments().logDelayNanos();
+  }
+
+  private void runLogStep(Runnable step) {
+    long waitNanos = stepProcessorWaitNanos;
+    long syncNanos = writer.progress().syncNanos();
+    step.run();
+    syncProcessorWaitNanos += Math.min(waitNanos, writer.progress().syncNanos() - syncNanos);
   }
 
   @Override
@@ -193,12 +208,15 @@ final class SimStorage implements StoreStorage {
   @Override
   public StoreReport.Disk space() { return SPACE; }
 
-  /** Syncs are timed by the clock of periodic work, as stalls are. */
+  /**
+   * The disk's part of a sync is timed by the clock of periodic work, as stalls are. A wait for a processor counts as it does in the loops'
+   * lag, because a store compares the two.
+   */
   @Override
   public LogWriter.Progress logProgress() {
     LogWriter.Progress sums = writer.progress();
     return new LogWriter.Progress(sums.waits(), sums.batches(), sums.syncs(),
-        sums.syncNanos() * cluster.profile().backgroundSpeed());
+        (sums.syncNanos() - syncProcessorWaitNanos) * cluster.profile().backgroundSpeed() + syncProcessorWaitNanos);
   }
 
   @Override
