@@ -13,6 +13,7 @@ import io.vertikv.sql.store.ThreadScheduler;
 import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.text.SqlParser;
 import io.vertikv.sql.type.BoundParameters;
+import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +42,8 @@ final class SimSqlSession {
   long nowNanos() { return process.cluster.time().nowNanos(); }
 
   void sleep(long millis) { waits.sleep(millis); }
+
+  boolean hasRawKey(Buffer key) { return waits.await(new RawClient(null, process.line).get(key)) != null; }
 
   /** Returns the rows, with bars between their values. After a failure the session is outside of a transaction. */
   List<String> run(String sql) {

@@ -40,10 +40,16 @@ final class SqlBank {
   /** The notes that may or may not be there. */
   private final Set<Integer> open = new HashSet<>();
   private int lastNote;
+  private boolean isCatalogOld;
 
   SqlBank(RandomGenerator random) { this.random = random; }
 
   int acknowledged() { return acknowledged.size(); }
+
+  /** Under a catalog of release 1.0.0, an INSERT waits for LOCK TABLE only with {@code sql-read-committed}. */
+  void noteOldCatalog() {
+    isCatalogOld = true;
+  }
 
   void create(SimSqlSession sql) {
     for (String statement : List.of("create table if not exists accounts (id int primary key, balance int not null)",
@@ -87,7 +93,8 @@ final class SqlBank {
 
   void note(SimSqlSession sql) {
     int id = ++lastNote;
-    commit(id, () -> use(sql, NOTES, insert(id)));
+    if (isCatalogOld && !sql.process.readsCommitted) commit(id, () -> sql.run(insert(id)));
+    else commit(id, () -> use(sql, NOTES, insert(id)));
   }
 
   private static String insert(int id) { return "insert into notes (id, v) values (%d, %d)".formatted(id, -id); }

@@ -6,7 +6,9 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.ordered.OrderedKeys;
+import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,8 @@ public final class SqlTrial {
   private static final int IDS = 6;
   private static final String OF_CATALOG = new String(Tuple.of("sql").toByteArray(), StandardCharsets.ISO_8859_1)
       + "\2";
+  /** The first change of the schema at a cluster version with leases writes this key. */
+  private static final Buffer ADMITS_LEASES = Tuple.of("sql", "catalog", 8).pack();
 
   private final SimCluster cluster;
   private final Runnable step;
@@ -50,10 +54,17 @@ public final class SqlTrial {
 
   public void run() {
     try {
+      boolean leasesExist = cluster.programs().supported(Feature.SQL_LEASES);
       runAlone(bank::create);
       faults.split(place(1, 0));
       faults.split(place(1, 1 + random.nextInt(SqlBank.ACCOUNTS)));
-      runAlone(this::writeWithoutCatalog);
+      runAlone(sql -> {
+        // A lost store may hold the cluster version back. Every transaction then reads the catalog, as in release 1.0.0.
+        boolean admitsLeases = sql.hasRawKey(ADMITS_LEASES);
+        SimViolation.check(admitsLeases || !leasesExist, "the catalog admits no leases, though all stores have them");
+        if (admitsLeases) writeWithoutCatalog(sql);
+        else bank.noteOldCatalog();
+      });
       runUnderFaults();
       runAlone(bank::checkAtEnd);
       cluster.acts(SimFeature.SQL);
