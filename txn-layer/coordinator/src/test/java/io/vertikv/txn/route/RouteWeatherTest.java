@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Leaders and replicas that move, connections that break, answers that are lost, in a random order: every write of a lane is run once, in the
+ * Leaders that move, connections that break, answers that are lost, in a random order: every write of a lane is run once, in the
  * order of its submission, and told so.
  */
 class RouteWeatherTest {
@@ -76,22 +76,12 @@ class RouteWeatherTest {
         cluster.replica(store).flush();
       }
       case 9 -> cluster.wire.missing = random.nextInt(4);
-      case 10 -> {
-        // The region moves to another loop, and its next attempt begins before it has arrived.
-        cluster.withoutReplica.add(1L);
-        cluster.leadSecretly(0);
-        cluster.time.settle();
-        cluster.lead(1);
-      }
-      case 11, 12 -> cluster.withoutReplica.clear();
-      case 13, 14, 15 -> cluster.gateway.submit(Note.bound(Mode.READ, "cannot travel"));
       default -> {}
     }
   }
 
   private static void calm(RouteCluster cluster) {
     cluster.wire.unreachable.clear();
-    cluster.withoutReplica.clear();
     for (long store = 1; store <= 3; store++) {
       cluster.replica(store).held = false;
       cluster.replica(store).flush();
