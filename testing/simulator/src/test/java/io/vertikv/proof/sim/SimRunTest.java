@@ -57,6 +57,12 @@ class SimRunTest {
       108509160, GRACEFUL_STOPS FALSE_SUSPICIONS
       2283, SNAPSHOTS PLACEMENT
       30, SEARCH SLOW_NETWORK CRASHES
+      176156641, GENERATED_COMMANDS SINGLE_NODE LOOP_MOVES
+      176157652, CHANGE_FEED LARGE_VALUES
+      176155818, EVICTION REGIONS
+      176154918, PLACEMENT_RULE DRAINS
+      176155964, SQL UPGRADE LOST_STORE
+      176157366, SERVICE_CHECK OVERLOAD
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);
