@@ -110,7 +110,9 @@ public enum Feature {
   /** Keys may hold time series, and stores answer queries for their labels. */
   TIME_SERIES(30),
   /** Keys may hold count-min sketches, Top-K lists and t-digests. */
-  SKETCHES(30);
+  SKETCHES(30),
+  /** A query of an index may take several rounds: for the counts of its words, and for the place of its page. */
+  SEARCH_ROUNDS(31);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -12,6 +12,7 @@ import io.vertikv.search.expression.RowValue;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMatch;
+import io.vertikv.search.index.SearchRound;
 import io.vertikv.search.pipeline.BestRows;
 import io.vertikv.search.pipeline.PipelineBuilder;
 import io.vertikv.search.pipeline.PipelineResult;
@@ -72,6 +73,9 @@ public final class AggregateRead implements IndexRead {
   }
 
   @Override
+  public SearchQuery scored() { return query; }
+
+  @Override
   public byte[] runAtStore(QueryScope scope) {
     if (ranksFirst()) {
       BestRows ranking = ranking(scope.budget());
@@ -112,6 +116,13 @@ public final class AggregateRead implements IndexRead {
       if (row.place().compareTo(options.after) > 0) scan.add(row);
       if (scan.lastKept() instanceof PipelineRow last) placeMax = RedisKeys.placeAt(last.place().array());
     }
+  }
+
+  @Override
+  public Conclusion conclude(List<byte[]> parts, SearchRound round, Asker asker, QueryBudget budget) {
+    return !ranksFirst() && pipeline.locatePage(parts, budget) instanceof Bytes page
+        ? new Located(page)
+        : new Replied(merge(parts, asker, budget));
   }
 
   @Override

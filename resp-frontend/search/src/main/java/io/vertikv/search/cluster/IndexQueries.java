@@ -13,12 +13,15 @@ import io.vertikv.search.command.IndexRead;
 import io.vertikv.search.command.ReadCommand;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.SearchMemory;
+import io.vertikv.search.index.SearchRound;
+import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.label.LabelIndex;
 import io.vertikv.search.store.IndexedKeys;
 import io.vertikv.search.store.RangeSet;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,6 +31,8 @@ import java.util.function.Function;
 public final class IndexQueries {
   public static final CommandError NOT_PERMITTED = new CommandError(ErrorKind.NO_PERMISSION,
       "User does not have the required permissions to query the index");
+  private static final CommandError OTHER_WORDS = new CommandError(ErrorKind.ERR,
+      "the nodes' programs divide the query into different words");
 
   private final SearchNode.Environment node;
   private final SearchServer ownStore;
@@ -64,7 +69,7 @@ public final class IndexQueries {
         IndexSpec index = args.length(1) > IndexCatalog.NAME_BYTES_MAX ? null : copy.catalog().find(args.text(1));
         if (index == null) validate(() -> refuse(IndexCatalog.UNKNOWN_INDEX.text()));
         else if (!permits(session, command, index, false)) validate(() -> refuse(NOT_PERMITTED.text()));
-        else survey(copy.keys().get(index.id()), args, results -> merge(index, args, results));
+        else query(copy.keys().get(index.id()), args, firstRound());
       }
     }.begin();
   }
@@ -77,8 +82,7 @@ public final class IndexQueries {
 
       @Override
       void attempt(KnownCatalogs.Copy copy) {
-        IndexSpec index = LabelIndex.definition(db());
-        survey(new IndexedKeys(db(), index), args, results -> merge(index, args, results));
+        query(new IndexedKeys(db(), LabelIndex.definition(db())), args, firstRound());
       }
     }.begin();
   }
@@ -89,6 +93,10 @@ public final class IndexQueries {
       @Override
       void attempt(KnownCatalogs.Copy copy) { validate(() -> then.accept(reply.apply(copy.catalog()))); }
     }.begin();
+  }
+
+  private SearchRound firstRound() {
+    return node.version().supports(Feature.SEARCH_ROUNDS) ? SearchRound.FIRST : SearchRound.ONLY;
   }
 
   /** A command, which begins again whenever the node's copy of the catalog turns out to be old. */
@@ -133,16 +141,22 @@ public final class IndexQueries {
 
     /** Runs the task if the copy is current. */
     final void validate(Runnable task) {
-      survey(null, Args.of(0), _ -> task.run());
+      survey(null, Args.of(0), SearchRound.ONLY, _ -> task.run());
+    }
+
+    /** Runs this round of a command, and those that it leads to. */
+    final void query(IndexedKeys keys, Args args, SearchRound round) {
+      if (loop.nanoTime() - deadlineNanos > 0) refuse(QueryBudget.TIMED_OUT.text());
+      else survey(keys, args, round, results -> conclude(keys, args, round, results));
     }
 
     /** @param keys null: only the catalog is asked for */
-    final void survey(IndexedKeys keys, Args args, Consumer<List<SearchAnswer.Result>> covered) {
+    private void survey(IndexedKeys keys, Args args, SearchRound round, Consumer<List<SearchAnswer.Result>> covered) {
       whenCovered = covered;
       RangeSet wanted = new RangeSet(keys == null ? List.of() : keys.ranges());
       wanted.add(new KeyRange(RedisKeys.catalog(db), RedisKeys.after(RedisKeys.catalog(db))));
       SearchRequest request = new SearchRequest(db, keys == null ? 0 : keys.spec().id(), true,
-          TimeUnit.NANOSECONDS.toMillis(deadlineNanos - loop.nanoTime()), wanted.ranges(), args);
+          TimeUnit.NANOSECONDS.toMillis(deadlineNanos - loop.nanoTime()), wanted.ranges(), args, round);
       new SearchSurvey(node, ownStore, loop, request, asker, this).start(session.frontEnd().regionRoutes().map());
     }
 
@@ -169,14 +183,26 @@ public final class IndexQueries {
 
     final void refuse(String error) { then.accept(RespReply.error(error)); }
 
-    final void merge(IndexSpec index, Args args, List<SearchAnswer.Result> results) {
+    private void conclude(IndexedKeys keys, Args args, SearchRound round, List<SearchAnswer.Result> results) {
       if (results.getFirst() instanceof SearchAnswer.Merged(RespReply reply)) {
         then.accept(reply);
         return;
       }
+      List<WordCounts> counts = results.stream().filter(SearchAnswer.Counts.class::isInstance)
+          .map(result -> ((SearchAnswer.Counts) result).counts()).toList();
+      if (!counts.isEmpty()) {
+        if (counts.stream().allMatch(counts.getFirst()::fits))
+          query(keys, args, round.with(counts.stream().reduce(WordCounts::plus).orElseThrow()));
+        else refuse(OTHER_WORDS.text());
+        return;
+      }
       List<byte[]> parts = results.stream().map(result -> ((SearchAnswer.Part) result).bytes()).toList();
-      new PartsMerge(session, node.ports().queries(), ownStore.budget(deadlineNanos), asker, then)
-          .start(parts, db, budget -> commands.apply(args).parser().parse(index, args, budget));
+      new PartsMerge(session, node.ports().queries(), ownStore.budget(deadlineNanos), asker, round, conclusion -> {
+        switch (conclusion) {
+          case IndexRead.Replied(RespReply reply) -> then.accept(reply);
+          case IndexRead.Located(Bytes page) -> query(keys, args, round.at(page));
+        }
+      }).start(parts, db, budget -> commands.apply(args).parser().parse(keys.spec(), args, budget));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.shared.RecordAccess;
 import io.vertikv.search.command.IndexRead;
 import io.vertikv.search.index.QueryBudget;
+import io.vertikv.search.index.SearchRound;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Makes a reply of the stores' parts. Workers parse and merge; between the two steps the session's loop reads the
+ * Concludes a round from the stores' parts. Workers parse and merge; between the two steps the session's loop reads the
  * {@link IndexRead.Remainder}s. So one thread at a time uses the budget.
  */
 final class PartsMerge {
@@ -24,19 +25,22 @@ final class PartsMerge {
   private final Executor workers;
   private final QueryBudget budget;
   private final IndexRead.Asker asker;
-  private final Consumer<RespReply> then;
+  private final SearchRound round;
+  private final Consumer<IndexRead.Conclusion> then;
   private final List<byte[]> parts = new ArrayList<>();
   private IndexRead read;
   private Iterator<IndexRead.Remainder> unread;
   private int transactions;
   private CommandError failure;
 
-  /** @param budget is closed before the reply is given. @param then runs on the session's loop */
-  PartsMerge(Session session, Executor workers, QueryBudget budget, IndexRead.Asker asker, Consumer<RespReply> then) {
+  /** @param budget is closed before the conclusion is given. @param then runs on the session's loop */
+  PartsMerge(Session session, Executor workers, QueryBudget budget, IndexRead.Asker asker, SearchRound round,
+      Consumer<IndexRead.Conclusion> then) {
     this.session = session;
     this.workers = workers;
     this.budget = budget;
     this.asker = asker;
+    this.round = round;
     this.then = then;
   }
 
@@ -61,9 +65,9 @@ final class PartsMerge {
       try {
         step.run();
       } catch (CommandError refusal) {
-        end(RespReply.error(refusal.text()));
+        fail(refusal);
       } catch (RuntimeException | StackOverflowError defect) {
-        end(RespReply.error(SearchServer.failed(defect).text()));
+        fail(SearchServer.failed(defect));
       }
     });
   }
@@ -78,7 +82,7 @@ final class PartsMerge {
     }
     if (transactions > 0) return;
     if (failure == null) work(this::merge);
-    else end(RespReply.error(failure.text()));
+    else fail(failure);
   }
 
   private void take(RecordAccess.Outcome<byte[]> outcome) {
@@ -92,10 +96,12 @@ final class PartsMerge {
     readRemainders();
   }
 
-  private void merge() { end(read.merge(parts, asker, budget)); }
+  private void merge() { end(read.conclude(parts, round, asker, budget)); }
 
-  private void end(RespReply reply) {
+  private void fail(CommandError error) { end(new IndexRead.Replied(RespReply.error(error.text()))); }
+
+  private void end(IndexRead.Conclusion conclusion) {
     budget.close();
-    session.loop().execute(() -> then.accept(reply));
+    session.loop().execute(() -> then.accept(conclusion));
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.search.cluster;
 
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.search.index.WordCounts;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -12,7 +13,8 @@ import java.util.List;
  * A store's answer to a {@link SearchRequest}.
  *
  * <pre>
- * version u8 = 1 | ranges | has catalog u8 | (revision u64 | settings)? | kind u8: 0 nothing, 1 part sized, 2 error text, 3 outdated
+ * version u8 = 1 | ranges | has catalog u8 | (revision u64 | settings)? | kind u8: 0 nothing, 1 part sized, 2 error text, 3 outdated,
+ *     4 {@link WordCounts}
  * </pre>
  *
  * @param covered in order
@@ -29,6 +31,9 @@ record SearchAnswer(List<KeyRange> covered, Catalog catalog, Result result) {
   record Nothing() implements Result {}
 
   record Part(byte[] bytes) implements Result {}
+
+  /** Instead of a part, whose scores need the counts of all stores. */
+  record Counts(WordCounts counts) implements Result {}
 
   record Refused(String error) implements Result {}
 
@@ -53,6 +58,7 @@ record SearchAnswer(List<KeyRange> covered, Catalog catalog, Result result) {
       case Part part -> out.u8(1).sized(part.bytes);
       case Refused refused -> out.u8(2).text(refused.error);
       case Outdated _ -> out.u8(3);
+      case Counts own -> own.counts.writeTo(out.u8(4));
       case Merged _ -> throw new IllegalStateException("a merged reply stays on its node");
     }).finish();
   }
@@ -68,6 +74,7 @@ record SearchAnswer(List<KeyRange> covered, Catalog catalog, Result result) {
       case 1 -> new Part(in.sized());
       case 2 -> new Refused(in.text());
       case 3 -> new Outdated();
+      case 4 -> new Counts(WordCounts.readFrom(in));
       default -> throw new MalformedBytes("an answer of unknown kind " + kind);
     };
     in.expectEnd();

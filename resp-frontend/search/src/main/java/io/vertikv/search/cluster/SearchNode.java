@@ -12,6 +12,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.RegionGateway;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,8 @@ public final class SearchNode {
    * @param others     the other stores, once the cluster supports search; any thread
    */
   public record Environment(long id, LocalStore store, SearchPorts ports, Loop home,
-      Function<Loop, Transport> transports, RegionGateway regions, Supplier<List<Long>> others) {}
+      Function<Loop, Transport> transports, RegionGateway regions, Supplier<List<Long>> others,
+      ClusterVersion version) {}
 
   private final Loop home;
   private final StoreIndexes indexes;

@@ -1,6 +1,7 @@
 package io.vertikv.search.cluster;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.search.index.SearchRound;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -11,7 +12,8 @@ import java.util.List;
  * What a store is asked for the regions that it leads.
  *
  * <pre>
- * kind u8 = SEARCH | version u8 = 1 | database u16 | index u64 | is all u8 | millis varint | ranges | count varint | word sized*
+ * kind u8 = SEARCH | version u8 | database u16 | index u64 | is all u8 | millis varint | ranges | count varint | word sized*
+ *     | in version 2, {@link SearchRound}
  * </pre>
  *
  * @param db     as stored
@@ -19,25 +21,30 @@ import java.util.List;
  * @param isAll  true: the wanted ranges are all that the query needs
  * @param millis the time that is left
  */
-record SearchRequest(int db, long index, boolean isAll, long millis, List<KeyRange> wanted, Args args) {
+record SearchRequest(int db, long index, boolean isAll, long millis, List<KeyRange> wanted, Args args,
+    SearchRound round) {
   private static final int VERSION = 1;
+  private static final int VERSION_OF_ROUNDS = 2;
 
   byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(RequestKind.SEARCH.code()).u8(VERSION).u16(db).u64(index).u8(isAll ? 1 : 0)
-        .varint(millis);
+    ByteWriter out = new ByteWriter().u8(RequestKind.SEARCH.code()).u8(round.mayRepeat() ? VERSION_OF_ROUNDS : VERSION)
+        .u16(db).u64(index).u8(isAll ? 1 : 0).varint(millis);
     KeyRange.writeList(wanted, out);
     out.varint(args.count());
     for (int i = 0; i < args.count(); i++)
       out.varint(args.length(i)).raw(args.buffer(), args.offset(i), args.length(i));
+    if (round.mayRepeat()) round.writeTo(out);
     return out.finish();
   }
 
   static SearchRequest decode(byte[] payload) {
     ByteReader in = new ByteReader(payload);
     in.u8();
-    in.expectVersion(VERSION, "query of an index");
+    boolean hasRound = in.peek() == VERSION_OF_ROUNDS;
+    in.expectVersion(hasRound ? VERSION_OF_ROUNDS : VERSION, "query of an index");
     SearchRequest request = new SearchRequest(in.u16(), in.u64(), in.u8() == 1, in.varint(), KeyRange.readList(in),
-        Args.of(0, in.list(in.count(), ByteReader::sized).toArray(byte[][]::new)));
+        Args.of(0, in.list(in.count(), ByteReader::sized).toArray(byte[][]::new)),
+        hasRound ? SearchRound.readFrom(in) : SearchRound.ONLY);
     in.expectEnd();
     return request;
   }

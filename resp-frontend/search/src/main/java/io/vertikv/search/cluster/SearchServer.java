@@ -13,6 +13,7 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.label.LabelIndex;
 import io.vertikv.search.store.LocalIndex;
 import io.vertikv.search.store.RangeSet;
@@ -180,8 +181,10 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
       SearchAnswer answer;
       try (QueryBudget budget = budget(after(request.millis()))) {
         SnapshotRows rows = new SnapshotRows(snapshot, nowMillis, budget);
-        boolean isWhole = request.isAll() && covered.equals(request.wanted());
-        answer = answer(new QueryScope(view, request.db(), rows, covered, isWhole, built, budget), rows);
+        boolean isWhole = index != null && request.round().page() == null
+            && index.keys().ranges().stream().allMatch(new RangeSet(covered)::contains);
+        answer = answer(new QueryScope(view, request.db(), rows, covered, isWhole, built, budget, request.round()),
+            rows);
       }
       then.accept(answer);
     }
@@ -216,8 +219,11 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
     private Result result(QueryScope scope) {
       if (index == null || scope.ranges().isEmpty()) return new SearchAnswer.Nothing();
       IndexRead read = command.parser().parse(index.keys().spec(), request.args(), scope.budget());
+      // The store that answers only for the catalog must not cost an index of one slot a further round.
+      boolean hasKeys = new RangeSet(scope.ranges()).overlapsAny(index.keys().ranges());
+      if (hasKeys && read.countsFirst(scope) instanceof WordCounts own) return new SearchAnswer.Counts(own);
       byte[] part = read.runAtStore(scope);
-      if (asker != null && scope.isWhole())
+      if (asker != null && scope.isWhole() && request.isAll() && scope.ranges().equals(request.wanted()))
         return new SearchAnswer.Merged(read.merge(List.of(part), asker, scope.budget()));
       if (part.length > PART_BYTES_MAX) throw PART_TOO_LARGE;
       return new SearchAnswer.Part(part);

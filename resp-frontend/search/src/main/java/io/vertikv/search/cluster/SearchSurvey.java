@@ -106,8 +106,7 @@ final class SearchSurvey {
   private void ask(Set<Long> stores) {
     long millis = Math.max(1, millisLeft());
     SearchRequest request = new SearchRequest(whole.db(), refusal == null ? whole.index() : 0, results.isEmpty(),
-        millis,
-        missing.ranges(), whole.args());
+        millis, missing.ranges(), whole.args(), whole.round());
     stores.removeAll(asked);
     asked.addAll(stores);
     if (stores.remove(node.id()))
@@ -167,7 +166,7 @@ final class SearchSurvey {
         return;
       }
       case SearchAnswer.Refused(String error) -> refuse(error);
-      case SearchAnswer.Part _, SearchAnswer.Merged _, SearchAnswer.Nothing _ -> keep(answer);
+      case SearchAnswer.Part _, SearchAnswer.Counts _, SearchAnswer.Merged _, SearchAnswer.Nothing _ -> keep(answer);
     }
     if (refusal != null && isValidated) {
       fail(refusal);

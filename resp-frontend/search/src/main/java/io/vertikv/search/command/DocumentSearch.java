@@ -7,10 +7,10 @@ import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.reply.ReplyCodec;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Numbers;
-import io.vertikv.redis.type.Slice;
 import io.vertikv.search.document.LoadedValue;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
+import io.vertikv.search.index.SearchRound;
 import io.vertikv.search.match.BestHits;
 import io.vertikv.search.match.HitOrder;
 import io.vertikv.search.match.SearchHit;
@@ -18,7 +18,6 @@ import io.vertikv.search.query.ScoreFormula;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.store.bytes.MalformedBytes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,13 +25,13 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * FT.SEARCH. Each store sends its first {@code offset + limit} hits with their contents, or all its nearest if KNN is sorted by anything else. A store that answers alone
- * loads only the page.
+ * FT.SEARCH. Each store sends its first {@code offset + limit} hits, or all its nearest if KNN is sorted by anything else. A store that
+ * answers alone loads only the page. The others load hits only for an early page, and only up to a size. If the page then has a hit
+ * without its fields, a further round asks for the {@link PageBounds}.
  *
  * <pre>
- * a store's part: total varint | highest score f64 | count varint | hit*
- * hit:            name sized | score f64 | with KNN, distance f64 | sort value | has contents u8 | payload and fields as replies, if it has
- * sort value:     0 u8 | 1 u8, number f64 | 2 u8, text sized
+ * a store's part: total varint | highest score f64 | count varint | row*
+ * row:            {@link HitCodec hit} | has contents u8 | payload and fields as replies, if it has
  * </pre>
  */
 final class DocumentSearch implements IndexRead {
@@ -46,39 +45,63 @@ final class DocumentSearch implements IndexRead {
       .doc(MODULE, "8.0.0", "O(N) with N matching documents", "Finds the documents of an index that match a query."),
       DocumentSearch::new);
   private static final int HIT_BYTES = 256;
-  private static final int NUMBER = 1;
-  private static final int TEXT = 2;
+  /** A store loads no more than about so much for hits that may not be on the page. */
+  private static final int EARLY_BYTES_MAX = 1 << 20;
 
   private final IndexSpec index;
   private final SearchArguments arguments;
   private final SearchQuery.Nearest nearest;
+  private final HitCodec codec;
 
-  /** @param fields null if the hit is known not to be on the page */
+  /** @param fields null if the store has not loaded them */
   private record Row(SearchHit hit, RespReply payload, RespReply fields) {}
+
+  /** The hits of all stores, in order. */
+  private record Ranking(long total, double highestScore, List<Row> rows) {}
 
   private DocumentSearch(IndexSpec index, Args args, QueryBudget budget) {
     this.index = index;
     arguments = new SearchArguments(index, args, budget);
     nearest = arguments.query().nearest();
+    codec = new HitCodec(nearest != null);
   }
 
   @Override
+  public SearchQuery scored() { return arguments.query(); }
+
+  @Override
   public byte[] runAtStore(QueryScope scope) {
-    long end = arguments.offset() + arguments.limit();
-    // Only the merge knows which of a store's nearest are among the nearest of all.
-    long count = nearest != null && !scope.isWhole() && end > 0 && !isByDistance() ? nearest.count() : end;
-    BestHits best = BestHits.of(index, scope, arguments.query(), arguments.order(), count);
+    PageBounds bounds = PageBounds.of(scope.round(), codec);
+    BestHits best = BestHits.behind(bounds == null || nearest != null ? null : bounds.after(), index, scope,
+        arguments.query(), arguments.order(), hitsToSend(scope, bounds));
     List<SearchHit> hits = best.hits();
     HitContents contents = new HitContents(index, arguments, scope);
     ByteWriter out = new ByteWriter().varint(best.total()).u64(Double.doubleToLongBits(best.highestScore()))
         .varint(hits.size());
     for (int i = 0; i < hits.size(); i++) {
-      write(hits.get(i), out);
-      boolean mayBeShown = !scope.isWhole() || i >= arguments.offset();
-      out.u8(mayBeShown ? 1 : 0);
-      if (mayBeShown) contents.write(hits.get(i), out);
+      codec.write(hits.get(i), out);
+      boolean isLoaded = bounds == null
+          ? loadsEarly(scope, i, out.length())
+          : bounds.encloses(hits.get(i), arguments.order());
+      out.u8(isLoaded ? 1 : 0);
+      if (isLoaded) contents.write(hits.get(i), out);
     }
     return out.finish();
+  }
+
+  private long hitsToSend(QueryScope scope, PageBounds bounds) {
+    if (bounds != null) return nearest == null ? arguments.limit() : nearest.count();
+    long end = arguments.offset() + arguments.limit();
+    // Only the merge knows which of a store's nearest are among the nearest of all, and so also their highest score.
+    boolean needsAllNearest = nearest != null && !scope.isWhole() && end > 0 && (!isByDistance() || isNormalized());
+    return needsAllNearest ? nearest.count() : end;
+  }
+
+  /** Whether a store loads its hit of this rank before the page is located. */
+  private boolean loadsEarly(QueryScope scope, int rank, int partBytes) {
+    if (scope.isWhole()) return rank >= arguments.offset();
+    if (!scope.round().mayRepeat() || !arguments.hasContent() && !arguments.withPayloads()) return true;
+    return !scope.round().seeksPage(arguments.offset(), arguments.limit()) && partBytes < EARLY_BYTES_MAX;
   }
 
   private boolean isByDistance() {
@@ -88,26 +111,10 @@ final class DocumentSearch implements IndexRead {
         : arguments.query().distanceNamed(order.sortBy()) == 0 && !order.isDescending();
   }
 
-  private void write(SearchHit hit, ByteWriter out) {
-    out.sized(hit.name().toByteArray()).u64(Double.doubleToLongBits(hit.score()));
-    if (nearest != null) out.u64(Double.doubleToLongBits(hit.distances().getFirst()));
-    LoadedValue sortValue = hit.sortValue();
-    if (sortValue == null) out.u8(0);
-    else if (sortValue.number() != null) out.u8(NUMBER).u64(Double.doubleToLongBits(sortValue.number()));
-    else out.u8(TEXT).sized(sortValue.text().toByteArray());
-  }
+  private boolean isNormalized() { return arguments.query().formula() == ScoreFormula.BM25STD_NORM; }
 
   private Row read(ByteReader in) {
-    Slice name = Slice.of(in.sized());
-    double score = Double.longBitsToDouble(in.u64());
-    List<Double> distances = nearest == null ? List.of() : List.of(Double.longBitsToDouble(in.u64()));
-    LoadedValue sortValue = switch (in.u8()) {
-      case 0 -> null;
-      case NUMBER -> LoadedValue.of(Double.longBitsToDouble(in.u64()));
-      case TEXT -> LoadedValue.of(Slice.of(in.sized()));
-      default -> throw new MalformedBytes("unknown kind of sort value");
-    };
-    SearchHit hit = new SearchHit(name, score, distances, sortValue);
+    SearchHit hit = codec.read(in);
     return in.u8() == 0
         ? new Row(hit, null, null)
         : new Row(hit, ReplyCodec.readInPlace(in), ReplyCodec.readInPlace(in));
@@ -115,6 +122,25 @@ final class DocumentSearch implements IndexRead {
 
   @Override
   public RespReply merge(List<byte[]> parts, Asker asker, QueryBudget budget) {
+    Ranking ranking = rank(parts, budget);
+    return reply(ranking, page(ranking, arguments.offset()), asker);
+  }
+
+  @Override
+  public Conclusion conclude(List<byte[]> parts, SearchRound round, Asker asker, QueryBudget budget) {
+    Ranking ranking = rank(parts, budget);
+    PageBounds bounds = PageBounds.of(round, codec);
+    List<Row> page = page(ranking, bounds == null
+        ? arguments.offset()
+        : ranking.rows().stream().takeWhile(row -> bounds.isBeforePage(row.hit(), arguments.order())).count());
+    if (page.stream().allMatch(row -> row.fields() != null)) return new Replied(reply(ranking, page, asker));
+    // Writes have taken hits out of the bounds. Without a last hit, the next round is the last.
+    if (bounds != null) return new Located(new PageBounds(bounds.after(), null).encode(codec));
+    SearchHit after = arguments.offset() == 0 ? null : ranking.rows().get((int) arguments.offset() - 1).hit();
+    return new Located(new PageBounds(after, page.getLast().hit()).encode(codec));
+  }
+
+  private Ranking rank(List<byte[]> parts, QueryBudget budget) {
     List<Row> rows = new ArrayList<>();
     long total = 0;
     double highestScore = 0;
@@ -131,12 +157,19 @@ final class DocumentSearch implements IndexRead {
     if (nearest != null && rows.size() > nearest.count()) {
       rows.sort(Comparator.comparing(Row::hit, SearchHit.NEAREST_FIRST));
       rows.subList(nearest.count(), rows.size()).clear();
+      highestScore = rows.stream().mapToDouble(row -> row.hit().score()).max().orElse(0);
     }
     rows.sort(Comparator.comparing(Row::hit, arguments.order()));
-    List<Row> page = rows.stream().skip(arguments.offset()).limit(arguments.limit()).toList();
-    boolean isNormalized = arguments.query().formula() == ScoreFormula.BM25STD_NORM && highestScore > 0;
-    double unit = isNormalized ? highestScore : 1;
-    return asker.protocol() == 3 ? asMap(total, page, unit) : asArray(total, page, unit);
+    return new Ranking(total, highestScore, rows);
+  }
+
+  private List<Row> page(Ranking ranking, long skipped) {
+    return ranking.rows().stream().skip(skipped).limit(arguments.limit()).toList();
+  }
+
+  private RespReply reply(Ranking ranking, List<Row> page, Asker asker) {
+    double unit = isNormalized() && ranking.highestScore() > 0 ? ranking.highestScore() : 1;
+    return asker.protocol() == 3 ? asMap(ranking.total(), page, unit) : asArray(ranking.total(), page, unit);
   }
 
   /** @param unit scores are divided by it */

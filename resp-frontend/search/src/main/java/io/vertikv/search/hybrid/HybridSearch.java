@@ -122,6 +122,9 @@ public final class HybridSearch implements IndexRead {
   }
 
   @Override
+  public SearchQuery scored() { return textQuery; }
+
+  @Override
   public byte[] runAtStore(QueryScope scope) {
     List<BestRows> rankings = rankings(scope.budget());
     rank(scope, textQuery, textSlot, SearchMatch::score, rankings.getFirst());

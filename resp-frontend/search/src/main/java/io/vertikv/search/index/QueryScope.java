@@ -12,8 +12,15 @@ import java.util.List;
  * @param rows    hide the keys and fields that have expired at {@link Tx#expiryMillis}, and so must the query. What a reader
  *                {@linkplain io.vertikv.txn.Execution#keep keeps} counts against the budget until it is dropped.
  * @param ranges  of headers; in order, bounded, and not adjacent. The view has other documents too, which may be stale.
- * @param isWhole true: no other store answers for any document
+ * @param isWhole true: no other store answers for any document, and the round has no page
  * @param built   the share of the ranges that is indexed; 1 unless the command {@linkplain io.vertikv.search.command.ReadCommand#acceptsPart accepts a part}
+ * @param round   of the command
  */
 public record QueryScope(SearchView view, int db, Tx rows, List<KeyRange> ranges, boolean isWhole, double built,
-    QueryBudget budget) {}
+    QueryBudget budget, SearchRound round) {
+  /** For a query of one round. */
+  public QueryScope(SearchView view, int db, Tx rows, List<KeyRange> ranges, boolean isWhole, double built,
+      QueryBudget budget) {
+    this(view, db, rows, ranges, isWhole, built, budget, SearchRound.ONLY);
+  }
+}

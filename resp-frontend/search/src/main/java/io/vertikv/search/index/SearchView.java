@@ -22,9 +22,12 @@ public interface SearchView extends AutoCloseable {
 
   Figures figures(QueryScope scope);
 
+  /** Exact, and of the documents in the scope's ranges alone. */
+  WordCounts count(QueryScope scope, SearchQuery query);
+
   /**
    * Visits each hit in the scope once, in any order. With KNN those are the nearest of this scope. {@code search.match.BestHits} keeps the
-   * first in an order.
+   * first in an order. Scores rest on the counts of the scope's round, or else on {@link #count}.
    */
   void search(QueryScope scope, SearchQuery query, Consumer<SearchMatch> visitor);
 

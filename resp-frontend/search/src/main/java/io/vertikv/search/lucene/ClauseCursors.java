@@ -7,10 +7,8 @@ import io.vertikv.search.query.ScoreFormula;
 import io.vertikv.search.query.TermPattern;
 import io.vertikv.search.query.TextFields;
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.bytes.KeyRange;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoublePredicate;
 import org.apache.lucene.document.LatLonPoint;
@@ -20,12 +18,10 @@ import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
-import org.apache.lucene.search.DocIdSet;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScorerSupplier;
 import org.apache.lucene.util.BytesRef;
-import org.apache.lucene.util.DocIdSetBuilder;
 import org.apache.lucene.util.NumericUtils;
 
 /** Makes the cursors of a query's clauses in one segment. Null stands for a cursor without documents. */
@@ -51,7 +47,7 @@ final class ClauseCursors {
     return switch (clause) {
       case Clause.Everything _ -> everything(ScoreFormula.FLAT);
       case Clause.Word word ->
-        search.seekWord(word.term()) instanceof TermsEnum at ? word(word.term(), at, word.fields(), inPhrase) : null;
+        search.seekWord(word.term()) instanceof TermsEnum at ? word(word, at, word.fields(), inPhrase) : null;
       case Clause.Words words -> inPhrase ? expansions(words) : words(words);
       case Clause.Tags tags -> tags(tags);
       case Clause.Between range -> between(range);
@@ -94,51 +90,58 @@ final class ClauseCursors {
     return new CompoundCursors.Any(parts, search.statistics().formula(), budget);
   }
 
-  private DocCursor word(Bytes term, TermsEnum at, TextFields fields, boolean inPhrase) throws IOException {
-    boolean scores = search.statistics().formula().countsWords();
-    boolean needsPositions = inPhrase || !search.layout().coversAll(fields)
-        || scores && !search.layout().isUnweighted();
+  /** @param clause the word, or a pattern that it fits */
+  private WordCursor word(Clause clause, TermsEnum at, TextFields fields, boolean inPhrase) throws IOException {
     search.keep(POSTINGS_BYTES);
-    int flags = needsPositions ? PostingsEnum.POSITIONS : scores ? PostingsEnum.FREQS : PostingsEnum.NONE;
-    return new WordCursor(search, term, at.postings(null, flags), fields);
+    int flags = WordCursor.flags(search.layout(), fields, search.statistics().scores(clause), inPhrase);
+    return new WordCursor(search, clause, at.postings(null, flags), fields);
   }
 
   private DocCursor expansions(Clause.Words words) throws IOException {
-    List<DocCursor> parts = new ArrayList<>();
-    eachFitting(LuceneLayout.TEXT, words.pattern(), at -> {
+    List<WordCursor> parts = new ArrayList<>();
+    search.eachWord(words.pattern(), at -> {
       if (parts.size() == EXPANSIONS_MAX)
         throw new CommandError("ERR with SLOP or INORDER, a pattern may fit at most " + EXPANSIONS_MAX + " words");
-      parts.add(word(null, at, words.fields(), true));
+      parts.add(word(words, at, words.fields(), true));
     });
-    return parts.isEmpty() ? null : new CompoundCursors.Any(parts, null, budget);
+    if (parts.isEmpty()) return null;
+    return scored(words, new CompoundCursors.Any(List.copyOf(parts), search.statistics().formula(), budget), doc -> {
+      int highest = 0;
+      for (WordCursor part : parts) if (part.has(doc)) highest = Math.max(highest, part.frequency());
+      return highest;
+    });
   }
 
   private DocCursor words(Clause.Words words) throws IOException {
-    Union union = new Union();
-    boolean coversAll = search.layout().coversAll(words.fields());
-    eachFitting(LuceneLayout.TEXT, words.pattern(), at -> {
-      if (coversAll) union.add(at);
-      else union.addIfIn(at, words.fields());
-    });
-    return union.cursor(ScoreFormula.FLAT);
+    TermUnion union = new TermUnion(search);
+    boolean scores = search.statistics().scores(words);
+    search.eachWord(words.pattern(), at -> union.addWord(at, words.fields(), scores));
+    return union.cursor(0) instanceof DocCursor documents ? scored(words, documents, union::frequency) : null;
+  }
+
+  private DocCursor scored(Clause.Words words, DocCursor documents, PatternCursor.Frequencies frequencies) {
+    return search.statistics().scores(words)
+        ? new PatternCursor(search, search.statistics().rarity(words), documents, frequencies)
+        : documents;
   }
 
   private DocCursor tags(Clause.Tags tags) throws IOException {
     String field = LuceneLayout.Part.TAGS.of(tags.field());
     if (tags.tags().size() == 1 && tags.patterns().isEmpty())
       return listed(new Term(field, new BytesRef(tags.tags().getFirst().array())), ScoreFormula.FLAT);
-    Union union = new Union();
-    TermsEnum terms = Terms.getTerms(search.reader(), field).iterator();
+    TermUnion union = new TermUnion(search);
+    Terms all = Terms.getTerms(search.reader(), field);
+    TermsEnum terms = all.iterator();
     for (Bytes tag : tags.tags()) {
       budget.spend(1);
       if (terms.seekExact(new BytesRef(tag.array()))) union.add(terms);
     }
-    for (TermPattern pattern : tags.patterns()) eachFitting(field, pattern, union::add);
+    for (TermPattern pattern : tags.patterns()) FittingTerms.each(all, pattern, budget, union::add);
     return union.cursor(ScoreFormula.FLAT);
   }
 
   private DocCursor named(Clause.Named named) throws IOException {
-    Union union = new Union();
+    TermUnion union = new TermUnion(search);
     TermsEnum ids = Terms.getTerms(search.reader(), LuceneLayout.ID).iterator();
     for (Bytes key : named.keys()) {
       budget.spend(1);
@@ -172,71 +175,5 @@ final class ClauseCursors {
     search.keep(POSTINGS_BYTES);
     return new NumberCursor(search, candidates,
         DocValues.getSortedNumeric(search.reader(), LuceneLayout.Part.NUMBERS.of(field)), test);
-  }
-
-  @FunctionalInterface
-  private interface TermVisitor {
-    void visit(TermsEnum at) throws IOException;
-  }
-
-  private void eachFitting(String field, TermPattern pattern, TermVisitor visitor) throws IOException {
-    if (!(search.reader().terms(field) instanceof Terms all)) return;
-    TermsEnum terms = all.iterator();
-    byte[] prefix = pattern.prefix().array();
-    for (BytesRef term = from(terms, prefix); term != null;) {
-      budget.spend(pattern.steps(term.length));
-      int end = term.offset + term.length;
-      if (!Arrays.equals(term.bytes, term.offset, Math.min(end, term.offset + prefix.length), prefix, 0, prefix.length))
-        return;
-      int verdict = pattern.test(term.bytes, term.offset, end);
-      if (verdict == TermPattern.FITS) visitor.visit(terms);
-      if (verdict <= TermPattern.DIFFERS) {
-        term = terms.next();
-      } else {
-        byte[] behind = KeyRange.successorOfPrefix(Arrays.copyOfRange(term.bytes, term.offset, term.offset + verdict));
-        term = behind.length == 0 ? null : from(terms, behind);
-      }
-    }
-  }
-
-  private static BytesRef from(TermsEnum terms, byte[] first) throws IOException {
-    return terms.seekCeil(new BytesRef(first)) == TermsEnum.SeekStatus.END ? null : terms.term();
-  }
-
-  /** The documents of any number of terms, which are read one after the other. */
-  private final class Union {
-    /** Null: there is no document yet. */
-    private DocIdSetBuilder documents;
-    private PostingsEnum postings;
-
-    void add(TermsEnum at) throws IOException {
-      postings = at.postings(postings, PostingsEnum.NONE);
-      budget.spend(1 + postings.cost() / Long.SIZE);
-      documents().add(postings);
-    }
-
-    void addIfIn(TermsEnum at, TextFields fields) throws IOException {
-      postings = at.postings(postings, PostingsEnum.POSITIONS);
-      for (int doc = postings.nextDoc(); doc != DocCursor.END; doc = postings.nextDoc()) {
-        budget.spend(1);
-        int left = postings.freq();
-        while (left > 0 && !search.layout().isIn(postings.nextPosition(), fields)) left--;
-        if (left > 0) documents().grow(1).add(doc);
-      }
-    }
-
-    private DocIdSetBuilder documents() {
-      if (documents == null) {
-        search.keepBits();
-        documents = new DocIdSetBuilder(search.documents());
-      }
-      return documents;
-    }
-
-    DocCursor cursor(double score) throws IOException {
-      if (documents == null) return null;
-      DocIdSet built = documents.build();
-      return new DocCursor.Listed(built.iterator(), score);
-    }
   }
 }

@@ -71,7 +71,6 @@ final class CompoundCursors {
     private final QueryBudget budget;
     private final long cost;
 
-    /** @param formula null: the score is {@link ScoreFormula#FLAT} */
     Any(List<DocCursor> parts, ScoreFormula formula, QueryBudget budget) {
       this.parts = parts.toArray(DocCursor[]::new);
       this.formula = formula;
@@ -99,7 +98,6 @@ final class CompoundCursors {
 
     @Override
     double score(int doc) throws IOException {
-      if (formula == null) return ScoreFormula.FLAT;
       double sum = 0;
       for (DocCursor part : parts) if (part.has(doc)) sum = formula.ofEither(sum, part.score(doc));
       return sum;

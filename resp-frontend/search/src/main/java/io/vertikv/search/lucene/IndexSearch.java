@@ -3,13 +3,14 @@ package io.vertikv.search.lucene;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMatch;
+import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.match.HeldDocuments;
 import io.vertikv.search.match.NearestDocuments;
 import io.vertikv.search.match.WordStatistics;
+import io.vertikv.search.query.Clause;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.search.query.VectorProbe;
 import io.vertikv.search.vector.ScaledBytes;
-import io.vertikv.store.bytes.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,8 +26,8 @@ final class IndexSearch {
   private final QueryScope scope;
   private final SearchQuery query;
   private final List<SegmentSearch> segments = new ArrayList<>();
-  private final WordStatistics statistics;
   private final Map<VectorProbe, byte[]> scaled = new HashMap<>();
+  private WordStatistics statistics;
 
   /** @param visible for each segment of the files */
   IndexSearch(HeldDocuments.Schema schema, RefreshedReader files, List<VisibleDocuments> visible, HeldDocuments held,
@@ -36,13 +37,7 @@ final class IndexSearch {
     this.held = held;
     this.scope = scope;
     this.query = query;
-    long length = held.length();
-    for (int i = 0; i < visible.size(); i++) {
-      segments.add(new SegmentSearch(this, i, visible.get(i)));
-      length += files.segments().get(i).length();
-    }
-    statistics = new WordStatistics(query.formula(), files.reader().maxDoc() + held.count(), length,
-        this::documentsWith);
+    for (int i = 0; i < visible.size(); i++) segments.add(new SegmentSearch(this, i, visible.get(i)));
   }
 
   HeldDocuments.Schema schema() { return schema; }
@@ -55,17 +50,19 @@ final class IndexSearch {
 
   byte[] scaled(VectorProbe probe) { return scaled.computeIfAbsent(probe, _ -> ScaledBytes.of(probe.floats())); }
 
-  private long documentsWith(Bytes word) {
+  WordCounts count() {
     try {
-      long documents = held.countWith(word);
-      for (SegmentSearch segment : segments) documents += segment.documentsWith(word);
-      return documents;
+      List<Clause> words = query.scoredWords();
+      WordCounts sum = held.count(scope, query);
+      for (SegmentSearch segment : segments) sum = sum.plus(segment.visible().counted().count(segment, words));
+      return sum;
     } catch (IOException failure) {
       throw LuceneFailures.of(failure);
     }
   }
 
   void run(Consumer<SearchMatch> visitor) throws IOException {
+    statistics = new WordStatistics(query, scope.round(), this::count);
     if (query.nearest() != null) {
       visitNearest(visitor);
       return;

@@ -5,6 +5,7 @@ import io.vertikv.search.document.Deadlines;
 import io.vertikv.store.bytes.KeyRange;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.lucene.index.BinaryDocValues;
 import org.apache.lucene.index.DocValues;
@@ -26,16 +27,15 @@ final class IndexSegment {
 
     /** Null: there are none. */
     private FixedBitSet failures;
-    private long length;
     private volatile List<InRanges> recent = List.of();
+    /** Of the last query that has counted words; null: there was none. */
+    private volatile LiveInRanges live;
 
     Core(SegmentReader reader) throws IOException {
       if (reader.getBinaryDocValues(LuceneLayout.FAILURE) instanceof BinaryDocValues failed) {
         failures = new FixedBitSet(reader.maxDoc());
         failures.or(failed);
       }
-      NumericDocValues lengths = DocValues.getNumeric(reader, LuceneLayout.LENGTH);
-      while (lengths.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) length += lengths.longValue();
     }
   }
 
@@ -74,8 +74,16 @@ final class IndexSegment {
   /** Null: all keys were indexed. */
   FixedBitSet failures() { return core.failures; }
 
-  /** Of all texts. */
-  long length() { return core.length; }
+  /** @param inRanges null: all keys */
+  LiveInRanges liveIn(InRanges inRanges) throws IOException {
+    LiveInRanges known = core.live;
+    // No deletion is taken back, so their number names the state.
+    if (known != null && known.deleted() == reader.numDeletedDocs() && Objects.equals(known.inRanges(), inRanges))
+      return known;
+    LiveInRanges found = LiveInRanges.of(this, inRanges, known);
+    core.live = found;
+    return found;
+  }
 
   long diskBytes() { return diskBytes; }
 

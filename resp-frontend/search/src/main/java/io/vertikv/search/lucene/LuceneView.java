@@ -6,6 +6,7 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMatch;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.match.HeldDocuments;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.store.bytes.Bytes;
@@ -55,6 +56,12 @@ final class LuceneView implements SearchView {
     for (int i = 0; i < files.segments().size(); i++)
       visible.add(new VisibleDocuments(files.segments().get(i), files.base(i), amendments, scope));
     return visible;
+  }
+
+  @Override
+  public WordCounts count(QueryScope scope, SearchQuery query) {
+    return LuceneFailures.get(files.reader(),
+        () -> new IndexSearch(schema, files, visible(scope), held, scope, query).count());
   }
 
   @Override

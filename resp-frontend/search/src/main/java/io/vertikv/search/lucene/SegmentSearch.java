@@ -4,10 +4,13 @@ import io.vertikv.search.document.TextLayout;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.match.WordStatistics;
 import io.vertikv.search.query.Clause;
+import io.vertikv.search.query.TermPattern;
 import io.vertikv.search.query.VectorProbe;
 import io.vertikv.store.bytes.Bytes;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.LeafReader;
@@ -24,10 +27,11 @@ import org.apache.lucene.util.BytesRef;
 final class SegmentSearch {
   private static final int LOOKUP_BYTES = 160;
 
-  /** Where a word's documents are; no state: the segment lacks it. */
-  private record Lookup(TermState state, int documents) {}
+  /** A pattern that fits more words is compared with the segment's words again. */
+  private static final int REMEMBERED_WORDS_MAX = 64;
 
-  private static final Lookup ABSENT = new Lookup(null, 0);
+  /** Where a word's documents are; no state: the segment lacks it. */
+  private record Lookup(BytesRef word, TermState state) {}
 
   private final IndexSearch whole;
   private final int position;
@@ -35,6 +39,8 @@ final class SegmentSearch {
   private final VisibleDocuments visible;
   /** A word is looked up for the statistics before its segment's turn. */
   private final Map<Bytes, Lookup> lookups = new HashMap<>();
+  /** So is a pattern, and a fuzzy one takes longer to expand than to search. */
+  private final Map<TermPattern, List<Lookup>> expansions = new HashMap<>();
   private TermsEnum words;
   private NumericDocValues lengths;
   private int length;
@@ -70,6 +76,12 @@ final class SegmentSearch {
     keptBytes += bytes;
   }
 
+  /** Returns a part of what was kept, before the pass ends. */
+  void release(long bytes) {
+    budget().release(bytes);
+    keptBytes -= bytes;
+  }
+
   /** For a set of the segment's documents. */
   void keepBits() { keep(documents() / Byte.SIZE); }
 
@@ -92,25 +104,44 @@ final class SegmentSearch {
         .scorerSupplier(files.reader().leaves().get(position));
   }
 
-  int documentsWith(Bytes word) throws IOException { return lookup(word).documents(); }
-
   /** The terms, at the word; null: the segment lacks it. */
   TermsEnum seekWord(Bytes word) throws IOException {
-    TermState state = lookup(word).state();
-    if (state == null) return null;
-    words.seekExact(new BytesRef(word.array()), state);
+    Lookup lookup = lookups.get(word);
+    if (lookup == null) {
+      budget().spend(1);
+      budget().keep(LOOKUP_BYTES);
+      BytesRef bytes = new BytesRef(word.array());
+      lookup = new Lookup(bytes, words().seekExact(bytes) ? words().termState() : null);
+      lookups.put(word, lookup);
+    }
+    return lookup.state() == null ? null : seek(lookup);
+  }
+
+  /** Visits the words that fit a pattern. */
+  void eachWord(TermPattern pattern, FittingTerms.Visitor visitor) throws IOException {
+    List<Lookup> known = expansions.get(pattern);
+    if (known != null) {
+      for (Lookup lookup : known) visitor.visit(seek(lookup));
+      return;
+    }
+    List<Lookup> found = new ArrayList<>();
+    FittingTerms.each(Terms.getTerms(reader, LuceneLayout.TEXT), pattern, budget(), at -> {
+      if (found.size() <= REMEMBERED_WORDS_MAX) found.add(new Lookup(BytesRef.deepCopyOf(at.term()), at.termState()));
+      visitor.visit(at);
+    });
+    if (found.size() > REMEMBERED_WORDS_MAX) return;
+    budget().keep(LOOKUP_BYTES + found.stream().mapToLong(lookup -> LOOKUP_BYTES + lookup.word().length).sum());
+    expansions.put(pattern, found);
+  }
+
+  private TermsEnum seek(Lookup lookup) throws IOException {
+    words().seekExact(lookup.word(), lookup.state());
     return words;
   }
 
-  private Lookup lookup(Bytes word) throws IOException {
-    Lookup lookup = lookups.get(word);
-    if (lookup != null) return lookup;
+  private TermsEnum words() throws IOException {
     if (words == null) words = Terms.getTerms(reader, LuceneLayout.TEXT).iterator();
-    budget().spend(1);
-    budget().keep(LOOKUP_BYTES);
-    lookup = words.seekExact(new BytesRef(word.array())) ? new Lookup(words.termState(), words.docFreq()) : ABSENT;
-    lookups.put(word, lookup);
-    return lookup;
+    return words;
   }
 
   /** Of a document's text. Within a pass, the documents must not decrease. */

@@ -4,6 +4,7 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.util.Bits;
@@ -69,6 +70,13 @@ final class VisibleDocuments implements Bits {
 
   @Override
   public int length() { return segment.reader().maxDoc(); }
+
+  /** Those that count for scores. */
+  CountedDocuments counted() throws IOException {
+    return new CountedDocuments(segment.liveIn(inRanges), IntStream.range(firstAmendment, amendmentsEnd)
+        .filter(at -> amendments.values()[at].deadlines().equals(HeldChanges.HIDDEN))
+        .map(at -> amendments.numbers()[at] - base));
+  }
 
   int estimate() {
     int documents = segment.reader().numDocs();

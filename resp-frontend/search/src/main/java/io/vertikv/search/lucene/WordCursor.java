@@ -1,9 +1,9 @@
 package io.vertikv.search.lucene;
 
 import io.vertikv.search.document.TextLayout;
+import io.vertikv.search.query.Clause;
 import io.vertikv.search.query.Proximity;
 import io.vertikv.search.query.TextFields;
-import io.vertikv.store.bytes.Bytes;
 import java.io.IOException;
 import org.apache.lucene.index.PostingsEnum;
 
@@ -11,7 +11,7 @@ import org.apache.lucene.index.PostingsEnum;
 final class WordCursor extends DocCursor {
   private final SegmentSearch search;
   private final TextLayout layout;
-  private final Bytes term;
+  private final Clause clause;
   private final PostingsEnum postings;
   /** Null: all. */
   private final TextFields fields;
@@ -21,14 +21,23 @@ final class WordCursor extends DocCursor {
   private int mostPlaces;
   private int positionsOf = -1;
 
-  /** @param postings with positions if they are needed */
-  WordCursor(SegmentSearch search, Bytes term, PostingsEnum postings, TextFields fields) {
+  /** @param clause gives the rarity; null: no score is asked for. @param postings with the {@link #flags} */
+  WordCursor(SegmentSearch search, Clause clause, PostingsEnum postings, TextFields fields) {
     this.search = search;
-    this.term = term;
+    this.clause = clause;
     this.postings = postings;
     layout = search.layout();
     this.fields = layout.coversAll(fields) ? null : fields;
   }
+
+  /** What the postings must have. */
+  static int flags(TextLayout layout, TextFields fields, boolean scores, boolean inPhrase) {
+    if (inPhrase || !layout.coversAll(fields) || scores && !layout.isUnweighted()) return PostingsEnum.POSITIONS;
+    return scores ? PostingsEnum.FREQS : PostingsEnum.NONE;
+  }
+
+  /** For a cursor that ends before its pass. */
+  void release() { search.release((long) Integer.BYTES * positions.length); }
 
   @Override
   long cost() { return postings.cost(); }
@@ -64,11 +73,12 @@ final class WordCursor extends DocCursor {
 
   @Override
   double score(int doc) throws IOException {
-    if (Double.isNaN(rarity)) rarity = search.statistics().rarity(term);
+    if (Double.isNaN(rarity)) rarity = search.statistics().rarity(clause);
     return search.statistics().ofWord(rarity, frequency(), search.length(doc));
   }
 
-  private int frequency() throws IOException {
+  /** With the weights of the fields. */
+  int frequency() throws IOException {
     if (layout.isUnweighted()) return postings.freq();
     readPositions();
     int frequency = 0;

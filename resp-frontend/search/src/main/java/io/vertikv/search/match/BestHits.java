@@ -26,6 +26,7 @@ public final class BestHits {
   private final QueryScope scope;
   private final SearchQuery query;
   private final HitOrder order;
+  private final SearchHit after;
   private final long count;
   private final int sortDistance;
   private final int sortField;
@@ -33,11 +34,12 @@ public final class BestHits {
   private long total;
   private double highestScore;
 
-  private BestHits(IndexSpec index, QueryScope scope, SearchQuery query, HitOrder order, long count) {
+  private BestHits(IndexSpec index, QueryScope scope, SearchQuery query, HitOrder order, SearchHit after, long count) {
     this.index = index;
     this.scope = scope;
     this.query = query;
     this.order = order;
+    this.after = after;
     this.count = count;
     sortDistance = order.sortBy() == null ? -1 : query.distanceNamed(order.sortBy());
     sortField = order.sortBy() == null ? -1 : FieldClauses.position(index, order.sortBy());
@@ -46,7 +48,13 @@ public final class BestHits {
 
   /** @param count the most hits to keep */
   public static BestHits of(IndexSpec index, QueryScope scope, SearchQuery query, HitOrder order, long count) {
-    BestHits best = new BestHits(index, scope, query, order, count);
+    return behind(null, index, scope, query, order, count);
+  }
+
+  /** @param after only hits behind this one are kept; null: any. Not with KNN. */
+  public static BestHits behind(SearchHit after, IndexSpec index, QueryScope scope, SearchQuery query, HitOrder order,
+      long count) {
+    BestHits best = new BestHits(index, scope, query, order, after, count);
     scope.view().search(scope, query, best::add);
     return best;
   }
@@ -66,6 +74,7 @@ public final class BestHits {
     double score = match.score();
     highestScore = Math.max(highestScore, score);
     LoadedValue sortValue = order.sortBy() == null ? null : sortValue(match);
+    if (after != null && !isBehind(after, match, score, sortValue)) return;
     boolean isFull = worstFirst.size() >= count;
     if (isFull && isBehind(worstFirst.element(), match, score, sortValue)) return;
     List<Double> distances = new ArrayList<>(query.distances().size());
@@ -77,12 +86,10 @@ public final class BestHits {
   }
 
   /** Decides for most documents without reading their names. */
-  private boolean isBehind(SearchHit worst, SearchMatch match, double score, LoadedValue sortValue) {
-    int first = order.sortBy() == null
-        ? Double.compare(worst.score(), score)
-        : order.compare(sortValue, worst.sortValue());
+  private boolean isBehind(SearchHit hit, SearchMatch match, double score, LoadedValue sortValue) {
+    int first = order.sortBy() == null ? Double.compare(hit.score(), score) : order.compare(sortValue, hit.sortValue());
     if (first != 0) return first > 0;
-    return !order.hasNearest() && order.compareNames(match.name(), worst.name()) > 0;
+    return !order.hasNearest() && order.compareNames(match.name(), hit.name()) > 0;
   }
 
   private LoadedValue sortValue(SearchMatch match) {

@@ -154,9 +154,14 @@ final class DocumentMatcher implements SearchMatch {
   /** Of a clause that the document meets. */
   private double score(Clause clause) {
     return switch (clause) {
-      case Clause.Word word -> statistics.ofWord(statistics.rarity(word.term()),
+      case Clause.Word word -> statistics.ofWord(statistics.rarity(word),
           document.text().get(word.term()).frequency(), document.text().length());
-      case Clause.Everything _, Clause.Words _, Clause.Tags _ -> ScoreFormula.FLAT;
+      case Clause.Words words -> {
+        int highest = fitting(words).stream().mapToInt(DocumentText.Occurrences::frequency).max().orElseThrow();
+        yield statistics.ofWord(statistics.rarity(words), Math.min(highest, ScoreFormula.PATTERN_FREQUENCY_MAX),
+            document.text().length());
+      }
+      case Clause.Everything _, Clause.Tags _ -> ScoreFormula.FLAT;
       case Clause.Between _, Clause.Circle _, Clause.Ball _, Clause.Missing _, Clause.Named _, Clause.Not _ -> 0;
       case Clause.Weighted weighted -> weighted.weight() * score(weighted.part());
       case Clause.Preferred preferred -> meets(preferred.part()) ? score(preferred.part()) : 0;

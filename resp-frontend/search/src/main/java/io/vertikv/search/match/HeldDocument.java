@@ -14,9 +14,12 @@ public record HeldDocument(IndexedDocument document, Deadlines deadlines) {
 
   /** Whether its key lies in the ranges, and has not expired. */
   public boolean isIn(QueryScope scope) {
-    if (scope.rows().expiryMillis() > deadlines.keyMillis()) return false;
+    return scope.rows().expiryMillis() <= deadlines.keyMillis() && liesIn(scope.ranges());
+  }
+
+  /** @param ranges in order */
+  boolean liesIn(List<KeyRange> ranges) {
     byte[] header = key().header();
-    List<KeyRange> ranges = scope.ranges();
     int low = 0;
     for (int high = ranges.size(); high - low > 1;) {
       int middle = low + high >>> 1;

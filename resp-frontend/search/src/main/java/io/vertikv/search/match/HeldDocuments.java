@@ -6,10 +6,14 @@ import io.vertikv.search.document.Deadlines;
 import io.vertikv.search.document.DocumentText;
 import io.vertikv.search.document.IndexedDocument;
 import io.vertikv.search.document.TextLayout;
+import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMatch;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.search.index.WordCounts;
+import io.vertikv.search.query.Clause;
 import io.vertikv.search.query.SearchQuery;
+import io.vertikv.search.query.TermPattern;
 import io.vertikv.search.query.VectorArithmetic;
 import io.vertikv.store.bytes.Bytes;
 import java.util.List;
@@ -23,17 +27,10 @@ public final class HeldDocuments {
 
   private final Schema schema;
   private final List<HeldDocument> documents;
-  private long count;
-  private long length;
 
   public HeldDocuments(Schema schema, List<HeldDocument> documents) {
     this.schema = schema;
     this.documents = documents;
-    for (HeldDocument held : documents) {
-      if (held.document().failure() != null) continue;
-      count++;
-      length += held.document().text().length();
-    }
   }
 
   /** Those that are no failures. */
@@ -41,15 +38,23 @@ public final class HeldDocuments {
     return documents.stream().map(HeldDocument::document).filter(document -> document.failure() == null);
   }
 
-  public long count() { return count; }
+  /** See {@link SearchView#count}. */
+  public WordCounts count(QueryScope scope, SearchQuery query) {
+    List<DocumentText> texts = documents.stream()
+        .filter(held -> held.document().failure() == null && held.liesIn(scope.ranges()))
+        .map(held -> held.document().text()).toList();
+    return new WordCounts(texts.size(), texts.stream().mapToLong(DocumentText::length).sum(), query.scoredWords()
+        .stream().map(word -> texts.stream().filter(text -> has(text, word, scope.budget())).count()).toList());
+  }
 
-  public long length() { return length; }
-
-  public long countWith(Bytes term) {
-    long having = 0;
-    for (HeldDocument held : documents)
-      if (held.document().failure() == null && held.document().text().get(term) != null) having++;
-    return having;
+  private static boolean has(DocumentText text, Clause word, QueryBudget budget) {
+    budget.spend(1);
+    if (!(word instanceof Clause.Words(TermPattern pattern, _))) return text.get(((Clause.Word) word).term()) != null;
+    for (DocumentText.Occurrences term : text.terms()) {
+      budget.spend(pattern.steps(term.term().length()));
+      if (pattern.fits(term.term())) return true;
+    }
+    return false;
   }
 
   /** Visits the documents in the scope that meet the query's clause. */

@@ -4,6 +4,7 @@ import io.vertikv.redis.type.Key;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMatch;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.match.HeldDocuments;
 import io.vertikv.search.match.NearestDocuments;
 import io.vertikv.search.match.WordStatistics;
@@ -15,9 +16,11 @@ import java.util.function.Consumer;
 /** All documents of a naive index at one moment. */
 record NaiveView(HeldDocuments documents) implements SearchView {
   @Override
+  public WordCounts count(QueryScope scope, SearchQuery query) { return documents.count(scope, query); }
+
+  @Override
   public void search(QueryScope scope, SearchQuery query, Consumer<SearchMatch> visitor) {
-    WordStatistics statistics = new WordStatistics(query.formula(), documents.count(), documents.length(),
-        documents::countWith);
+    WordStatistics statistics = new WordStatistics(query, scope.round(), () -> count(scope, query));
     if (query.nearest() == null) {
       documents.search(scope, query, statistics, visitor);
       return;

@@ -99,7 +99,7 @@ final class GroupTable {
       for (ReducerState state : group.states) row.set(slot++, state.result());
       rows.add(row);
     }
-    PipelineRow.number(rows);
+    PipelineRow.number(rows, 0);
     return rows;
   }
 }

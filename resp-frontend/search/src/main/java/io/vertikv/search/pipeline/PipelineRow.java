@@ -47,8 +47,9 @@ public final class PipelineRow {
   }
 
   /** Gives the rows places in their present order. */
-  static void number(List<PipelineRow> rows) {
-    for (int i = 0; i < rows.size(); i++) rows.get(i).place = new ByteWriter(Integer.BYTES).u32(i).toBytes();
+  static void number(List<PipelineRow> rows, long first) {
+    for (int i = 0; i < rows.size(); i++)
+      rows.get(i).place = new ByteWriter(Integer.BYTES).u32((int) (first + i)).toBytes();
   }
 
   static long heapBytes(int width) { return OVERHEAD_BYTES + (long) Long.BYTES * width; }

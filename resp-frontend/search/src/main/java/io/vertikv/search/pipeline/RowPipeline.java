@@ -69,7 +69,17 @@ public final class RowPipeline {
   }
 
   /** The slots of the rows that a store sends. */
-  BitSet slotsToSend() { return slotsFrom(split); }
+  BitSet slotsToSend(PartWriter.Form form) {
+    return form == PartWriter.Form.ORDER ? inputsOf(List.of(splitStep())) : slotsFrom(split);
+  }
+
+  /** True: the rows have values beside their order that are loaded or computed, and so may be large. */
+  boolean sendsMoreThanIndexed() {
+    BitSet slots = slotsFrom(split);
+    slots.andNot(slotsToSend(PartWriter.Form.ORDER));
+    indexColumns.forEach(column -> slots.clear(column.slot()));
+    return !slots.isEmpty();
+  }
 
   /** The slots that the reply and the steps from this one on read. */
   private BitSet slotsFrom(int step) {
@@ -99,6 +109,47 @@ public final class RowPipeline {
     return new RowPipeline(columns, width, limited, outputs, true);
   }
 
+  /**
+   * For a further round, the row before the page.
+   *
+   * @return null: the parts have all that {@link #merge} needs, which is nothing if the page lies behind the last row
+   */
+  public Bytes locatePage(List<byte[]> parts, QueryBudget budget) {
+    if (!(splitStep() instanceof PipelineStep.Arrange step) || startAtPage(parts)
+        || parts.stream().noneMatch(part -> PartWriter.formOf(part) == PartWriter.Form.ORDER))
+      return null;
+    BestRows best = new BestRows(step.order(), step.offset() + 1, budget);
+    readRows(parts, best);
+    List<PipelineRow> rows = best.sorted();
+    rows.forEach(row -> budget.release(row.heapBytes()));
+    if (rows.size() <= step.offset()) return null;
+    ByteWriter out = new ByteWriter();
+    rows.get(rows.size() - 2).write(slotsToSend(PartWriter.Form.ORDER), out);
+    return out.toBytes();
+  }
+
+  /** @param page of {@link #locatePage} */
+  PipelineRow rowBefore(Bytes page) {
+    return PipelineRow.read(width, slotsToSend(PartWriter.Form.ORDER), new ByteReader(page.array()));
+  }
+
+  /** Beside the part of a whole scope there may be one of another form, which has no rows. */
+  private static boolean startAtPage(List<byte[]> parts) {
+    return parts.stream().anyMatch(part -> PartWriter.formOf(part) == PartWriter.Form.PAGE);
+  }
+
+  /** Returns the sum of the parts' totals. */
+  private long readRows(List<byte[]> parts, BestRows best) {
+    long total = 0;
+    for (byte[] part : parts) {
+      ByteReader in = PartWriter.open(part);
+      total += in.varint();
+      PartWriter.readRows(in, width, slotsToSend(PartWriter.formOf(part)), best);
+      in.expectEnd();
+    }
+    return total;
+  }
+
   /** @param parts of {@link StoreScan#finish} */
   public PipelineResult merge(List<byte[]> parts, QueryBudget budget) {
     PipelineResult result = switch (splitStep()) {
@@ -120,15 +171,10 @@ public final class RowPipeline {
   }
 
   private PipelineResult mergeRows(PipelineStep.Arrange step, List<byte[]> parts, QueryBudget budget) {
-    BestRows best = new BestRows(step.order(), step.end(), budget);
-    long total = 0;
-    for (byte[] part : parts) {
-      ByteReader in = PartWriter.open(part);
-      total += in.varint();
-      PartWriter.readRows(in, width, slotsToSend(), best);
-      in.expectEnd();
-    }
-    PipelineResult result = cut(step, total, best);
+    long absent = startAtPage(parts) ? step.offset() : 0;
+    BestRows best = new BestRows(step.order(), step.end() - absent, budget);
+    long total = readRows(parts, best);
+    PipelineResult result = cut(step, total, best, absent);
     // The stores have not run the filters for rows that their places ruled out.
     boolean isEstimate = step.isUnsortedLimit() && leadingSteps().stream().anyMatch(PipelineStep.Compute::filters);
     return isEstimate ? new PipelineResult(Math.min(total, step.end()), result.rows()) : result;
@@ -136,8 +182,9 @@ public final class RowPipeline {
 
   /** A store's part for a command that finds the rows for {@link #run} by itself, in several rankings. */
   public byte[] partOf(List<BestRows> rankings, QueryScope scope) {
-    PartWriter part = new PartWriter(scope.budget());
-    for (BestRows ranking : rankings) part.writeRows(ranking, slotsOf(ranking), loaderOf(slotsFrom(0), scope));
+    PartWriter part = new PartWriter(PartWriter.Form.ALL, scope.budget());
+    for (BestRows ranking : rankings)
+      part.writeRows(ranking.sorted(), slotsOf(ranking), loaderOf(slotsFrom(0), scope));
     return part.out().finish();
   }
 
@@ -156,7 +203,7 @@ public final class RowPipeline {
 
   /** Runs all steps. @param rows in order, and with their columns */
   public PipelineResult run(List<PipelineRow> rows, QueryBudget budget) {
-    PipelineRow.number(rows);
+    PipelineRow.number(rows, 0);
     return runFrom(0, new PipelineResult(rows.size(), rows), budget);
   }
 
@@ -173,7 +220,7 @@ public final class RowPipeline {
         case PipelineStep.Arrange step -> {
           BestRows best = new BestRows(step.order(), step.end(), budget);
           result.rows().forEach(best::add);
-          yield cut(step, result.total(), best);
+          yield cut(step, result.total(), best, 0);
         }
       };
     }
@@ -196,10 +243,11 @@ public final class RowPipeline {
     return new PipelineResult(rows.size(), rows);
   }
 
-  private static PipelineResult cut(PipelineStep.Arrange step, long total, BestRows best) {
+  /** @param absent so many of the rows before the offset are not among the best */
+  private static PipelineResult cut(PipelineStep.Arrange step, long total, BestRows best, long absent) {
     List<PipelineRow> rows = best.sorted();
-    if (!step.order().criteria().isEmpty()) PipelineRow.number(rows);
-    return new PipelineResult(total, rows.subList((int) Math.min(step.offset(), rows.size()), rows.size()));
+    if (!step.order().criteria().isEmpty()) PipelineRow.number(rows, absent);
+    return new PipelineResult(total, rows.subList((int) Math.min(step.offset() - absent, rows.size()), rows.size()));
   }
 
   /** The names and values of a row of the result, as a map. The reply shares the row's texts. */

@@ -19,10 +19,12 @@ public enum ScoreFormula {
   NONE(null);
 
   /**
-   * The score of a tag, a word pattern or {@code *}, before weights. Each store has its own counts, which change with each
-   * write, so scores that rest on them would let the pages of a plain filter repeat and skip keys.
+   * The score of a tag or {@code *}, before weights. Counts change with each write, so scores that rest on them would
+   * let the pages of a plain filter repeat and skip keys.
    */
   public static final double FLAT = 1;
+  /** A pattern scores like one word, with the highest frequency among the words that fit it, but at most this. */
+  public static final int PATTERN_FREQUENCY_MAX = Character.MAX_VALUE;
   private static final double SATURATION = 1.2f;
   private static final double LENGTH_SHARE = 0.75;
   private static final double TANH_STRETCH = 4;
@@ -39,6 +41,8 @@ public enum ScoreFormula {
   }
 
   public boolean countsWords() { return this != DOCSCORE && this != NONE; }
+
+  public boolean hasRarity() { return countsWords() && this != DISMAX; }
 
   /** The inverse document frequency of a word that so many of all documents have. */
   public double rarity(long having, long documents) {

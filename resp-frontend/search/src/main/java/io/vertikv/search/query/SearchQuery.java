@@ -1,6 +1,8 @@
 package io.vertikv.search.query;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A parsed query. Immutable.
@@ -28,6 +30,16 @@ public record SearchQuery(Clause clause, Nearest nearest, List<Distance> distanc
   public SearchQuery withoutScores() {
     return new SearchQuery(clause, nearest, distances, ScoreFormula.NONE);
   }
+
+  /** The different {@link Clause.Word}s and {@link Clause.Words} that add to a hit's score, in the order of the query. */
+  public List<Clause> scoredWords() {
+    Set<Clause> words = new LinkedHashSet<>();
+    if (formula.countsWords()) clause.eachWanted(words::add);
+    return List.copyOf(words);
+  }
+
+  /** True: a hit's score depends on the other documents. */
+  public boolean needsCounts() { return formula.hasRarity() && !scoredWords().isEmpty(); }
 
   /** The position of a name in {@link #distances}; -1: it is none of them. */
   public int distanceNamed(String name) {

@@ -50,9 +50,16 @@ class DividedAggregationTest {
       String whole = index.ask(AggregateRead.COMMAND, 1, command);
       assertTrue(whole.startsWith("["), command + ": " + whole);
       assertEquals(whole, index.ask(AggregateRead.COMMAND, 2 + random.nextInt(6), command), command);
+      assertEquals(whole, ofOneRound(command), command);
       if (whole.contains("{")) withRows++;
     }
-    assertTrue(withRows > PIPELINES * 3 / 4, "pipelines with rows: " + withRows);
+    assertTrue(withRows > PIPELINES * 2 / 3, "pipelines with rows: " + withRows);
+  }
+
+  /** A store then sends the rows before the offset too. */
+  private String ofOneRound(String command) {
+    Args args = DividedIndex.args(command);
+    return DividedIndex.shown(index.merge(AggregateRead.COMMAND, index.parts(AggregateRead.COMMAND, 1, args), args));
   }
 
   @Test
@@ -127,7 +134,8 @@ class DividedAggregationTest {
           isSorted = true;
         }
         default -> {
-          steps.append(" LIMIT " + random.nextInt(2) + " " + (1 + random.nextInt(60)));
+          steps.append(" LIMIT " + any(List.of("0", "1", "1", "30", "110")) + " "
+              + (1 + random.nextInt(random.nextBoolean() ? 3 : 60)));
           // A later SORTBY would take the place of this LIMIT, before the properties that it names.
           isSorted = true;
         }

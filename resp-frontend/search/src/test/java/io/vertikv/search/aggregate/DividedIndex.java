@@ -15,7 +15,9 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchMemory;
+import io.vertikv.search.index.SearchRound;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.naive.NaiveStorage;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -27,11 +29,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** One index in memory, whose keys a test divides among any number of stores. */
 public final class DividedIndex {
   private static final Pattern WORD = Pattern.compile("`([^`]*)`|\\S+");
+  /** For the counts, the page, its fields, and its fields again after a write. */
+  private static final int ROUNDS_MAX = 4;
 
   /** Counts what is taken. */
   static final class CountedMemory implements SearchMemory {
@@ -55,6 +60,9 @@ public final class DividedIndex {
   private final MemoryTx rows = new MemoryTx();
   private final IndexSpec definition;
   private final SearchIndex index;
+  private final List<Integer> partBytes = new ArrayList<>();
+  private SearchRound first = SearchRound.FIRST;
+  private Runnable betweenRounds = () -> {};
   /** A query's clock advances by a nanosecond at each reading. */
   long nanosMax = Long.MAX_VALUE;
 
@@ -101,27 +109,73 @@ public final class DividedIndex {
     }
   }
 
+  /** As in a cluster whose version has no further rounds. */
+  public DividedIndex withOneRound() {
+    first = SearchRound.ONLY;
+    return this;
+  }
+
+  /** @param change runs before each round but the first */
+  public DividedIndex betweenRounds(Runnable change) {
+    betweenRounds = change;
+    return this;
+  }
+
+  /** For each round of the last command, the bytes of its largest part. */
+  public List<Integer> partBytes() { return partBytes; }
+
   public RespReply run(ReadCommand command, int stores, Args args, int protocol) {
-    List<byte[]> parts = parts(command, stores, args).reversed();
+    partBytes.clear();
+    for (SearchRound round = first; partBytes.size() < ROUNDS_MAX;) {
+      if (!partBytes.isEmpty()) betweenRounds.run();
+      List<WordCounts> counts = atStores(command, stores, args, round, IndexRead::countsFirst);
+      if (counts.getFirst() != null) {
+        partBytes.add(0);
+        round = round.with(counts.stream().reduce(WordCounts::plus).orElseThrow());
+        continue;
+      }
+      List<byte[]> parts = atStores(command, stores, args, round, IndexRead::runAtStore).reversed();
+      partBytes.add(parts.stream().mapToInt(part -> part.length).max().orElseThrow());
+      try (QueryBudget budget = budget()) {
+        parts.forEach(part -> budget.keep(part.length));
+        switch (command.parser().parse(definition, args, budget).conclude(parts, round,
+            new IndexRead.Asker(protocol, "", memory, _ -> true), budget)) {
+          case IndexRead.Replied(RespReply reply) -> {
+            return reply;
+          }
+          case IndexRead.Located(Bytes page) -> round = round.at(page);
+        }
+      }
+    }
+    throw new AssertionError("no reply after " + ROUNDS_MAX + " rounds");
+  }
+
+  /** Of a command of one round. */
+  public List<byte[]> parts(ReadCommand command, int stores, Args args) {
+    return atStores(command, stores, args, SearchRound.ONLY, IndexRead::runAtStore);
+  }
+
+  /** Of {@link #parts}. */
+  RespReply merge(ReadCommand command, List<byte[]> parts, Args args) {
     try (QueryBudget budget = budget()) {
-      return command.parser().parse(definition, args, budget).merge(parts, new IndexRead.Asker(protocol, "", memory),
-          budget);
+      return command.parser().parse(definition, args, budget).merge(parts, new IndexRead.Asker(2, "", memory), budget);
     }
   }
 
   /** Each of several stores has two ranges, which are not adjacent. */
-  public List<byte[]> parts(ReadCommand command, int stores, Args args) {
-    List<byte[]> parts = new ArrayList<>();
+  private <T> List<T> atStores(ReadCommand command, int stores, Args args, SearchRound round,
+      BiFunction<IndexRead, QueryScope, T> step) {
+    List<T> answers = new ArrayList<>();
     for (int store = 0; store < stores; store++) {
       List<KeyRange> ranges = stores == 1
           ? List.of(share(0, 1))
           : List.of(share(store, 2 * stores), share(store + stores, 2 * stores));
       try (QueryBudget budget = budget(); SearchView view = index.view()) {
-        parts.add(command.parser().parse(definition, args, budget)
-            .runAtStore(new QueryScope(view, 0, rows, ranges, stores == 1, 1, budget)));
+        answers.add(step.apply(command.parser().parse(definition, args, budget),
+            new QueryScope(view, 0, rows, ranges, stores == 1, 1, budget, round)));
       }
     }
-    return parts;
+    return answers;
   }
 
   private static KeyRange share(int which, int shares) {

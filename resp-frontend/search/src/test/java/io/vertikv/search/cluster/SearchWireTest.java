@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.search.index.SearchRound;
+import io.vertikv.search.index.WordCounts;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.SharedSettings;
@@ -19,10 +22,18 @@ class SearchWireTest {
 
   @Test
   void aRequest() {
-    byte[] bytes = new SearchRequest(3, 5, true, 9, RANGES, Args.of(0, new byte[]{'q'})).encode();
+    byte[] bytes = new SearchRequest(3, 5, true, 9, RANGES, Args.of(0, new byte[]{'q'}), SearchRound.ONLY).encode();
 
     assertBytes("56 01 0003 0000000000000005 01 09 01 0101 0102 01 0171", bytes);
     assertArrayEquals(bytes, SearchRequest.decode(bytes).encode());
+  }
+
+  @Test
+  void aRequestOfALaterRound() {
+    SearchRound round = SearchRound.FIRST.with(new WordCounts(7, 8, List.of(2L))).at(Bytes.of(new byte[]{6}));
+    byte[] bytes = new SearchRequest(3, 5, true, 9, RANGES, Args.of(0, new byte[]{'q'}), round).encode();
+    assertBytes("56 02 0003 0000000000000005 01 09 01 0101 0102 01 0171 01 07080102 01 0106", bytes);
+    assertEquals(round, SearchRequest.decode(bytes).round());
   }
 
   @Test
@@ -35,7 +46,8 @@ class SearchWireTest {
     assertAnswer("01 00 00 00", new SearchAnswer.Nothing());
     assertAnswer("01 00 00 02 0145", new SearchAnswer.Refused("E"));
     assertAnswer("01 00 00 03", new SearchAnswer.Outdated());
-    assertThrows(MalformedBytes.class, () -> SearchAnswer.decode(new byte[]{1, 0, 0, 4}));
+    assertAnswer("01 00 00 04 07080102", new SearchAnswer.Counts(new WordCounts(7, 8, List.of(2L))));
+    assertThrows(MalformedBytes.class, () -> SearchAnswer.decode(new byte[]{1, 0, 0, 5}));
   }
 
   @Test

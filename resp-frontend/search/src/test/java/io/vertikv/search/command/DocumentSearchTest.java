@@ -69,6 +69,17 @@ class DocumentSearchTest {
   }
 
   @Test
+  void aPatternScoresLikeAWordWithTheWeightOfItsField() {
+    DividedIndex index = new DividedIndex("SCHEMA title TEXT WEIGHT 5 body TEXT").write("HSET a title camp body lantern",
+        "HSET b title lantern body camp", "HSET c title tent body `lantern lantern`", "HSET d title tent");
+    String ofWord = search(index, "lantern VERBATIM WITHSCORES NOCONTENT");
+    assertEquals("[3 b 0.632810 c 0.468469 a 0.356675]", ofWord);
+    for (String pattern : List.of("lant*", "%lantarn%", "*tern", "*ante*", "w'l?nt*'"))
+      check(index, pattern + " WITHSCORES NOCONTENT DIALECT 2", ofWord);
+    check(index, "`lant* camp` SLOP 1 SCORER DISMAX WITHSCORES NOCONTENT", "[2 a 6.00000 b 6.00000]");
+  }
+
+  @Test
   void wordsOfTheQueryAreMarkedAndSummarized() {
     check("fox HIGHLIGHT FIELDS 1 u TAGS < > RETURN 2 u g", "[1 a {u Big <Fox> g Ab,C}]",
         "fox SUMMARIZE LEN 3 FRAGS 2 SEPARATOR | HIGHLIGHT RETURN 2 t u",

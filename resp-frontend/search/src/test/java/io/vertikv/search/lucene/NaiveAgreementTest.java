@@ -30,6 +30,7 @@ class NaiveAgreementTest {
   private static final int SEEDS = Integer.getInteger("search.seeds", 2);
   private static final int ROUNDS = 25;
   private static final int QUERIES_PER_ROUND = 20;
+  private static final List<String> SCORERS = List.of("BM25STD", "BM25STD", "BM25", "TFIDF", "DISMAX", "DOCSCORE");
 
   @TempDir
   Path folder;
@@ -45,7 +46,6 @@ class NaiveAgreementTest {
     }
   }
 
-  /** Deleted documents count for the rarity of a word, so here there are none. */
   @Test
   void scoresAreTheSameInFilesAndInTheHeap() {
     GeneratedSearches searches = new GeneratedSearches(0);
@@ -55,11 +55,13 @@ class NaiveAgreementTest {
         SearchIndex naive = fixture.open(new NaiveStorage())) {
       for (int i = 0; i < 60; i++) {
         fixture.write("HSET", "k" + i, "t", "running cats ".repeat(i % 5) + "dog", "u", i % 3 == 0 ? "run" : "cat dog");
+        if (i % 4 == 3) fixture.write("HSET", "k" + i / 2, "t", "runs");
+        if (i % 9 == 8) fixture.write("DEL", "k" + i / 3);
         if (i % 25 == 20) lucene.commit(new byte[0]);
       }
       try (SearchView expected = naive.view(); SearchView actual = lucene.view()) {
         for (String scorer : List.of("BM25STD", "BM25STD.TANH", "BM25", "TFIDF", "TFIDF.DOCNORM")) {
-          SearchQuery query = fixture.query("run | @u:(cat dog)=>{$weight: 3}", "SCORER", scorer);
+          SearchQuery query = fixture.query("run | ca* | @u:(cat dog)=>{$weight: 3}", "SCORER", scorer);
           assertEquals(hits(fixture.scope(expected, IndexFixture.DATABASE), query),
               hits(fixture.scope(actual, IndexFixture.DATABASE), query), scorer);
         }
@@ -152,11 +154,11 @@ class NaiveAgreementTest {
       QueryScope actual = fixture.scope(lucene, ranges);
       String text = searches.query();
       List<Object> options = searches.options();
-      // These two rest on no counts of the whole index.
-      Collections.addAll(options, "SCORER", searches.below(4) == 0 ? "DOCSCORE" : "DISMAX");
+      Collections.addAll(options, "SCORER", SCORERS.get(searches.below(SCORERS.size())));
       SearchQuery query = fixture.query(text, options.toArray());
       List<String> hits = hits(expected, query);
       assertEquals(hits, hits(actual, query), seed + ": " + text + " " + options);
+      assertEquals(naive.count(expected, query), lucene.count(actual, query), seed + ": " + text);
       if (!hits.isEmpty()) answered++;
       if (searches.below(5) == 0) assertEquals(summary(expected), summary(actual), seed);
     }

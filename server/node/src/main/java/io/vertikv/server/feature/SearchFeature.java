@@ -40,7 +40,7 @@ public final class SearchFeature implements NodeFeature {
   public void attach(FrontEnd frontEnd, FeatureHost host) {
     home = host.loop();
     node = new SearchNode(new SearchNode.Environment(host.identity().store(), host.store(), ports, home,
-        host.transports(), host.regions(), () -> host.peers(Feature.SEARCH)), frontEnd.writeDelays(),
+        host.transports(), host.regions(), () -> host.peers(Feature.SEARCH), host.version()), frontEnd.writeDelays(),
         SearchCommands::read);
     cursors = new CursorCommands(node.queries(), host.store().memory(),
         new SplittableRandom(Long.reverse(host.identity().store()) ^ home.nanoTime()));

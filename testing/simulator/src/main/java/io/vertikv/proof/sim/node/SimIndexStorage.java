@@ -9,6 +9,7 @@ import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchMatch;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -166,6 +167,9 @@ public final class SimIndexStorage implements IndexStorage {
 
     @Override
     public Figures figures(QueryScope scope) { return readable().figures(scope); }
+
+    @Override
+    public WordCounts count(QueryScope scope, SearchQuery query) { return readable().count(scope, query); }
 
     @Override
     public void search(QueryScope scope, SearchQuery query, Consumer<SearchMatch> visitor) {
