@@ -90,6 +90,7 @@ public final class ReplyCodec {
         write(resp3, out, depth - 1);
       }
       case RespReply.Several _ -> throw new IllegalArgumentException("only the front end answers several times");
+      case RespReply.Encoded _ -> throw new IllegalArgumentException("only the front end encodes replies");
     }
   }
 

@@ -73,6 +73,9 @@ public sealed interface RespReply extends MaybeError {
   /** What one command answers with one reply after the other, in an array too: SUBSCRIBE. */
   record Several(List<RespReply> replies) implements RespReply {}
 
+  /** A reply as its client will get it, which takes a fraction of the heap that its objects would. */
+  record Encoded(byte[] bytes) implements RespReply {}
+
   static RespReply integer(long value) {
     return value >= 0 && value < Integers.CACHED ? Integers.SMALL[(int) value] : new Int(value);
   }

@@ -1,5 +1,7 @@
 package io.vertikv.redis.series;
 
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.function.DoubleConsumer;
@@ -11,8 +13,8 @@ import java.util.function.LongSupplier;
  * The state of an {@link Aggregator} within one bucket. The arithmetic has the order of Redis', so results agree to the last bit, and the state has
  * the fields of Redis' form, so an open bucket can move between the two servers.
  */
-public abstract sealed class BucketState permits BucketState.Extremes, BucketState.Sum, BucketState.Mean,
-    BucketState.First, BucketState.Last, BucketState.Moments, TimeWeighted {
+public abstract sealed class BucketState permits BucketState.Unordered, BucketState.First, BucketState.Last,
+    TimeWeighted {
   record StateOutput(DoubleConsumer reals, LongConsumer integers) {
     StateOutput real(double value) {
       reals.accept(value);
@@ -65,7 +67,22 @@ public abstract sealed class BucketState permits BucketState.Extremes, BucketSta
   /** Begins the bucket that follows one with samples. */
   void carryOver() { reset(); }
 
-  static final class Extremes extends BucketState {
+  /** Of a function whose result depends on the order of the values only by rounding, so that states can be added up. */
+  public abstract static sealed class Unordered extends BucketState permits Extremes, Sum, Mean, Moments {
+    /** @param other of the same function, and with a value */
+    public abstract void addAll(Unordered other);
+
+    /** Between nodes. Reals are the varints of their reversed bits, so round ones take few bytes. */
+    public void writeTo(ByteWriter out) {
+      write(new StateOutput(real -> out.varint(Long.reverse(Double.doubleToRawLongBits(real))), out::varint));
+    }
+
+    public void readFrom(ByteReader in) {
+      read(new StateInput(() -> Double.longBitsToDouble(Long.reverse(in.varint())), in::varint));
+    }
+  }
+
+  static final class Extremes extends Unordered {
     private final Aggregator function;
     private double min = Double.MAX_VALUE;
     private double max = -Double.MAX_VALUE;
@@ -76,6 +93,12 @@ public abstract sealed class BucketState permits BucketState.Extremes, BucketSta
     public void add(long time, double value) {
       if (value < min) min = value;
       if (value > max) max = value;
+    }
+
+    @Override
+    public void addAll(Unordered other) {
+      min = Math.min(min, ((Extremes) other).min);
+      max = Math.max(max, ((Extremes) other).max);
     }
 
     @Override
@@ -97,7 +120,7 @@ public abstract sealed class BucketState permits BucketState.Extremes, BucketSta
     }
   }
 
-  static final class Sum extends BucketState {
+  static final class Sum extends Unordered {
     private final boolean counts;
     private double sum;
 
@@ -105,6 +128,9 @@ public abstract sealed class BucketState permits BucketState.Extremes, BucketSta
 
     @Override
     public void add(long time, double value) { sum += counts ? 1 : value; }
+
+    @Override
+    public void addAll(Unordered other) { sum += ((Sum) other).sum; }
 
     @Override
     public double result() { return sum; }
@@ -122,7 +148,7 @@ public abstract sealed class BucketState permits BucketState.Extremes, BucketSta
     void read(StateInput in) { sum = in.real(); }
   }
 
-  static final class Mean extends BucketState {
+  static final class Mean extends Unordered {
     /** The sum, or the mean once the sum has overflowed. */
     private double total;
     private double count;
@@ -137,6 +163,19 @@ public abstract sealed class BucketState permits BucketState.Extremes, BucketSta
       } else {
         total += value;
       }
+    }
+
+    @Override
+    public void addAll(Unordered other) {
+      Mean more = (Mean) other;
+      double all = count + more.count;
+      if (overflowed || more.overflowed || Double.isInfinite(total + more.total)) {
+        total = (count == 0 ? 0 : result() * (count / all)) + more.result() * (more.count / all);
+        overflowed = true;
+      } else {
+        total += more.total;
+      }
+      count = all;
     }
 
     /** Redis computes this with more precision than a double has. */
@@ -223,7 +262,7 @@ public abstract sealed class BucketState permits BucketState.Extremes, BucketSta
     void read(StateInput in) { last = in.real(); }
   }
 
-  static final class Moments extends BucketState {
+  static final class Moments extends Unordered {
     private final Aggregator function;
     private double sum;
     private double squares;
@@ -236,6 +275,14 @@ public abstract sealed class BucketState permits BucketState.Extremes, BucketSta
       count++;
       sum += value;
       squares += value * value;
+    }
+
+    @Override
+    public void addAll(Unordered other) {
+      Moments more = (Moments) other;
+      count += more.count;
+      sum += more.sum;
+      squares += more.squares;
     }
 
     @Override

@@ -54,8 +54,8 @@ class ReplyCodecTest {
       assertArrayEquals(bytes(reply), bytes(ReplyCodec.read(in)));
       in.expectEnd();
     });
-    // Several replies to one command are the front end's, and never travel.
-    assertEquals(RespReply.class.getPermittedSubclasses().length - 1, GOLDEN.values().stream().map(RespReply::getClass)
+    // Several replies to one command, and encoded ones, are the front end's, and never travel.
+    assertEquals(RespReply.class.getPermittedSubclasses().length - 2, GOLDEN.values().stream().map(RespReply::getClass)
         .distinct().count(), "a kind of reply is missing here");
   }
 

@@ -66,6 +66,7 @@ public final class CallResults {
       case RespReply.After(RespReply.Push _, RespReply then) -> of(call, then, resp);
       case RespReply.ByProtocol either -> of(call, either.in(resp), resp);
       case RespReply.Several _ -> throw new IllegalArgumentException("no command on data answers several times");
+      case RespReply.Encoded _ -> throw new IllegalArgumentException("no command on data encodes its reply");
     };
   }
 

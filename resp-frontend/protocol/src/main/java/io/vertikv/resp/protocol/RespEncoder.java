@@ -2,6 +2,7 @@ package io.vertikv.resp.protocol;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Numbers;
 import java.nio.charset.StandardCharsets;
@@ -72,9 +73,21 @@ public final class RespEncoder {
         write(then, version, out);
       }
       case RespReply.ByProtocol either -> write(either.in(version), version, out);
+      case RespReply.Encoded(byte[] bytes) -> out.writeBytes(bytes);
       case RespReply.Several(List<RespReply> replies) -> {
         for (int i = 0, n = replies.size(); i < n; i++) write(replies.get(i), version, out);
       }
+    }
+  }
+
+  /** For a worker that makes the items of a long reply. @param version that of the client */
+  public static RespReply.Encoded encoded(RespReply reply, int version) {
+    ByteBuf out = Unpooled.buffer();
+    try {
+      write(reply, version, out);
+      return new RespReply.Encoded(ByteBufUtil.getBytes(out));
+    } finally {
+      out.release();
     }
   }
 
@@ -171,6 +184,7 @@ public final class RespEncoder {
       case RespReply.ByProtocol(RespReply resp2, RespReply resp3) ->
         Math.max(lengthUpTo(resp2, limit), lengthUpTo(resp3, limit));
       case RespReply.Several(List<RespReply> replies) -> lengthUpTo(replies, limit);
+      case RespReply.Encoded(byte[] bytes) -> bytes.length;
       case RespReply.Int _, RespReply.Nil _, RespReply.Decimal _, RespReply.Bool _ -> HEAD_MAX;
     };
   }

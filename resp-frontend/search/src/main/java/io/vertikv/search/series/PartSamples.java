@@ -31,9 +31,10 @@ final class PartSamples {
     for (double value : values) out.varint(Long.reverse(Double.doubleToRawLongBits(value)));
   }
 
-  void addAll(SampleRows rows) {
+  void addAll(SampleRows rows, boolean lastFirst) {
     double[] values = new double[rows.width()];
-    for (int row = 0; row < rows.size(); row++) {
+    for (int i = 0; i < rows.size(); i++) {
+      int row = lastFirst ? rows.size() - 1 - i : i;
       for (int column = 0; column < values.length; column++) values[column] = rows.value(row, column);
       add(rows.time(row), values);
     }

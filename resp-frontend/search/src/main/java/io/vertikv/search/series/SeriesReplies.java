@@ -4,8 +4,8 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.series.Label;
-import io.vertikv.redis.series.SampleText;
 import io.vertikv.redis.type.Slice;
+import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.search.command.IndexRead;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.store.bytes.ByteWriter;
@@ -14,17 +14,25 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Makes the reply to one query by label, at the client's node. For one worker. */
+/**
+ * Makes the reply to one query by label, at the client's node. Each entry is encoded before the next is made, so the
+ * reply takes little more heap than its length. For one worker.
+ */
 final class SeriesReplies {
   private static final CommandError NOT_PERMITTED = new CommandError(ErrorKind.NO_PERMISSION,
       "TSDB: current user doesn't have read permission to one or more keys that match the specified filter");
-  /** Of the objects of a reply. */
-  private static final int HEAP_BYTES_PER_NUMBER = 72;
-  private static final int HEAP_BYTES_PER_SELECTED_LABEL = 48;
+  /** Of an item of the reply, beside its bytes. */
+  private static final int HEAP_BYTES_PER_ITEM = 48;
+  private static final int HEAP_BYTES_PER_GROUP = 160;
+  /** Of a member of a group, while its samples are reduced. */
+  private static final int HEAP_BYTES_PER_READER = 112;
+  /** A name in a buffer that grows, and in its copy. */
+  private static final int COPIES = 3;
 
   private final SeriesQuery query;
   private final IndexRead.Asker asker;
@@ -32,6 +40,8 @@ final class SeriesReplies {
   private final boolean isResp3;
   /** The series' entries in RESP2; the keys and values of a map in RESP3. */
   private final List<RespReply> items = new ArrayList<>();
+  /** What is kept until the present entry is encoded. */
+  private long entryBytes;
 
   SeriesReplies(SeriesQuery query, IndexRead.Asker asker, QueryBudget budget) {
     this.query = query;
@@ -41,21 +51,29 @@ final class SeriesReplies {
   }
 
   /** @param all in the order of their names */
-  RespReply of(List<FoundSeries> all) {
+  RespReply of(List<SeriesPlace> all, ReducedGroups reduced) {
     // As in Redis, names alone need no permission for their keys.
     if (query.kind() == SeriesQuery.Kind.NAMES) return RespReply.set(names(all));
-    for (FoundSeries series : all) if (!asker.mayRead().test(series.name())) throw NOT_PERMITTED;
-    if (query.grouping() != null) groups(all).forEach(this::addGroup);
-    else all.forEach(this::addSeries);
+    for (SeriesPlace series : all) if (!asker.mayRead().test(series.name().toByteArray())) throw NOT_PERMITTED;
+    if (query.grouping() == null) all.forEach(series -> addSeries(series.read()));
+    else groups(all).forEach((value, members) -> addGroup(value, members, reduced.remove(value)));
     return isResp3 ? RespReply.map(items) : RespReply.array(items);
   }
 
-  private static List<RespReply> names(List<FoundSeries> all) {
-    return all.stream().map(series -> RespReply.bulk(series.name())).toList();
+  private void keepForEntry(long bytes) {
+    budget.keep(bytes);
+    entryBytes += bytes;
+  }
+
+  private List<RespReply> names(List<SeriesPlace> all) {
+    keepForEntry((long) HEAP_BYTES_PER_ITEM * all.size());
+    return all.stream().map(SeriesPlace::name)
+        .<RespReply>map(name -> new RespReply.Bulk(name.array(), name.offset(), name.length())).toList();
   }
 
   private void addSeries(FoundSeries series) {
-    List<RespReply> samples = samples(series.samples());
+    List<RespReply> samples = SampleItems.of(series.samples(), query.valuesPerSample(), this::keepForEntry);
+    budget.spend((long) samples.size() * query.valuesPerSample());
     if (query.kind() == SeriesQuery.Kind.LAST_SAMPLES) {
       add(series.name(), series.labels(), List.of(), samples.isEmpty() ? RespReply.EMPTY_ARRAY : samples.getFirst());
       return;
@@ -65,40 +83,62 @@ final class SeriesReplies {
     add(series.name(), series.labels(), List.of(note("aggregators", aggregators)), RespReply.array(samples));
   }
 
-  private static SortedMap<Bytes, List<FoundSeries>> groups(List<FoundSeries> all) {
-    SortedMap<Bytes, List<FoundSeries>> groups = new TreeMap<>();
-    for (FoundSeries series : all)
-      for (Label label : series.labels())
-        groups.computeIfAbsent(Bytes.of(label.value().toByteArray()), _ -> new ArrayList<>()).add(series);
+  private SortedMap<Bytes, List<SeriesPlace>> groups(List<SeriesPlace> all) {
+    SortedMap<Bytes, List<SeriesPlace>> groups = new TreeMap<>();
+    for (SeriesPlace series : all) {
+      budget.spend(1);
+      for (Label label : series.read().labels())
+        groups.computeIfAbsent(Bytes.of(label.value().toByteArray()), value -> {
+          budget.keep(HEAP_BYTES_PER_GROUP + value.length());
+          return new ArrayList<>();
+        }).add(series);
+    }
     return groups;
   }
 
-  private void addGroup(Bytes value, List<FoundSeries> members) {
+  private void addGroup(Bytes value, List<SeriesPlace> members, NavigableMap<Long, GroupSample> partial) {
     SeriesGrouping grouping = query.grouping();
-    List<RespReply> samples = samples(grouping.reduce(members, budget));
-    if (query.range().isReverse()) samples = samples.reversed();
+    List<RespReply> samples = SampleItems
+        .of(grouping.reduce(query.range(), readers(members), partial, budget, this::keepForEntry), this::keepForEntry);
     byte[] shownValue = ShownLabels.beforeZero(value.array());
-    Label own = new Label(Slice.of(grouping.label()), Slice.of(shownValue));
     String reducer = SeriesGrouping.nameOf(grouping.reducer());
+    List<Label> labels = new ArrayList<>(List.of(new Label(Slice.of(grouping.label()), Slice.of(shownValue))));
+    long nameBytes = members.stream().mapToLong(series -> 1L + series.name().length()).sum();
     // RESP3 has these two facts in notes of their own.
-    List<Label> labels = isResp3 && query.shown().isAll()
-        ? List.of(own)
-        : List.of(own, label("__reducer__", Bytes.utf8(reducer).array()), label("__source__", joinedNames(members)));
-    add(new ByteWriter().raw(grouping.label()).u8('=').raw(shownValue).toByteArray(), labels,
-        List.of(note("reducers", List.of(RespReply.bulk(reducer))), note("sources", names(members))),
-        RespReply.array(samples.stream().limit(query.range().count()).toList()));
+    if (query.shown().isAll() ? !isResp3 : !query.shown().selected().isEmpty()) {
+      keepForEntry((1 + COPIES) * nameBytes);
+      Collections.addAll(labels, label("__reducer__", Bytes.utf8(reducer).array()),
+          label("__source__", joinedNames(members, nameBytes)));
+    }
+    if (isResp3) keepForEntry(COPIES * nameBytes);
+    List<RespReply> notes = isResp3
+        ? List.of(note("reducers", List.of(RespReply.bulk(reducer))), note("sources", names(members)))
+        : List.of();
+    add(new ByteWriter().raw(grouping.label()).u8('=').raw(shownValue).toByteArray(), labels, notes,
+        RespReply.array(samples));
+  }
+
+  private List<PartSamples.Reader> readers(List<SeriesPlace> members) {
+    List<PartSamples.Reader> readers = new ArrayList<>();
+    for (SeriesPlace member : members) {
+      budget.spend(1);
+      byte[] samples = member.read().samples();
+      if (samples.length == 0) continue;
+      keepForEntry(HEAP_BYTES_PER_READER + samples.length);
+      readers.add(new PartSamples.Reader(samples, 1));
+    }
+    return readers;
   }
 
   private static Label label(String name, byte[] value) {
     return new Label(Slice.of(Bytes.utf8(name).array()), Slice.of(value));
   }
 
-  private byte[] joinedNames(List<FoundSeries> members) {
-    ByteWriter out = new ByteWriter();
-    for (FoundSeries series : members) {
-      budget.keep(3L * (1 + series.name().length));
-      out.raw(series.name()).u8(',');
-    }
+  /** @param bytes of the names, each with a comma */
+  private static byte[] joinedNames(List<SeriesPlace> members, long bytes) {
+    ByteWriter out = new ByteWriter(Math.toIntExact(bytes));
+    for (SeriesPlace series : members)
+      out.raw(series.part(), series.nameStart(), series.nameEnd() - series.nameStart()).u8(',');
     return Arrays.copyOf(out.buffer(), out.length() - 1);
   }
 
@@ -108,30 +148,15 @@ final class SeriesReplies {
 
   /** @param notes appear only in RESP3 */
   private void add(byte[] name, List<Label> labels, List<RespReply> notes, RespReply samples) {
-    budget.keep((long) HEAP_BYTES_PER_SELECTED_LABEL * query.shown().selected().size());
     RespReply shown = query.shown().reply(labels);
-    if (isResp3)
-      Collections.addAll(items, RespReply.bulk(name),
-          RespReply.array(Stream.of(List.of(shown), notes, List.of(samples)).flatMap(List::stream).toList()));
-    else items.add(RespReply.array(RespReply.bulk(name), shown, samples));
-  }
-
-  private List<RespReply> samples(byte[] encoded) {
-    List<RespReply> samples = new ArrayList<>();
-    for (PartSamples.Reader in = new PartSamples.Reader(encoded, query.valuesPerSample()); in.next();) {
-      budget.spend(in.values().length);
-      budget.keep((long) HEAP_BYTES_PER_NUMBER * (1 + in.values().length));
-      RespReply[] row = new RespReply[1 + in.values().length];
-      row[0] = RespReply.integer(in.timestamp());
-      for (int i = 1; i < row.length; i++) row[i] = value(in.values()[i - 1]);
-      samples.add(RespReply.array(row));
-    }
-    return samples;
-  }
-
-  /** Keeps only the form of the client's protocol. */
-  private RespReply value(double value) {
-    RespReply reply = SampleText.reply(value);
-    return reply instanceof RespReply.ByProtocol both ? both.in(asker.protocol()) : reply;
+    RespReply.Encoded entry = RespEncoder.encoded(isResp3
+        ? RespReply.array(Stream.of(List.of(shown), notes, List.of(samples)).flatMap(List::stream).toList())
+        : RespReply.array(RespReply.bulk(name), shown, samples), asker.protocol());
+    budget.release(entryBytes);
+    entryBytes = 0;
+    budget.spend(1);
+    budget.keep(HEAP_BYTES_PER_ITEM + entry.bytes().length + (isResp3 ? HEAP_BYTES_PER_ITEM + name.length : 0));
+    if (isResp3) items.add(RespReply.bulk(name));
+    items.add(entry);
   }
 }

@@ -18,6 +18,7 @@ import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchRound;
 import io.vertikv.search.index.SearchView;
 import io.vertikv.search.index.WordCounts;
+import io.vertikv.search.label.LabelIndex;
 import io.vertikv.search.naive.NaiveStorage;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -67,9 +68,16 @@ public final class DividedIndex {
   long nanosMax = Long.MAX_VALUE;
 
   public DividedIndex(String definitionWords) {
-    definition = IndexSpec.of(1, "i", Arrays.stream(definitionWords.split(" ")).map(Bytes::utf8).toList());
+    this(IndexSpec.of(1, "i", Arrays.stream(definitionWords.split(" ")).map(Bytes::utf8).toList()));
+  }
+
+  private DividedIndex(IndexSpec definition) {
+    this.definition = definition;
     index = new NaiveStorage().open(definition);
   }
+
+  /** For time series. */
+  public static DividedIndex ofLabels() { return new DividedIndex(LabelIndex.definition(0)); }
 
   /** Words are divided by spaces, unless they are between backquotes. A word such as {@code <1,2>} is a vector of FLOAT32. */
   public static Args args(String command) {
@@ -183,7 +191,7 @@ public final class DividedIndex {
         RedisKeys.databaseFrom(0, (which + 1) * KeyHash.SLOTS / shares, 0).start());
   }
 
-  private QueryBudget budget() {
+  public QueryBudget budget() {
     return new QueryBudget(memory, new AtomicLong()::incrementAndGet, nanosMax, () -> false);
   }
 
@@ -198,6 +206,8 @@ public final class DividedIndex {
       case RespReply.SetOf(List<RespReply> items) -> "[" + shown(items) + "]";
       case RespReply.Decimal(double value) -> String.format(Locale.ROOT, "%g", value);
       case RespReply.Nil _ -> "nil";
+      case RespReply.Encoded(byte[] bytes) ->
+        new String(bytes, StandardCharsets.UTF_8).replaceAll("[*$%]\\d+\r\n|(?m:^[:+,])", "").replace("\r\n", " ").strip();
       default -> throw new AssertionError(reply);
     };
   }

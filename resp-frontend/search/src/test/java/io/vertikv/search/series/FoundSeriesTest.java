@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.redis.series.Label;
 import io.vertikv.redis.type.Slice;
+import io.vertikv.search.aggregate.DividedIndex;
 import io.vertikv.search.label.LabelIndex;
+import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.util.HexFormat;
@@ -26,9 +28,20 @@ class FoundSeriesTest {
 
     assertEquals("0161 00 01 016c 0176 04 0502 0301 0162 01 0163".replace(" ", ""), HexFormat.of().formatHex(part));
     ByteWriter again = new ByteWriter();
-    FoundSeries.readAll(List.of(part), found -> found.writeTo(again));
+    for (ByteReader in = new ByteReader(part); in.remaining() > 0;) FoundSeries.readFrom(in).writeTo(again);
     assertArrayEquals(part, again.finish());
-    assertThrows(MalformedBytes.class, () -> FoundSeries.readAll(List.of(new byte[]{0, 2}), _ -> {}));
+    assertThrows(MalformedBytes.class, () -> FoundSeries.readFrom(new ByteReader(new byte[]{0, 3})));
+  }
+
+  @Test
+  void theBytesOfReducedGroupsArePinned() {
+    String groups = "01 0176 02 05 01 02 03 00".replace(" ", "");
+    ReducedGroups reduced = new ReducedGroups(
+        SeriesQuery.of(DividedIndex.args("TS.MRANGE - + FILTER l=v GROUPBY l REDUCE sum")), DividedIndex.ofLabels().budget());
+    reduced.addFrom(new ByteReader(HexFormat.of().parseHex(groups)));
+    ByteWriter out = new ByteWriter();
+    reduced.writeTo(FoundSeries.beginGroups(out), () -> {});
+    assertEquals("0002" + groups, HexFormat.of().formatHex(out.finish()));
   }
 
   @Test
