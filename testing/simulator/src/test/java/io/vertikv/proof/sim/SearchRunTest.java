@@ -6,8 +6,10 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.index.IndexSpec;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.search.index.SearchIndex;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +71,38 @@ class SearchRunTest {
 
     quiet.runUntil(() -> !node.store().front().search().indexes().getFirst().builds());
     assertEquals(20, count("*"));
+  }
+
+  private void write(List<String> commands) { quiet.send(3, commands).await(); }
+
+  @Test
+  void everyNodeRanksAsOneNodeDoesAlsoAfterASplit() {
+    quiet.ask(1, "FT.CREATE i SCHEMA t TEXT NOSTEM");
+    write(List.of("HSET a t bread", "HSET b t bread,soup", "HSET c t soup,cheese", "HSET d t cheese", "HSET e t wine"));
+    String query = "FT.SEARCH i bread|soup|cheese WITHSCORES NOCONTENT";
+    List<WireReply> ranking = WireReply.items(quiet.ask(1, query));
+    assertEquals("b c a d", IntStream.of(1, 3, 5, 7).mapToObj(at -> WireReply.text(ranking.get(at)))
+        .collect(Collectors.joining(" ")));
+    // Two of five texts have each word, and their mean length is 1.4.
+    assertEquals(0.991340, Double.parseDouble(WireReply.text(ranking.getLast())), 1e-6);
+    quiet.beginSplit(List.of(RedisKeys.header(0, new byte[]{'c'})));
+    for (int node = 1; node <= QuietCluster.STORES; node++)
+      assertEquals(ranking, WireReply.items(quiet.ask(node, query)));
+  }
+
+  @Test
+  void aDeepPageComesFromAllStoresOrFromThatOfAHashTag() {
+    for (String prefix : List.of("k", "{k}")) {
+      quiet.ask(1, "FT.CREATE " + prefix + " PREFIX 1 " + prefix + " SCHEMA n NUMERIC t TEXT");
+      write(IntStream.range(0, 30).mapToObj(n -> "HSET " + prefix + n + " n " + n + " t word").toList());
+      for (int node = 1; node <= QuietCluster.STORES; node++) {
+        WireReply fields = WireReply.items(quiet.ask(node, "FT.SEARCH " + prefix + " word RETURN 1 n LIMIT 25 1")).get(2);
+        assertEquals(List.of(new WireReply.Text("n"), new WireReply.Text("25")), WireReply.items(fields));
+        assertEquals(new WireReply.Items(List.of(new WireReply.Number(30),
+            WireReply.items(quiet.ask(node, "FT.AGGREGATE " + prefix + " * LOAD * SORTBY 1 @n MAX 26")).getLast())),
+            quiet.ask(node, "FT.AGGREGATE " + prefix + " * LOAD * SORTBY 1 @n LIMIT 25 1"));
+      }
+    }
   }
 
   private void shiftClocks(long millis) {

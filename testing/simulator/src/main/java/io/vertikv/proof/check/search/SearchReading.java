@@ -223,7 +223,7 @@ final class SearchReading {
         row.get("c") instanceof WireReply.Text(String colour) ? colour : null);
   }
 
-  private static Map<String, WireReply> pairs(WireReply reply) {
+  static Map<String, WireReply> pairs(WireReply reply) {
     Map<String, WireReply> pairs = new TreeMap<>();
     List<WireReply> flat = items(reply);
     for (int at = 0; at < flat.size(); at += 2) pairs.put(text(flat.get(at)), flat.get(at + 1));

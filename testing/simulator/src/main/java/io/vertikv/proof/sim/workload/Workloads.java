@@ -38,14 +38,15 @@ import io.vertikv.proof.check.online.LargeValueWorkload;
 import io.vertikv.proof.check.online.LimitWorkload;
 import io.vertikv.proof.check.online.LongReadWorkload;
 import io.vertikv.proof.check.online.OnlineWorkload;
-import io.vertikv.proof.check.online.SketchWorkload;
 import io.vertikv.proof.check.online.SeriesWorkload;
+import io.vertikv.proof.check.online.SketchWorkload;
 import io.vertikv.proof.check.online.SnapshotWorkload;
 import io.vertikv.proof.check.online.StreamWorkload;
 import io.vertikv.proof.check.online.UserWorkload;
 import io.vertikv.proof.check.online.VectorWorkload;
 import io.vertikv.proof.check.range.RangeWorkload;
 import io.vertikv.proof.check.search.LabelWorkload;
+import io.vertikv.proof.check.search.RankWorkload;
 import io.vertikv.proof.check.search.SearchWorkload;
 import io.vertikv.proof.sim.etcd.EtcdTraffic;
 import io.vertikv.proof.sim.fence.FenceWorkload;
@@ -144,7 +145,10 @@ public final class Workloads implements SimTraffic {
     SimTraffic documents = running.getLast().traffic();
     online(SimFeature.SEARCH, "TS.MGET", _ -> new LabelWorkload(Workloads::violation, new TrueExpiry(cluster), nodes));
     SimTraffic series = running.getLast().traffic();
-    running.add(new Running(SimFeature.SEARCH, new IndexAudit(cluster, () -> documents.idle() && series.idle())));
+    online(SimFeature.SEARCH, "FT.SEARCH", random -> new RankWorkload(Workloads::violation, random));
+    SimTraffic ranks = running.getLast().traffic();
+    running.add(new Running(SimFeature.SEARCH,
+        new IndexAudit(cluster, () -> documents.idle() && series.idle() && ranks.idle())));
   }
 
   /** True if a fault may keep a node from running its timers. */
