@@ -12,6 +12,11 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(SharedCluster.LOCK)
 class ClientsOnClusterTest {
   @Nested
+  class DeepPagesOnCluster extends DeepPagesTest {
+    DeepPagesOnCluster(Address node) { super(node); }
+  }
+
+  @Nested
   class JedisOnCluster extends JedisTest {
     JedisOnCluster(Address node) { super(node); }
   }

@@ -90,6 +90,10 @@ final class UpgradeTrial {
     tables.useTogether(founders.getFirst());
     stage.say("SQL sessions of both programs have worked on one table");
     expectRefusals(founders.getFirst());
+    if (olderVersion >= Feature.SEARCH.since()) {
+      UpgradedIndex.expectAnswers(all);
+      stage.say("nodes of both programs search the hashes together");
+    }
     restart(last, newer, "upgraded, the last one");
     for (ChaosNode node : all)
       await(node.name() + " knows of cluster version " + Feature.NEWEST,

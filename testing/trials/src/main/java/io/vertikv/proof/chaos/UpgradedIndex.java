@@ -13,9 +13,12 @@ import java.util.stream.IntStream;
 final class UpgradedIndex {
   private static final int DOCUMENTS = 40;
   private static final List<String> CREATE = SearchWire
-      .command("FT.CREATE upgraded PREFIX 1 upgraded: SCHEMA parity TAG number NUMERIC");
+      .command("FT._CREATEIFNX upgraded PREFIX 1 upgraded: SCHEMA parity TAG number NUMERIC parity AS word TEXT");
   private static final List<String> SEARCH = SearchWire
       .command("FT.SEARCH upgraded @parity:{odd} NOCONTENT SORTBY number LIMIT 0 " + DOCUMENTS);
+  /** Its scores need counts of words, and its page is deep. */
+  private static final List<String> PAGE = SearchWire
+      .command("FT.SEARCH upgraded odd WITHSCORES RETURN 1 number SORTBY number LIMIT 15 1");
   private static final List<String> ADD = SearchWire.command("VADD upgraded-vectors VALUES 2 3 4 only");
   private static final List<String> SIMILAR = SearchWire.command("VSIM upgraded-vectors VALUES 2 4 3");
   private static final String REFUSAL = "ERR some nodes of the cluster run an older program";
@@ -53,7 +56,16 @@ final class UpgradedIndex {
     List<String> odd = IntStream.range(0, DOCUMENTS / 2).mapToObj(i -> "upgraded:" + (2 * i + 1)).toList();
     for (ChaosNode node : nodes) {
       expect(node, SEARCH, odd);
+      expectPage(node);
       expect(node, SIMILAR, List.of("only"));
+    }
+  }
+
+  private static void expectPage(ChaosNode node) throws IOException, InterruptedException {
+    try (RespWire wire = node.connect()) {
+      List<WireReply> page = WireReply.items(SearchWire.askPatiently(wire, PAGE));
+      if (page.size() != 4 || !SearchWire.field(page.getLast(), "number").equals(new WireReply.Text("31")))
+        throw new ChaosFailed("the page of FT.SEARCH at " + node.name() + " is " + page);
     }
   }
 
