@@ -2,13 +2,11 @@ package io.vertikv.proof.check.search;
 
 import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.wire.WireReply;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -23,6 +21,8 @@ public final class RankWorkload implements OnlineWorkload {
   private static final int TEXTS = 16;
   private static final int WORDS_PER_TEXT_MAX = 3;
   private static final int PAGE_MAX = 2;
+  /** So many pages are checked after the faults, which may leave few answers. */
+  private static final int LAST_PAGES = 6;
   /** No two begin with the same two letters. */
   private static final List<String> WORDS = List.of("bread", "soup", "cheese", "wine");
   private static final double SATURATION = 1.2f;
@@ -35,8 +35,8 @@ public final class RankWorkload implements OnlineWorkload {
   private final Consumer<String> violation;
   private final List<List<String>> texts = new ArrayList<>();
   /** Each is sent until it is acknowledged. A late repetition changes nothing. */
-  private final Queue<List<String>> writes = new ArrayDeque<>();
-  private boolean stopped;
+  private final List<List<String>> writes = new ArrayList<>();
+  private long pagesAtEnd = Long.MAX_VALUE;
   private long pages;
 
   public RankWorkload(Consumer<String> violation, RandomGenerator random) {
@@ -62,12 +62,16 @@ public final class RankWorkload implements OnlineWorkload {
 
   @Override
   public Question next(int client, int node, RandomGenerator random) {
-    if (stopped) return null;
+    if (isOver()) return null;
     if (writes.isEmpty()) return query(random);
-    return new Question(writes.element(), reply -> {
-      List<String> write = writes.remove();
-      if (reply instanceof WireReply.Failure) violation.accept(write + " was answered " + reply);
-    }, _ -> {});
+    Question pipeline = null;
+    for (List<String> write : writes) {
+      pipeline = new Question(write, reply -> {
+        if (reply instanceof WireReply.Failure) violation.accept(write + " was answered " + reply);
+        writes.remove(write);
+      }, _ -> {}).pipelinedWith(pipeline);
+    }
+    return pipeline;
   }
 
   private Question query(RandomGenerator random) {
@@ -125,10 +129,10 @@ public final class RankWorkload implements OnlineWorkload {
   }
 
   @Override
-  public void stop() { stopped = true; }
+  public void stop() { pagesAtEnd = Math.min(pagesAtEnd, pages + LAST_PAGES); }
 
   @Override
-  public boolean isOver() { return stopped; }
+  public boolean isOver() { return pages >= pagesAtEnd; }
 
   @Override
   public String summary() { return "ranks: %,d pages checked, %d writes left".formatted(pages, writes.size()); }
