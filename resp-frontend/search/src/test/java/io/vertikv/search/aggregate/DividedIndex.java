@@ -206,8 +206,8 @@ public final class DividedIndex {
       case RespReply.SetOf(List<RespReply> items) -> "[" + shown(items) + "]";
       case RespReply.Decimal(double value) -> String.format(Locale.ROOT, "%g", value);
       case RespReply.Nil _ -> "nil";
-      case RespReply.Encoded(byte[] bytes) ->
-        new String(bytes, StandardCharsets.UTF_8).replaceAll("[*$%]\\d+\r\n|(?m:^[:+,])", "").replace("\r\n", " ").strip();
+      case RespReply.Encoded(byte[] bytes) -> new String(bytes, StandardCharsets.UTF_8)
+          .replaceAll("[*$%]\\d+\r\n|(?m:^[:+,])", "").replace("\r\n", " ").strip();
       default -> throw new AssertionError(reply);
     };
   }

@@ -70,8 +70,9 @@ class DocumentSearchTest {
 
   @Test
   void aPatternScoresLikeAWordWithTheWeightOfItsField() {
-    DividedIndex index = new DividedIndex("SCHEMA title TEXT WEIGHT 5 body TEXT").write("HSET a title camp body lantern",
-        "HSET b title lantern body camp", "HSET c title tent body `lantern lantern`", "HSET d title tent");
+    DividedIndex index = new DividedIndex("SCHEMA title TEXT WEIGHT 5 body TEXT")
+        .write("HSET a title camp body lantern", "HSET b title lantern body camp",
+            "HSET c title tent body `lantern lantern`", "HSET d title tent");
     String ofWord = search(index, "lantern VERBATIM WITHSCORES NOCONTENT");
     assertEquals("[3 b 0.632810 c 0.468469 a 0.356675]", ofWord);
     for (String pattern : List.of("lant*", "%lantarn%", "*tern", "*ante*", "w'l?nt*'"))

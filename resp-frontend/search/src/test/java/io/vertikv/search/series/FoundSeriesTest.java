@@ -36,8 +36,8 @@ class FoundSeriesTest {
   @Test
   void theBytesOfReducedGroupsArePinned() {
     String groups = "01 0176 02 05 01 02 03 00".replace(" ", "");
-    ReducedGroups reduced = new ReducedGroups(
-        SeriesQuery.of(DividedIndex.args("TS.MRANGE - + FILTER l=v GROUPBY l REDUCE sum")), DividedIndex.ofLabels().budget());
+    SeriesQuery query = SeriesQuery.of(DividedIndex.args("TS.MRANGE - + FILTER l=v GROUPBY l REDUCE sum"));
+    ReducedGroups reduced = new ReducedGroups(query, DividedIndex.ofLabels().budget());
     reduced.addFrom(new ByteReader(HexFormat.of().parseHex(groups)));
     ByteWriter out = new ByteWriter();
     reduced.writeTo(FoundSeries.beginGroups(out), () -> {});

@@ -96,7 +96,8 @@ class SearchRunTest {
       quiet.ask(1, "FT.CREATE " + prefix + " PREFIX 1 " + prefix + " SCHEMA n NUMERIC t TEXT");
       write(IntStream.range(0, 30).mapToObj(n -> "HSET " + prefix + n + " n " + n + " t word").toList());
       for (int node = 1; node <= QuietCluster.STORES; node++) {
-        WireReply fields = WireReply.items(quiet.ask(node, "FT.SEARCH " + prefix + " word RETURN 1 n LIMIT 25 1")).get(2);
+        WireReply fields = WireReply.items(quiet.ask(node, "FT.SEARCH " + prefix + " word RETURN 1 n LIMIT 25 1"))
+            .get(2);
         assertEquals(List.of(new WireReply.Text("n"), new WireReply.Text("25")), WireReply.items(fields));
         assertEquals(new WireReply.Items(List.of(new WireReply.Number(30),
             WireReply.items(quiet.ask(node, "FT.AGGREGATE " + prefix + " * LOAD * SORTBY 1 @n MAX 26")).getLast())),
