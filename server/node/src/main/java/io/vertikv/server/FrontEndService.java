@@ -171,6 +171,7 @@ final class FrontEndService implements Service {
     if (!context.config().tls().plainPort())
       return Optional.of(new OpenPort("Redis protocol over TLS", host, port,
           "redis-cli --tls -h " + Ports.reachable(host) + " -p " + port));
-    return Optional.of(new OpenPort("Redis protocol", host, port, "redis-cli -h " + Ports.reachable(host) + " -p " + port));
+    return Optional
+        .of(new OpenPort("Redis protocol", host, port, "redis-cli -h " + Ports.reachable(host) + " -p " + port));
   }
 }

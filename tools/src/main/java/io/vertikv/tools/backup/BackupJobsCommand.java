@@ -57,7 +57,8 @@ final class BackupJobsCommand implements Callable<Integer> {
     JsonArray lines = job.getJsonArray("lines");
     if (!job.getString("cause").isEmpty() || lines.isEmpty()) return job.getString("cause");
     long losses = job.getLong("losses");
-    return lines.getJsonObject(lines.size() - 1).getString("text") + (losses == 0 ? "" : "; left out in all: " + losses);
+    return lines.getJsonObject(lines.size() - 1).getString("text")
+        + (losses == 0 ? "" : "; left out in all: " + losses);
   }
 
   @Command(name = "follow", sortOptions = false,
@@ -101,9 +102,10 @@ final class BackupJobsCommand implements Callable<Integer> {
         jobs.control(control, job.id);
         report.say("job " + job.id + " " + outcome);
         if (restores && control != ClusterJobs.Control.RESUME)
-          report.warn("if the restore has begun to load, clients get LOADING until " + (control == ClusterJobs.Control.PAUSE
-              ? "it is resumed and has finished"
-              : "you restore again, with --replace, or run backup accept-restore"));
+          report.warn(
+              "if the restore has begun to load, clients get LOADING until " + (control == ClusterJobs.Control.PAUSE
+                  ? "it is resumed and has finished"
+                  : "you restore again, with --replace, or run backup accept-restore"));
       }
     });
   }

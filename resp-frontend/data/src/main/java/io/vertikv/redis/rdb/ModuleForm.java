@@ -20,10 +20,14 @@ public interface ModuleForm {
     default void measure(byte[] part) {}
 
     /** The version that it writes, once all parts are measured. An older one than the form's {@code newest} lets older servers read the value. */
-    default int rdbVersion(int newest) { return newest; }
+    default int rdbVersion(int newest) {
+      return newest;
+    }
 
     /** Once all parts are measured: the oldest Redis that reads the value, if some servers of the dialect do not. */
-    default Optional<String> newerServerThan(RdbDialect dialect) { return Optional.empty(); }
+    default Optional<String> newerServerThan(RdbDialect dialect) {
+      return Optional.empty();
+    }
 
     void write(byte[] part, ModuleOutput out);
 

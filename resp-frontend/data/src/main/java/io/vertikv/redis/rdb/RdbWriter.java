@@ -165,8 +165,9 @@ public final class RdbWriter implements Closeable {
   /** An older server refuses the whole file, and does not name the key. */
   private void writeKey(ValueJoiner measured) throws IOException {
     measured.newerServerThan(dialect).filter(neededServers::add)
-        .ifPresent(server -> LOG.warn("data is written for {}, but some values need {} or later, first {} of database {}",
-            dialect.label(), server, KeyUnits.printable(latest.key()), latest.db()));
+        .ifPresent(
+            server -> LOG.warn("data is written for {}, but some values need {} or later, first {} of database {}",
+                dialect.label(), server, KeyUnits.printable(latest.key()), latest.db()));
     writeKey(measured.code());
   }
 

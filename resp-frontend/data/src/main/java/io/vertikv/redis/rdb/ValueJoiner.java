@@ -24,7 +24,9 @@ public interface ValueJoiner {
   default long heldBytes() { return 0; }
 
   /** See {@link ModuleForm.Joiner#newerServerThan}. */
-  default Optional<String> newerServerThan(RdbDialect dialect) { return Optional.empty(); }
+  default Optional<String> newerServerThan(RdbDialect dialect) {
+    return Optional.empty();
+  }
 
   byte[] begin();
 

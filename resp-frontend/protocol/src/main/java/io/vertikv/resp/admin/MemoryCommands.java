@@ -56,7 +56,7 @@ final class MemoryCommands {
     return String.format(Locale.ROOT,
         "heap used %d, committed %d, at most %d\ndirect buffers %d\nengine %d\nresident %d, at its highest %d\n",
         memory.heapUsed(), memory.heapCommitted(), memory.heapMax(), memory.direct(), memory.engine(),
-            memory.resident(), memory.residentPeak());
+        memory.resident(), memory.residentPeak());
   }
 
   private static RespReply statistics(ServerFacts facts, Session session) {

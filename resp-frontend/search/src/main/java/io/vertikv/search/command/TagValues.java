@@ -26,7 +26,8 @@ import java.util.TreeSet;
  */
 final class TagValues implements IndexRead {
   static final ReadCommand COMMAND = new ReadCommand(ReadCommand.spec("FT.TAGVALS", 3).syntax("index field")
-      .in(Category.SEARCH, Category.DANGEROUS).doc(MODULE, "8.0.0", "O(N) with N tags", "Lists the different values of a tag field."),
+      .in(Category.SEARCH, Category.DANGEROUS)
+      .doc(MODULE, "8.0.0", "O(N) with N tags", "Lists the different values of a tag field."),
       (index, args, _) -> new TagValues(index, args.text(2)));
   private static final int TAG_BYTES = 128;
 

@@ -22,7 +22,9 @@ public record WordCounts(long documents, long length, List<Long> having) {
   public static final WordCounts NONE = new WordCounts(0, 0, List.of());
 
   /** False: they are of another query. */
-  public boolean fits(WordCounts other) { return other.having.size() == having.size(); }
+  public boolean fits(WordCounts other) {
+    return other.having.size() == having.size();
+  }
 
   /** @param other {@link #fits} */
   public WordCounts plus(WordCounts other) {

@@ -73,7 +73,9 @@ final class TermUnion {
   }
 
   /** Once, after the last term. Null: there are none. */
-  DocIdSetIterator documents() throws IOException { return documents == null ? null : documents.build().iterator(); }
+  DocIdSetIterator documents() throws IOException {
+    return documents == null ? null : documents.build().iterator();
+  }
 
   /** As {@link #documents}. */
   DocCursor cursor(double score) throws IOException {

@@ -37,7 +37,9 @@ final class WordCursor extends DocCursor {
   }
 
   /** For a cursor that ends before its pass. */
-  void release() { search.release((long) Integer.BYTES * positions.length); }
+  void release() {
+    search.release((long) Integer.BYTES * positions.length);
+  }
 
   @Override
   long cost() { return postings.cost(); }

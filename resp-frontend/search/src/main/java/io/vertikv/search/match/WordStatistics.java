@@ -31,7 +31,9 @@ public final class WordStatistics {
   public ScoreFormula formula() { return formula; }
 
   /** Whether a word or pattern of the query adds to scores. */
-  public boolean scores(Clause word) { return rarities.containsKey(word); }
+  public boolean scores(Clause word) {
+    return rarities.containsKey(word);
+  }
 
   /** Of a word or pattern that {@link #scores}. */
   public double rarity(Clause word) { return rarities.get(word); }

@@ -39,7 +39,9 @@ public record SearchQuery(Clause clause, Nearest nearest, List<Distance> distanc
   }
 
   /** True: a hit's score depends on the other documents. */
-  public boolean needsCounts() { return formula.hasRarity() && !scoredWords().isEmpty(); }
+  public boolean needsCounts() {
+    return formula.hasRarity() && !scoredWords().isEmpty();
+  }
 
   /** The position of a name in {@link #distances}; -1: it is none of them. */
   public int distanceNamed(String name) {

@@ -45,7 +45,9 @@ record FoundSeries(byte[] name, byte[] source, List<Label> labels, byte[] sample
   }
 
   /** Begins the groups at the end of a part. */
-  static ByteWriter beginGroups(ByteWriter out) { return out.varint(0).u8(GROUPS); }
+  static ByteWriter beginGroups(ByteWriter out) {
+    return out.varint(0).u8(GROUPS);
+  }
 
   /** Null: the groups follow. */
   static FoundSeries readFrom(ByteReader in) {

@@ -113,7 +113,9 @@ final class SeriesScan {
   }
 
   /** Buckets may have other values backwards. */
-  private static boolean readsBackwards(RangeQuery range) { return range.isReverse() && range.aggregators().isEmpty(); }
+  private static boolean readsBackwards(RangeQuery range) {
+    return range.isReverse() && range.aggregators().isEmpty();
+  }
 
   private static long plus(long count, int more) { return Math.min(count, Long.MAX_VALUE - more) + more; }
 }

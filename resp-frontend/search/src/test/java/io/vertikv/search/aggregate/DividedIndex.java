@@ -130,7 +130,9 @@ public final class DividedIndex {
   }
 
   /** For each round of the last command, the bytes of its largest part. */
-  public List<Integer> partBytes() { return partBytes; }
+  public List<Integer> partBytes() {
+    return partBytes;
+  }
 
   public RespReply run(ReadCommand command, int stores, Args args, int protocol) {
     partBytes.clear();

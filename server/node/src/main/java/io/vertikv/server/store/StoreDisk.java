@@ -191,7 +191,8 @@ public final class StoreDisk implements StoreStorage {
     if (report.damage().isEmpty()) return;
     List<String> places = new ArrayList<>();
     for (RecoveryReport.Damage damage : report.damage()) {
-      places.add(String.format(Locale.ROOT, "%s, bytes %,d to %,d: %s", device.name(damage.segment()), damage.from(), damage.to(),
+      places.add(String.format(Locale.ROOT, "%s, bytes %,d to %,d: %s", device.name(damage.segment()), damage.from(),
+          damage.to(),
           damage.what()));
       LOG.error("damage in the Raft log: {}", places.getLast());
     }

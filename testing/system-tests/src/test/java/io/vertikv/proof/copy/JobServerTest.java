@@ -36,7 +36,8 @@ class JobServerTest {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();
     builder.environment().putAll(
-        Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ACCESS_KEY_ID", "operator", "AWS_SECRET_ACCESS_KEY", "secret"));
+        Map.of("AWS_EC2_METADATA_DISABLED", "true", "AWS_ACCESS_KEY_ID", "operator", "AWS_SECRET_ACCESS_KEY",
+            "secret"));
     builder.environment().putAll(environment);
     Process process = builder.start();
     try {

@@ -98,7 +98,8 @@ class RestoreBesideClientsTest {
   }
 
   private void assertFailsRestore(ClusterLink.Attempt<?> write) {
-    assertHas(assertThrows(IOException.class, () -> restore(write)).getMessage(), "after this restore had found it empty");
+    assertHas(assertThrows(IOException.class, () -> restore(write)).getMessage(),
+        "after this restore had found it empty");
   }
 
   @Test
@@ -113,14 +114,16 @@ class RestoreBesideClientsTest {
     }
     emptyOut();
     assertFailsRestore(
-        () -> node.call(0, "FUNCTION", "LOAD", "#!lua name=lib\nredis.register_function('f', function() return 1 end)"));
+        () -> node.call(0, "FUNCTION", "LOAD",
+            "#!lua name=lib\nredis.register_function('f', function() return 1 end)"));
     node.restore(folder).expect(0, "the cluster has functions");
     assertEquals(List.of("41", "00000"), List.of(node.run("GET n"), sql("insert into old values (1)")));
   }
 
   @Test
   void theDataOfARestoreThatIsStillRunningIsNotAccepted() throws IOException {
-    try (LeaseKeeper _ = LeaseKeeper.create(node.server(), "restore-1", LeaseKeeper.SHORT, RetentionLease.Kind.EXPIRED)) {
+    try (LeaseKeeper _ = LeaseKeeper.create(node.server(), "restore-1", LeaseKeeper.SHORT,
+        RetentionLease.Kind.EXPIRED)) {
       BackupRun.start("accept-restore", node.address()).expect(1, "restore into this cluster is running");
     }
   }

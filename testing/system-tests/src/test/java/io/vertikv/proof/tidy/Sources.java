@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 final class Sources {
   private static final List<String> MODULES = List.of("clients/java", "sql-frontend", "resp-frontend/lua", "raft",
       "store", "placement", "txn-layer/region", "txn-layer/coordinator", "resp-frontend/data", "resp-frontend/protocol",
-      "resp-frontend/search",      "tikv-frontend/coprocessor", "tikv-frontend/protocol", "server/transfer", "server/node", "clients/embedded",
+      "resp-frontend/search", "tikv-frontend/coprocessor", "tikv-frontend/protocol", "server/transfer", "server/node",
+      "clients/embedded",
       "tools", "testing/simulator", "testing/trials", "testing/system-tests", "testing/ci");
   private static final Pattern COMMENT = Pattern.compile("^\\s*(/?\\*|//).*");
   private static final Pattern NO_WORD = Pattern.compile("\\W+");

@@ -123,8 +123,9 @@ class TidyTest {
 
   @Test
   void nobodySleepsOrReadsAClockOrDrawsByChanceOutsideTheShell() {
-    assertEquals(NO_VIOLATIONS, sources.main().except(SHELL).except("/loop/VertxLoop.java", "/loop/SystemClock.java").code(
-        "Thread\\.sleep|System\\.currentTimeMillis|System(\\.|::)nanoTime|SystemClock(\\.|::)nanos|new Random\\(\\)|Math\\.random|ThreadLocalRandom|UUID\\.randomUUID|Instant\\.now"));
+    assertEquals(NO_VIOLATIONS,
+        sources.main().except(SHELL).except("/loop/VertxLoop.java", "/loop/SystemClock.java").code(
+            "Thread\\.sleep|System\\.currentTimeMillis|System(\\.|::)nanoTime|SystemClock(\\.|::)nanos|new Random\\(\\)|Math\\.random|ThreadLocalRandom|UUID\\.randomUUID|Instant\\.now"));
   }
 
   @Test
@@ -248,11 +249,12 @@ class TidyTest {
   void noInterfaceWithDefaultMethodsHasAConstantOfItsOwnRecords() {
     Pattern constant = Pattern.compile("  (\\w+)(?:<.*>)? [A-Z_]+ = new (\\w+)\\b.*");
     assertEquals(1, sources.main("resp-frontend/search").code("new (RowValue\\.)?Null\\(|Null::new").size());
-    assertEquals(NO_VIOLATIONS, sources.main().except("/client/Reply.java", "/expression/RowValue.java").where((lines, i) -> {
-      Matcher found = constant.matcher(lines.get(i));
-      return found.matches() && lines.stream().anyMatch(line -> line.startsWith("  default "))
-          && lines.stream().anyMatch(line -> line.matches("  (record|final class) " + found.group(2) + "\\b.*"));
-    }));
+    assertEquals(NO_VIOLATIONS,
+        sources.main().except("/client/Reply.java", "/expression/RowValue.java").where((lines, i) -> {
+          Matcher found = constant.matcher(lines.get(i));
+          return found.matches() && lines.stream().anyMatch(line -> line.startsWith("  default "))
+              && lines.stream().anyMatch(line -> line.matches("  (record|final class) " + found.group(2) + "\\b.*"));
+        }));
   }
 
   @Test

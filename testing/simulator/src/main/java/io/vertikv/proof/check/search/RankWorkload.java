@@ -53,7 +53,9 @@ public final class RankWorkload implements OnlineWorkload {
   }
 
   /** Equal hits are in the order of these names, and so of their numbers. */
-  private static String key(int number) { return "ranked:" + number; }
+  private static String key(int number) {
+    return "ranked:" + number;
+  }
 
   private String text(int number) { return String.join(" ", texts.get(number)); }
 

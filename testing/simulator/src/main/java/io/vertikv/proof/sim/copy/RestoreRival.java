@@ -43,8 +43,9 @@ final class RestoreRival {
     // A transaction stays open during the delay.
     writing = random.nextBoolean()
         ? new CopyJob(process, "rival", () -> write(List.of(), delayMillis, set))
-        : new CopyJob(process, "rival", () -> write(List.of(WriteCommand.of(0, "BEGIN", "OPTIMISTIC"), set), delayMillis,
-            WriteCommand.of(0, "COMMIT")));
+        : new CopyJob(process, "rival",
+            () -> write(List.of(WriteCommand.of(0, "BEGIN", "OPTIMISTIC"), set), delayMillis,
+                WriteCommand.of(0, "COMMIT")));
   }
 
   private String restoreState() throws IOException {
