@@ -23,12 +23,15 @@ import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.store.MMapDirectory;
 import org.apache.lucene.store.NoLockFactory;
 import org.apache.lucene.util.IOUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lucene's writer and reader of one index, and what the writer has been told since the last refresh. For one thread at a time.
  * A commit has the version of the {@link LuceneLayout}, and the store's record in Base64.
  */
 final class IndexFiles implements Closeable {
+  private static final Logger LOG = LoggerFactory.getLogger(IndexFiles.class);
   private static final String LAYOUT = "layout";
   private static final String RECORD = "record";
   /** Never reached: {@link WriterBuffers} decides when to flush. */
@@ -53,10 +56,7 @@ final class IndexFiles implements Closeable {
   private IndexFiles(IndexSpec index, IndexWriter writer, DirectoryReader reader) throws IOException {
     this.writer = writer;
     layout = new LuceneLayout(index);
-    Map<String, String> data = new HashMap<>();
-    writer.getLiveCommitData().forEach(entry -> data.put(entry.getKey(), entry.getValue()));
-    if (!data.isEmpty() && !LuceneLayout.VERSION.equals(data.get(LAYOUT)))
-      throw new DamagedIndex("its files have the layout of another version", null);
+    Map<String, String> data = commitData(writer);
     committedRecord = data.isEmpty() ? null : Base64.getDecoder().decode(data.get(RECORD));
     refreshed = LuceneFailures.get(reader, () -> RefreshedReader.of(reader, List.of()));
     if (refreshed.diskBytes() <= VERIFIED_BYTES_MAX) LuceneFailures.verify(reader);
@@ -72,6 +72,7 @@ final class IndexFiles implements Closeable {
       directory.setReadAdvice(MMapDirectory.ADVISE_BY_CONTEXT);
       IndexWriter writer = new IndexWriter(directory, config(index, merges));
       opened.addFirst(writer);
+      clearOtherLayout(index, writer);
       DirectoryReader reader = DirectoryReader.open(writer);
       opened.addFirst(reader);
       IndexFiles files = new IndexFiles(index, writer, reader);
@@ -86,6 +87,22 @@ final class IndexFiles implements Closeable {
     } finally {
       IOUtils.closeWhileHandlingException(opened);
     }
+  }
+
+  private static Map<String, String> commitData(IndexWriter writer) {
+    Map<String, String> data = new HashMap<>();
+    writer.getLiveCommitData().forEach(entry -> data.put(entry.getKey(), entry.getValue()));
+    return data;
+  }
+
+  /** Such files are no damage. Without a record the store builds the index, and the commit frees their space before that. */
+  private static void clearOtherLayout(IndexSpec index, IndexWriter writer) throws IOException {
+    Map<String, String> data = commitData(writer);
+    if (data.isEmpty() || LuceneLayout.VERSION.equals(data.get(LAYOUT))) return;
+    LOG.info("index {} has the files of another release, and is built again from the rows", index.name());
+    writer.deleteAll();
+    writer.setLiveCommitData(List.of());
+    writer.commit();
   }
 
   private static IndexWriterConfig config(IndexSpec index, IndexMerges merges) {

@@ -17,15 +17,20 @@ import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchView;
 import java.io.IOException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.store.Directory;
+import org.apache.lucene.store.FSDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -163,6 +168,27 @@ class LuceneIndexTest {
       Files.write(file, right);
     }
     assertEquals(List.of("k7"), fixture.find(fixture.open(storage), "word7"));
+  }
+
+  @Test
+  void filesOfAnotherLayoutAreNoDamageAndOpenAsAnEmptyIndex() throws IOException {
+    SearchIndex index = fixture.open(storage);
+    fixture.write("HSET", "old", "t", "word");
+    index.commit(RECORD);
+    fixture.indexes.removeLast().close();
+    try (Directory directory = FSDirectory.open(files().getFirst().getParent());
+        IndexWriter writer = new IndexWriter(directory, new IndexWriterConfig(null))) {
+      writer.setLiveCommitData(Map.of("layout", "1", "record", "AQL/").entrySet());
+    }
+
+    index = fixture.open(storage);
+    assertNull(index.committedRecord());
+    assertEquals(List.of(), files().stream().filter(file -> file.toString().endsWith(".si")).toList());
+    fixture.write("HSET", "new", "t", "word");
+    index.commit(RECORD);
+    index = reopened();
+    assertArrayEquals(RECORD, index.committedRecord());
+    assertEquals(List.of("new"), fixture.find(index, "word"));
   }
 
   @Test
