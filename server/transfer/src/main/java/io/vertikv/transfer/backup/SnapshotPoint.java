@@ -32,9 +32,9 @@ public record SnapshotPoint(String lease, CopyState.WholeMoment moment, String t
   }
 
   public Page read(ClusterLink link, String cursor) throws IOException {
-    List<RespReply> page = ReplyParts.items(databases == null
-        ? link.call("SNAPSHOT", "SCAN", ts(), cursor)
-        : link.call("SNAPSHOT", "SCAN-KEPT", ts(), cursor, lease, databases));
+    List<RespReply> page = databases == null
+        ? PastReader.scan(link, "SCAN", ts(), cursor)
+        : PastReader.scan(link, "SCAN-KEPT", ts(), cursor, lease, databases);
     return new Page(new PastReader.Commit(ts(), ReplyParts.commands(page.get(1))),
         page.getFirst() instanceof RespReply.Nil ? null : ReplyParts.text(page.getFirst()),
         databases != null && ReplyParts.integer(page.getLast()) != 0);

@@ -12,7 +12,7 @@ import java.util.List;
  * element with its framing and its neighbours, or all fields of a stream entry, and a script can make longer elements.
  */
 public record LoadLimits(long wordBytesMax, long commandBytesMax) {
-  private static final String ALLOW = "ALLOW-LONG-ARGUMENTS";
+  static final String ALLOW = "ALLOW-LONG-ARGUMENTS";
   /** A part takes a further element until it has 1 MiB. */
   private static final long PART_BYTES = 2 << 20;
   /** A node that follows holds several copies of an argument at once, outside its accounts. */

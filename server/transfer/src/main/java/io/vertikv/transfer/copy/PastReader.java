@@ -10,6 +10,9 @@ import java.util.List;
 
 /** Reads what a retention lease keeps: the pages of a snapshot, and commits. */
 public final class PastReader {
+  /** The least value of {@code limits.bulk-length}. */
+  private static final int ALWAYS_ACCEPTED_BYTES = 1024;
+
   /** The cursor for all keys. */
   public static final String ALL = "0";
 
@@ -44,10 +47,26 @@ public final class PastReader {
 
   public static void snapshot(ClusterLink link, long ts, String firstCursor, Sink each) throws IOException {
     for (String cursor = firstCursor; cursor != null;) {
-      List<RespReply> page = ReplyParts.items(link.call("SNAPSHOT", "SCAN", ts, cursor));
+      List<RespReply> page = scan(link, "SCAN", ts, cursor);
       cursor = page.getFirst() instanceof RespReply.Nil ? null : ReplyParts.text(page.getFirst());
       each.accept(new Commit(ts, ReplyParts.commands(page.getLast())));
     }
+  }
+
+  /**
+   * One reply of SNAPSHOT SCAN or SCAN-KEPT. A cursor within a value has the names of the key and of a group or element in hexadecimal, so it can
+   * exceed {@code limits.bulk-length} although the names do not.
+   */
+  public static List<RespReply> scan(ClusterLink link, String subcommand, long ts, String cursor, Object... options)
+      throws IOException {
+    WriteCommand scan = WriteCommand.of(WriteCommand.NO_DATABASE, "SNAPSHOT", subcommand, ts, cursor, List.of(options));
+    if (cursor.length() <= ALWAYS_ACCEPTED_BYTES) return ReplyParts.items(link.call(scan));
+    return link.patiently(() -> {
+      // Not in one pipeline, because a node decodes ahead. A narrow user lacks the permission, and may not need it.
+      RespReply allowed = link.once(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, LoadLimits.ALLOW))).getFirst();
+      if (Refusal.isPassing(allowed)) Refusal.unless(allowed);
+      return ReplyParts.items(Refusal.unless(link.once(List.of(scan)).getFirst()));
+    });
   }
 
   /** Reads the commits after a position, at least up to a timestamp. Returns the position that it has reached. */

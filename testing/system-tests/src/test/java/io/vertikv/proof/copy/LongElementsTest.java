@@ -26,19 +26,29 @@ class LongElementsTest {
     node.call("EVAL", "return redis.call('RPUSH', KEYS[1], ARGV[1] .. ARGV[1])", 1, prefix + "list", LONGEST);
   }
 
+  /** A page of a snapshot ends within each of these values, so its cursor has the long name in hexadecimal. */
+  private static void writeLongNames(LocalServer node) throws IOException {
+    for (int i = 0; i < 20; i++) node.call("HSET", LONGEST, i, LONGEST);
+    node.call("XGROUP", "CREATE", "groups", LONGEST, "0", "MKSTREAM");
+    node.call("EVAL", "for i = 1, 5000 do redis.call('XADD', KEYS[1], i, 'f', 'v') end", 1, "groups");
+    node.call("XREADGROUP", "GROUP", LONGEST, "consumer", "STREAMS", "groups", ">");
+  }
+
   @Test
-  void backupsAndAReplicaHoldThem(@TempDir Path folder) throws IOException {
+  void backupsAndAReplicaHoldThem(@TempDir Path folder, @TempDir Path ofJob) throws IOException {
     Shape shape = Shape.PRODUCTION.withoutPassword();
     try (RunningNode first = RunningNode.start(shape, LIMIT); RunningNode second = RunningNode.start(shape, LIMIT)) {
       LocalServer source = new LocalServer(first.port());
       LocalServer target = new LocalServer(second.port());
       write(source, "full:");
+      writeLongNames(source);
       ToolRun.of(new BackupCommand(), "create", folder, "--incremental", "--port", first.port()).expect(0);
       target.follow(source);
       write(source, "later:");
       assertEquals("OK", target.text("REPLICAOF", "NO", "ONE"));
       target.assertSameAs(source);
       ToolRun.of(new BackupCommand(), "create", folder, "--incremental", "--port", first.port()).expect(0);
+      ToolRun.of(new BackupCommand(), "create", ofJob, "--on-nodes", "--port", first.port()).expect(0);
       ToolRun.of(new BackupCommand(), "verify", folder).expect(0);
       ToolRun.of(new RestoreCommand(), folder, "--replace", "--port", second.port()).expect(0);
       target.assertSameAs(source);
