@@ -89,7 +89,7 @@ public final class Letters {
     for (int at = from; at < to;) {
       int length = lengthAt(text, at, to);
       int letter = at(text, at, length);
-      if (letter < 0x80) out.u8(Character.toLowerCase(letter));
+      if (text[at] >= 0) out.u8(Character.toLowerCase(letter));
       else if (hasCase(letter, length)) out.raw(conversion.apply(letter).getBytes(StandardCharsets.UTF_8));
       else out.raw(text, at, length);
       at += length;
