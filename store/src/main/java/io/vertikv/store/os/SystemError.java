@@ -47,8 +47,8 @@ public enum SystemError {
     if (STRERROR == null) return false;
     byte[] text = translated();
     // The JDK decodes the text by the locale, and Netty as UTF-8.
-    return message.contains(new String(text, Charset.forName(System.getProperty("native.encoding"))))
-        || message.contains(new String(text, StandardCharsets.UTF_8));
+    Charset ofLocale = Charset.forName(System.getProperty("native.encoding"), StandardCharsets.UTF_8);
+    return message.contains(new String(text, ofLocale)) || message.contains(new String(text, StandardCharsets.UTF_8));
   }
 
   @SuppressWarnings("restricted")
