@@ -26,6 +26,7 @@ import io.vertikv.server.lease.LeaseLimit;
 import io.vertikv.server.metrics.ServerMetrics;
 import io.vertikv.server.metrics.ServerReadings;
 import io.vertikv.server.metrics.SqlMeters;
+import io.vertikv.server.node.DataFolder;
 import io.vertikv.server.node.NodeContext;
 import io.vertikv.server.node.Readiness;
 import io.vertikv.server.node.Service;
@@ -166,7 +167,7 @@ public final class NodeAssembly implements NodeServices {
     return new JobNode(member.store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()),
         cipher,
         context.config().cluster().gateway(), Runtime.getRuntime().availableProcessors(),
-        Runtime.getRuntime().maxMemory());
+        Runtime.getRuntime().maxMemory(), DataFolder.identity(context.data()));
   }
 
   private static Service serviceOf(JobsFeature jobs) {

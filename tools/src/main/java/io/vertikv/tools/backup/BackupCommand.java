@@ -2,22 +2,16 @@ package io.vertikv.tools.backup;
 
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.tools.ctl.JobsText;
-import io.vertikv.tools.ctl.Table;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Reports;
 import io.vertikv.tools.load.SizeOptions;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupCheck;
-import io.vertikv.transfer.backup.BackupManifest;
 import io.vertikv.transfer.backup.BackupPrune;
-import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
-import io.vertikv.transfer.backup.DamagedBackup;
-import io.vertikv.transfer.backup.EncryptedStorage;
 import io.vertikv.transfer.backup.OtherRestores;
 import io.vertikv.transfer.backup.ReadThrottle;
-import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.RespLink;
@@ -26,7 +20,6 @@ import io.vertikv.transfer.job.JobOrder;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -172,31 +165,9 @@ public final class BackupCommand implements Callable<Integer> {
   int list(@Mixin StorageOptions where) {
     return Reports.run(spec.commandLine(), report -> {
       try (BackupStorage storage = where.open(report)) {
-        list(storage, report);
+        new BackupList(storage, report).print(spec.commandLine().getOut());
       }
     });
-  }
-
-  private void list(BackupStorage storage, Report report) throws IOException {
-    List<BackupSet> all = BackupSet.atLeastOneIn(storage);
-    Table table = new Table("backup", "as of", "size", "any moment until", "sets of changes", "their size", "cluster");
-    for (BackupSet set : all) {
-      if (!set.isComplete()) table.row(set.id(), BackupSet.time(set.fromTs()), Report.size(set.bytes()), "incomplete");
-      if (!set.isComplete() || !set.full()) continue;
-      RestorePlan plan = RestorePlan.from(set, all, Long.MAX_VALUE);
-      try {
-        table.row(set.id(), BackupSet.time(set.untilTs()), Report.size(set.bytes()), BackupSet.time(plan.untilTs()),
-            plan.changes().size(), Report.size(plan.changes().stream().mapToLong(BackupSet::bytes).sum()),
-            BackupManifest.of(set, storage).source().cluster());
-        plan.gap(all, Long.MAX_VALUE).ifPresent(gap -> report.warn("after " + set.id() + ", " + gap));
-      } catch (DamagedBackup damage) {
-        table.row(set.id(), BackupSet.time(set.fromTs()), Report.size(set.bytes()), "damaged");
-        report.warn(damage.getMessage());
-      }
-    }
-    table.print(spec.commandLine().getOut());
-    if (storage instanceof EncryptedStorage encrypted) encrypted.usesOfKeys().forEach(report::say);
-    spec.commandLine().getOut().flush();
   }
 
   @Command(name = "verify",
@@ -215,7 +186,7 @@ public final class BackupCommand implements Callable<Integer> {
           + "older backups, and incomplete ones over a day old.")
   int prune(@Mixin StorageOptions where,
       @Option(names = "--keep", required = true, paramLabel = "N",
-          description = "Number of intact full backups to keep per cluster.") int keep) {
+          description = "Number of intact full backups to keep of each cluster or history.") int keep) {
     return Reports.run(spec.commandLine(), report -> {
       if (keep < 1) throw new IllegalArgumentException("--keep must be at least 1");
       try (BackupStorage storage = where.open(report)) {

@@ -46,7 +46,7 @@ final class BackupScheduleCommand implements Callable<Integer> {
   private int keep;
   @Option(names = "--force",
       description = "Accept another storage, a shorter retention, the end of incremental backups, "
-          + "or a storage that another cluster's schedule uses.")
+          + "a storage that another cluster's schedule uses, or data folders that were copied here.")
   private boolean force;
   @Option(names = "--cpu-percent", paramLabel = "N", defaultValue = "" + JobOptions.BACKUP_CPU_PERCENT,
       description = "The share of each node's processors, by default ${DEFAULT-VALUE}.")

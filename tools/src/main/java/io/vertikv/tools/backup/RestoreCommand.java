@@ -7,6 +7,7 @@ import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.tools.load.Reports;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.HistoryChoice;
 import io.vertikv.transfer.backup.Restore;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -38,6 +39,10 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Restore this full backup without later changes, instead of --at.")
   private String id;
 
+  @Option(names = "--history", paramLabel = "NAME",
+      description = "If the storage has backups of several clusters or histories: the one to restore, as backup list names it.")
+  private String history = "";
+
   @Option(names = "--replace",
       description = "Check that the cluster would take the backup, and then remove all its keys and functions first.")
   private boolean replaces;
@@ -58,6 +63,8 @@ public final class RestoreCommand implements Callable<Integer> {
   public Integer call() {
     return Reports.run(spec.commandLine(), report -> {
       if (moment != null && id != null) throw new IllegalArgumentException("--at and --backup exclude each other");
+      if (!history.isEmpty() && id != null)
+        throw new IllegalArgumentException("--history and --backup exclude each other");
       part.check();
       if (replaces && part.choosesPart())
         throw new IllegalArgumentException("--replace empties the whole cluster; for a part, see --overwrite");
@@ -68,7 +75,8 @@ public final class RestoreCommand implements Callable<Integer> {
         return;
       }
       try (BackupStorage storage = where.open(report)) {
-        BackupMoment found = new BackupMoment(storage, id, wanted, report);
+        BackupMoment found = new BackupMoment(storage, id, wanted, new HistoryChoice(history, options::connect),
+            report);
         if (part.choosesPart()) new PartialRestore(part, found, options, report).run();
         else new Restore(found, report, replaces, keepsSettings).run(options.connect().allowingOom());
       }
@@ -82,6 +90,7 @@ public final class RestoreCommand implements Callable<Integer> {
         Map.of("replace", replaces ? "yes" : "no", "keep-settings", keepsSettings ? "yes" : "no"));
     if (moment != null) given.put("at", Long.toString(wantedTs));
     if (id != null) given.put("backup", id);
+    if (!history.isEmpty()) given.put("history", history);
     return given;
   }
 

@@ -1,26 +1,35 @@
 package io.vertikv.tools.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.tools.folder.Folders;
+import io.vertikv.transfer.backup.BackupCheck;
 import io.vertikv.transfer.backup.BackupManifest;
+import io.vertikv.transfer.backup.BackupMoment;
+import io.vertikv.transfer.backup.BackupPrune;
 import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.ClusterSettings;
 import io.vertikv.transfer.backup.FolderStorage;
+import io.vertikv.transfer.backup.HistoryChoice;
 import io.vertikv.transfer.backup.PartFile;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.TimelinePosition;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -174,6 +183,88 @@ class StoredBackupsTest {
     String orphan = changes(20, 21, B);
     expect(1, "before " + orphan + " are missing", "restore", folder, "-p", 0);
     expect(1, "the full backup before " + orphan + " is missing", "verify", folder);
+  }
+
+  @Test
+  void restoreNamesTheHistoriesThatOverlapAndVerifyReportsEach() throws IOException {
+    full(10, A);
+    changes(10, 30, A);
+    full(20, B, "drill");
+    changes(20, 40, B);
+    for (long ts : List.of(Long.MAX_VALUE, ts(25)))
+      assertTrue(assertThrows(IOException.class, () -> moment(ts, "")).getMessage().contains("--history: ours ("));
+    assertEquals(List.of(ts(30), ts(15), ts(35)),
+        List.of(moment(Long.MAX_VALUE, "ours").ts(), moment(ts(15), "").ts(), moment(ts(35), "").ts()));
+    expect(1, "has no history typo, only ours (", "restore", folder, "--history", "typo", "-p", 0);
+    expect(0, "ours: 2 sets are whole; the last moment is 1970-01-01T00:00:30Z", "verify", folder);
+    expect(0, "restore --history chooses one", "list", folder);
+  }
+
+  private BackupMoment.Pin moment(long ts, String history) throws IOException {
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    return new BackupMoment(new FolderStorage(folder), null, ts, new HistoryChoice(history, null),
+        new Report(nowhere, nowhere)).pin();
+  }
+
+  @Test
+  void aChainThatNamesNoClusterDisplacesNoneOfSeveral() throws IOException {
+    String[] all = {full(10, A), full(20, B, "theirs"), full(30, C, "")};
+    expect(0, "0 sets deleted", "prune", folder, "--keep", 1);
+    expectLeft(all);
+  }
+
+  @Test
+  void aPlanTakesTheChangesThatItsLastSetHasContinued() throws IOException {
+    full(10, A);
+    changes(10, 20, A);
+    changes(20, 22, A);
+    List<String> way = List.of(changes(10, 21, A), changes(21, 30, A));
+    assertEquals(way, RestorePlan.to(Long.MAX_VALUE, BackupSet.allIn(new FolderStorage(folder))).changes().stream()
+        .map(BackupSet::id).toList());
+  }
+
+  @Test
+  void listEndsTheTimeOfABackupBeforeDamagedChanges() throws IOException {
+    full(10, A);
+    changes(10, 11, A);
+    Files.delete(folder.resolve(changes(11, 12, A)).resolve(PART));
+    changes(12, 13, A);
+    String orphan = changes(20, 21, B);
+    for (String words : List.of(PART + " is missing", "00:00:11Z  1", "before " + orphan + " is missing"))
+      expect(0, words, "list", folder);
+  }
+
+  @Test
+  void verifyAndPruneReportNoDamageBesideAnotherPrune() throws IOException {
+    PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+    String kept = full(20, B);
+    BackupCheck.run(losing(full(10, A)), new Report(nowhere, nowhere));
+    BackupPrune.run(losing(full(10, A)), 2, new Report(nowhere, nowhere));
+    expectLeft(kept);
+  }
+
+  /** The set is deleted just before its part is read. */
+  private BackupStorage losing(String id) {
+    FolderStorage stored = new FolderStorage(folder);
+    return new BackupStorage() {
+      @Override
+      public void put(String name, byte[] content) throws IOException { stored.put(name, content); }
+
+      @Override
+      public byte[] get(String name) throws IOException {
+        if (name.equals(id + "/" + PART)) Folders.delete(folder.resolve(id));
+        return stored.get(name);
+      }
+
+      @Override
+      public NavigableMap<String, Long> list() throws IOException { return stored.list(); }
+
+      @Override
+      public void delete(String name) throws IOException { stored.delete(name); }
+
+      @Override
+      public void close() {}
+    };
   }
 
   @Test

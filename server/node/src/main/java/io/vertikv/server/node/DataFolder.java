@@ -2,6 +2,7 @@ package io.vertikv.server.node;
 
 import io.vertikv.store.file.AtomicFiles;
 import io.vertikv.store.version.Feature;
+import io.vertikv.transfer.backup.FolderIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -163,6 +164,15 @@ public final class DataFolder implements AutoCloseable {
       throw new StartRefused(
           "the data folder " + path + " has format " + format + ", this program reads formats up to " + FORMAT_NEWEST
               + ": use the version that wrote it, or a newer one");
+  }
+
+  /** Of a folder that this process holds. Blocks. */
+  public static FolderIdentity identity(Path path) {
+    try {
+      return FolderIdentity.of(path.resolve(LOCK));
+    } catch (IOException failed) {
+      throw new UncheckedIOException("the attributes of " + path + " cannot be read", failed);
+    }
   }
 
   /** What a program must understand to open the folder. Blocks. */

@@ -15,9 +15,12 @@ public final class BackupChain {
   private static final String NOT_KEPT = "the cluster has not kept the changes since any backup here (there was no lease, or "
       + "it lapsed, was dropped, or exceeded disk.lease-max; see the nodes' logs)";
   private static final String ROLLED_BACK = "the last backup is not on the cluster's timeline (the cluster has gone back to "
-      + "an earlier state, such as an older copy of its folders)";
+      + "an earlier state, such as an older copy of its folders, or a copy of the cluster has written here)";
   /** An idle archive writes a manifest this often, so that the storage shows how long nothing has changed. */
   private static final Duration IDLE_MAX = Duration.ofHours(1);
+
+  /** An archive lists the storage this often, and so finds the sets of a copy of its cluster. */
+  private static final Duration LISTING_AGE_MAX = Duration.ofMinutes(5);
 
   private final BackupWriter writer;
   private final BackupStorage storage;
@@ -28,6 +31,7 @@ public final class BackupChain {
   private ChainEnd end;
   /** The last set of changes that this process wrote; null: there is none. */
   private BackupManifest last;
+  private long listedNanos;
 
   /** @param kept how long the lease of a new chain lasts */
   public BackupChain(BackupWriter writer, BackupStorage storage, ClusterLink link, Duration kept, Report report) {
@@ -40,7 +44,7 @@ public final class BackupChain {
 
   /** A full backup that takes no lease on changes, but joins the chain that has one. */
   public void full() throws IOException {
-    List<BackupSet> all = BackupSet.allIn(storage);
+    List<BackupSet> all = list();
     Optional<ChainEnd> living = writer.livingChain(link, all);
     boolean joins = living.isPresent() && writer.isInHistory(link, living.get(), all);
     writer.full(link, joins ? living.get().chain() : BackupSet.newChain(link.runtime()));
@@ -48,7 +52,8 @@ public final class BackupChain {
 
   /** A full backup that incremental ones are to follow: it joins the chain that has a lease, or begins a chain with one. */
   public void fullBeforeIncrements() throws IOException {
-    List<BackupSet> all = BackupSet.allIn(storage);
+    List<BackupSet> all = list();
+    if (writer.beginAtHandover(link, all)) return;
     Optional<ChainEnd> living = writer.livingChain(link, all);
     if (living.isPresent() && writer.isInHistory(link, living.get(), all)) writer.full(link, living.get().chain());
     else writer.beginChain(link, kept);
@@ -75,42 +80,97 @@ public final class BackupChain {
 
   /** Stores the changes since the last backup, or a full backup where that is impossible. */
   public void increment() throws IOException {
-    if (end != null) {
+    if (end != null && link.runtime().nanoTime() - listedNanos < LISTING_AGE_MAX.toNanos()) {
       storeChangesOrAll();
       return;
     }
-    List<BackupSet> all = BackupSet.allIn(storage);
+    List<BackupSet> all = list();
     writer.awaitEnds(link, all);
-    List<BackupSet> full = RestorePlan.fullOnes(all);
     end = writer.livingChain(link, all).orElse(null);
-    if (full.isEmpty()) beginAgain("there is no full backup here yet");
+    if (RestorePlan.fullOnes(all).isEmpty()) beginAgain("there is no full backup here yet");
     else if (end == null) beginAgain(NOT_KEPT);
     else if (!writer.isInHistory(link, end, all)) beginAgain(ROLLED_BACK);
-    else if (storeChangesOrAll())
-      replaceIfDamaged(full.stream().filter(set -> set.chain().equals(end.chain())).toList().getLast());
+    else extend(all);
   }
 
-  /** Changes are of no use without their full backup. Only its manifest and the names of its parts are checked here. */
-  private void replaceIfDamaged(BackupSet base) throws IOException {
+  private void extend(List<BackupSet> all) throws IOException {
+    if (!storeChangesOrAll()) return;
+    writer.endLaterChains(link, end, all);
+    replaceIfDamaged(all);
+  }
+
+  /** Stores the changes since the last backup, at a cluster that has become a standby. @throws IOException that is impossible */
+  public void finish() throws IOException {
+    List<BackupSet> all = list();
+    end = writer.livingChain(link, all).orElse(null);
+    if (end == null || !writer.isInHistory(link, end, all))
+      throw new IOException("the changes before the switchover are not stored: " + (end == null ? NOT_KEPT : ROLLED_BACK));
+    for (boolean stored = false; !stored;) {
+      try {
+        storeChanges();
+        stored = true;
+      } catch (Refusal refusal) {
+        if (!refusal.is(ErrorKind.TOO_OLD) || !followOtherWriter()) throw refusal;
+      }
+    }
+  }
+
+  private List<BackupSet> list() throws IOException {
+    DataFolders.requireOriginalOrOtherStorage(link, storage);
+    listedNanos = link.runtime().nanoTime();
+    return BackupSet.allIn(storage);
+  }
+
+  /**
+   * Changes are of no use without their full backup and the changes before them. Only the manifests of that backup and of the last
+   * changes, and the names of their parts, are checked here.
+   */
+  private void replaceIfDamaged(List<BackupSet> all) throws IOException {
+    BackupSet base = RestorePlan.fullOnes(all).stream().filter(set -> set.chain().equals(end.chain())).toList()
+        .getLast();
     try {
       BackupManifest.of(base, storage);
+      RestorePlan plan = RestorePlan.from(base, all, Long.MAX_VALUE);
+      if (!plan.changes().isEmpty()) BackupManifest.of(plan.last(), storage);
     } catch (DamagedBackup damage) {
+      if (base.isGoneFrom(storage) && hasNewerFull(base)) return;
       report.warn(damage.getMessage() + ", so a full backup follows");
       writer.full(link, base.chain());
     }
   }
 
-  /** False: the chain has ended, and a full backup has begun a new one. */
+  private boolean hasNewerFull(BackupSet base) throws IOException {
+    return RestorePlan.fullOnes(BackupSet.allIn(storage)).stream()
+        .anyMatch(set -> set.chain().equals(base.chain()) && set.untilTs() > base.untilTs());
+  }
+
+  /** False: the chain that was listed has ended, and another one goes on. */
   private boolean storeChangesOrAll() throws IOException {
-    String reason = NOT_KEPT;
-    try {
-      if (storeChanges()) return true;
-    } catch (Refusal refusal) {
-      if (!refusal.is(ErrorKind.TOO_OLD)) throw refusal;
-      if (refusal.is(ErrorKind.OTHER_TIMELINE)) reason = ROLLED_BACK;
+    for (String listed = end.chain();;) {
+      try {
+        if (storeChanges()) return end.chain().equals(listed);
+      } catch (Refusal refusal) {
+        if (!refusal.is(ErrorKind.TOO_OLD)) throw refusal;
+        if (refusal.is(ErrorKind.OTHER_TIMELINE)) {
+          beginAgain(ROLLED_BACK);
+          return false;
+        }
+      }
+      if (!followOtherWriter()) {
+        beginAgain(NOT_KEPT);
+        return false;
+      }
     }
-    beginAgain(reason);
-    return false;
+  }
+
+  /** Another writer releases the changes that it has stored. True: one has, and the end has moved to that of its set. */
+  private boolean followOtherWriter() throws IOException {
+    List<BackupSet> all = BackupSet.allIn(storage);
+    ChainEnd found = writer.livingChain(link, all).orElse(null);
+    if (found == null || found.untilTs() <= end.untilTs() || !writer.isInHistory(link, found, all)) return false;
+    end = found;
+    last = null;
+    return true;
   }
 
   /** False: the lease has ended. */

@@ -11,10 +11,18 @@ import java.util.Optional;
 
 /** {@code backup verify}: reads everything, as a restore would. */
 public final class BackupCheck {
+  private static final int ATTEMPTS = 3;
+
   private BackupCheck() {}
 
   /** @throws IOException something cannot be restored; each such thing was named */
   public static void run(BackupStorage storage, Report report) throws IOException {
+    for (int attempt = 1; !check(storage, report); attempt++)
+      if (attempt == ATTEMPTS) throw new IOException("backups keep being deleted, so not all were checked");
+  }
+
+  /** False: a prune has deleted a set meanwhile. */
+  private static boolean check(BackupStorage storage, Report report) throws IOException {
     List<BackupSet> all = BackupSet.atLeastOneIn(storage);
     if (RestorePlan.fullOnes(all).isEmpty()) throw new IOException(storage + " has no complete full backup");
     List<String> faults = new ArrayList<>();
@@ -40,13 +48,21 @@ public final class BackupCheck {
       } catch (StorageOutage outage) {
         throw outage;
       } catch (IOException fault) {
+        if (set.isGoneFrom(storage)) {
+          report.warn(set.id() + " was deleted while the backups were checked, so the check begins again");
+          return false;
+        }
         faults.add(fault.getMessage());
       }
     }
     faults.forEach(report::warn);
     if (!faults.isEmpty()) throw new IOException("faults in " + storage + ": " + faults.size());
-    report.say(all.stream().filter(BackupSet::isComplete).count() + " sets are whole; the last moment is "
-        + BackupSet.time(RestorePlan.to(Long.MAX_VALUE, all).untilTs()));
+    List<BackupHistory> histories = new BackupHistories(storage, all).restorable();
+    for (BackupHistory history : histories)
+      report.say((histories.size() > 1 ? history.label() + ": " : "") + history.complete().size()
+          + " sets are whole; the last moment is "
+          + BackupSet.time(RestorePlan.to(Long.MAX_VALUE, history.sets()).untilTs()));
+    return true;
   }
 
   /** @throws DamagedBackup a restore would fail on this complete set */

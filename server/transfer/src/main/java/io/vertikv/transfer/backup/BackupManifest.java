@@ -3,6 +3,7 @@ package io.vertikv.transfer.backup;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Digest;
+import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.TimelinePosition;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * What a {@link BackupSet} holds.
  *
- * @param source a set of changes names only the timeline and the incomplete times
+ * @param source a set of changes names neither the cluster nor its limit
  * @param parts in the order in which they are restored
  * @param catchUp of a full backup: the commits after its snapshot, up to {@code untilTs}; see {@link SnapshotCatchUp}
  * @param users lines of ACL LIST
@@ -47,16 +48,22 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
   /**
    * The cluster that was backed up. This is outside of the checksum, so that older programs, which ignore it, accept the manifest.
    *
-   * @param cluster its id; empty: not known
+   * @param cluster the name of its {@link BackupHistory}; empty: not known
    * @param wordBytesMax the longest argument that a restore may send to it; 0: not known
    * @param timeline of the set's end
    * @param incomplete the times within a set of changes that must not be restored
    */
-  public record Source(String cluster, long wordBytesMax, String timeline, List<IncompleteSpans.Span> incomplete) {
-    public static final Source UNKNOWN = ofChanges(TimelinePosition.UNKNOWN, List.of());
+  public record Source(String cluster, long wordBytesMax, String timeline, List<IncompleteSpans.Span> incomplete,
+      SetOrigin origin) {
+    public static final Source UNKNOWN = new Source("", 0, TimelinePosition.UNKNOWN, List.of());
 
-    static Source ofChanges(String timeline, List<IncompleteSpans.Span> incomplete) {
-      return new Source("", 0, timeline, incomplete);
+    /** As releases up to 1.1.0 have written it. */
+    public Source(String cluster, long wordBytesMax, String timeline, List<IncompleteSpans.Span> incomplete) {
+      this(cluster, wordBytesMax, timeline, incomplete, SetOrigin.UNKNOWN);
+    }
+
+    static Source ofChanges(String timeline, List<IncompleteSpans.Span> incomplete, CopyState state) {
+      return new Source("", 0, timeline, incomplete, SetOrigin.of(SetOrigin.Fork.NONE, state));
     }
   }
 
@@ -82,6 +89,7 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
     if (source.wordBytesMax > 0) json.put("bulkLength", source.wordBytesMax);
     if (!source.timeline.equals(TimelinePosition.UNKNOWN)) json.put("timeline", source.timeline);
     if (!source.incomplete.isEmpty()) json.put("incomplete", IncompleteSpans.text(source.incomplete));
+    source.origin.writeTo(json);
     storage.put(BackupSet.manifestName(id, untilTs), json.encodePrettily().getBytes(StandardCharsets.UTF_8));
   }
 
@@ -104,8 +112,27 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
 
   /** @throws DamagedBackup it is damaged, lacks a part, or is of a later version */
   public static BackupManifest of(BackupSet set, BackupStorage storage) throws IOException {
+    BackupManifest manifest = read(set, storage);
+    for (Part part : manifest.files())
+      if (!set.files().contains(set.id() + "/" + part.name))
+        throw new DamagedBackup(set.id() + "/" + part.name + " is missing");
+    return manifest;
+  }
+
+  /** The file may have been deleted since the listing, as by a prune. */
+  private static byte[] get(String name, BackupStorage storage) throws IOException {
+    try {
+      return storage.get(name);
+    } catch (IOException failure) {
+      if (failure instanceof StorageOutage || Thread.currentThread().isInterrupted()) throw failure;
+      if (storage.list().containsKey(name)) throw failure;
+      throw new DamagedBackup(name + " was deleted while the backups were read", failure);
+    }
+  }
+
+  private static BackupManifest read(BackupSet set, BackupStorage storage) throws IOException {
     String name = BackupSet.manifestName(set.id(), set.untilTs());
-    String text = new String(storage.get(name), StandardCharsets.UTF_8).replace("\ufeff", "");
+    String text = new String(get(name, storage), StandardCharsets.UTF_8).replace("\ufeff", "");
     try {
       JsonObject json = new JsonObject(text);
       if (json.getInteger("version", 0) > VERSION)
@@ -113,18 +140,24 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
       BackupManifest manifest = new BackupManifest(set.id(), set.untilTs(),
           new Source(json.getString("cluster", ""), json.getLong("bulkLength", 0L),
               json.getString("timeline", TimelinePosition.UNKNOWN),
-              IncompleteSpans.parse(json.getString("incomplete", ""))),
+              IncompleteSpans.parse(json.getString("incomplete", "")), SetOrigin.readFrom(json)),
           parts(json, "parts"),
           parts(json, "catchUp"), json.getJsonArray("users", new JsonArray()).stream().map(String::valueOf).toList(),
           ClusterSettings.fromJson(json.getJsonObject("settings", new JsonObject())));
       if (!manifest.checksum().equals(json.getString("sha256")))
         throw new DamagedBackup(name + " is damaged: its checksum is wrong");
-      for (Part part : manifest.files())
-        if (!set.files().contains(set.id() + "/" + part.name))
-          throw new DamagedBackup(set.id() + "/" + part.name + " is missing");
       return manifest;
     } catch (DecodeException | ClassCastException malformed) {
       throw new DamagedBackup(name + " is damaged: it is no manifest", malformed);
+    }
+  }
+
+  /** What is known of a complete set, also if it is damaged or has just been pruned. Other code reports that. */
+  static Source sourceOf(BackupSet set, BackupStorage storage) throws IOException {
+    try {
+      return read(set, storage).source;
+    } catch (DamagedBackup unknown) {
+      return Source.UNKNOWN;
     }
   }
 
@@ -144,7 +177,7 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
 
   void read(List<Part> files, BackupStorage storage, PastReader.Sink each) throws IOException {
     for (Part part : files) {
-      byte[] content = storage.get(id + "/" + part.name);
+      byte[] content = get(id + "/" + part.name, storage);
       if (!Digest.SHA_256.hex(content).equals(part.sha256))
         throw new DamagedBackup(id + "/" + part.name + " is damaged: its checksum is wrong");
       PartFile.read(content, each);

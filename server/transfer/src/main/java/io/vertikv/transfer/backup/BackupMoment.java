@@ -49,7 +49,13 @@ public final class BackupMoment {
    * @throws IOException the storage does not have the moment, or the data was incomplete then
    */
   public BackupMoment(BackupStorage storage, String id, long wantedTs, Report report) throws IOException {
-    this(storage, plan(storage, id, wantedTs, report), wantedTs, report);
+    this(storage, id, wantedTs, HistoryChoice.NONE, report);
+  }
+
+  /** @throws IOException also if several histories have the moment, and the choice does not decide */
+  public BackupMoment(BackupStorage storage, String id, long wantedTs, HistoryChoice choice, Report report)
+      throws IOException {
+    this(storage, plan(storage, id, wantedTs, choice, report), wantedTs, report);
   }
 
   private BackupMoment(BackupStorage storage, RestorePlan plan, long wantedTs, Report report) throws IOException {
@@ -62,13 +68,11 @@ public final class BackupMoment {
     requireWholeData();
   }
 
-  private static RestorePlan plan(BackupStorage storage, String id, long wantedTs, Report report) throws IOException {
+  private static RestorePlan plan(BackupStorage storage, String id, long wantedTs, HistoryChoice choice, Report report)
+      throws IOException {
     List<BackupSet> all = BackupSet.atLeastOneIn(storage);
     if (id != null) return only(id, all);
-    RestorePlan plan = RestorePlan.to(wantedTs, all);
-    if (BackupOrigins.byCluster(storage, all).size() > 1)
-      report
-          .warn(storage + " has backups of several clusters; this restores " + plan.full().id() + ". See backup list");
+    RestorePlan plan = choice.plan(storage, all, wantedTs, report);
     for (BackupSet set : all)
       if (wantedTs == Long.MAX_VALUE && !set.isComplete() && set.fromTs() >= plan.untilTs())
         report.warn(set.id() + " is later, but has no manifest and is not restored");

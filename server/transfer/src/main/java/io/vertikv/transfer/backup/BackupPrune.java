@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,10 +45,11 @@ public final class BackupPrune {
     Verifier readingAll = sets -> {
       for (BackupSet set : sets) BackupCheck.read(set, storage, report);
     };
-    Collection<List<BackupSet>> clusters = BackupOrigins.byCluster(storage, BackupSet.atLeastOneIn(storage));
-    if (clusters.size() > 1)
-      report.warn(storage + " has backups of " + clusters.size() + " clusters; --keep applies to each");
-    requireNoFaults(new BackupPrune(storage, keep, readingAll, Instant.now(), report).run(clusters));
+    BackupHistories histories = new BackupHistories(storage, BackupSet.atLeastOneIn(storage));
+    int count = histories.restorable().size();
+    if (count > 1) report.warn(storage + " has backups of " + count + " clusters or histories; --keep applies to each");
+    List<List<BackupSet>> sets = histories.all().stream().map(BackupHistory::sets).toList();
+    requireNoFaults(new BackupPrune(storage, keep, readingAll, Instant.now(), report).run(sets));
   }
 
   /** Prunes only these backups. Returns the number for {@link #requireNoFaults}. */
@@ -65,9 +65,9 @@ public final class BackupPrune {
       throw new IOException("full backups that are damaged or have damaged changes, and did not count: " + faults);
   }
 
-  private int run(Collection<List<BackupSet>> clusters) throws IOException {
+  private int run(List<List<BackupSet>> histories) throws IOException {
     List<BackupSet> gone = new ArrayList<>();
-    for (List<BackupSet> sets : clusters) gone.addAll(obsolete(sets));
+    for (List<BackupSet> sets : histories) gone.addAll(obsolete(sets));
     // Reading takes long. A set that has changed meanwhile is being written.
     gone.retainAll(new HashSet<>(BackupSet.allIn(storage)));
     report.ifStopped("Only some of " + gone.size()
@@ -79,7 +79,7 @@ public final class BackupPrune {
     return faults;
   }
 
-  /** @param sets of one cluster */
+  /** @param sets of one history */
   private List<BackupSet> obsolete(List<BackupSet> sets) throws IOException {
     List<BackupSet> full = RestorePlan.fullOnes(sets);
     long horizonTs = horizon(full, sets);
@@ -102,6 +102,10 @@ public final class BackupPrune {
         verify(RestorePlan.from(set, sets, nextTs), sets, nextTs);
         if (++intact == keep) return set.untilTs();
       } catch (DamagedBackup damage) {
+        if (set.isGoneFrom(storage)) {
+          report.warn(set.id() + " was deleted meanwhile, so nothing more of its history is pruned");
+          return 0;
+        }
         faults++;
         report.warn(set.id() + " does not count: " + damage.getMessage());
       }

@@ -2,6 +2,7 @@ package io.vertikv.transfer.backup;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.transfer.copy.CopyRuntime;
+import io.vertikv.transfer.copy.TimelinePosition;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * One folder of a storage, as the names of its files tell it: all data at one timestamp, or the commits between two. It is complete when it has its
- * manifest, which is written last. Sets of one <em>chain</em> are of one cluster, and of one retention lease.
+ * manifest, which is written last. Sets of one <em>chain</em> are of one history, and of one retention lease.
  *
  * <pre>
  * from-kind-chain-random/  part-*.gz  manifest-until.json
@@ -70,6 +71,16 @@ public record BackupSet(String id, long fromTs, boolean full, String chain, long
   }
 
   public boolean isComplete() { return untilTs != 0; }
+
+  /** Of a complete set. The timeline of a damaged one is not known. Blocks. */
+  TimelinePosition endIn(BackupStorage storage) throws IOException {
+    return new TimelinePosition(untilTs, BackupManifest.sourceOf(this, storage).timeline());
+  }
+
+  /** Whether a complete set has lost its manifest since the listing, which is how a prune begins to delete it. Blocks. */
+  boolean isGoneFrom(BackupStorage storage) throws IOException {
+    return !storage.list().containsKey(manifestName(id, untilTs));
+  }
 
   /** The name of the lease that keeps a chain's changes. */
   public static String lease(String chain) {

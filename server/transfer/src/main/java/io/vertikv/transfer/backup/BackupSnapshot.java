@@ -68,15 +68,20 @@ public final class BackupSnapshot implements Closeable {
   private void begin(ClusterLink link) throws IOException {
     for (int tries = 1; databases == null; tries++) {
       try {
-        List<Long> order = new ArrayList<>();
-        for (RespReply stored : ReplyParts.items(link.call("SNAPSHOT", "DATABASES", ts())))
-          order.add(ReplyParts.integer(stored));
-        databases = order;
+        databases = databasesAt(link, ts());
       } catch (Refusal refusal) {
         if (!refusal.is(ErrorKind.TOO_OLD) || tries == BEGIN_TRIES) throw refusal;
         moment = CopyState.wholeMoment(link);
       }
     }
+  }
+
+  /** For SNAPSHOT SCAN-KEPT. */
+  static List<Long> databasesAt(ClusterLink link, long ts) throws IOException {
+    List<Long> order = new ArrayList<>();
+    for (RespReply stored : ReplyParts.items(link.call("SNAPSHOT", "DATABASES", ts)))
+      order.add(ReplyParts.integer(stored));
+    return order;
   }
 
   public long ts() { return moment.ts(); }

@@ -22,12 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
 
 /** Writes the sets of a storage from a running cluster. A failover costs a pause; whatever else fails leaves a set without a manifest. */
 public final class BackupWriter {
-  private static final Logger LOG = LoggerFactory.getLogger(BackupWriter.class);
   private static final int ATTEMPTS = 3;
   /** An oracle runs some seconds ahead of its clock after a failover. Much more than that is a wrong clock. */
   private static final long CLOCK_WAIT_MILLIS_MAX = 60_000;
@@ -64,39 +62,47 @@ public final class BackupWriter {
     this.report = report;
   }
 
-  /** Of the newest chain whose changes this cluster keeps; empty: there is none. */
+  /**
+   * Of the oldest chain whose changes this cluster keeps; empty: there is none. Two writers may each have begun a chain, and only
+   * the older one has the time between their full backups.
+   */
   Optional<ChainEnd> livingChain(ClusterLink link, List<BackupSet> all) throws IOException {
-    List<BackupSet> full = RestorePlan.fullOnes(all);
-    for (String chain : full.reversed().stream().map(BackupSet::chain).distinct().toList()) {
+    for (String chain : leasedChains(link, all)) {
       OptionalLong keptFrom = LeaseKeeper.find(link, BackupSet.lease(chain));
       if (keptFrom.isEmpty()) continue;
-      // The earliest end that is still kept, so that the moments between two full backups stay whole.
-      Optional<BackupSet> end = full.stream().filter(set -> set.chain().equals(chain))
-          .map(set -> RestorePlan.from(set, all, Long.MAX_VALUE).last())
-          .filter(set -> set.untilTs() >= keptFrom.getAsLong()).min(Comparator.comparingLong(BackupSet::untilTs));
-      if (end.isPresent()) return Optional.of(new ChainEnd(chain, endOf(end.get())));
+      Optional<BackupSet> end = keptEnd(chain, keptFrom.getAsLong(), all);
+      // A writer advances the lease after its manifest, so a listing from after the look at the lease has that set.
+      if (end.isEmpty()) end = keptEnd(chain, keptFrom.getAsLong(), BackupSet.allIn(storage));
+      if (end.isPresent()) return Optional.of(new ChainEnd(chain, end.get().endIn(storage)));
     }
     return Optional.empty();
   }
 
-  /**
-   * Whether the cluster's history has all sets of the chain from this end on. A restore would combine a later full backup
-   * of a lost history with the next changes.
-   */
-  boolean isInHistory(ClusterLink link, ChainEnd end, List<BackupSet> all) throws IOException {
-    for (BackupSet set : all)
-      if (set.chain().equals(end.chain) && set.untilTs() >= end.untilTs() && !endOf(set).isInHistory(link))
-        return false;
-    return true;
+  /** Those with a complete full backup, oldest first. */
+  private static List<String> leasedChains(ClusterLink link, List<BackupSet> all) throws IOException {
+    Set<String> leases = LeaseKeeper.all(link).keySet();
+    return RestorePlan.fullOnes(all).stream().map(BackupSet::chain).distinct()
+        .filter(chain -> leases.contains(BackupSet.lease(chain))).toList();
   }
 
-  private TimelinePosition endOf(BackupSet set) throws IOException {
-    try {
-      return BackupManifest.of(set, storage).end();
-    } catch (DamagedBackup damage) {
-      LOG.debug("the timeline of {} is not known", set.id(), damage);
-      return TimelinePosition.withoutId(set.untilTs());
-    }
+  /** Drops the leases of the listed chains that began after the one that was extended. */
+  void endLaterChains(ClusterLink link, ChainEnd extended, List<BackupSet> all) throws IOException {
+    if (RestorePlan.fullOnes(all).stream().allMatch(set -> set.chain().equals(extended.chain))) return;
+    for (String chain : leasedChains(link, all).stream().dropWhile(each -> !each.equals(extended.chain)).skip(1).toList())
+      link.call("RETENTION", "DROP", BackupSet.lease(chain));
+  }
+
+  /** The earliest end that is still kept, so that the moments between two full backups stay whole. */
+  private static Optional<BackupSet> keptEnd(String chain, long keptFromTs, List<BackupSet> all) {
+    return RestorePlan.fullOnes(all).stream().filter(set -> set.chain().equals(chain))
+        .map(set -> RestorePlan.from(set, all, Long.MAX_VALUE).last()).filter(set -> set.untilTs() >= keptFromTs)
+        .min(Comparator.comparingLong(BackupSet::untilTs));
+  }
+
+  /** Whether the cluster continues the chain's history. A restore would combine a set of another history with the next changes. */
+  boolean isInHistory(ClusterLink link, ChainEnd end, List<BackupSet> all) throws IOException {
+    return end.position.isInHistory(link)
+        && new BackupHistories(storage, all).around(end.chain).continuesIn(link, storage);
   }
 
   /**
@@ -131,6 +137,25 @@ public final class BackupWriter {
     } catch (IOException failure) {
       work.leases().release(changes);
       throw failure;
+    }
+  }
+
+  /** Begins a chain at the moment of the last switchover. False: the cluster has not kept that moment. */
+  boolean beginAtHandover(ClusterLink link, List<BackupSet> all) throws IOException {
+    CopyState state = CopyState.wholeMoment(link).state();
+    BackupHandover handover = BackupHandover.in(state).orElse(null);
+    if (handover == null || all.stream().anyMatch(set -> set.isComplete() && set.chain().equals(handover.chain())))
+      return false;
+    SnapshotPoint snapshot = handover.snapshot(link, state).orElse(null);
+    if (snapshot == null) return false;
+    LeaseKeeper changes = work.leases().adopt(cluster, BackupSet.lease(handover.chain()));
+    LeaseKeeper kept = work.leases().adopt(cluster, handover.snapshotLease());
+    try {
+      awaitEnds(link, all);
+      return resume(link, BackupSet.newId(snapshot.ts(), true, handover.chain(), cluster.runtime()), snapshot);
+    } finally {
+      changes.leave();
+      work.leases().release(kept);
     }
   }
 
@@ -180,13 +205,18 @@ public final class BackupWriter {
     String clusterId = clusterId(link);
     BackupWork.Scanned scanned = work.scan(link, id, snapshot);
     BackupWork.FullEnd end = work.decideEnd(id, () -> catchUp(link, id, snapshot, scanned));
-    BackupManifest.Source source = new BackupManifest.Source(clusterId, BulkLoader.wordBytesMax(link),
-        end.position().timeline(), List.of());
+    BackupHistories histories = BackupHistories.in(storage);
+    BackupHistories.Naming naming = histories.naming(link, clusterId, BackupSet.chainOf(id));
+    BackupManifest.Source source = new BackupManifest.Source(naming.name(), BulkLoader.wordBytesMax(link),
+        end.position().timeline(), List.of(), SetOrigin.of(naming.fork(), snapshot.moment().state()));
     BackupManifest manifest = new BackupManifest(id, end.position().ts(), source, scanned.parts(), end.catchUp(),
         RestoredUsers.lines(link), settings(link));
-    requireParts(manifest);
+    requireParts(manifest, histories.sets());
     manifest.end().check(link);
     complete(manifest);
+    if (!naming.fork().equals(SetOrigin.Fork.NONE) && histories.named(naming.name()).sets().isEmpty())
+      report.warn(storage + " has backups of a lost history of this cluster, or of a copy of its folders. They stay, "
+          + "and this backup begins the history " + naming.name());
     announce(link, manifest);
     return manifest.end();
   }
@@ -221,8 +251,8 @@ public final class BackupWriter {
   }
 
   /** A prune takes a backup that has run for more than a day for one that was broken off. */
-  private void requireParts(BackupManifest manifest) throws IOException {
-    Set<String> present = storage.list().keySet();
+  private static void requireParts(BackupManifest manifest, List<BackupSet> all) throws IOException {
+    Set<String> present = all.stream().flatMap(set -> set.files().stream()).collect(Collectors.toSet());
     for (BackupManifest.Part part : manifest.files())
       if (!present.contains(manifest.id() + "/" + part.name()))
         throw new IOException(manifest.id() + "/" + part.name() + " was deleted while the backup ran");
@@ -253,10 +283,11 @@ public final class BackupWriter {
   /** Stores the parts of all that was committed from the chain's end until now. They count once the manifest is written. */
   BackupManifest changes(ClusterLink link, ChainEnd from) throws IOException {
     String id = BackupSet.newId(from.untilTs(), false, from.chain, cluster.runtime());
-    long endTs = Math.max(CopyState.wholeMoment(link).ts(), from.untilTs() + 1);
+    CopyState.WholeMoment moment = CopyState.wholeMoment(link);
+    long endTs = Math.max(moment.ts(), from.untilTs() + 1);
     BackupWork.StoredChanges stored = work.storeChanges(link, id, from.position, endTs);
     BackupManifest.Source source = BackupManifest.Source.ofChanges(stored.end().timeline(),
-        IncompleteSpans.between(link, from.untilTs(), stored.end().ts()));
+        IncompleteSpans.between(link, from.untilTs(), stored.end().ts()), moment.state());
     return new BackupManifest(stored.id(), stored.end().ts(), source, stored.parts(), List.of(),
         RestoredUsers.lines(link), settings(link));
   }

@@ -17,6 +17,11 @@ public interface CopyLeases {
     return LeaseKeeper.create(cluster, name, lasts, kinds);
   }
 
+  /** Renews a lease that another process has left for this work. */
+  default LeaseKeeper adopt(RespLink.Opener cluster, String name) throws IOException {
+    return LeaseKeeper.keep(cluster, name, 0);
+  }
+
   /** This process does not need the lease any more. */
   default void release(LeaseKeeper lease) {
     lease.close();

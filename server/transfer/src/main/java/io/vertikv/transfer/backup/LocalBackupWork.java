@@ -1,9 +1,11 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.copy.PastReader;
+import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.copy.TimelinePosition;
@@ -67,7 +69,14 @@ record LocalBackupWork(RespLink.Opener cluster, BackupStorage storage, int threa
   public StoredChanges storeChanges(ClusterLink link, String id, TimelinePosition after, long untilTs)
       throws IOException {
     PartFile file = new PartFile(storage, id, 0, false);
-    TimelinePosition reached = BackupWriter.readChanges(link, after, untilTs, pace, file::add);
-    return new StoredChanges(id, reached, file.finish());
+    try {
+      TimelinePosition reached = BackupWriter.readChanges(link, after, untilTs, pace, file::add);
+      return new StoredChanges(id, reached, file.finish());
+    } catch (Refusal refusal) {
+      // Another writer may have stored these changes, and then nothing is wrong that an incomplete set should show.
+      if (refusal.is(ErrorKind.TOO_OLD))
+        for (String name : storage.list().keySet()) if (name.startsWith(id + "/")) storage.delete(name);
+      throw refusal;
+    }
   }
 }

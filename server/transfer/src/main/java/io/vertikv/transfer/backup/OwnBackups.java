@@ -1,23 +1,56 @@
 package io.vertikv.transfer.backup;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import io.vertikv.transfer.copy.BackupMarks;
+import io.vertikv.transfer.copy.ClusterLink;
+import java.time.Instant;
+import java.util.Optional;
 
-/** The sets that one cluster has written into a storage, oldest first. Blocks. */
-public record OwnBackups(List<BackupSet> sets, int fullOfOthers) {
-  /** Unlike {@link BackupOrigins}, this takes only chains that name the cluster, since a schedule deletes without an operator. */
-  public static OwnBackups of(String cluster, BackupStorage storage) throws IOException {
-    List<BackupSet> all = BackupSet.allIn(storage);
-    List<BackupSet> full = RestorePlan.fullOnes(all);
-    Set<String> chains = new HashSet<>();
-    for (BackupSet set : full)
-      if (!chains.contains(set.chain()) && BackupOrigins.named(set, storage).equals(cluster)) chains.add(set.chain());
-    return new OwnBackups(all.stream().filter(set -> chains.contains(set.chain())).toList(),
-        (int) full.stream().filter(set -> !chains.contains(set.chain())).count());
+/**
+ * The sets of one history, oldest first. It has only chains that name the history, since a schedule deletes without an operator. Blocks.
+ *
+ * @param rival a history of a copy of the cluster that has gained a set since this one began, the most recent; null: there is none
+ */
+public record OwnBackups(List<BackupSet> sets, int fullOfOthers, BackupHistory rival) {
+  /** @param history its name */
+  public static OwnBackups of(String history, BackupStorage storage) throws IOException {
+    BackupHistories histories = BackupHistories.in(storage);
+    return of(histories.named(history).sets(), histories, null);
+  }
+
+  /** Of the history that a running cluster continues. */
+  public static OwnBackups of(ClusterLink link, BackupStorage storage) throws IOException {
+    String cluster = BackupMarks.clusterId(link);
+    BackupHistories histories = BackupHistories.in(storage);
+    BackupHistory own = histories.ownOf(link, cluster).orElse(null);
+    if (own == null) return of(List.of(), histories, null);
+    return of(own.sets(), histories, histories.of(cluster).stream()
+        .filter(other -> !other.name().equals(own.name()) && own.isOverlappedBy(other)).findFirst().orElse(null));
+  }
+
+  private static OwnBackups of(List<BackupSet> sets, BackupHistories all, BackupHistory rival) {
+    return new OwnBackups(sets, RestorePlan.fullOnes(all.sets()).size() - RestorePlan.fullOnes(sets).size(), rival);
+  }
+
+  /** Whether the storage has backups of this cluster, of a copy of it, or of the cluster that it is a copy of. */
+  public static boolean hasRelated(ClusterLink link, BackupStorage storage) throws IOException {
+    return !BackupHistories.in(storage).of(BackupMarks.clusterId(link)).isEmpty();
   }
 
   /** The complete full backups. */
   public List<BackupSet> full() { return RestorePlan.fullOnes(sets); }
+
+  /** The name of a rival that has gained a set since that time. */
+  public Optional<String> rivalSince(Instant time) {
+    return Optional.ofNullable(rival).filter(other -> BackupSet.time(other.lastTs()).isAfter(time))
+        .map(BackupHistory::name);
+  }
+
+  /** Whether the cluster has restarted, or its placement leader has changed, between the last two full backups. */
+  public boolean endsInNewBranch(BackupStorage storage) throws IOException {
+    List<BackupSet> full = full();
+    return full.size() > 1
+        && !full.getLast().endIn(storage).timeline().equals(full.get(full.size() - 2).endIn(storage).timeline());
+  }
 }

@@ -2,8 +2,11 @@ package io.vertikv.transfer.backup;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A full backup, and the sets of changes that follow it without a gap: any moment from its own to {@link #untilTs} can be restored. Sets may overlap.
@@ -20,7 +23,25 @@ public record RestorePlan(BackupSet full, List<BackupSet> changes) {
       changes.add(set);
       reached = set.untilTs();
     }
-    return new RestorePlan(full, changes);
+    return new RestorePlan(full, ancestors(full, changes, all));
+  }
+
+  /**
+   * The way to the last of these sets through the sets that each writer has continued. Overlapping ones may be of a copy of the
+   * cluster that has not found its fork yet.
+   */
+  private static List<BackupSet> ancestors(BackupSet full, List<BackupSet> covering, List<BackupSet> all) {
+    if (covering.size() < 2) return covering;
+    TreeMap<Long, BackupSet> byEnd = new TreeMap<>();
+    for (BackupSet set : covering) byEnd.put(set.untilTs(), set);
+    Map<Long, BackupSet> exact = new HashMap<>(byEnd);
+    for (BackupSet set : all)
+      if (!set.full() && set.chain().equals(full.chain()) && set.fromTs() < set.untilTs())
+        exact.putIfAbsent(set.untilTs(), set);
+    List<BackupSet> way = new ArrayList<>(List.of(covering.getLast()));
+    for (long ts = way.getLast().fromTs(); ts > full.untilTs(); ts = way.getLast().fromTs())
+      way.add(exact.getOrDefault(ts, byEnd.ceilingEntry(ts).getValue()));
+    return List.copyOf(way.reversed());
   }
 
   static List<BackupSet> fullOnes(List<BackupSet> all) {
@@ -46,6 +67,13 @@ public record RestorePlan(BackupSet full, List<BackupSet> changes) {
           + plan.untilTs() + " restores the last moment before the gap");
     return plan;
   }
+
+  /** The last moment up to the timestamp that can be restored; 0: there is none. */
+  static long nearestTs(long ts, List<BackupSet> all) {
+    return furthest(ts, all).map(plan -> Math.min(ts, plan.untilTs())).orElse(0L);
+  }
+
+  static boolean reaches(long ts, List<BackupSet> all) { return nearestTs(ts, all) == ts; }
 
   /** Of those that come closest to the moment, the one with the newest full backup. */
   private static Optional<RestorePlan> furthest(long ts, List<BackupSet> all) {

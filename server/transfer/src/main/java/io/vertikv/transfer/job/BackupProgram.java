@@ -58,6 +58,14 @@ final class BackupProgram implements JobProgram, BackupWork {
     }
   }
 
+  /** Stores the last changes of the chain, and never a full backup. */
+  void closeChain() throws IOException {
+    BackupWriter writer = new BackupWriter(term.cluster(), term.storage(), this, term.report());
+    try (ClusterLink link = new ClusterLink(term.cluster())) {
+      new BackupChain(writer, term.storage(), link, Duration.ofHours(goal.keepHours()), term.report()).finish();
+    }
+  }
+
   private static String chainLease(JournalEntry.FullSet set) { return BackupSet.lease(BackupSet.chainOf(set.id())); }
 
   private static Set<String> leasesOf(JournalEntry.FullSet set) {

@@ -40,6 +40,13 @@ final class JobLeases implements CopyLeases {
   }
 
   @Override
+  public LeaseKeeper adopt(RespLink.Opener opener, String name) throws IOException {
+    journal.append(new JournalEntry.LeaseNamed(name));
+    renewed.put(name, LeaseKeeper.keep(opener, name, 0));
+    return renewed.get(name);
+  }
+
+  @Override
   public void release(LeaseKeeper lease) { lease.leave(); }
 
   /** Renews those of the named leases that are the job's, and drops the job's other leases. */

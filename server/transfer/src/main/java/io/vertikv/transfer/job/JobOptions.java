@@ -58,8 +58,12 @@ public final class JobOptions {
   private JobOrder.Goal restore() {
     if (left.containsKey("at") && left.containsKey("backup"))
       throw new CommandError("ERR at and backup exclude each other");
-    return new JobOrder.RestoreTo(number("at", Long.MAX_VALUE, 0, Long.MAX_VALUE),
-        text("backup", "[\\w-]{1,128}", "the id of a backup"), isOn("replace"), isOn("keep-settings"));
+    if (left.containsKey("history") && left.containsKey("backup"))
+      throw new CommandError("ERR history and backup exclude each other");
+    String source = left.containsKey("history")
+        ? JobOrder.RestoreTo.HISTORY + text("history", "\\P{Cc}{1,128}", "the name of a history")
+        : text("backup", "[\\w-]{1,128}", "the id of a backup");
+    return new JobOrder.RestoreTo(number("at", Long.MAX_VALUE, 0, Long.MAX_VALUE), source, isOn("replace"), isOn("keep-settings"));
   }
 
   private JobTarget target(String location) {

@@ -10,7 +10,7 @@ import io.vertikv.store.bytes.MalformedBytes;
  * <pre>
  * {@link JobTarget} | user sized | threads varint | bytes a second varint | percent varint | goal
  * goal  1 | incremental u8 | hours varint
- *       2 | ts u64 | backup sized | replaces u8 | keeps settings u8
+ *       2 | ts u64 | source sized | replaces u8 | keeps settings u8
  *       3 | step sized | {@link ScheduleTerms}
  * </pre>
  *
@@ -25,8 +25,20 @@ public record JobOrder(Goal goal, JobTarget target, NodeShare share, String user
   /** @param keepHours how long the lease of a new chain lasts */
   public record BackUp(boolean incremental, int keepHours) implements Goal {}
 
-  /** @param ts Long.MAX_VALUE: the latest moment. @param backup the id of a full backup to take without later changes; empty: none */
-  public record RestoreTo(long ts, String backup, boolean replaces, boolean keepsSettings) implements Goal {}
+  /**
+   * @param ts     Long.MAX_VALUE: the latest moment
+   * @param source the id of a full backup to take without later changes, or {@link #HISTORY} and a name; empty: none. A coordinator of
+   *               release 1.1.0 takes a history for a backup that is missing, and fails
+   */
+  public record RestoreTo(long ts, String source, boolean replaces, boolean keepsSettings) implements Goal {
+    static final String HISTORY = "history ";
+
+    /** Empty: none is named. */
+    public String backup() { return source.startsWith(HISTORY) ? "" : source; }
+
+    /** Empty: none is named. */
+    String history() { return source.startsWith(HISTORY) ? source.substring(HISTORY.length()) : ""; }
+  }
 
   /** A job of the backup schedule. */
   public record Scheduled(ScheduleStep step, ScheduleTerms terms) implements Goal {}
@@ -59,7 +71,7 @@ public record JobOrder(Goal goal, JobTarget target, NodeShare share, String user
       case BackUp backup -> out.u8(1).u8(backup.incremental ? 1 : 0).varint(backup.keepHours);
       case Scheduled scheduled -> scheduled.terms.writeTo(out.u8(3).text(scheduled.step.name()));
       case RestoreTo restore ->
-        out.u8(2).u64(restore.ts).text(restore.backup).u8(restore.replaces ? 1 : 0).u8(restore.keepsSettings ? 1 : 0);
+        out.u8(2).u64(restore.ts).text(restore.source).u8(restore.replaces ? 1 : 0).u8(restore.keepsSettings ? 1 : 0);
     }
   }
 

@@ -31,6 +31,7 @@ public final class JobService implements ClusterJobs {
   private ScheduleOrders scheduleOrders;
   private ScheduleKeeper keeper;
   private ScheduleCopier copier;
+  private FolderWatch folders;
 
   public JobService(JobNode node, PrimaryAccess roles) {
     this.node = node;
@@ -51,6 +52,7 @@ public final class JobService implements ClusterJobs {
     scheduleOrders = new ScheduleOrders(node, host, records, roles, this::newJob);
     keeper = new ScheduleKeeper(node, host, records, roles, ages, order -> newJob(newId(node.runtime()), order));
     copier = new ScheduleCopier(node, records, roles);
+    folders = new FolderWatch(node, records);
   }
 
   /** On the home loop, once the front end has started and the cluster version supports jobs. */
@@ -66,6 +68,7 @@ public final class JobService implements ClusterJobs {
     records.shared().stop();
     keeper.stop();
     copier.stop();
+    folders.stop();
     watch.stop();
     worker.stop();
   }
@@ -73,7 +76,10 @@ public final class JobService implements ClusterJobs {
   /** On the home loop, once a second after the start. */
   public void tick() {
     records.look();
-    if (!node.gateway()) keeper.tick();
+    if (!node.gateway()) {
+      folders.tick();
+      keeper.tick();
+    }
     copier.tick();
   }
 

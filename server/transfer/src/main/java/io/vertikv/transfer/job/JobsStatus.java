@@ -88,7 +88,8 @@ public final class JobsStatus {
   private JsonObject planJson() {
     ScheduleTerms terms = schedule.plan().terms();
     JsonObject json = JsonObject.of("target", schedule.plan().target().location(), "fullSeconds", terms.fullSeconds(),
-        "incrementalSeconds", terms.incrementalSeconds(), "keep", terms.keep(), "runsHere", run != null);
+        "incrementalSeconds", terms.incrementalSeconds(), "keep", terms.keep(), "runsHere", run != null)
+        .put("keepHours", terms.keepHours());
     if (run == null) return json;
     JsonArray next = new JsonArray();
     for (ScheduleStep step : run.turns().keySet())

@@ -6,13 +6,14 @@ import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.CopyLeases;
 import io.vertikv.transfer.backup.CopyPace;
+import io.vertikv.transfer.backup.HistoryChoice;
 import io.vertikv.transfer.backup.MomentFiles;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.RestoreWork;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.util.List;
@@ -41,7 +42,7 @@ final class RestoreProgram implements JobProgram, RestoreWork {
     pin = term.journal().last(JournalEntry.Pinned.class).map(JournalEntry.Pinned::moment).orElse(null);
     if (pin == null) {
       moment = new BackupMoment(term.storage(), goal.backup().isEmpty() ? null : goal.backup(), goal.ts(),
-          term.report());
+          new HistoryChoice(goal.history(), term::cluster), term.report());
       pin = moment.pin();
       term.journal().append(new JournalEntry.Pinned(pin));
     } else {

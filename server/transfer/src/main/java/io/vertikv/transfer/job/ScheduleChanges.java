@@ -54,11 +54,25 @@ final class ScheduleChanges {
       throw new CommandError("ERR " + loss.get() + ". Nothing was changed; --force accepts that");
     Job active = board.active().orElse(null);
     if (active == null || isCheck(active) || board.schedule().run() == null
-        || !opensAlike.test(present.target(), next.target()))
+        || needsCheck(board.schedule().run(), check) || !opensAlike.test(present.target(), next.target()))
       return board.withSubmitted(check);
     // A prune that is under way would delete what the new plan keeps.
     JobBoard stopped = next.terms().keep() > present.terms().keep() ? cancel(board, ScheduleStep.PRUNE::equals) : board;
     return stopped.withSchedule(board.schedule().set(next, check.submittedMillis()));
+  }
+
+  /** Only the check takes back the storage, and accepts copied folders. */
+  private static boolean needsCheck(ScheduleRun run, Job check) {
+    return run.failing().isPresent() && ScheduleStep.of(check).orElseThrow() == ScheduleStep.FORCED_SET;
+  }
+
+  /**
+   * Suspends the schedule of a primary that a switchover has made a standby. A last incremental backup stores the changes up to
+   * the switchover; the chain's lease is dropped after that job.
+   */
+  static JobBoard handOver(JobBoard board, Job last) {
+    if (board.active().isPresent()) return cancel(board, _ -> true);
+    return withoutRepetitions(board).withSubmitted(last).withSchedule(board.schedule().suspended());
   }
 
   private static boolean isCheck(Job job) { return ScheduleStep.of(job).filter(ScheduleStep::setsPlan).isPresent(); }

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.job;
 
 import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.transfer.backup.BackupHandover;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.copy.CopyRuntime;
@@ -106,19 +107,30 @@ final class ScheduleKeeper {
   }
 
   private void suspend() throws IOException {
-    if (!roles.read().follows()) return;
-    records.change(
-        board -> board.schedule().run() == null ? board : ScheduleChanges.stop(board, board.schedule().suspended()));
+    PrimaryAccess.RoleView role = roles.read();
+    SchedulePlan plan = records.current().schedule().plan();
+    if (!role.follows() || plan == null) return;
+    Job last = newJob.apply(plan.order(ScheduleStep.INCREMENTAL));
+    records.change(board -> {
+      BackupSchedule schedule = board.schedule();
+      if (schedule.run() == null) return board;
+      return role.switched() && !schedule.lease().isEmpty() && plan.equals(schedule.plan())
+          ? ScheduleChanges.handOver(board, last)
+          : ScheduleChanges.stop(board, schedule.suspended());
+    });
+    if (records.current().schedule().run() != null) return;
     LOG.info("this cluster is a standby, and leaves the backup schedule to its primary");
   }
 
   private void takeOver() throws IOException {
-    if (!roles.read().isPrimary()) return;
+    PrimaryAccess.RoleView role = roles.read();
+    if (!role.isPrimary()) return;
     long wallMillis = host.loop().wallMillis();
+    String lease = role.switched() ? BackupHandover.chainLease(role.switchover()) : "";
     records
         .change(board -> board.active().isPresent() || board.schedule().plan() == null || board.schedule().run() != null
             ? board
-            : board.withSchedule(board.schedule().takenOver(wallMillis)));
+            : board.withSchedule(board.schedule().takenOver(wallMillis).holding(lease)));
     LOG.info("this cluster is the primary, and takes over the backup schedule");
   }
 

@@ -156,6 +156,12 @@ record ScheduleRun(SortedMap<ScheduleStep, Turn> turns, long goodMark, boolean h
     return withTurns(next);
   }
 
+  /** A step that is failing keeps its pause. */
+  ScheduleRun withDue(ScheduleStep step) {
+    boolean waits = turns.containsKey(ScheduleStep.TAKE_OVER) || turns.getOrDefault(step, Turn.AT_ONCE).failures > 0;
+    return waits ? this : with(step, Turn.AT_ONCE);
+  }
+
   ScheduleRun pruned(Pruning outcome) {
     return new ScheduleRun(turns, goodMark, hasBackup, fullMillis, outcome).without(ScheduleStep.PRUNE);
   }

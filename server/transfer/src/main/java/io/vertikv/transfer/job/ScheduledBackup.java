@@ -2,6 +2,7 @@ package io.vertikv.transfer.job;
 
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.OwnBackups;
 import io.vertikv.transfer.backup.StorageOwner;
 import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -16,6 +17,7 @@ final class ScheduledBackup implements JobProgram {
   private final JobNode node;
   private final JobRecords records;
   private final ScheduleTerms terms;
+  private final boolean isIncremental;
   private final BackupProgram backup;
 
   ScheduledBackup(JobTerm term, JobNode node, JobRecords records, JobOrder.Scheduled goal, RouteCache routes) {
@@ -23,16 +25,31 @@ final class ScheduledBackup implements JobProgram {
     this.node = node;
     this.records = records;
     terms = goal.terms();
-    backup = new BackupProgram(term, new JobOrder.BackUp(goal.step() == ScheduleStep.INCREMENTAL, terms.keepHours()),
-        routes);
+    isIncremental = goal.step() == ScheduleStep.INCREMENTAL;
+    backup = new BackupProgram(term, new JobOrder.BackUp(isIncremental, terms.keepHours()), routes);
   }
 
   @Override
   public void run() throws IOException {
+    // The last job of a former primary, which has handed the storage over. See ScheduleChanges#handOver.
+    if (isIncremental && records.current().schedule().run() == null) {
+      backup.closeChain();
+      return;
+    }
     requireOwnership();
     try (Closeable _ = renewChainLease(term, records)) {
       backup.run();
     }
+    if (isIncremental) lookForRival();
+  }
+
+  /** The prune reports a rival, and follows each full backup anyway. */
+  private void lookForRival() throws IOException {
+    try (ClusterLink link = new ClusterLink(term.cluster())) {
+      if (ScheduledPrune.activeRival(OwnBackups.of(link, term.storage()), link, terms).isEmpty()) return;
+    }
+    records.change(board -> board.withScheduleOfClaim(term.token(),
+        schedule -> schedule.run() == null ? schedule : schedule.withRun(schedule.run().withDue(ScheduleStep.PRUNE))));
   }
 
   /** No incremental backup renews the lease while another job runs, which may take days. */
@@ -45,6 +62,7 @@ final class ScheduledBackup implements JobProgram {
   private void requireOwnership() throws IOException {
     JobTarget target = term.job().order().target();
     try (ClusterLink link = new ClusterLink(term.cluster()); BackupStorage plain = node.openPlain(target)) {
+      node.requireOriginal(link, target, records.others().isEmpty());
       String cluster = BackupMarks.clusterId(link);
       StorageOwner owner = StorageOwner.of(plain);
       if (owner.isOtherThan(cluster))

@@ -6,22 +6,23 @@ import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.DamagedBackup;
 import io.vertikv.transfer.backup.MomentFiles;
 import io.vertikv.transfer.backup.OwnBackups;
-import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.ClusterLink;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * {@link BackupPrune} as a job, for this cluster's backups only. All nodes share the reading. A set that an earlier prune has found intact
+ * {@link BackupPrune} as a job, for the backups of this cluster's history only. All nodes share the reading. A set that an earlier prune has found intact
  * is checked only for its manifest and the presence of its files. The newest full backup is always read, so nothing is deleted before
  * one backup has just proved intact.
  */
 final class ScheduledPrune implements JobProgram {
   private final JobTerm term;
+  private final JobNode node;
   private final JobHost host;
   private final JobRecords records;
   private final ScheduleTerms terms;
@@ -29,8 +30,9 @@ final class ScheduledPrune implements JobProgram {
   private long trustedTs;
   private long readTs;
 
-  ScheduledPrune(JobTerm term, JobHost host, JobRecords records, ScheduleTerms terms) {
+  ScheduledPrune(JobTerm term, JobNode node, JobHost host, JobRecords records, ScheduleTerms terms) {
     this.term = term;
+    this.node = node;
     this.host = host;
     this.records = records;
     this.terms = terms;
@@ -43,18 +45,30 @@ final class ScheduledPrune implements JobProgram {
     int damaged;
     try (ClusterLink link = new ClusterLink(term.cluster());
         Closeable _ = ScheduledBackup.renewChainLease(term, records)) {
-      OwnBackups own = OwnBackups.of(BackupMarks.clusterId(link), term.storage());
+      node.requireOriginal(link, term.job().order().target(), records.others().isEmpty());
+      OwnBackups own = OwnBackups.of(link, term.storage());
       if (own.fullOfOthers() > 0)
-        term.report().warn("full backups that do not name this cluster, and are never pruned: " + own.fullOfOthers());
+        term.report().warn("full backups of another cluster or history, which are never pruned: " + own.fullOfOthers());
       trustedTs = own.full().isEmpty() ? 0 : Math.min(verifiedTs, own.full().getLast().untilTs() - 1);
-      damaged = BackupPrune.runOn(own, term.storage(), terms.keep(), this::verify, BackupSet.time(link.now()),
-          term.report());
+      // A snapshot of the volumes passes for a restart until its original takes a backup, which must find one of its own.
+      int keep = terms.keep() == 1 && own.endsInNewBranch(term.storage()) ? 2 : terms.keep();
+      damaged = BackupPrune.runOn(own, term.storage(), keep, this::verify, BackupSet.time(link.now()), term.report());
+      String rival = activeRival(own, link, terms).orElse(null);
+      if (rival != null)
+        throw new IOException("another cluster with this one's id writes the history " + rival + " to "
+            + term.job().order().target().location() + ", so one is a copy of the other. Each prunes only its own backups, "
+            + "and a restore needs --history. Run backup unschedule at the copy, and delete its backups");
     }
     ScheduleRun.Pruning outcome = new ScheduleRun.Pruning(damaged == 0 ? readTs : trustedTs, damaged,
         ScheduleRun.tookMillis(term.job(), host.loop().wallMillis(), terms));
     records.change(board -> board.withScheduleOfClaim(term.token(),
         schedule -> schedule.run() == null ? schedule : schedule.withRun(schedule.run().pruned(outcome))));
     BackupPrune.requireNoFaults(damaged);
+  }
+
+  /** The history of a copy of this cluster, or of its original, that still gains backups. */
+  static Optional<String> activeRival(OwnBackups own, ClusterLink link, ScheduleTerms terms) throws IOException {
+    return own.rivalSince(BackupSet.time(link.now()).minusSeconds(2 * terms.fullSeconds()));
   }
 
   private void verify(List<BackupSet> sets) throws IOException {

@@ -39,11 +39,14 @@ final class TargetCheck implements JobProgram {
     try (ClusterLink link = new ClusterLink(term.cluster()); BackupStorage plain = node.openPlain(plan.target())) {
       String cluster = BackupMarks.clusterId(link);
       // The listing also shows a wrong key, and a storage whose backups are encrypted or plain while the plan's are not.
-      OwnBackups own = OwnBackups.of(cluster, term.storage());
+      OwnBackups own = OwnBackups.of(link, term.storage());
+      if (step == ScheduleStep.TAKE_OVER || (step == ScheduleStep.SET && OwnBackups.hasRelated(link, term.storage())))
+        node.requireOriginal(link, plan.target(), records.others().isEmpty());
       StorageOwner owner = StorageOwner.of(plain);
       if (step == ScheduleStep.SET) requireNoLoss(owner, cluster, own.full(), link.now());
       tryAtAllNodes();
       owner.passTo(cluster, plain);
+      node.folders().accept(link);
     } catch (IOException failure) {
       if (step != ScheduleStep.TAKE_OVER) throw failure;
       throw new IOException(

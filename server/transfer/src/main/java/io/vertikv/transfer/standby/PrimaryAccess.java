@@ -9,10 +9,12 @@ public final class PrimaryAccess {
   /**
    * A primary that has yielded neither is the primary nor follows, until the switchover is decided.
    *
-   * @param owner    the store whose node follows the primary, or did so last
-   * @param switched the role stems from a switchover, and not from a first copy or a promotion
+   * @param owner      the store whose node follows the primary, or did so last
+   * @param switchover the id of the switchover from which the role stems; 0: it stems from a first copy or a promotion
    */
-  public record RoleView(boolean isPrimary, boolean follows, long owner, boolean switched) {}
+  public record RoleView(boolean isPrimary, boolean follows, long owner, long switchover) {
+    public boolean switched() { return switchover != 0; }
+  }
 
   private final StandbyNode node;
 
@@ -38,6 +40,6 @@ public final class PrimaryAccess {
   private static RoleView view(ClusterRole role) {
     boolean isPrimary = role.phase() == ClusterRole.Phase.PRIMARY;
     return new RoleView(isPrimary, !isPrimary && role.phase() != ClusterRole.Phase.YIELDED, role.owner(),
-        role.switchover() != 0);
+        role.switchover());
   }
 }

@@ -5,13 +5,16 @@ import io.vertikv.resp.replication.RedisReplication.MasterLogin;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Backoff;
 import io.vertikv.store.version.Feature;
+import io.vertikv.transfer.backup.BackupHandover;
 import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.TimelinePosition;
 import io.vertikv.transfer.standby.ClusterRole.Phase;
+import io.vertx.core.json.JsonObject;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
@@ -246,6 +249,7 @@ final class StandbyWorker {
     }
     applied.position().inFeed().check(other);
     FeedLeases.ensure(own, role.peer());
+    prepareBackups();
     long beganNanos = runtime.nanoTime();
     if (!reach(other.now()) || runtime.nanoTime() - beganNanos > NEAR_NANOS || !askToYield()) return;
     long lastTs = other.now();
@@ -260,6 +264,14 @@ final class StandbyWorker {
     }
     become(role.handedOver(TimelinePosition.now(own)));
     LOG.info("this cluster is the primary, with all commits of {}", role.addresses());
+  }
+
+  /** A schedule's incremental backups go on from the moment of the switchover. */
+  private void prepareBackups() throws IOException {
+    if (!node.frontEnd().supports(Feature.JOBS)) return;
+    JsonObject schedule = new JsonObject(ReplyParts.text(own.call("JOB", "STATUS"))).getJsonObject("schedule");
+    if (schedule != null && schedule.getLong("incrementalSeconds") > 0)
+      BackupHandover.prepare(own, switchover, Duration.ofHours(schedule.getLong("keepHours")));
   }
 
   private boolean isLate() { return runtime.nanoTime() - switchDeadlineNanos > 0; }
@@ -287,6 +299,7 @@ final class StandbyWorker {
     become(role.cancelling(StandbyPulse.shortened(why)));
     LOG.warn("the switchover is cancelled: {}", why);
     FeedLeases.drop(own, role.peer());
+    BackupHandover.abandon(own, switchover);
   }
 
   /** The old primary's side. */

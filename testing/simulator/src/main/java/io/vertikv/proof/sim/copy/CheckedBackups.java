@@ -5,6 +5,7 @@ import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
 import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
@@ -157,31 +158,39 @@ final class CheckedBackups {
     world.note("a job has restored a backup", target.size());
   }
 
-  private void restoreInto(SimProcess tool, Site target, boolean asJob, boolean replaces) throws IOException {
+  private void restoreInto(SimProcess tool, Site target, boolean asJob, boolean replaces,
+      ClusterLink.Attempt<BackupMoment> moment) throws IOException {
     if (asJob) restoreByJob(tool, target, replaces);
-    else
-      new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, replaces, false)
-          .run(tool.to(target).allowingOom());
+    else new Restore(moment.run(), report, replaces, false).run(tool.to(target).allowingOom());
   }
 
-  private void restoreBesideClient(SimProcess tool, Site target, boolean asJob, boolean replaces) throws IOException {
+  private void restoreBesideClient(SimProcess tool, Site target, boolean asJob, boolean replaces,
+      ClusterLink.Attempt<BackupMoment> moment) throws IOException {
     RestoreRival rival = new RestoreRival(world, world.random.of("rival at " + target.name()), tool, target);
     try {
-      restoreInto(tool, target, asJob, replaces);
+      restoreInto(tool, target, asJob, replaces, moment);
     } catch (IOException failure) {
       rival.checkAfter(failure);
-      restoreInto(tool, target, asJob, true);
+      restoreInto(tool, target, asJob, true, moment);
       return;
     }
     rival.checkAfterSuccess(replaces);
   }
 
+  BackupStorage storage() { return storage; }
+
+  BankState restore(BackupMoment moment) { return restore(false, () -> moment); }
+
   private BankState restore() {
-    boolean asJob = random.nextInt(RESTORES_PER_JOB) == 0;
+    return restore(random.nextInt(RESTORES_PER_JOB) == 0, () -> new BackupMoment(storage, null, Long.MAX_VALUE, report));
+  }
+
+  /** @param moment a job restores the latest one instead */
+  private BankState restore(boolean asJob, ClusterLink.Attempt<BackupMoment> moment) {
     Site target = new Site(world, source.name() + "-restored-" + ++restores, !asJob || source.size() == 1, Set.of());
     SimProcess tool = new SimProcess(world, random.nextLong());
     try {
-      restoreBesideClient(tool, target, asJob, random.nextBoolean());
+      restoreBesideClient(tool, target, asJob, random.nextBoolean(), moment);
     } catch (IOException failure) {
       throw new SimViolation("a backup that has reported success cannot be restored: " + failure.getMessage(), failure);
     }

@@ -21,6 +21,7 @@ public final class CopyScenario {
   private static final int ROUNDS = 2;
   /** A copy that a fault interrupts may take the whole round, and the standby would then never follow. */
   private static final int ROUNDS_PER_TROUBLED_COPY = 3;
+  private static final int RUNS_PER_SHARED_STORAGE = 3;
   private static final int EVENTS_MAX = 4;
   private static final int EVENT_MILLIS_MAX = 100;
 
@@ -64,8 +65,15 @@ public final class CopyScenario {
       compare();
       if (world.swarm.has(SimFeature.SWITCHOVERS) && random.nextBoolean()) switchOver();
     }
-    standby.catchUp(rest());
+    boolean follows = standby.catchUp(rest());
+    if (random.nextInt(RUNS_PER_SHARED_STORAGE) == 0) shareStorage(follows);
     world.swarm.acts(SimFeature.SECOND_COPY);
+  }
+
+  private void shareStorage(boolean standbyFollows) throws IOException {
+    SharedStorage shared = new SharedStorage(world, histories, bank, primary, backups);
+    if (standbyFollows && random.nextBoolean()) shared.withDrill(standby);
+    else if (primary.size() == 1 || primary.hasThreeNodes()) shared.withCopy();
   }
 
   /** @param unsynced the site has {@code sync = never}, whose power fails only in {@link CommitLosses} */

@@ -17,6 +17,7 @@ import io.vertikv.server.repair.UnsafeRecovery;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.TableIngestion;
 import io.vertikv.store.raftlog.SegmentedLog;
+import io.vertikv.transfer.backup.FolderIdentity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -43,6 +44,8 @@ final class Site {
 
   private final CopyWorld world;
   private final String name;
+  /** The site whose files this one has: itself, or the site of whose volumes it is a snapshot. */
+  private final String volumes;
   private final RandomGenerator random;
   private final Map<Long, SiteNode> incarnations = new TreeMap<>();
   private final SimCluster cluster;
@@ -52,7 +55,12 @@ final class Site {
 
   /** @param features those of the run that this site has */
   Site(CopyWorld world, String name, boolean single, Set<SimFeature> features) {
+    this(world, name, name, single, features);
+  }
+
+  private Site(CopyWorld world, String name, String volumes, boolean single, Set<SimFeature> features) {
     this.world = world;
+    this.volumes = volumes;
     this.name = name;
     random = world.random.of("site " + name);
     Set<SimFeature> with = EnumSet.noneOf(SimFeature.class);
@@ -163,6 +171,19 @@ final class Site {
     for (SimNode node : cluster.nodes()) node.swapFolder(copies.get((int) node.id() - 1).copy(random));
     startWithLoss();
   }
+
+  /**
+   * Starts another site from copies of this one's folders. Nobody tells it that it is a copy.
+   *
+   * @param snapshot the copies are snapshots of the volumes, whose files keep their identity
+   */
+  Site startCopy(String copyName, boolean snapshot) {
+    Site copy = new Site(world, copyName, snapshot ? volumes : copyName, size() == 1, Set.of());
+    copy.putBack(copyFolders());
+    return copy;
+  }
+
+  FolderIdentity folderOf(long store) { return new FolderIdentity(store, volumes.hashCode(), name + "-" + store); }
 
   /** Sets the wall clocks of all nodes. */
   void shiftClocks(long millis) {

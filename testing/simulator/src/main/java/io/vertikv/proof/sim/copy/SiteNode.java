@@ -78,7 +78,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
     jobService = new JobService(new JobNode(store.id(), process.inside(this),
         (target, _, _) -> world.storage(target.location(), store.id()), PasswordCipher.withoutSecret(), false,
         PROCESSORS,
-        HEAP_BYTES), watch.primaryAccess());
+        HEAP_BYTES, site.folderOf(store.id())), watch.primaryAccess());
     jobs = new JobsFeature(jobService);
   }
 

@@ -11,13 +11,23 @@ import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.Focus;
 import io.vertikv.proof.sim.profile.Swarm;
+import io.vertikv.resp.job.ClusterJobs;
+import io.vertikv.transfer.backup.BackupChain;
+import io.vertikv.transfer.backup.BackupHistories;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.DataFolders;
+import io.vertikv.transfer.backup.FolderIdentity;
+import io.vertikv.transfer.backup.HistoryChoice;
 import io.vertikv.transfer.backup.OwnBackups;
+import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
+import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.job.Job;
@@ -25,10 +35,13 @@ import io.vertikv.transfer.job.JobClient;
 import io.vertikv.transfer.job.JobsStatus;
 import io.vertikv.transfer.job.ScheduleStep;
 import io.vertikv.transfer.load.Report;
+import io.vertikv.transfer.standby.StandbyStatus;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -58,6 +71,7 @@ class ScheduledBackupsTest {
   private final Report report = new Report(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
   /** How often each part was read. */
   private final Map<String, Integer> reads = new TreeMap<>();
+  private int restores;
   private LongPredicate isReadOnlyAt = _ -> false;
   private final String folder = world.mount(MountedStorage::new);
 
@@ -148,10 +162,33 @@ class ScheduledBackupsTest {
     return LeaseKeeper.all(link(site)).keySet().stream().filter(name -> name.matches("backup-\\p{XDigit}{8}")).toList();
   }
 
-  private String restoredValue() throws IOException {
-    Site restored = site("restored", true);
-    new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, true, false).run(tool.to(restored));
-    return ReplyParts.text(link(restored).call("GET", "k"));
+  private String restoredValue() throws IOException { return restoredValue(Long.MAX_VALUE, HistoryChoice.NONE); }
+
+  private String restoredValue(long ts, HistoryChoice choice) throws IOException {
+    Site restored = site("restored-" + ++restores, true);
+    new Restore(new BackupMoment(storage, null, ts, choice, report), report, true, false).run(tool.to(restored));
+    String value = ReplyParts.text(link(restored).call("GET", "k"));
+    restored.stop(false);
+    return value;
+  }
+
+  private HistoryChoice into(Site target) { return new HistoryChoice("", () -> tool.to(target)); }
+
+  private String id(Site site) throws IOException { return BackupMarks.clusterId(link(site)); }
+
+  /** Returns a moment at which the key has the value. */
+  private long set(Site site, String value) throws IOException {
+    link(site).call("SET", "k", value);
+    return link(site).now();
+  }
+
+  private BackupChain command(Site site) {
+    return new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage, link(site),
+        Duration.ofDays(1), report);
+  }
+
+  private void awaitFailure(Site site, String cause) {
+    await(site, status -> status.failures() > 0 && status.scheduleJson().encode().contains(cause));
   }
 
   @Test
@@ -233,5 +270,165 @@ class ScheduledBackupsTest {
     assertTrue(next(old, ScheduleStep.INCREMENTAL).cause().contains("has taken over the schedule"));
     assertRefused("belongs to the schedule of", () -> schedule(old, NEVER, 1, "incremental-every", "10"));
     assertEquals("promoted", restoredValue());
+  }
+
+  @Test
+  void aCopyOfTheFoldersNeitherPrunesNorWritesEvenIfItsOriginalIsDown() throws IOException {
+    Site original = site("original", true);
+    set(original, "original");
+    schedule(original, "20", 1, "incremental-every", "10");
+    next(original, ScheduleStep.PRUNE);
+    Site staging = original.startCopy("staging", false);
+    original.stop(false);
+    Map<String, Long> files = storage.list();
+    link(staging).call("FLUSHALL");
+    set(staging, "staging");
+    awaitFailure(staging, "runs on a copy");
+    assertRefused("runs on a copy", () -> command(staging).increment());
+    assertRefused("runs on a copy", () -> schedule(staging, "20", 1, "incremental-every", "10"));
+    assertEquals(files, storage.list());
+    assertEquals("original", restoredValue());
+
+    schedule(staging, "20", 1, "incremental-every", "10", "force", "yes");
+    assertEquals(Job.JobState.SUCCEEDED, next(staging, ScheduleStep.INCREMENTAL).state());
+    assertEquals("staging", restoredValue());
+  }
+
+  @Test
+  void aCopyOfThreeNodesSaysSoLongBeforeItsNextBackupAndOneMovedFolderIsAccepted() throws IOException {
+    Site original = site("original", false);
+    schedule(original, NEVER, 1);
+    next(original, ScheduleStep.PRUNE);
+    world.pass(DataFolders.PATIENCE.toMillis());
+    new DataFolders(2, new FolderIdentity(7, 7, "another disk")).requireOriginal(link(original), DataFolders.PATIENCE,
+        folder);
+    Site staging = original.startCopy("staging", false);
+    original.stop(false);
+    world.pass(DataFolders.PATIENCE.toMillis() + 5_000);
+    awaitFailure(staging, "runs on a copy");
+  }
+
+  @Test
+  void aSnapshotOfTheVolumesGetsAHistoryOfItsOwnAndBothClustersReportTheOther() throws IOException {
+    Site original = site("original", true);
+    set(original, "shared");
+    schedule(original, "20", 1, "incremental-every", "10");
+    next(original, ScheduleStep.PRUNE);
+    Site staging = original.startCopy("staging", true);
+    set(original, "original");
+    link(staging).call("FLUSHALL");
+    set(staging, "staging");
+    world.pass(40_000);
+    for (Site site : List.of(original, staging)) awaitFailure(site, "so one is a copy of the other");
+    assertRefused("choose one with --history", this::restoredValue);
+    for (Site site : List.of(original, staging)) {
+      String chain = OwnBackups.of(link(site), storage).full().getLast().id();
+      String history = BackupHistories.in(storage).all().stream()
+          .filter(each -> each.sets().stream().anyMatch(set -> set.id().equals(chain))).findFirst().orElseThrow().name();
+      assertEquals(site.name(), restoredValue(Long.MAX_VALUE, new HistoryChoice(history, null)));
+    }
+  }
+
+  @Test
+  void anOriginalDoesNotTakeTheChangesOfItsCopyForItsOwn() throws IOException {
+    Site original = site("original", true);
+    set(original, "shared");
+    command(original).increment();
+    Site staging = original.startCopy("staging", false);
+    set(original, "original");
+    set(staging, "staging");
+    command(staging).increment();
+    long copied = BackupSet.allIn(storage).getLast().untilTs();
+    assertRefused("not on this cluster's timeline", () -> restoredValue(copied, into(original)));
+    command(original).increment();
+    assertRefused("choose one with --history", () -> restoredValue(copied, HistoryChoice.NONE));
+    assertEquals("original", restoredValue());
+    command(staging).increment();
+    assertRefused("choose one with --history", this::restoredValue);
+  }
+
+  @Test
+  void aPrimaryNeverGetsTheValueOfADrill() throws IOException {
+    Site primary = site("primary", true);
+    long before = set(primary, "before");
+    schedule(primary, NEVER, 1, "incremental-every", "10");
+    CheckedStandby standby = standbyOf(primary);
+    Site drill = standby.site();
+    await(drill, JobsStatus::isScheduled);
+    world.cutLink(true);
+    standby.order(orders -> orders.promote(true));
+    next(drill, ScheduleStep.FULL);
+    set(primary, "primary");
+    long during = Math.max(set(drill, "drill"), link(primary).now());
+    next(drill, ScheduleStep.INCREMENTAL);
+    new JobClient(link(drill)).unschedule();
+    assertRefused("The history of this cluster is " + id(primary), () -> restoredValue(during, into(primary)));
+    assertRefused("choose one with --history", () -> restoredValue(Long.MAX_VALUE, into(primary)));
+
+    command(primary).increment();
+    assertEquals("primary", restoredValue(during, into(primary)));
+    assertRefused(id(drill), () -> restoredValue(during, HistoryChoice.NONE));
+    assertEquals("drill", restoredValue(during, new HistoryChoice(id(drill), null)));
+    assertEquals("before", restoredValue(Math.max(before, fullOf(primary).getFirst().untilTs()), HistoryChoice.NONE));
+
+    Site target = site("target", true);
+    JobClient jobs = new JobClient(link(target));
+    jobs.follow(jobs.submit(ClusterJobs.JobKind.RESTORE, folder, Map.of("at", "" + during, "history", id(primary))),
+        report);
+    assertEquals("primary", ReplyParts.text(link(target).call("GET", "k")));
+  }
+
+  @Test
+  void commandsAndJobsThatOverlapWriteOneChainWithoutAGap() throws IOException {
+    Site site = site("site", true);
+    Map<Long, String> moments = new TreeMap<>();
+    List<BackupSet> firstFull = List.of();
+    BackupChain archive = command(site);
+    SimJobs jobs = new SimJobs(world, tool, site);
+    for (int round = 0; round < 12; round++) {
+      String job = jobs.submitBackup(folder, true);
+      CopyJob other = new CopyJob(tool, "command", command(site)::increment);
+      world.pass(3L * round);
+      archive.increment();
+      other.await();
+      jobs.follow(job, report);
+      moments.put(set(site, "v" + round), "v" + round);
+      if (round == 0) firstFull = fullOf(site);
+    }
+    archive.increment();
+    assertEquals(List.of(firstFull, 1), List.of(fullOf(site), chainLeases(site).size()));
+    assertTrue(BackupSet.allIn(storage).stream().allMatch(BackupSet::isComplete));
+    RestorePlan whole = RestorePlan.from(firstFull.getFirst(), BackupSet.allIn(storage), Long.MAX_VALUE);
+    assertTrue(whole.untilTs() >= Collections.max(moments.keySet()));
+    for (long ts : List.copyOf(moments.keySet()).subList(4, 7))
+      assertEquals(moments.get(ts), restoredValue(ts, HistoryChoice.NONE));
+  }
+
+  @Test
+  void eachMomentAroundTwoSwitchoversCanBeRestored() throws IOException {
+    Site first = site("primary", true);
+    schedule(first, NEVER, 5, "incremental-every", "10");
+    CheckedStandby standby = standbyOf(first);
+    Site second = standby.site();
+    await(second, JobsStatus::isScheduled);
+    next(first, ScheduleStep.INCREMENTAL);
+    Map<Long, String> moments = new TreeMap<>();
+    for (List<Site> roles : List.of(List.of(first, second), List.of(second, first))) {
+      Site old = roles.getFirst();
+      Site next = roles.getLast();
+      moments.put(set(old, "last at " + old.name()), "last at " + old.name());
+      new CheckedStandby(world, histories, bank, next, old, true).order(orders -> orders.switchOver(""));
+      assertTrue(world.eventually(() -> next.running().getFirst().status().state() == StandbyStatus.State.PRIMARY));
+      moments.put(set(next, "first at " + next.name()), "first at " + next.name());
+      command(next).increment();
+      moments.put(set(next, "second at " + next.name()), "second at " + next.name());
+      next(next, ScheduleStep.FULL);
+      assertEquals(Job.JobState.SUCCEEDED, next(next, ScheduleStep.INCREMENTAL).state());
+      assertEquals("second at " + next.name(), restoredValue());
+      assertEquals(List.of(), chainLeases(old));
+    }
+    for (Map.Entry<Long, String> moment : moments.entrySet())
+      for (HistoryChoice choice : List.of(HistoryChoice.NONE, into(first)))
+        assertEquals(moment.getValue(), restoredValue(moment.getKey(), choice));
   }
 }

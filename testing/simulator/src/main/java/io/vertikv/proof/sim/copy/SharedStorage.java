@@ -1,0 +1,130 @@
+package io.vertikv.proof.sim.copy;
+
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.transfer.backup.BackupChain;
+import io.vertikv.transfer.backup.BackupMoment;
+import io.vertikv.transfer.backup.BackupPrune;
+import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.HistoryChoice;
+import io.vertikv.transfer.backup.OwnBackups;
+import io.vertikv.transfer.backup.ReadThrottle;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.CopyJob;
+import io.vertikv.transfer.load.Report;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The end of some runs: a copy of the primary's folders, or the standby after a promotion as a drill, gets data that the primary never
+ * had, and backs up into the primary's storage. Both write in any order, also at once, and the storage is pruned. A restore into the
+ * primary must then give a state of the primary or be refused, and the primary's last backup must stay and be restored.
+ */
+final class SharedStorage {
+  private static final int ROUNDS_MAX = 3;
+  private static final int OFFSET_MILLIS_MAX = 60;
+  private static final int BACKUPS_PER_FULL_ONE = 3;
+
+  /** @param at on the clock of {@link Histories#now} */
+  private record Moment(long ts, long at) {}
+
+  private final CopyWorld world;
+  private final Histories histories;
+  private final CopiedBank bank;
+  private final Site primary;
+  private final CheckedBackups backups;
+  private final RandomGenerator random;
+  private final SimProcess tool;
+  private final Report report = new Report(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
+
+  SharedStorage(CopyWorld world, Histories histories, CopiedBank bank, Site primary, CheckedBackups backups) {
+    this.world = world;
+    this.histories = histories;
+    this.bank = bank;
+    this.primary = primary;
+    this.backups = backups;
+    random = world.random.of("shared storage");
+    tool = new SimProcess(world, random.nextLong());
+  }
+
+  void withCopy() throws IOException {
+    play(primary.startCopy(primary.name() + "-staging", random.nextBoolean()));
+    world.note("a copy of the primary has shared its storage", 0);
+  }
+
+  void withDrill(CheckedStandby standby) throws IOException {
+    world.cutLink(true);
+    standby.order(orders -> orders.promote(true));
+    play(standby.site());
+    world.note("a drill has shared the primary's storage", 0);
+  }
+
+  private void play(Site other) throws IOException {
+    backups.kill();
+    backUp(primary, false);
+    List<Moment> moments = new ArrayList<>();
+    for (int left = 1 + random.nextInt(ROUNDS_MAX); left > 0; left--) {
+      try (ClusterLink there = link(other); ClusterLink here = link(primary)) {
+        // The balances of a state of the primary add up to 0.
+        there.call("INCRBY", CopiedBank.FIRST_ACCOUNT, 1_000_000);
+        bank.transferAt(primary);
+        long at = histories.now();
+        moments.add(new Moment(here.now(), at));
+      }
+      backUpBoth(other);
+    }
+    Moment moment = moments.get(random.nextInt(moments.size()));
+    restoreOrRefuse(moment.ts, moment.at);
+    long at = histories.now();
+    backUp(primary, false);
+    long lastTs;
+    try (ClusterLink link = link(primary)) {
+      lastTs = OwnBackups.of(link, backups.storage()).sets().stream().mapToLong(BackupSet::untilTs).max().orElse(0);
+    }
+    backUp(other, true);
+    BackupPrune.run(backups.storage(), 1, report);
+    SimViolation.check(restoreOrRefuse(lastTs, at), "the primary's last backup cannot be restored beside %s",
+        other.name());
+    restoreOrRefuse(Long.MAX_VALUE, at);
+  }
+
+  private ClusterLink link(Site site) { return new ClusterLink(tool.to(site).allowingOom()); }
+
+  private void backUpBoth(Site other) throws IOException {
+    List<CopyJob> running = new ArrayList<>();
+    for (Site site : random.nextBoolean() ? List.of(primary, other) : List.of(other, primary)) {
+      if (site.equals(primary) && random.nextBoolean()) continue;
+      boolean full = random.nextInt(BACKUPS_PER_FULL_ONE) == 0;
+      running.add(new CopyJob(tool, "backup", () -> backUp(site, full)));
+      world.pass(random.nextInt(OFFSET_MILLIS_MAX));
+    }
+    for (CopyJob job : running) job.await();
+  }
+
+  private void backUp(Site site, boolean full) throws IOException {
+    try (ClusterLink link = link(site)) {
+      BackupChain chain = new BackupChain(
+          new BackupWriter(tool.to(site).allowingOom(), backups.storage(), 1, new ReadThrottle(0), report),
+          backups.storage(), link, Duration.ofDays(1), report);
+      if (full) chain.full();
+      else chain.increment();
+    }
+  }
+
+  /** False: the restore is refused. */
+  private boolean restoreOrRefuse(long ts, long at) {
+    BackupMoment moment;
+    try {
+      moment = new BackupMoment(backups.storage(), null, ts, new HistoryChoice("", () -> tool.to(primary)), report);
+    } catch (IOException refused) {
+      world.trace.remark("a restore is refused: " + refused.getMessage());
+      return false;
+    }
+    histories.require("the backup from a shared storage", backups.restore(moment), histories.present(), at);
+    return true;
+  }
+}
