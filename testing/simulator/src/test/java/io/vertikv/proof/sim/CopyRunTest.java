@@ -32,6 +32,13 @@ class CopyRunTest {
         Set.of(SimFeature.FOLDERS_PUT_BACK, SimFeature.UNSYNCED_WRITES, SimFeature.LOST_MAJORITY));
   }
 
+  @Test
+  @Tag("slow")
+  void theSeedsHoldUntilACopyAndADrillHaveSharedTheStorage() {
+    holdUntil(Set.of("a copy of the primary has shared its storage", "a drill has shared the primary's storage"),
+        SimFeature.SECOND_COPY, Set.of());
+  }
+
   private static void holdUntil(Set<String> events, SimFeature with, Set<SimFeature> without) {
     Set<String> missing = new TreeSet<>(events);
     for (long seed = 1; seed <= SEEDS_MAX && !missing.isEmpty(); seed++) {

@@ -18,6 +18,7 @@ import java.io.Writer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * The end of some runs: a copy of the primary's folders, or the standby after a promotion as a drill, gets data that the primary never

@@ -338,7 +338,7 @@ class ScheduledBackupsTest {
     set(original, "original");
     set(staging, "staging");
     command(staging).increment();
-    long copied = BackupSet.allIn(storage).getLast().untilTs();
+    long copied = RestorePlan.to(Long.MAX_VALUE, BackupSet.allIn(storage)).untilTs();
     assertRefused("not on this cluster's timeline", () -> restoredValue(copied, into(original)));
     command(original).increment();
     assertRefused("choose one with --history", () -> restoredValue(copied, HistoryChoice.NONE));

@@ -1,0 +1,60 @@
+package io.vertikv.proof.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.proof.run.Shape;
+import io.vertikv.tools.backup.BackupCommand;
+import io.vertikv.tools.folder.Folders;
+import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.FolderStorage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A copy of a scheduled node's folder is started beside the original, and flushed. */
+@Timeout(120)
+@Tag("slow")
+class StagingCopyTest {
+  private static final Shape SHAPE = Shape.PRODUCTION.withoutLease();
+
+  @TempDir
+  private Path folder;
+
+  private BackedUpNode node(String data) throws IOException {
+    return new BackedUpNode(SHAPE, Map.of("data", folder.resolve(data).toString()));
+  }
+
+  private static ToolRun backup(BackedUpNode node, Object... words) {
+    return ToolRun.of(new BackupCommand(), Stream.concat(Stream.of(words), node.address().stream()).toArray());
+  }
+
+  @Test
+  void theBackupsOfTheOriginalStayAndTheCopySaysWhyItTakesNone() throws IOException {
+    Path storage = folder.resolve("backups");
+    try (BackedUpNode original = node("data")) {
+      original.run("MSET a 1 b 2");
+      backup(original, "schedule", storage, "--full-every", "10s", "--keep", 1).expect(0);
+      MoveTrial.await(() -> backup(original, "jobs", "list").output().contains("full backups stay"));
+    }
+    Folders.copy(folder.resolve("data"), folder.resolve("copy"));
+    try (BackedUpNode staging = node("copy")) {
+      List<BackupSet> before = BackupSet.allIn(new FolderStorage(storage));
+      staging.run("FLUSHALL", "SET a staging");
+      MoveTrial.await(() -> staging.ctl("status").output().contains("runs on a copy"));
+      staging.backUp(storage).expect(1, "runs on a copy");
+      assertEquals(before, BackupSet.allIn(new FolderStorage(storage)));
+    }
+    try (BackedUpNode original = node("data")) {
+      original.backUp(storage).expect(0, "full backup");
+      backup(original, "unschedule").expect(0);
+      original.restore(storage, "--replace").expect(0);
+      assertEquals("[1, 2]", original.run("MGET a b"));
+    }
+  }
+}
