@@ -199,7 +199,8 @@ public final class LogWriter implements LogSink {
   /** Never syncs, and never makes or deletes a segment. False: the lane has work. */
   private boolean writeOnLoop() {
     long startNanos = nanoTime.getAsLong();
-    if (closing || spaceLow || !batch.isEmpty() || queueBytes.get() > ON_LOOP_BYTES_MAX
+    // While a reservation is due, the disk may be full already, and the rest of the segment must be left for deletes.
+    if (closing || spaceLow || log.wantsReserve() || !batch.isEmpty() || queueBytes.get() > ON_LOOP_BYTES_MAX
         || startNanos - loopsWriteFromNanos < 0)
       return false;
     take();

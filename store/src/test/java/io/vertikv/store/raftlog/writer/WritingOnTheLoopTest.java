@@ -78,6 +78,19 @@ class WritingOnTheLoopTest {
     assertEquals(4, leftToTheLane, "one for each new segment");
   }
 
+  /** Otherwise a full disk would be noticed only when no room is left for deletes. */
+  @Test
+  void aLoopDoesNotUseUpASegmentWhileTheLaneHasNotReservedTheNextOne() throws IOException {
+    start(SyncMode.NEVER);
+    for (int turn = 0; turn < 20; turn++) turn(10_000);
+    assertEquals(3 * 9, acknowledged.size(), "the ninth turn passes a quarter of the segment");
+
+    lanes.run("log-writer");
+    loop.run();
+    turn(10_000);
+    assertEquals(3 * 21, acknowledged.size());
+  }
+
   @Test
   void theLaneIsToldOfTheFirstWriteThatAnIntervalMustSync() throws IOException {
     start(new SyncMode.Interval(5));
