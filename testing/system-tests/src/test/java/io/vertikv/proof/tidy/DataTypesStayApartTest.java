@@ -29,6 +29,8 @@ class DataTypesStayApartTest {
       Sources others = main.except("/proof/", home.replace('.', '/') + "/");
       // The queries by label belong to time series, but need the indexes of the module search.
       if (home.endsWith(".series")) others = others.except("/search/label/", "/search/series/");
+      // An index reads the fields of JSON documents.
+      if (home.endsWith(".json")) others = others.except("/search/document/", "/search/command/");
       List<String> uses = others
           .code(names.map(Pattern::quote).collect(Collectors.joining("|")));
       assertTrue(uses.stream().anyMatch(use -> use.contains("/DataTypes.java:")), "the sources were read");
