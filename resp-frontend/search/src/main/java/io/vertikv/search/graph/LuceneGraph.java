@@ -24,7 +24,7 @@ import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.index.VectorSimilarityFunction;
 import org.apache.lucene.store.Directory;
-import org.apache.lucene.store.FSDirectory;
+import org.apache.lucene.store.MMapDirectory;
 import org.apache.lucene.store.NoLockFactory;
 import org.apache.lucene.util.IOSupplier;
 import org.apache.lucene.util.IOUtils;
@@ -71,7 +71,10 @@ final class LuceneGraph implements StoredGraph {
   /** The node's data folder is locked already. */
   private static Directory directoryAt(Path folder) throws IOException {
     VectorCodec.prepare();
-    return FSDirectory.open(folder, NoLockFactory.INSTANCE);
+    MMapDirectory directory = new MMapDirectory(folder, NoLockFactory.INSTANCE);
+    // In a group, the files that a writer has opened would stay mapped as long as the reader has their segment.
+    directory.setGroupingFunction(MMapDirectory.NO_GROUPING);
+    return directory;
   }
 
   static byte[] headerIn(Path folder) {

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class StoreGraphs implements VectorGraphs, RowObserver {
   /** Further sets are searched without a graph. */
   private static final int GRAPHS_MAX = 10_000;
-  /** The least recently used one is closed to open another. */
+  /** The least recently used one is closed to open another, which bounds the mapped files. */
   private static final int OPEN_MAX = 256;
   private static final int TYPE_AT = 1;
 
@@ -180,7 +180,7 @@ public final class StoreGraphs implements VectorGraphs, RowObserver {
     try {
       boolean wasClosed = graph.usedTick() == Long.MAX_VALUE;
       if (!stopped) outcome = graph.visit();
-      if (wasClosed && graph.usedTick() != Long.MAX_VALUE) closeSurplus();
+      if (wasClosed && graph.usedTick() != Long.MAX_VALUE) closeSurplus(graph);
     } finally {
       visited(graph, outcome);
     }
@@ -197,21 +197,22 @@ public final class StoreGraphs implements VectorGraphs, RowObserver {
     notifyIfIdle();
   }
 
-  private void closeSurplus() {
-    LocalGraph oldest = claimSurplus();
+  private void closeSurplus(LocalGraph opened) {
+    LocalGraph oldest = claimSurplus(opened);
     if (oldest == null) return;
     try {
       oldest.close();
     } finally {
-      visited(oldest, LocalGraph.Outcome.REST);
+      if (oldest != opened) visited(oldest, LocalGraph.Outcome.REST);
     }
   }
 
-  private synchronized LocalGraph claimSurplus() {
+  /** If all others have a task, the graph that was just opened is the surplus. */
+  private synchronized LocalGraph claimSurplus(LocalGraph opened) {
     List<LocalGraph> open = graphs.values().stream().filter(each -> each.usedTick() != Long.MAX_VALUE).toList();
     if (open.size() <= OPEN_MAX) return null;
     return open.stream().filter(each -> !busy.contains(each)).min(Comparator.comparingLong(LocalGraph::usedTick))
-        .filter(busy::add).orElse(null);
+        .filter(busy::add).orElse(opened);
   }
 
   /** Ends all work on the engine. @param then runs on any thread, and must not block */

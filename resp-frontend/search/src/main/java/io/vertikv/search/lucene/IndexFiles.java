@@ -17,11 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.lucene.document.Field;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
-import org.apache.lucene.store.MMapDirectory;
-import org.apache.lucene.store.NoLockFactory;
 import org.apache.lucene.util.IOUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,13 +62,11 @@ final class IndexFiles implements Closeable {
     finder = new DocumentFinder(refreshed);
   }
 
-  static IndexFiles open(IndexSpec index, Path folder, IndexMerges merges) {
+  static IndexFiles open(IndexSpec index, Path folder, MappingBudget mappings, IndexMerges merges) {
     List<Closeable> opened = new ArrayList<>();
     try {
-      // The node holds the lock of its data folder.
-      MMapDirectory directory = new MMapDirectory(folder, NoLockFactory.INSTANCE);
+      IndexDirectory directory = new IndexDirectory(folder, mappings);
       opened.addFirst(directory);
-      directory.setReadAdvice(MMapDirectory.ADVISE_BY_CONTEXT);
       IndexWriter writer = new IndexWriter(directory, config(index, merges));
       opened.addFirst(writer);
       clearOtherLayout(index, writer);
@@ -146,10 +143,17 @@ final class IndexFiles implements Closeable {
     note(key, DELETED);
   }
 
-  /** Changes the deadlines, and leaves the terms and vectors alone. */
-  void retime(Key key, Version version) throws IOException {
-    writer.updateDocValues(LuceneLayout.id(key.name()), LuceneLayout.deadlines(version.deadlines()));
-    note(key, version);
+  /** Changes the deadlines of a key that has a document, and leaves the terms and vectors alone. */
+  void retime(Key key, Deadlines deadlines) throws IOException {
+    Version present = version(key);
+    // Each field with changes adds three files to its segment.
+    Field[] before = LuceneLayout.deadlines(present.deadlines);
+    Field[] after = LuceneLayout.deadlines(deadlines);
+    for (int i = 0; i < after.length; i++) {
+      if (!after[i].numericValue().equals(before[i].numericValue()))
+        writer.updateDocValues(LuceneLayout.id(key.name()), after[i]);
+    }
+    note(key, new Version(present.fingerprint, deadlines));
   }
 
   private void note(Key key, Version version) {
@@ -184,6 +188,7 @@ final class IndexFiles implements Closeable {
         new TreeMap<>(Map.of(LAYOUT, LuceneLayout.VERSION, RECORD, Base64.getEncoder().encodeToString(record)))
             .entrySet());
     writer.commit();
+    writer.maybeMerge();
   }
 
   /** Drops what was not committed. Views keep their files open. */

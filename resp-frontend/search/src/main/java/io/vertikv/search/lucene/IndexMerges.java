@@ -28,6 +28,8 @@ final class IndexMerges extends MergeScheduler {
    * A small graph costs a query nearly as much as a large one.
    */
   private static final int LOWEST_TIER_MIB = 1024;
+  /** A segment up to this size is one file, which takes one mapping instead of a dozen. */
+  private static final int COMPOUND_MIB_MAX = 64;
   private static final double MIB = 1 << 20;
 
   private final MergeThreads threads;
@@ -48,13 +50,15 @@ final class IndexMerges extends MergeScheduler {
   /** No merge makes a graph that is too large for the heap. */
   MergePolicy policy() {
     TieredMergePolicy policy = new TieredMergePolicy();
+    policy.setNoCFSRatio(1);
+    policy.setMaxCFSSegmentSizeMB(COMPOUND_MIB_MAX);
     for (VectorOptions graph : graphs) {
       double bytes = (double) threads.graphBytesMax() / nodeBytes(graph) * SegmentVectors.storedBytes(graph);
       policy.setSegmentsPerTier(GRAPHS_PER_TIER)
           .setMaxMergedSegmentMB(Math.min(policy.getMaxMergedSegmentMB(), bytes / MIB));
       policy.setFloorSegmentMB(Math.min(LOWEST_TIER_MIB, policy.getMaxMergedSegmentMB()));
     }
-    return policy;
+    return new SmallSegmentMerges(policy);
   }
 
   private static long nodeBytes(VectorOptions graph) { return NODE_BYTES + (long) BYTES_PER_LINK * graph.links(); }

@@ -49,9 +49,10 @@ final class LuceneIndex implements SearchIndex, WriterBuffers.Holder {
     schema = new HeldDocuments.Schema(index, reader.layout(), SegmentVectors.ARITHMETIC);
   }
 
-  static SearchIndex open(IndexSpec index, Path folder, WriterBuffers buffers, MergeThreads threads) {
+  static SearchIndex open(IndexSpec index, Path folder, MappingBudget mappings, WriterBuffers buffers,
+      MergeThreads threads) {
     IndexMerges merges = new IndexMerges(index, threads);
-    LuceneIndex opened = new LuceneIndex(index, IndexFiles.open(index, folder, merges), buffers, merges);
+    LuceneIndex opened = new LuceneIndex(index, IndexFiles.open(index, folder, mappings, merges), buffers, merges);
     merges.afterEach(opened::dropMergedSegments);
     return opened;
   }
@@ -96,7 +97,7 @@ final class LuceneIndex implements SearchIndex, WriterBuffers.Holder {
     IndexFiles.Version present = files.version(key);
     if (Objects.equals(present, next)) return;
     if (present != null && next != null && present.fingerprint() == next.fingerprint()) {
-      files.retime(key, next);
+      files.retime(key, next.deadlines());
       return;
     }
     if (present != null) files.delete(key);
@@ -108,7 +109,7 @@ final class LuceneIndex implements SearchIndex, WriterBuffers.Holder {
     for (HeldChanges.Amendment amendment : recent.amended()) {
       Key key = amendment.key();
       if (amendment.deadlines().equals(HeldChanges.HIDDEN)) files.delete(key);
-      else files.retime(key, new IndexFiles.Version(files.find(key).fingerprint(), amendment.deadlines()));
+      else files.retime(key, amendment.deadlines());
     }
     for (HeldChanges.Added added : recent.added()) files.add(added.held(), added.fingerprint());
     recent.clear();

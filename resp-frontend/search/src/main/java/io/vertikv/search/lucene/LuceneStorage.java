@@ -16,19 +16,25 @@ import java.util.stream.Stream;
 /** A folder for each index, named by its id. It uses no class of Lucene and starts no thread until an index is opened. */
 public final class LuceneStorage implements IndexStorage, AutoCloseable {
   private final Path folder;
+  private final MappingBudget mappings;
   private final WriterBuffers buffers;
   private final MergeThreads merges;
 
   /** @param folder need not exist */
   public LuceneStorage(Path folder, SearchMemory memory) {
+    this(folder, memory, MappingBudget.ofSystem());
+  }
+
+  LuceneStorage(Path folder, SearchMemory memory, MappingBudget mappings) {
     this.folder = folder;
+    this.mappings = mappings;
     buffers = new WriterBuffers(memory);
     merges = new MergeThreads(memory);
   }
 
   @Override
   public SearchIndex open(IndexSpec definition) {
-    return LuceneIndex.open(definition, folderOf(definition.id()), buffers, merges);
+    return LuceneIndex.open(definition, folderOf(definition.id()), mappings, buffers, merges);
   }
 
   private Path folderOf(long id) { return folder.resolve(HexFormat.of().toHexDigits(id)); }

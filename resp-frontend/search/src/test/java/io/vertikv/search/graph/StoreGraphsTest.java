@@ -48,6 +48,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lucene's graphs beside an engine in memory. Tasks run when the test says so. */
@@ -244,6 +246,24 @@ class StoreGraphsTest implements SearchMemory {
     }
     for (Path file : files("")) Files.delete(file);
     assertThrows(DamagedIndex.class, () -> graph.change(value(), 1).close());
+    graph.close();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void removalsLeaveNoMappingBehind() throws IOException {
+    add(0, 1);
+    StoredGraph graph = new GraphFolders(folder, this).open(KEY.header());
+    for (int round = 0; round < 6; round++) {
+      try (StoredGraph.Change change = graph.change(value(), 20)) {
+        if (round > 0) change.remove(new long[]{round});
+        else IntStream.rangeClosed(1, 20).forEach(id -> change.add(id, vector(id)));
+        change.publish(new StoredGraph.Coverage(1, 20, 20));
+      }
+    }
+    String own = folder.toRealPath().toString();
+    assertEquals(1, Files.readAllLines(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1).stream()
+        .filter(line -> line.contains(own)).count());
     graph.close();
   }
 

@@ -1,0 +1,73 @@
+package io.vertikv.search.lucene;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import org.apache.lucene.store.BufferedIndexInput;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
+import org.apache.lucene.store.MMapDirectory;
+import org.apache.lucene.store.MemorySegmentAccessInput;
+import org.apache.lucene.store.NoLockFactory;
+
+/** The folder of one index. A file is mapped while it is open, if the {@link MappingBudget} has room. */
+final class IndexDirectory extends MMapDirectory {
+  private final MappingBudget budget;
+
+  IndexDirectory(Path folder, MappingBudget budget) throws IOException {
+    // The node holds the lock of its data folder.
+    super(folder, NoLockFactory.INSTANCE);
+    this.budget = budget;
+    setReadAdvice(ADVISE_BY_CONTEXT);
+    // Lucene unmaps a group only when all its files are closed, and each change of a deadline adds a file to its segment's group.
+    setGroupingFunction(NO_GROUPING);
+  }
+
+  @Override
+  public IndexInput openInput(String name, IOContext context) throws IOException {
+    long bytes = fileLength(name);
+    if (!budget.admits(bytes)) return new UnmappedFile(getDirectory().resolve(name), bytes, context);
+    IndexInput mapped = super.openInput(name, context);
+    budget.add(((MemorySegmentAccessInput) mapped).segmentSliceOrNull(0, 0).scope());
+    return mapped;
+  }
+
+  /**
+   * Opens its file for each read, since open files are as scarce as mappings. Lucene's writer deletes no file that one of its readers
+   * still uses.
+   */
+  private static final class UnmappedFile extends BufferedIndexInput {
+    private final Path path;
+    private final long bytes;
+
+    UnmappedFile(Path path, long bytes, IOContext context) {
+      super(path.toString(), context);
+      this.path = path;
+      this.bytes = bytes;
+    }
+
+    @Override
+    protected void readInternal(ByteBuffer into) throws IOException {
+      try (FileChannel file = FileChannel.open(path)) {
+        for (long at = getFilePointer(); into.hasRemaining();) {
+          int read = file.read(into, at);
+          if (read < 0) throw new EOFException("a read passes the end of " + path);
+          at += read;
+        }
+      }
+    }
+
+    @Override
+    protected void seekInternal(long position) throws EOFException {
+      if (position > bytes) throw new EOFException("a seek passes the end of " + path);
+    }
+
+    @Override
+    public long length() { return bytes; }
+
+    @Override
+    public void close() {}
+  }
+}
