@@ -67,6 +67,10 @@ final class LimitedNode implements AutoCloseable {
     return ProcessUsage.of(process.pid()).cpuNanos();
   }
 
+  ProcessCounts counts() throws IOException, InterruptedException {
+    return ProcessCounts.of(process.pid());
+  }
+
   long indexBytes() {
     return bytesIn(data.resolve(IndexDamage.FOLDER).toFile());
   }

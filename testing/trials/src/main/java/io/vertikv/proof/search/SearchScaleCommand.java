@@ -1,32 +1,37 @@
 package io.vertikv.proof.search;
 
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.trial.TrialCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code vertikv trial search-scale}. */
 @Command(name = "search-scale",
     header = "Serve an index that is larger than a node's memory, and measure how indexing grows.",
     description = "The part large fills a flat index of vectors with 4,096 dimensions, and checks its answers. It needs about four "
         + "times --index-mib on the disk. The parts text and hnsw fail if ten times the documents take more than fifteen times "
-        + "the node's CPU to index. Each part has a new node. Only on Linux.")
+        + "the node's CPU to index. The part many changes TTLs in many small indexes, and fails if the node's mappings, open files, "
+        + "threads or live heap keep growing. Each part has a new node. Only on Linux.")
 public final class SearchScaleCommand extends TrialCommand {
   private static final int MEMORY_MIB_MIN = 512;
   private static final int MIB_MAX = 1 << 17;
   private static final int DOCUMENTS_MAX = 10_000_000;
+  private static final int INDEXES_MAX = 1000;
+  private static final int MINUTES_MIN = 3;
+  private static final int MINUTES_MAX = 24 * 60;
 
   /** The constants are the words of the command line. */
   enum Part {
-    large, text, hnsw
+    large, text, hnsw, many
   }
 
-  @Option(names = "--only", paramLabel = "PARTS", split = ",", defaultValue = "large,text,hnsw",
+  @Option(names = "--only", paramLabel = "PARTS", split = ",", defaultValue = "large,text,hnsw,many",
       description = "Some of ${COMPLETION-CANDIDATES}. Default: all.")
   private List<Part> parts;
 
@@ -45,6 +50,13 @@ public final class SearchScaleCommand extends TrialCommand {
   @Option(names = "--vectors", paramLabel = "N", defaultValue = "5000",
       description = "The same in the part hnsw. Default: ${DEFAULT-VALUE}.")
   private int vectors;
+  @Option(names = "--indexes", paramLabel = "N", defaultValue = "1000",
+      description = "The number of indexes in the part many. Default: ${DEFAULT-VALUE}.")
+  private int indexes;
+  @Option(names = "--minutes", paramLabel = "N", defaultValue = "20",
+      description = "How long that part runs. The counts settle within about two minutes, which should be at most a third of this time. "
+          + "Default: ${DEFAULT-VALUE}.")
+  private int minutes;
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
@@ -52,6 +64,8 @@ public final class SearchScaleCommand extends TrialCommand {
     checkRange("--index-mib", indexMebibytes, 1, MIB_MAX);
     checkRange("--texts", texts, 1, DOCUMENTS_MAX);
     checkRange("--vectors", vectors, 1, DOCUMENTS_MAX);
+    checkRange("--indexes", indexes, 1, INDEXES_MAX);
+    checkRange("--minutes", minutes, MINUTES_MIN, MINUTES_MAX);
     boolean passed = true;
     for (Part part : parts) passed &= ScratchFolder.use("vertikv-search-scale", out, folder -> run(part, folder, out));
     out.println(passed ? "everything held" : "FAILED");
@@ -69,6 +83,7 @@ public final class SearchScaleCommand extends TrialCommand {
         }
         case text -> new IndexingCost(node, IndexingCost.Documents.TEXT, out).run(texts);
         case hnsw -> new IndexingCost(node, IndexingCost.Documents.HNSW, out).run(vectors);
+        case many -> new ManyIndexes(node, indexes, out).run(Duration.ofMinutes(minutes));
       };
     } catch (TrialFailed | IOException failed) {
       out.println(part + " FAILED: " + failed.getMessage());
