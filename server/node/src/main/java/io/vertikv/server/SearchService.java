@@ -22,6 +22,8 @@ final class SearchService implements Service {
   private static final int INDEX_THREADS_MIN = 4;
   private static final int COMMIT_SECONDS = 60;
   private static final long BACKLOG_KEYS_MAX = 1_000_000;
+  /** A small open index takes about a third of this. */
+  private static final long HEAP_BYTES_PER_INDEX = 256 << 10;
   private static final Duration CLOSING_TIME = Duration.ofSeconds(60);
 
   private final NodeContext context;
@@ -37,7 +39,7 @@ final class SearchService implements Service {
         context.fatal());
     queries = new GrowingPool("query-", QUERY_THREADS_MAX, context.fatal());
     feature = new SearchFeature(new SearchPorts(storage, indexers, queries, context.config().limits().searchMillisMax(),
-        COMMIT_SECONDS, BACKLOG_KEYS_MAX));
+        COMMIT_SECONDS, BACKLOG_KEYS_MAX, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_INDEX));
   }
 
   /** Any thread, once the front end is open. */

@@ -112,7 +112,9 @@ public enum Feature {
   /** Keys may hold count-min sketches, Top-K lists and t-digests. */
   SKETCHES(30),
   /** A query of an index may take several rounds: for the counts of its words, and for the place of its page. */
-  SEARCH_ROUNDS(31);
+  SEARCH_ROUNDS(31),
+  /** A leader runs FT.CREATE and its relatives for other nodes, so they are part of their block's transaction. */
+  INDEX_DEFINITIONS_IN_BLOCKS(31);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

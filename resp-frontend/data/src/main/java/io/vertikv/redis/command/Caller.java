@@ -5,7 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.fence.WriteFence;
 
 /**
- * The restricted user for whom a script runs. It travels with the script, because the leader may not know the user yet.
+ * The restricted user for whom a script runs, or a command that checks keys itself. It travels with the command, because the leader may not know the user yet.
  *
  * @param client  its line of CLIENT LIST; nodes before cluster version 6 send only the address
  * @param encoded the user and its rules

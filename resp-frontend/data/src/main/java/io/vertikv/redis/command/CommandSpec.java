@@ -79,8 +79,10 @@ public final class CommandSpec {
     AGGREGATES,
     /** May read any number of keys or elements, and keeps none of them: it counts or removes them. */
     READS_MANY,
-    /** A session command that looks at the data. In a block it runs after all commands on data, so no write may follow it there. */
+    /** A session command that looks at the data. In a block it runs after all commands on data, so no write may follow it there, except one with a {@link SessionForm}. */
     FOLLOWS_BLOCK,
+    /** Finds out by itself which keys its user needs permission for, so it gets a {@link Caller}, as a script does. */
+    CHECKS_KEYS,
     /** May write keys that are linked to its own, in any region: the destinations of a time series. */
     WRITES_LINKED_KEYS,
     /** The outcome may depend on what an earlier command {@linkplain #WRITES_LINKED_KEYS has written} through a link. */
@@ -120,6 +122,9 @@ public final class CommandSpec {
   /** What all nodes must understand before the command runs anywhere, if its arguments are such. */
   private record Need(Feature feature, Predicate<Args> when) {}
 
+  /** When a command on data runs as a session command: until all nodes have the feature, and with some arguments. */
+  public record SessionForm(Feature until, Predicate<Args> when) {}
+
   /** What COMMAND DOCS and the generated pages say. {@code since} and {@code complexity} as in the command reference. */
   public record Doc(Group group, String since, String complexity, String summary, List<Argument> arguments) {
     static final Doc NONE = new Doc(Group.GENERIC, "1.0.0", "", "", List.of());
@@ -147,6 +152,7 @@ public final class CommandSpec {
   private Wait wait;
   private PagedRead pages;
   private BeforeSend departure;
+  private SessionForm sessionForm;
   private List<Need> needs = List.of();
   private ToIntFunction<Args> expectedRows = _ -> 0;
   private Predicate<Args> allowedOnFullDisk = _ -> false;
@@ -160,11 +166,11 @@ public final class CommandSpec {
     checkedKeys = keys;
   }
 
-  private CommandSpec(CommandSpec original) {
+  private CommandSpec(CommandSpec original, Keys keys, Handler handler) {
     name = original.name;
     arity = original.arity;
-    keys = original.keys;
-    handler = original.handler;
+    this.keys = keys;
+    this.handler = handler;
     flags.addAll(original.flags);
     traits.addAll(original.traits);
     keySpecs = original.keySpecs;
@@ -180,13 +186,14 @@ public final class CommandSpec {
     wait = original.wait;
     pages = original.pages;
     departure = original.departure;
+    sessionForm = original.sessionForm;
     needs = original.needs;
     expectedRows = original.expectedRows;
     allowedOnFullDisk = original.allowedOnFullDisk;
   }
 
   private CommandSpec changed(Consumer<CommandSpec> change) {
-    CommandSpec copy = new CommandSpec(this);
+    CommandSpec copy = new CommandSpec(this, keys, handler);
     change.accept(copy);
     return copy;
   }
@@ -209,6 +216,13 @@ public final class CommandSpec {
   /** The same for one whose arguments name keys, as WATCH does. */
   public static CommandSpec session(String name, int arity, Keys keys) {
     return new CommandSpec(name, arity, keys, null, KeyUse.READ_UPDATE);
+  }
+
+  /** The same line with this handler. @param places must name no argument. @param otherwise null: it has no code for sessions */
+  public CommandSpec onData(Keys places, Handler code, SessionForm otherwise) {
+    CommandSpec copy = new CommandSpec(this, places, code);
+    copy.sessionForm = otherwise;
+    return copy;
   }
 
   /** The subcommand HELP of a container of data commands. */
@@ -394,6 +408,9 @@ public final class CommandSpec {
   public boolean exclusive() { return exclusive; }
 
   public Scope scope() { return scope; }
+
+  /** Null: it has only one form. */
+  public SessionForm sessionForm() { return sessionForm; }
 
   /** Null: it goes as it is. */
   public BeforeSend departure() { return departure; }

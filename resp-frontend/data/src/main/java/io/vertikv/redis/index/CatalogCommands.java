@@ -35,7 +35,8 @@ public final class CatalogCommands {
   public static final String READ = "FT._DEFINITIONS";
 
   private static final String COMPLEXITY = "O(N) with N indexes";
-  private static final Keys CATALOG = new Keys() {
+  /** Of a command that names no key, and works on its database's catalog. */
+  public static final Keys CATALOG = new Keys() {
     @Override
     public void each(Args args, IntConsumer position) {}
 

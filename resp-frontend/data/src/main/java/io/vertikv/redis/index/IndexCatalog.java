@@ -37,7 +37,7 @@ public record IndexCatalog(long revision, SortedMap<String, IndexSpec> indexes,
   public static final CommandError ALIAS_EXISTS = new CommandError("Alias already exists");
   public static final CommandError NO_ALIAS = new CommandError("Alias does not exist");
   public static final int NAME_BYTES_MAX = 1024;
-  /** Each index has open files and a buffer on every store. */
+  /** Each index has mapped files and a buffer on every store. */
   private static final int INDEXES_MAX = 1000;
   /** Event loops decode the record. */
   private static final int BYTES_MAX = 1 << 20;
@@ -76,6 +76,14 @@ public record IndexCatalog(long revision, SortedMap<String, IndexSpec> indexes,
 
   /** @param row null: absent */
   public static long revisionOf(byte[] row) { return row == null ? 0 : body(row).u64(); }
+
+  /** The number of indexes. @param row null: absent */
+  public static int sizeOf(byte[] row) {
+    if (row == null) return 0;
+    ByteReader in = body(row);
+    in.u64();
+    return in.count();
+  }
 
   /** @param row null: absent */
   public static IndexCatalog decode(byte[] row) {

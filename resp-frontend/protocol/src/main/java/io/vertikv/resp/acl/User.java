@@ -2,6 +2,7 @@ package io.vertikv.resp.acl;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.reply.ReplyFields;
 import io.vertikv.redis.reply.RespReply;
@@ -304,8 +305,9 @@ public final class User {
     return denial;
   }
 
-  /** The arguments of an allowed command, marked if it works on a range and must leave SQL's keys alone. */
+  /** The arguments of an allowed command, marked if it works on a range and must leave SQL's keys alone, or checks keys itself. */
   public Args confine(BoundCommand command, Args args) {
+    if (command.is(CommandSpec.Trait.CHECKS_KEYS)) return args.by(new Caller("", permissions));
     return command.scope == Scope.RANGE && !usesSql ? args.by(Caller.WITHOUT_SQL) : args;
   }
 

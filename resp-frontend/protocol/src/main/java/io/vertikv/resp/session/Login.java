@@ -2,6 +2,7 @@ package io.vertikv.resp.session;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Caller;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.keyspace.KeySpace;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.CommandError;
@@ -240,7 +241,9 @@ public final class Login {
         && session.frontEnd().supports(Feature.FULL_SYNC_MARK))
       return args.by(Caller.FOLLOWER);
     // The caller must not replace one that restricts the user.
-    if (restores && user.usesSql() && !command.command.runsScript()) return args.by(Caller.RESTORER);
+    if (restores && user.usesSql() && !command.command.runsScript()
+        && (user.isUnrestricted() || !command.is(CommandSpec.Trait.CHECKS_KEYS)))
+      return args.by(Caller.RESTORER);
     if (user.isUnrestricted()) return args;
     return command.command.runsScript()
         ? args.by(new Caller(ClientInfo.of(session), user.permissions()))

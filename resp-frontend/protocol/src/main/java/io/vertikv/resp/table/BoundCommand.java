@@ -49,7 +49,7 @@ public final class BoundCommand {
   public final String name;
   /** Its place in statistics; subcommands have their own. */
   public final int index;
-  /** The name under which its code for sessions is registered; null for a data command. */
+  /** The name under which its code for sessions is registered; null if it has none. */
   public final String codeName;
   /** Null for a session command. */
   public final CommandSpec.Handler handler;
@@ -79,6 +79,10 @@ public final class BoundCommand {
   public final boolean audited;
   /** Null for nearly all: they go as they are. */
   public final CommandSpec.BeforeSend departure;
+  /** The same command in its {@link CommandSpec.SessionForm}; null for nearly all. */
+  public final BoundCommand inSession;
+  /** See {@link Trait#FOLLOWS_BLOCK}. */
+  public final boolean followsBlock;
   private final Set<IncompleteCopy> refusedDuring;
 
   BoundCommand(CommandSpec command, String name, int index, String codeName, CommandSpec.Handler handler,
@@ -105,6 +109,10 @@ public final class BoundCommand {
     concernsLinks = kind == Kind.SCRIPT || command.is(Trait.WRITES_LINKED_KEYS) || command.is(Trait.SEES_LINKED_WRITES);
     audited = AuditedCommands.includes(this.name, command);
     departure = command.departure();
+    inSession = handler != null && command.sessionForm() != null
+        ? new BoundCommand(command, name, index, codeName, null, subcommands)
+        : null;
+    followsBlock = handler == null && command.is(Trait.FOLLOWS_BLOCK);
     refusedDuring = LoadingCommands.refusedDuring(this.name, command, space);
   }
 

@@ -24,7 +24,7 @@ public final class MultiBlock {
     long more = args.totalBytes() + 8L * args.count() + OVERHEAD;
     if (bytes + more > bytesMax) return false;
     bytes += more;
-    hasFollower |= route.is(CommandSpec.Trait.FOLLOWS_BLOCK);
+    hasFollower |= route.followsBlock;
     // The read that brought it may be much larger and would be held as a whole until EXEC.
     commands.add(new Queued(route, args.compact()));
     return true;

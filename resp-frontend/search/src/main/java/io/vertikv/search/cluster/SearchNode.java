@@ -41,6 +41,7 @@ public final class SearchNode {
   private final IndexNotices notices;
   private final SearchServer server;
   private final IndexQueries queries;
+  private final IndexRoom room;
   /** The databases whose catalog is about to be read because a replica here has changed it. */
   private final Set<Integer> changed = ConcurrentHashMap.newKeySet();
 
@@ -61,6 +62,7 @@ public final class SearchNode {
     notices = new IndexNotices(node, indexes, catalogs, delays);
     server = new SearchServer(node, indexes, catalogs, commands);
     queries = new IndexQueries(node, server, catalogs, commands);
+    room = new IndexRoom(catalogs, node.ports.indexesMax());
     indexes.all().forEach(index -> catalogs.doubt(index.keys().db()));
   }
 
@@ -71,6 +73,9 @@ public final class SearchNode {
 
   /** Any thread. */
   public IndexQueries queries() { return queries; }
+
+  /** Any thread. */
+  public IndexRoom room() { return room; }
 
   /** Any thread. */
   public List<IndexStatus> indexes() {

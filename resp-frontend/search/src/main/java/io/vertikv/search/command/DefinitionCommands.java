@@ -6,23 +6,33 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Category;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Parse;
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.json.value.JsonWork;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.search.cluster.IndexQueries;
+import io.vertikv.search.cluster.SearchNode;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The commands that change a database's {@link IndexCatalog}, each in one transaction. A user needs permission for an index's prefixes. */
+/**
+ * The commands that change a database's {@link IndexCatalog}. A user needs permission for an index's prefixes.
+ *
+ * <p>They are commands on data, and so part of the transaction of their block or script. The session runs a command that deletes
+ * documents, and all of them while a node of the cluster is too old to run them for another.
+ */
 final class DefinitionCommands {
   static final List<CommandSpec> TABLE = List.of(
       spec("FT.CREATE", -2).denyOom().syntax("index [option...] SCHEMA field...").doc(MODULE, "8.0.0",
@@ -38,12 +48,22 @@ final class DefinitionCommands {
           "Points an alias to an index, and creates the alias if needed."),
       spec("FT.ALIASDEL", 2).syntax("alias").doc(MODULE, "8.0.0", "O(1)", "Deletes an alias."));
 
-  private final Supplier<IndexQueries> queries;
+  private static final CommandError DOCUMENTS_IN_SCRIPT = new CommandError(
+      "ERR a script may drop an index, but not its documents");
 
-  DefinitionCommands(Supplier<IndexQueries> queries) { this.queries = queries; }
+  /** One run of a command. @param db as stored. @param permitted whether its user may read an index's keys */
+  private record Call(Tx tx, int db, IndexCatalog catalog, Args args, Predicate<IndexSpec> permitted) {}
+
+  private final Supplier<SearchNode> node;
+  private final Map<String, Function<Call, IndexCatalog>> changes = Map.of("FT.CREATE", this::create,
+      "FT.ALTER", DefinitionCommands::alter, "FT.DROPINDEX", DefinitionCommands::drop, "FT.DROP",
+      DefinitionCommands::drop, "FT.ALIASADD", call -> alias(call, false), "FT.ALIASUPDATE", call -> alias(call, true),
+      "FT.ALIASDEL", DefinitionCommands::deleteAlias);
+
+  DefinitionCommands(Supplier<SearchNode> node) { this.node = node; }
 
   private static CommandSpec spec(String name, int arity) {
-    return CommandSpec.session(name, arity).with(CommandSpec.Flag.WRITE, CommandSpec.Flag.NOSCRIPT).in(Category.SEARCH)
+    return CommandSpec.session(name, arity).with(CommandSpec.Flag.WRITE).in(Category.SEARCH)
         .needing(Feature.SEARCH, _ -> true);
   }
 
@@ -51,83 +71,99 @@ final class DefinitionCommands {
     return spec(name, -2).with(CommandSpec.Trait.FOLLOWS_BLOCK).in(Category.SEARCH, Category.DANGEROUS);
   }
 
+  /** The line of the table with its handler, if it is one of these commands. */
+  CommandSpec bind(CommandSpec line, Supplier<Access> access) {
+    Function<Call, IndexCatalog> change = changes.get(line.name());
+    if (change == null) return line;
+    return line.with(CommandSpec.Trait.CHECKS_KEYS).onData(CatalogCommands.CATALOG, (tx, args) -> {
+      change.apply(new Call(tx, args.db(), IndexCatalog.read(tx, args.db()), args, permitted(access.get(), args)))
+          .store(tx, args.db());
+      return RespReply.OK;
+    }, new CommandSpec.SessionForm(Feature.INDEX_DEFINITIONS_IN_BLOCKS, DefinitionCommands::deletesDocuments));
+  }
+
+  private static Predicate<IndexSpec> permitted(Access access, Args args) {
+    return index -> !args.isRestricted() || access.userOf(args.caller()).mayUsePrefixes(access.catalog().find(args),
+        args, index.prefixes().stream().map(Bytes::array).toList(), false);
+  }
+
   Map<String, SessionCommand> code() {
-    return Map.of("FT.CREATE", DefinitionCommands::create, "FT.ALTER", DefinitionCommands::alter,
-        "FT.DROPINDEX", (session, args) -> drop(session, args, hasOption(args, "DD")),
-        "FT.DROP", (session, args) -> drop(session, args, !hasOption(args, "KEEPDOCS")),
-        "FT.ALIASADD", (session, args) -> alias(session, args, false),
-        "FT.ALIASUPDATE", (session, args) -> alias(session, args, true), "FT.ALIASDEL",
-        DefinitionCommands::deleteAlias);
+    Map<String, SessionCommand> code = new HashMap<>();
+    changes.forEach((name, change) -> code.put(name, (session, args) -> inSession(session, args, change)));
+    return code;
   }
 
-  private static RespReply create(Session session, Args args) {
-    String name = IndexCatalog.name(args, 1);
-    List<Bytes> words = IndexCatalog.words(args, 2);
-    return change(session, (tx, catalog) -> {
-      if (catalog.find(name) != null) throw IndexCatalog.EXISTS;
-      return catalog.with(checked(session, args, tx, IndexSpec.of(IndexCatalog.newId(tx), name, words)));
-    });
+  private RespReply inSession(Session session, Args args, Function<Call, IndexCatalog> change) {
+    if (deletesDocuments(args)) {
+      String name = IndexCatalog.name(args, 1);
+      return SearchCommands.inTurn(session,
+          then -> new DocumentRemoval(session, args, node.get().queries(), name, then).start());
+    }
+    Predicate<IndexSpec> permitted = index -> IndexQueries.permits(session, args, index, false);
+    return SearchCommands.inTurn(session, then -> CatalogTransaction.change(session,
+        (tx, catalog) -> change.apply(new Call(tx, CatalogTransaction.database(session), catalog, args, permitted)),
+        then));
   }
 
-  private static RespReply alter(Session session, Args args) {
-    String name = IndexCatalog.name(args, 1);
-    List<Bytes> fields = IndexCatalog.addedFields(args);
-    return change(session, (tx, catalog) -> catalog
-        .with(checked(session, args, tx,
-            existing(session, args, catalog, name).withFields(IndexCatalog.newId(tx), fields))));
+  private IndexCatalog create(Call call) {
+    String name = IndexCatalog.name(call.args, 1);
+    List<Bytes> words = IndexCatalog.words(call.args, 2);
+    if (call.catalog.find(name) != null) throw IndexCatalog.EXISTS;
+    IndexCatalog next = call.catalog.with(checked(call, IndexSpec.of(IndexCatalog.newId(call.tx), name, words)));
+    node.get().room().require(call.tx, call.db, next.indexes().size());
+    return next;
   }
 
-  private static RespReply alias(Session session, Args args, boolean replaces) {
-    String alias = IndexCatalog.name(args, 1);
-    String name = IndexCatalog.name(args, 2);
-    return change(session, (_, catalog) -> {
-      if (!catalog.indexes().containsKey(name))
-        throw new CommandError("Unknown index name (or name is an alias itself)");
-      if (catalog.aliases().containsKey(alias)) {
-        if (!replaces) throw IndexCatalog.ALIAS_EXISTS;
-        existing(session, args, catalog, alias);
-      }
-      return catalog.withAlias(alias, existing(session, args, catalog, name));
-    });
+  private static IndexCatalog alter(Call call) {
+    String name = IndexCatalog.name(call.args, 1);
+    List<Bytes> fields = IndexCatalog.addedFields(call.args);
+    return call.catalog.with(checked(call, existing(call, name).withFields(IndexCatalog.newId(call.tx), fields)));
   }
 
-  private static RespReply deleteAlias(Session session, Args args) {
-    String alias = IndexCatalog.name(args, 1);
-    return change(session, (_, catalog) -> {
-      if (!catalog.aliases().containsKey(alias)) throw IndexCatalog.NO_ALIAS;
-      existing(session, args, catalog, alias);
-      return catalog.withoutAlias(alias);
-    });
+  private static IndexCatalog alias(Call call, boolean replaces) {
+    String alias = IndexCatalog.name(call.args, 1);
+    String name = IndexCatalog.name(call.args, 2);
+    if (!call.catalog.indexes().containsKey(name))
+      throw new CommandError("Unknown index name (or name is an alias itself)");
+    if (call.catalog.aliases().containsKey(alias)) {
+      if (!replaces) throw IndexCatalog.ALIAS_EXISTS;
+      existing(call, alias);
+    }
+    return call.catalog.withAlias(alias, existing(call, name));
   }
 
-  /** An empty word stands for no option, as older clients send it. */
-  private static boolean hasOption(Args args, String option) {
+  private static IndexCatalog deleteAlias(Call call) {
+    String alias = IndexCatalog.name(call.args, 1);
+    if (!call.catalog.aliases().containsKey(alias)) throw IndexCatalog.NO_ALIAS;
+    existing(call, alias);
+    return call.catalog.withoutAlias(alias);
+  }
+
+  /** For arguments that are not checked yet. An empty word stands for no option, as older clients send it. */
+  private static boolean deletesDocuments(Args args) {
+    if (args.is(0, "FT.DROP")) return args.count() == 2 || args.count() == 3 && args.length(2) == 0;
+    return args.is(0, "FT.DROPINDEX") && args.count() == 3 && args.is(2, "DD");
+  }
+
+  private static IndexCatalog drop(Call call) {
+    Args args = call.args;
     if (args.count() > 3) throw Parse.wrongArity(args);
-    if (args.count() == 3 && args.length(2) > 0 && !args.is(2, option)) throw new CommandError("Unknown argument");
-    return args.count() == 3 && args.length(2) > 0;
+    if (deletesDocuments(args)) throw DOCUMENTS_IN_SCRIPT;
+    if (args.count() == 3 && args.length(2) > 0 && !(args.is(0, "FT.DROP") && args.is(2, "KEEPDOCS")))
+      throw new CommandError("Unknown argument");
+    return call.catalog.without(existing(call, IndexCatalog.name(args, 1)));
   }
 
-  private RespReply drop(Session session, Args args, boolean withDocuments) {
-    String name = IndexCatalog.name(args, 1);
-    if (!withDocuments) return change(session, (_, catalog) -> catalog.without(existing(session, args, catalog, name)));
-    return SearchCommands.inTurn(session,
-        then -> new DocumentRemoval(session, args, queries.get(), name, then).start());
-  }
-
-  private static RespReply change(Session session, BiFunction<Tx, IndexCatalog, IndexCatalog> change) {
-    return SearchCommands.inTurn(session, then -> CatalogTransaction.change(session, change, then));
-  }
-
-  private static IndexSpec existing(Session session, Args args, IndexCatalog catalog, String name) {
-    IndexSpec index = catalog.find(name);
+  private static IndexSpec existing(Call call, String name) {
+    IndexSpec index = call.catalog.find(name);
     if (index == null) throw IndexCatalog.UNKNOWN_INDEX;
-    if (!IndexQueries.permits(session, args, index, false)) throw IndexQueries.NOT_PERMITTED;
+    if (!call.permitted.test(index)) throw IndexQueries.NOT_PERMITTED;
     return index;
   }
 
-  private static IndexSpec checked(Session session, Args args, Tx tx, IndexSpec index) {
-    if (!IndexQueries.permits(session, args, index, false)) throw IndexQueries.NOT_PERMITTED;
-    FilterAndPathCheck.check(index, JsonWork.of(tx.execution()));
+  private static IndexSpec checked(Call call, IndexSpec index) {
+    if (!call.permitted.test(index)) throw IndexQueries.NOT_PERMITTED;
+    FilterAndPathCheck.check(index, JsonWork.of(call.tx.execution()));
     return index;
   }
 }

@@ -6,14 +6,18 @@ import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Category;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Errors;
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.search.aggregate.AggregateRead;
 import io.vertikv.search.aggregate.CursorCommands;
 import io.vertikv.search.cluster.IndexQueries;
+import io.vertikv.search.cluster.SearchNode;
 import io.vertikv.search.hybrid.HybridSearch;
 import io.vertikv.search.series.SeriesQueryCommands;
 import java.util.HashMap;
@@ -49,9 +53,29 @@ public final class SearchCommands {
     throw Errors.unknownCommand(args);
   }
 
-  /** @param queries gives the node's once it is built */
-  public static Map<String, SessionCommand> code(Supplier<IndexQueries> queries, Supplier<CursorCommands> cursors) {
-    Map<String, SessionCommand> code = new HashMap<>(new DefinitionCommands(queries).code());
+  /** The {@link #TABLE} with the handlers of its commands on data. The suppliers are asked once the node is built. */
+  public static List<CommandSpec> tableOf(Supplier<SearchNode> node, Supplier<Access> access) {
+    DefinitionCommands definitions = new DefinitionCommands(node);
+    return TABLE.stream().map(line -> definitions.bind(line, access)).toList();
+  }
+
+  /** Makes a client's FT._CREATEIFNX need room, as FT.CREATE does. A restore or a standby must get all definitions. */
+  public static CommandSpec needingRoom(CommandSpec line, Supplier<SearchNode> node) {
+    if (!line.name().equals(CatalogCommands.CREATE)) return line;
+    return line.onData(line.keys(), (tx, args) -> {
+      int before = IndexCatalog.sizeOf(tx.get(RedisKeys.catalog(args.db())));
+      RespReply reply = line.handler().run(tx, args);
+      int after = IndexCatalog.sizeOf(tx.get(RedisKeys.catalog(args.db())));
+      boolean ofClient = args.caller() == null || args.isRestricted();
+      if (ofClient && after > before) node.get().room().require(tx, args.db(), after);
+      return reply;
+    }, null);
+  }
+
+  /** The suppliers are asked once the node is built. */
+  public static Map<String, SessionCommand> code(Supplier<SearchNode> node, Supplier<CursorCommands> cursors) {
+    Supplier<IndexQueries> queries = () -> node.get().queries();
+    Map<String, SessionCommand> code = new HashMap<>(new DefinitionCommands(node).code());
     for (ReadCommand command : READS)
       code.put(command.spec().name(),
           (session, args) -> inTurn(session, then -> queries.get().run(session, args, session.protocol(), then)));

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
  * @param timeoutMillis the longest time of a query, its waits included
  * @param commitSeconds how often a changed index is committed. A restart indexes the keys of so many seconds again.
  * @param backlogMax    so many keys may wait for an index before their writers are delayed, however cheap they are
+ * @param indexesMax    of all databases; FT.CREATE is refused beyond it
  */
 public record SearchPorts(IndexStorage storage, Executor indexers, Executor queries, long timeoutMillis,
-    int commitSeconds, long backlogMax) {}
+    int commitSeconds, long backlogMax, long indexesMax) {}

@@ -47,7 +47,7 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   private final Queue<Runnable> queries = new ArrayDeque<>();
   private final LocalIndex.Environment environment = new LocalIndex.Environment(
       new LocalStore(engine, null, false, false, () -> true, indexers::add, Runnable::run, null),
-      new SearchPorts(this, indexers::add, queries::add, 30_000, 60, 1000), this, List::of, () -> {},
+      new SearchPorts(this, indexers::add, queries::add, 30_000, 60, 1000, 1000), this, List::of, () -> {},
       new DocumentMemory(this), new Verifications(queries::add));
   private final List<String> answers = new ArrayList<>();
   private final LocalIndex index = start(1);

@@ -2,6 +2,7 @@ package io.vertikv.server.feature;
 
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.Databases;
+import io.vertikv.resp.acl.Access;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.search.aggregate.CursorCommands;
@@ -21,6 +22,7 @@ public final class SearchFeature implements NodeFeature {
   private final SearchPorts ports;
   private SearchNode node;
   private CursorCommands cursors;
+  private Access access;
   private Loop home;
 
   public SearchFeature(SearchPorts ports) { this.ports = ports; }
@@ -29,16 +31,22 @@ public final class SearchFeature implements NodeFeature {
   public SearchNode node() { return node; }
 
   @Override
-  public List<CommandSpec> commands(Databases databases) { return SearchCommands.TABLE; }
+  public List<CommandSpec> commands(Databases databases) { return SearchCommands.tableOf(() -> node, () -> access); }
+
+  @Override
+  public List<CommandSpec> refine(List<CommandSpec> table) {
+    return table.stream().map(line -> SearchCommands.needingRoom(line, () -> node)).toList();
+  }
 
   @Override
   public Map<String, SessionCommand> sessionCommands() {
-    return SearchCommands.code(() -> node.queries(), () -> cursors);
+    return SearchCommands.code(() -> node, () -> cursors);
   }
 
   @Override
   public void attach(FrontEnd frontEnd, FeatureHost host) {
     home = host.loop();
+    access = frontEnd.access();
     node = new SearchNode(new SearchNode.Environment(host.identity().store(), host.store(), ports, home,
         host.transports(), host.regions(), () -> host.peers(Feature.SEARCH), host.version()), frontEnd.writeDelays(),
         SearchCommands::read);

@@ -3,6 +3,7 @@ package io.vertikv.proof.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.search.cluster.IndexQueries;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -197,6 +198,26 @@ class SearchOnANodeTest {
   }
 
   @Test
+  void definitionsArePartOfTheirScriptOrTransaction() throws IOException {
+    client.ask(CREATE);
+    client.ask("EVAL redis.call('FT.ALIASADD','a','i');redis.call('FLUSHDB') 0");
+    client.ask("MULTI");
+    client.ask(CREATE);
+    client.ask("EVAL redis.call('FLUSHDB') 0");
+    client.ask("FT._LIST");
+    assertEquals("OK nil", client.ask("EXEC").strip());
+    client.ask("BEGIN");
+    assertEquals("OK", client.ask(CREATE));
+    client.ask("ROLLBACK");
+    assertEquals("OK", client.ask(CREATE));
+    write(1);
+    for (String drop : List.of("'FT.DROPINDEX','i','DD'", "'FT.DROP','i'"))
+      Dialogue.assertHas("but not its documents", client.ask("EVAL return(redis.call(" + drop + ")) 0"));
+    assertEquals("OK", client.ask("EVAL return(redis.call('FT.DROP','i','KEEPDOCS')) 0"));
+    assertEquals(", 1", client.ask("FT._LIST") + ", " + client.ask("DBSIZE"));
+  }
+
+  @Test
   void aUserNeedsPermissionForAllPrefixes() throws IOException {
     client.ask(CREATE);
     client.ask("FT.CREATE all SCHEMA t TAG");
@@ -209,6 +230,11 @@ class SearchOnANodeTest {
       for (String command : List.of("FT.SEARCH all *", "FT.INFO all", "FT.DROPINDEX all", "FT.DROPINDEX i DD",
           "FT.ALIASADD a all", "FT.CREATE e PREFIX 1 ex SCHEMA t TAG", "FT._DROPINDEXIFX i"))
         Dialogue.assertHas("-NOPERM", user.ask(command));
+      Dialogue.assertHas("-NOPERM", user.ask("EVAL return(redis.call('FT.DROPINDEX','all')) 0"));
+      for (String command : List.of("MULTI", "FT.ALIASADD a i", "FT.DROPINDEX all", "FT._LIST", "FT.ALIASADD b all"))
+        user.ask(command);
+      String refused = "-" + IndexQueries.NOT_PERMITTED.text();
+      assertEquals("OK " + refused + " i " + refused, user.ask("EXEC"));
     } finally {
       client.ask("ACL DELUSER searcher");
     }

@@ -3,6 +3,7 @@ package io.vertikv.resp.session.dispatch;
 import static io.vertikv.resp.session.operation.DataOperation.COMMAND_BYTES;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Errors;
@@ -46,7 +47,8 @@ final class Dispatcher implements Dispatch {
   /** About what the store adds to an argument. */
   private static final int STORED_BYTES_PER_ARGUMENT = 16;
   private static final CommandError WRITE_AFTER_SEARCH = new CommandError(
-      "ERR a write must not follow a query of an index or FT.DROPINDEX in a block, because those run after its writes");
+      "ERR a write must not follow a query of an index or FT.DROPINDEX DD in a block, "
+          + "because those run after its writes");
 
   private final FrontLoop frontLoop;
   private final FrontEnd frontEnd;
@@ -84,6 +86,7 @@ final class Dispatcher implements Dispatch {
         return;
       }
     }
+    if (route.inSession != null && needsSession(route.command.sessionForm(), args)) route = route.inSession;
     if (session.defers(route, args)) return;
     session.client().lastCommand(route.name);
     CommandError refusal = route.command.accepts(args.count())
@@ -106,6 +109,10 @@ final class Dispatcher implements Dispatch {
     } else if (!route.mayPublish || !publishesNow(session, route, args) || !session.defersPublishing(route, args)) {
       admitted(session, route, args);
     }
+  }
+
+  private boolean needsSession(CommandSpec.SessionForm form, Args args) {
+    return !frontEnd.supports(form.until()) || form.when().test(args);
   }
 
   /** A command that MULTI queues publishes at EXEC. */
@@ -235,7 +242,7 @@ final class Dispatcher implements Dispatch {
   private void queue(Session session, MultiBlock block, BoundCommand route, Args args) {
     if (route.is(Flag.NO_MULTI)) {
       refuse(session, route, args, Errors.IN_BLOCK);
-    } else if (block.hasFollower() && route.handler != null && route.mayWrite(args)) {
+    } else if (block.hasFollower() && route.handler != null && route.inSession == null && route.mayWrite(args)) {
       refuse(session, route, args, WRITE_AFTER_SEARCH);
     } else if (session.intake().isInputExhausted()) {
       refuse(session, route, args, Errors.OVERLOADED);

@@ -91,7 +91,7 @@ final class BlockRun implements OperationRun {
 
   boolean hasScripts() { return !trails.isEmpty(); }
 
-  boolean isMonitored() { return commands.stream().anyMatch(CommandRun::isMonitored); }
+  private boolean isMonitored() { return commands.stream().anyMatch(CommandRun::isMonitored); }
 
   /** After the outcome has come: a watched key was, so nothing was run. */
   boolean touched() {
@@ -189,6 +189,16 @@ final class BlockRun implements OperationRun {
   /** What is left for further replies. */
   static long left(long room, long replyBytes) {
     return Math.max(SMALL_REPLY_BYTES, room - replyBytes);
+  }
+
+  /** In the format of {@link OperationCodec}. */
+  void writeOperation(ByteWriter out) {
+    boolean isTracked = commands.stream().anyMatch(CommandRun::isTracked);
+    OperationCodec.begin(isTracked ? OperationCodec.TRACKED_BLOCK : OperationCodec.BLOCK, isMonitored(), out)
+        .varint(watched.size());
+    for (WatchedKey key : watched) OperationCodec.write(key, out);
+    out.varint(commands.size());
+    for (CommandRun command : commands) command.writeTo(out);
   }
 
   @Override

@@ -22,6 +22,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -30,7 +31,8 @@ import java.util.stream.IntStream;
  * EXEC: the whole block as one operation. Its data commands run together ({@link BlockRun}). Session commands of the block run
  * when the operation has completed, in their order, on the session's loop; none of them depends on data, and of all of them
  * only SELECT matters to the data commands, so it is looked up beforehand which database each command will find selected.
- * PUBLISH runs with the data commands, so that its message leaves in the order of the commits.
+ * PUBLISH runs with the data commands, so that its message leaves in the order of the commits. A query of an index is a session
+ * command that does look at the data; see {@link LateCommands} for what may stand behind it.
  */
 public final class ExecOperation extends DataReply {
   private static final RespReply NOT_KILLED = RespReply.error("ERR no client was killed, since SLAVEOF was refused");
@@ -38,6 +40,8 @@ public final class ExecOperation extends DataReply {
   private final List<Queued> commands;
   /** Of the commands, those on data. */
   private final List<Queued> onData;
+  /** The positions of the {@link LateCommands}, which are not among those. */
+  private final BitSet late;
   private final List<WatchedKey> watched;
   private final boolean publishesWithData;
   private final BlockRun run;
@@ -57,6 +61,7 @@ public final class ExecOperation extends DataReply {
     bytes = block.bytes();
     outcomes = new RespReply[block.commands().size()];
     commands = prepared(block.commands());
+    late = LateCommands.positionsIn(commands);
     publishesWithData = block.publishesWithData() && session.frontEnd().supports(Feature.PUBLISHING_BLOCKS);
     onData = IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(commands::get).toList();
     run = new BlockRun(session.frontEnd().replyMemory(), session.loop(), watched, onData);
@@ -64,13 +69,17 @@ public final class ExecOperation extends DataReply {
     boolean alone = !watched.isEmpty() && session.state().linkOrder().hasWrites();
     for (Queued each : onData) alone |= session.state().linkOrder().admit(each.route());
     standsAlone = alone;
-    if (session.frontEnd().monitorsScripts()) run.monitor();
-    countCalls(run);
-    if (run.hasScripts()) reportScripts(run);
     for (int i = 0; i < onData.size() && audit == null; i++) audit = session.login().audit(onData.get(i).route(), true);
-    if (audit != null) auditScripts(run);
-    if (untouched) run.leaveUntouched();
+    configure(run);
     replyBytesLeft = session.frontEnd().config().limits().outputBytesMax();
+  }
+
+  private void configure(BlockRun part) {
+    if (session.frontEnd().monitorsScripts()) part.monitor();
+    countCalls(part);
+    if (part.hasScripts()) reportScripts(part);
+    if (audit != null) auditScripts(part);
+    if (untouched) part.leaveUntouched();
   }
 
   /** Each in its database. One that the user may not run any more has its outcome. */
@@ -89,7 +98,7 @@ public final class ExecOperation extends DataReply {
 
   private boolean isOnData(int at) {
     BoundCommand queued = commands.get(at).route();
-    return (queued.handler != null || queued.publishes && publishesWithData) && outcomes[at] == null;
+    return (queued.handler != null || queued.publishes && publishesWithData) && outcomes[at] == null && !late.get(at);
   }
 
   /** True if the connection's later commands wait for this block. */
@@ -137,14 +146,7 @@ public final class ExecOperation extends DataReply {
   }
 
   @Override
-  void writeOperation(ByteWriter out) {
-    boolean isTracked = run.commands().stream().anyMatch(CommandRun::isTracked);
-    OperationCodec.begin(isTracked ? OperationCodec.TRACKED_BLOCK : OperationCodec.BLOCK, run.isMonitored(), out)
-        .varint(watched.size());
-    for (WatchedKey key : watched) OperationCodec.write(key, out);
-    out.varint(onData.size());
-    for (CommandRun command : run.commands()) command.writeTo(out);
-  }
+  void writeOperation(ByteWriter out) { run.writeOperation(out); }
 
   @Override
   public byte[] outcome() { return OperationCodec.outcome(run::writeOutcome); }
@@ -181,6 +183,10 @@ public final class ExecOperation extends DataReply {
   private void finish(int from) {
     for (int i = from; i < outcomes.length; i++) {
       if (outcomes[i] != null) continue;
+      if (late.get(i)) {
+        runLate(i);
+        return;
+      }
       Queued queued = commands.get(i);
       outcomes[i] = fitting(session.runInExec(queued.route(), queued.args()));
       if (outcomes[i] == SessionCommand.LATER) {
@@ -195,6 +201,24 @@ public final class ExecOperation extends DataReply {
     }
     replies(run.replyBytes() + sessionReplyBytes);
     end(RespReply.array(Arrays.asList(outcomes)));
+  }
+
+  private void runLate(int from) {
+    int[] positions = IntStream.range(from, late.nextClearBit(from)).filter(at -> outcomes[at] == null).toArray();
+    BlockRun later = new BlockRun(session.frontEnd().replyMemory(), session.loop(), List.of(),
+        IntStream.of(positions).mapToObj(commands::get).toList());
+    configure(later);
+    if (tracked != null && tracked.reads().ofScripts()) later.commands().forEach(CommandRun::track);
+    long bytesMax = Math.min(replyBytesLeft, replyBytesMax());
+    session.frontLoop().submit(new LateCommands(this, session, later, bytesMax, () -> {
+      for (int i = 0; i < positions.length; i++) {
+        CommandRun command = later.commands().get(i);
+        command.count(session);
+        command.reportReads(tracked);
+        outcomes[positions[i]] = fitting(command.reply());
+      }
+      finish(from);
+    }));
   }
 
   /** Sentinel sends SLAVEOF and CLIENT KILL in one block, and again every few seconds for as long as it is refused. */

@@ -7,6 +7,7 @@ import io.vertikv.proof.wire.WireReply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,8 @@ public final class SearchWorkload implements OnlineWorkload {
   /** A read that is repeated until it is served. @param node 0: any */
   private record Due(int node, Function<SearchReading, Question> read) {}
 
-  /** A MULTI block that is sent one command at a time. */
-  private record Block(SearchedKeys.Write write, Queue<List<String>> commands) {}
+  /** A MULTI block that is sent one command at a time. @param exec its last question */
+  private record Block(Queue<List<String>> commands, Question exec) {}
 
   private final Consumer<String> violation;
   private final ExpiryJudge judge;
@@ -69,19 +70,28 @@ public final class SearchWorkload implements OnlineWorkload {
   @Override
   public Question next(int client, int node, RandomGenerator random) {
     if (blocks.containsKey(client)) return nextOfBlock(client);
-    if (!defining && indexes.settled() < (stopped ? 1 : 2)) return define(indexes.begin(true, random));
+    if (!defining && indexes.settled() < (stopped ? 1 : 2)) return define(client, indexes.begin(true, random), random);
     if (stopped) return writing > 0 || defining ? null : lastRead(node);
-    if (!defining && random.nextInt(REQUESTS_PER_DEFINITION) == 0) return define(indexes.begin(false, random));
+    if (!defining && random.nextInt(REQUESTS_PER_DEFINITION) == 0)
+      return define(client, indexes.begin(false, random), random);
     boolean readsNow = indexes.settled() > 0
         && (hasWritten.get(client) ? random.nextInt(3) > 0 : random.nextInt(3) == 0);
     hasWritten.set(client, !readsNow);
     return readsNow ? read(random) : write(client, random);
   }
 
-  private Question define(SearchedIndexes.Change change) {
+  private Question define(int client, SearchedIndexes.Change change, RandomGenerator random) {
     defining = true;
-    return new Question(change.command(), reply -> {
-      if (!reply.equals(change.reply())) violation.accept(change.command() + " was answered " + reply);
+    List<List<String>> commands = change.commands();
+    if (commands.size() == 1) return define(change, commands.getFirst(), change.reply());
+    if (random.nextInt(3) == 0) return define(change, change.asScript(), change.reply());
+    return beginBlock(client, commands,
+        define(change, List.of("EXEC"), new WireReply.Items(Collections.nCopies(commands.size(), change.reply()))));
+  }
+
+  private Question define(SearchedIndexes.Change change, List<String> command, WireReply expected) {
+    return new Question(command, reply -> {
+      if (!reply.equals(expected)) violation.accept(change.commands() + " was answered " + reply);
       change.index().acknowledge();
       defining = false;
     }, isUnknown -> {
@@ -100,13 +110,17 @@ public final class SearchWorkload implements OnlineWorkload {
     writing++;
     if (write.commands().size() == 1) return commit(write, write.commands().getFirst());
     if (random.nextBoolean()) return commit(write, write.asScript());
-    blocks.put(client, new Block(write, new ArrayDeque<>(write.commands())));
+    return beginBlock(client, write.commands(), commit(write, List.of("EXEC")));
+  }
+
+  private Question beginBlock(int client, List<List<String>> commands, Question exec) {
+    blocks.put(client, new Block(new ArrayDeque<>(commands), exec));
     return new Question(List.of("MULTI"), _ -> {}, _ -> disconnected(client));
   }
 
   private Question nextOfBlock(int client) {
     List<String> command = blocks.get(client).commands.poll();
-    if (command == null) return commit(blocks.remove(client).write, List.of("EXEC"));
+    if (command == null) return blocks.remove(client).exec;
     // After a refusal, EXEC is refused too.
     return new Question(command, _ -> {}, isLost -> {
       if (isLost) disconnected(client);
@@ -136,7 +150,9 @@ public final class SearchWorkload implements OnlineWorkload {
   public boolean isInTransaction(int client) { return blocks.containsKey(client); }
 
   @Override
-  public void disconnected(int client) { if (blocks.remove(client) instanceof Block block) fail(block.write, false); }
+  public void disconnected(int client) {
+    if (blocks.remove(client) instanceof Block block) block.exec.failed().accept(false);
+  }
 
   private SearchReading reading(Runnable served) {
     return new SearchReading(keys, indexes, judge, violation, () -> {

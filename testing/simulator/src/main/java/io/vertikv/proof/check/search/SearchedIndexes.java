@@ -5,6 +5,7 @@ import io.vertikv.proof.wire.WireReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The names of the indexes, and the changes of their definitions. An index that is created again may cover other keys. */
 final class SearchedIndexes {
@@ -27,8 +28,15 @@ final class SearchedIndexes {
     }
   }
 
-  /** A command that has begun, and its only right reply. */
-  record Change(WrittenStates<Definition> index, List<String> command, WireReply reply) {}
+  /** Commands that have begun, and the only right reply of each. No client may see a state between them. */
+  record Change(WrittenStates<Definition> index, List<List<String>> commands, WireReply reply) {
+    /** It replies as its last command does. */
+    List<String> asScript() {
+      List<String> calls = commands.stream().map(words -> "reply = redis.call('" + String.join("', '", words) + "')")
+          .toList();
+      return List.of("EVAL", "local reply " + String.join(" ", calls) + " return reply", "0");
+    }
+  }
 
   private final List<WrittenStates<Definition>> all = new ArrayList<>();
 
@@ -50,6 +58,7 @@ final class SearchedIndexes {
     }
     WrittenStates<Definition> index = free.get(random.nextInt(free.size()));
     Definition old = index.last();
+    if (old.exists() && random.nextInt(3) == 0) return several(index, random);
     return switch (old.exists() ? random.nextInt(6) : 0) {
       case 0 -> create(index, random);
       case 1 -> begin(index, new Definition(old.type, old.prefixes, old.fields + 1, old.hasAlias),
@@ -64,15 +73,31 @@ final class SearchedIndexes {
   }
 
   private static Change create(WrittenStates<Definition> index, RandomGenerator random) {
-    Type type = random.nextInt(3) == 0 ? Type.JSON : Type.HASH;
-    List<String> prefixes = PREFIXES.get(random.nextInt(PREFIXES.size()));
-    String definition = " %s ON " + type + " PREFIX " + prefixes.size() + " " + String.join(" ", prefixes) + " SCHEMA "
-        + field(type, "v") + " NUMERIC SORTABLE " + field(type, "c") + " TAG";
-    if (!index.last().exists())
-      return begin(index, new Definition(type, prefixes, 2, false),
-          any(random, "FT.CREATE", "FT._CREATEIFNX") + definition);
-    return new Change(index, begin(index, index.last(), "FT.CREATE" + definition).command,
+    Definition next = newDefinition(false, random);
+    if (!index.last().exists()) return begin(index, next, any(random, "FT.CREATE", "FT._CREATEIFNX") + words(next));
+    return new Change(index, begin(index, index.last(), "FT.CREATE" + words(next)).commands,
         new WireReply.Failure("Index already exists"));
+  }
+
+  /** The index or its alias is missing between the commands, or exists only there. */
+  private static Change several(WrittenStates<Definition> index, RandomGenerator random) {
+    Definition old = index.last();
+    String add = "FT.ALIASADD " + ALIAS + "%1$s %1$s";
+    String delete = "FT.ALIASDEL " + ALIAS + "%s";
+    if (random.nextBoolean()) return old.hasAlias ? begin(index, old, delete, add) : begin(index, old, add, delete);
+    Definition next = newDefinition(true, random);
+    return begin(index, next, "FT.DROPINDEX %s", "FT.CREATE" + words(next), add);
+  }
+
+  private static Definition newDefinition(boolean hasAlias, RandomGenerator random) {
+    Type type = random.nextInt(3) == 0 ? Type.JSON : Type.HASH;
+    return new Definition(type, PREFIXES.get(random.nextInt(PREFIXES.size())), 2, hasAlias);
+  }
+
+  /** What follows FT.CREATE. */
+  private static String words(Definition index) {
+    return " %s ON " + index.type + " PREFIX " + index.prefixes.size() + " " + String.join(" ", index.prefixes)
+        + " SCHEMA " + field(index.type, "v") + " NUMERIC SORTABLE " + field(index.type, "c") + " TAG";
   }
 
   private static String field(Type type, String name) { return type == Type.JSON ? "$." + name + " AS " + name : name; }
@@ -81,9 +106,10 @@ final class SearchedIndexes {
     return choices[random.nextInt(choices.length)];
   }
 
-  /** @param command a format for the index's name */
-  private static Change begin(WrittenStates<Definition> index, Definition next, String command) {
+  /** @param commands formats for the index's name */
+  private static Change begin(WrittenStates<Definition> index, Definition next, String... commands) {
     index.begin(next);
-    return new Change(index, List.of(command.formatted(index.name()).split(" ")), OK);
+    return new Change(index,
+        Stream.of(commands).map(command -> List.of(command.formatted(index.name()).split(" "))).toList(), OK);
   }
 }

@@ -11,6 +11,8 @@ import java.util.random.RandomGenerator;
 
 /** Search on one incarnation of a store. Each task of a worker is one event, after a random delay. */
 public final class SimSearch {
+  /** More than a workload creates. */
+  public static final int INDEXES_MAX = 100;
   private static final long TIMEOUT_MILLIS = 3_000;
   private static final int[] WORKER_MICROS_MAX = {200, 3_000, 30_000};
   private static final int HEALED_WORKER_MICROS_MAX = 3_000;
@@ -23,6 +25,7 @@ public final class SimSearch {
   private final SimIndexStorage storage;
   private final SearchFeature feature;
   private final int workerMicrosMax;
+  private long indexerDelayNanos;
   private int tasks;
   private boolean dead;
 
@@ -33,21 +36,25 @@ public final class SimSearch {
     random = store.cluster().searchRandom();
     storage = new SimIndexStorage(store, node.indexes(), random);
     workerMicrosMax = any(WORKER_MICROS_MAX);
-    feature = new SearchFeature(new SearchPorts(storage, this::work, this::work, TIMEOUT_MILLIS,
-        1 + random.nextInt(COMMIT_ROUNDS_MAX), any(BACKLOG_KEYS_MAX)));
+    feature = new SearchFeature(new SearchPorts(storage, task -> work(task, indexerDelayNanos),
+        task -> work(task, 0), TIMEOUT_MILLIS,
+        1 + random.nextInt(COMMIT_ROUNDS_MAX), any(BACKLOG_KEYS_MAX), INDEXES_MAX));
   }
 
   private int any(int[] choices) { return choices[random.nextInt(choices.length)]; }
 
-  private void work(Runnable task) {
+  private void work(Runnable task, long extraNanos) {
     int microsMax = store.cluster().isCalm() ? Math.min(workerMicrosMax, HEALED_WORKER_MICROS_MAX) : workerMicrosMax;
     long delayNanos = random.nextLong(microsMax * SimScheduler.MICRO) + node.ailments().processorWaitNanos();
     tasks++;
-    store.cluster().time().after(delayNanos, () -> node.ailments().access(false, () -> {
+    store.cluster().time().after(delayNanos + extraNanos, () -> node.ailments().access(false, () -> {
       tasks--;
       if (!dead) store.engine().countSnapshotsOf(task);
     }));
   }
+
+  /** Each later round of an index waits so much longer for its worker. */
+  public void delayIndexers(long millis) { indexerDelayNanos = millis * SimScheduler.MILLI; }
 
   SearchFeature feature() { return feature; }
 
