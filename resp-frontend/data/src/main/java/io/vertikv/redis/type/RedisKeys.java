@@ -418,6 +418,11 @@ public final class RedisKeys {
     return new ByteReader(Arrays.copyOf(bound, SLOT_AT), 1, 2).u16();
   }
 
+  /** The database of the row that begins at the offset. */
+  public static int databaseOf(byte[] bytes, int offset) {
+    return (bytes[offset + 1] & 0xFF) << 8 | bytes[offset + 2] & 0xFF;
+  }
+
   /** True if a bound within {@link #databases} cuts no database. */
   static boolean isBetweenDatabases(byte[] bound) {
     return bound.length <= SLOT_AT;

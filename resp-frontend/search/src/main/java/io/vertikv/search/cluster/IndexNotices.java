@@ -1,6 +1,7 @@
 package io.vertikv.search.cluster;
 
 import io.vertikv.resp.session.WriteDelays;
+import io.vertikv.search.store.CoveredKeys;
 import io.vertikv.search.store.IndexedKeys;
 import io.vertikv.search.store.LocalIndex;
 import io.vertikv.search.store.StoreIndexes;
@@ -147,6 +148,6 @@ final class IndexNotices implements RequestDispatcher.RequestHandler {
         .flatMap(pace -> pace.lagging.stream()).distinct().map(catalogs::find).filter(Objects::nonNull).toList();
     if (now.equals(delayed)) return;
     delayed = now;
-    delays.set(this, now.isEmpty() ? null : header -> now.stream().anyMatch(keys -> keys.isHeader(header)));
+    delays.set(this, now.isEmpty() ? null : new CoveredKeys(now)::isHeader);
   }
 }

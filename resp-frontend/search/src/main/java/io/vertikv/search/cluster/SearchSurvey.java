@@ -168,7 +168,8 @@ final class SearchSurvey {
       case SearchAnswer.Refused(String error) -> refuse(error);
       case SearchAnswer.Part _, SearchAnswer.Counts _, SearchAnswer.Merged _, SearchAnswer.Nothing _ -> keep(answer);
     }
-    if (refusal != null && isValidated) {
+    // A store waits for a build until the time is over, and TRYAGAIN is right for any definition.
+    if (refusal != null && (isValidated || refusal.startsWith(ErrorKind.TRY_AGAIN.text("")))) {
       fail(refusal);
     } else if (missing.isEmpty()) {
       end();

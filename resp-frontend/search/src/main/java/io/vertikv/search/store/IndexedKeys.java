@@ -7,7 +7,6 @@ import io.vertikv.search.label.LabelIndex;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.OrderedBytes;
-import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.txn.mvcc.CommitRecord;
 import java.nio.charset.StandardCharsets;
@@ -51,40 +50,23 @@ public final class IndexedKeys {
   /** True for the built-in {@link LabelIndex}. */
   public boolean isOfLabels() { return LabelIndex.isId(spec.id()); }
 
-  /** On the apply thread: whether this write may change a document. @param value null: the row is deleted */
-  boolean follows(Span row, Span value) {
-    if (!isOfLabels()) return isHeader(row.bytes(), row.at(), row.length());
-    return value == null && RedisKeys.isStage(row.bytes(), row.at(), row.length())
-        || LabelIndex.isLabelsRow(row.bytes(), row.at(), row.length());
-  }
-
-  /** The headers of the keys whose documents may have changed. @param rows that any index {@link #follows} */
-  List<byte[]> changedHeaders(List<byte[]> rows) {
-    if (!isOfLabels()) return rows.stream().filter(this::isHeader).toList();
-    return rows.stream().filter(row -> startsWith(row, 0, row.length, database))
-        .filter(row -> LabelIndex.isLabelsRow(row, 0, row.length) || RedisKeys.isStage(row, 0, row.length))
-        .map(row -> RedisKeys.keyOf(row).header()).toList();
-  }
+  /** As they appear in a header. */
+  List<byte[]> prefixes() { return List.of(prefixes); }
 
   /** For a build: false if the row at the cursor, whose key is given, is no header of a key with a document. */
   boolean mayHaveDocument(byte[] row, EngineCursor rows) {
     return isHeader(row) && (!isOfLabels() || LabelIndex.mayHaveLabels(CommitRecord.value(rows.value())));
   }
 
-  public boolean isHeader(byte[] row) { return isHeader(row, 0, row.length); }
-
   /** True if the row is the header of one of the keys. */
-  boolean isHeader(byte[] bytes, int at, int length) {
-    int end = at + length;
-    if (length <= RedisKeys.PLACE_BYTES || bytes[end - 1] != RedisKeys.HEADER || !startsWith(bytes, at, end, database))
+  public boolean isHeader(byte[] row) {
+    if (row.length <= RedisKeys.PLACE_BYTES || row[row.length - 1] != RedisKeys.HEADER || !startsWith(row, 0, database))
       return false;
-    for (byte[] prefix : prefixes)
-      if (startsWith(bytes, at + RedisKeys.PLACE_BYTES, end, prefix))
-        return RedisKeys.isOfKey(Arrays.copyOfRange(bytes, at, end));
+    for (byte[] prefix : prefixes) if (startsWith(row, RedisKeys.PLACE_BYTES, prefix)) return RedisKeys.isOfKey(row);
     return false;
   }
 
-  private static boolean startsWith(byte[] bytes, int at, int end, byte[] prefix) {
-    return end - at >= prefix.length && Arrays.equals(bytes, at, at + prefix.length, prefix, 0, prefix.length);
+  private static boolean startsWith(byte[] bytes, int at, byte[] prefix) {
+    return bytes.length - at >= prefix.length && Arrays.equals(bytes, at, at + prefix.length, prefix, 0, prefix.length);
   }
 }

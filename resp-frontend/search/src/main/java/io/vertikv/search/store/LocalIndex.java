@@ -12,7 +12,8 @@ import io.vertikv.store.loop.Loop;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +40,7 @@ public final class LocalIndex {
 
   /** @param arriving the ranges that snapshots are replacing. @param paceChanged runs when {@link #lags} may have changed */
   record Environment(LocalStore store, SearchPorts ports, Loop clock, Supplier<List<KeyRange>> arriving,
-      Runnable paceChanged, DocumentMemory documents, Verifications verifications) {}
+      Runnable paceChanged, DocumentMemory documents, Verifications verifications, EngineFlushes flushes) {}
 
   /** @param upTo the last list that the view has */
   private record Current(Counted<SearchView> view, long upTo, RangeSet pending, long validFromMillis) {
@@ -71,10 +72,11 @@ public final class LocalIndex {
   /** Why the index is closed until its next retry; null: it has not failed. */
   private volatile RuntimeException failure;
   private volatile Ending ending;
+  /** Who removes a query answers it. Queries are added under the lock, so none is added once the index is ending. */
+  private final Queue<StoreQuery> waiting = new ConcurrentLinkedQueue<>();
   private long seconds;
 
   // Guarded by this.
-  private List<StoreQuery> waiting = new ArrayList<>();
   private final List<Runnable> whenEnded = new ArrayList<>();
   private boolean started;
   private boolean running;
@@ -120,12 +122,14 @@ public final class LocalIndex {
   /** On the home loop. */
   void everySecond() {
     seconds++;
-    if (seconds % environment.ports.commitSeconds() == 0) commitDue = true;
+    // The id spreads the commits of many indexes, which would otherwise occupy all workers at once.
+    if ((seconds + keys.spec().id()) % environment.ports.commitSeconds() == 0) commitDue = true;
     if (seconds % VERIFY_SECONDS == 0) verifyDue = true;
     if (seconds % RETRY_SECONDS == 0 && (failure != null || builds())) retryDue = true;
-    synchronized (this) {
-      if (seconds == 1 || commitDue || verifyDue || retryDue || !waiting.isEmpty()) wake();
-    }
+    // A round of a build may take longer than the query's client waits, and so may the wait for a worker.
+    refuseLate();
+    boolean keepsOldFiles = current instanceof Current now && now.view.get().isSuperseded();
+    if (seconds == 1 || commitDue || verifyDue || retryDue || keepsOldFiles || !waiting.isEmpty()) wake();
   }
 
   /** The files cannot be trusted. */
@@ -149,15 +153,16 @@ public final class LocalIndex {
   }
 
   private void end(Ending how, Runnable then) {
+    boolean isOver;
     synchronized (this) {
-      if (!ended) {
-        if (ending == null) ending = how;
-        whenEnded.add(then);
-        start();
-        return;
-      }
+      isOver = ended;
+      if (ending == null) ending = how;
+      if (!isOver) whenEnded.add(then);
+      start();
     }
-    then.run();
+    // The last round may have to wait for a worker that builds the index's successor.
+    for (StoreQuery query = waiting.poll(); query != null; query = waiting.poll()) query.refused(null);
+    if (isOver) then.run();
   }
 
   // ---- queries
@@ -202,7 +207,7 @@ public final class LocalIndex {
 
   private void await(StoreQuery query) {
     synchronized (this) {
-      if (!ended) {
+      if (ending == null) {
         waiting.add(query);
         wake();
         return;
@@ -239,8 +244,7 @@ public final class LocalIndex {
     List<StoreQuery> queries;
     synchronized (this) {
       woken = false;
-      queries = waiting;
-      waiting = new ArrayList<>();
+      queries = List.copyOf(waiting);
     }
     Ending how = ending;
     boolean more = false;
@@ -257,23 +261,21 @@ public final class LocalIndex {
       close();
     }
     notePace();
-    afterRound(queries, more, how != null);
+    refuseLate();
+    afterRound(more, how != null);
   }
 
-  private void afterRound(List<StoreQuery> unserved, boolean more, boolean isLast) {
+  private void afterRound(boolean more, boolean isLast) {
     synchronized (this) {
-      waiting.addAll(0, unserved);
       running = false;
       ended = isLast;
       if (more || woken) wake();
       if (!isLast) return;
     }
-    waiting.forEach(query -> query.refused(null));
-    waiting.clear();
     whenEnded.forEach(Runnable::run);
   }
 
-  /** Takes the queries that it has served or refused out of the list. Returns whether another round has work. */
+  /** Returns whether another round has work. @param queries those that waited before it began */
   private boolean round(List<StoreQuery> queries) {
     boolean retries = retryDue;
     retryDue = false;
@@ -282,10 +284,7 @@ public final class LocalIndex {
       failure = damage;
       close();
     }
-    if (failure != null && !retries) {
-      refuseLate(queries, _ -> "the index cannot be written at a node (" + failure.getClass().getSimpleName() + ")");
-      return false;
-    }
+    if (failure != null && !retries) return false;
     if (damage != null) discardFiles();
     if (open == null) openFiles();
     if (retries) open.build().retryPostponed();
@@ -327,37 +326,40 @@ public final class LocalIndex {
     long nowNanos = environment.clock.nanoTime();
     List<StoreQuery> ready = queries.stream().filter(query -> !pending.overlapsAny(query.ranges())
         || query.acceptsPart() && nowNanos - query.deadlineNanos() >= 0).toList();
-    if (!ready.isEmpty()) {
-      long nowMillis = environment.clock.wallMillis();
-      Counted<SearchView> view = publish(snapshot.get(), nowMillis);
-      for (StoreQuery query : ready) {
-        double share = PendingBuild.builtShare(pending, query.ranges());
-        // The view itself may have met a key that cannot be read.
-        if (share < 1 && !query.acceptsPart()) continue;
-        queries.remove(query);
-        view.retain();
-        snapshot.retain();
-        environment.ports.queries().execute(() -> {
-          try {
-            read(query, view.get(), snapshot.get(), nowMillis, share);
-          } finally {
-            snapshot.release();
-            view.release();
-          }
-        });
-      }
+    if (ready.isEmpty()) return;
+    long nowMillis = environment.clock.wallMillis();
+    Counted<SearchView> view = publish(snapshot.get(), nowMillis);
+    for (StoreQuery query : ready) {
+      double share = PendingBuild.builtShare(pending, query.ranges());
+      // The view itself may have met a key that cannot be read.
+      if (share < 1 && !query.acceptsPart() || !waiting.remove(query)) continue;
+      view.retain();
+      snapshot.retain();
+      environment.ports.queries().execute(() -> {
+        try {
+          read(query, view.get(), snapshot.get(), nowMillis, share);
+        } finally {
+          snapshot.release();
+          view.release();
+        }
+      });
     }
-    refuseLate(queries,
-        query -> "the index is being built (" + (int) (100 * PendingBuild.builtShare(pending, query.ranges()))
-            + " % at one node)" + (keys.isOfLabels() ? "" : "; see FT.INFO"));
   }
 
-  private void refuseLate(List<StoreQuery> queries, Function<StoreQuery, String> reason) {
+  /** Tells the queries whose time is over of the build or the failure that they have waited for. Any thread. */
+  private void refuseLate() {
+    RuntimeException last = failure;
+    double share = built;
+    if (last == null && share == 1) return;
     long nowNanos = environment.clock.nanoTime();
-    List<StoreQuery> late = queries.stream()
-        .filter(query -> nowNanos - query.deadlineNanos() >= 0 && (failure != null || !query.acceptsPart())).toList();
-    queries.removeAll(late);
-    for (StoreQuery query : late) query.refused(new CommandError(ErrorKind.TRY_AGAIN, reason.apply(query)));
+    for (StoreQuery query : waiting) {
+      boolean isLate = nowNanos - query.deadlineNanos() >= 0 && (last != null || !query.acceptsPart());
+      if (!isLate || !waiting.remove(query)) continue;
+      query.refused(new CommandError(ErrorKind.TRY_AGAIN, last != null
+          ? "the index cannot be written at a node (" + last.getClass().getSimpleName() + ")"
+          : "the index is being built (" + (int) (100 * share) + " % at one node)"
+              + (keys.isOfLabels() ? "" : "; see FT.INFO")));
+    }
   }
 
   private Counted<SearchView> publish(EngineSnapshot snapshot, long nowMillis) {
@@ -409,7 +411,7 @@ public final class LocalIndex {
     SearchIndex index = environment.ports.storage().open(keys.spec());
     verifyDue = index.committedRecord() != null;
     try {
-      open = new OpenIndex(keys, environment.store, environment.documents, lists, index);
+      open = new OpenIndex(keys, environment, lists, index);
     } catch (MalformedBytes unreadable) {
       index.close();
       throw unreadable;

@@ -40,6 +40,7 @@ final class OpenIndex implements AutoCloseable {
   private final IndexedKeys keys;
   private final LocalStore store;
   private final DocumentMemory memory;
+  private final EngineFlushes flushes;
   private final ChangeLists lists;
   private final SearchIndex index;
   private final PendingBuild build;
@@ -48,15 +49,19 @@ final class OpenIndex implements AutoCloseable {
   private final RangeSet cleared = new RangeSet(List.of());
   private volatile boolean closed;
   private boolean changed;
+  /** Covers all rows that the index has read. */
+  private long flushMark;
   private long committedUpTo = -1;
   /** The latest time by which expired fields were left out of documents; 0: none were. */
   private long expiredMillis;
 
   /** Takes the index over. */
-  OpenIndex(IndexedKeys keys, LocalStore store, DocumentMemory memory, ChangeLists lists, SearchIndex index) {
+  OpenIndex(IndexedKeys keys, LocalIndex.Environment environment, ChangeLists lists, SearchIndex index) {
     this.keys = keys;
-    this.store = store;
-    this.memory = memory;
+    store = environment.store();
+    memory = environment.documents();
+    flushes = environment.flushes();
+    flushMark = flushes.mark();
     this.lists = lists;
     this.index = index;
     if (index.committedRecord() == null) {
@@ -78,6 +83,7 @@ final class OpenIndex implements AutoCloseable {
   boolean follow(EngineSnapshot snapshot, long writtenUpTo, IntPredicate goesOn) {
     seen.clear();
     return lists.read(snapshot, writtenUpTo, changes -> {
+      noteChange();
       for (KeyRange range : changes.ranges()) keys.ranges().forEach(own -> distrust(own.intersect(range)));
       if (seen.size() > SEEN_KEYS_MAX) seen.clear();
       for (byte[] header : changes.headers()) if (seen.add(Bytes.of(header))) update(header, snapshot, 0);
@@ -85,17 +91,22 @@ final class OpenIndex implements AutoCloseable {
     });
   }
 
+  private void noteChange() {
+    changed = true;
+    flushMark = flushes.mark();
+  }
+
   private void distrust(KeyRange range) {
     if (range.isEmpty()) return;
     index.delete(range);
     build.add(range);
     cleared.remove(range);
-    changed = true;
+    noteChange();
   }
 
   /** Indexes the beginning of a pending range. */
   void buildSlice(KeyRange range, EngineSnapshot snapshot) {
-    changed = true;
+    noteChange();
     List<byte[]> headers;
     try {
       headers = build.takeSlice(range, snapshot);
@@ -148,7 +159,7 @@ final class OpenIndex implements AutoCloseable {
   }
 
   private void update(byte[] header, EngineSnapshot snapshot, long expiryMillis) {
-    changed = true;
+    noteChange();
     try (DocumentMemory.Claim claim = memory.new Claim()) {
       index.update(RedisKeys.keyOf(header), new SnapshotRows(snapshot, expiryMillis, null, claim::keep));
     } catch (EngineFailure | MalformedBytes failure) {
@@ -170,7 +181,7 @@ final class OpenIndex implements AutoCloseable {
       if (hasRows(snapshot, gap)) continue;
       index.delete(gap);
       cleared.add(gap);
-      changed = true;
+      noteChange();
     }
   }
 
@@ -187,7 +198,7 @@ final class OpenIndex implements AutoCloseable {
     long upTo = lists.doneUpTo();
     if (!changed && upTo == committedUpTo) return;
     // A power failure must not take back rows whose documents stay.
-    if (store.syncsLater()) store.engine().flush();
+    if (store.syncsLater()) flushes.flushUpTo(flushMark);
     ByteWriter record = new ByteWriter().u8(VERSION).u64(upTo).u64(expiredMillis);
     KeyRange.writeList(build.pending().ranges(), record);
     if (upTo != committedUpTo) IndexRecords.cover(store.engine(), keys.spec().id(), upTo);

@@ -12,6 +12,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.apply.RowObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -35,13 +36,22 @@ public final class StoreIndexes implements RowObserver {
     void labelsAppeared(int db);
   }
 
+  /** Immutable. */
+  private record Followed(List<LocalIndex> all, Map<Long, LocalIndex> byId, CoveredKeys covered) {
+    static Followed of(List<LocalIndex> all) {
+      return new Followed(all,
+          all.stream().collect(Collectors.toMap(index -> index.keys().spec().id(), index -> index)),
+          new CoveredKeys(all.stream().map(LocalIndex::keys).toList()));
+    }
+  }
+
   private final LocalStore store;
   private final Listener listener;
   private final LocalIndex.Environment environment;
   /** The ranges that snapshots are replacing. Guarded by itself. */
   private final RangeSet arriving = new RangeSet(List.of());
   private final List<LocalIndex> dropping = new ArrayList<>();
-  private volatile LocalIndex[] followed = {};
+  private volatile Followed followed;
   private volatile boolean stopped;
 
   /** Finds the indexes of the last run. Before any entry is applied; blocks. */
@@ -49,26 +59,26 @@ public final class StoreIndexes implements RowObserver {
     this.store = store;
     this.listener = listener;
     environment = new LocalIndex.Environment(store, ports, home, this::arrivingRanges, listener::paceChanged,
-        new DocumentMemory(store.memory()), new Verifications(ports.queries()));
+        new DocumentMemory(store.memory()), new Verifications(ports.queries()),
+        new EngineFlushes(store.engine()::flush));
     List<IndexedKeys> found = IndexRecords.recover(store.engine());
-    followed = found.stream()
+    followed = Followed.of(found.stream()
         .map(keys -> new LocalIndex(keys, environment, IndexRecords.lastNumber(store.engine(), keys.spec().id()), true))
-        .toArray(LocalIndex[]::new);
+        .toList());
     for (long id : ports.storage().ids()) if (find(id) == null) ports.storage().discard(id);
     store.replicas().observers().add(this);
   }
 
   /** Any thread. */
-  public List<LocalIndex> all() { return List.of(followed); }
+  public List<LocalIndex> all() { return followed.all; }
 
   /** Any thread. Null: this store does not have it. */
   public LocalIndex find(long id) {
-    for (LocalIndex index : followed) if (index.keys().spec().id() == id) return index;
-    return null;
+    return followed.byId.get(id);
   }
 
   public void everySecond() {
-    for (LocalIndex index : followed) index.everySecond();
+    for (LocalIndex index : all()) index.everySecond();
   }
 
   /** Begins and drops indexes. @param catalog is newer than all that were given before */
@@ -90,8 +100,8 @@ public final class StoreIndexes implements RowObserver {
   }
 
   private void replace(List<LocalIndex> gone, List<LocalIndex> added) {
-    followed = Stream.concat(all().stream().filter(index -> !gone.contains(index)), added.stream())
-        .toArray(LocalIndex[]::new);
+    followed = Followed
+        .of(Stream.concat(all().stream().filter(index -> !gone.contains(index)), added.stream()).toList());
     dropping.addAll(gone);
     listener.paceChanged();
     // A batch that was begun before has no list for a new index, so the build must see its rows.
@@ -104,7 +114,7 @@ public final class StoreIndexes implements RowObserver {
   /** Commits and closes the indexes. @param then runs on any thread */
   public void stop(Runnable then) {
     stopped = true;
-    AtomicInteger open = new AtomicInteger(followed.length + dropping.size() + 1);
+    AtomicInteger open = new AtomicInteger(all().size() + dropping.size() + 1);
     Runnable closed = () -> {
       if (open.decrementAndGet() == 0) then.run();
     };
@@ -117,26 +127,29 @@ public final class StoreIndexes implements RowObserver {
 
   @Override
   public boolean follows(Span key, Span value) {
-    for (LocalIndex index : followed) if (index.keys().follows(key, value)) return true;
-    return RedisKeys.isCatalog(key.bytes(), key.at(), key.length())
+    return followed.covered.follows(key, value) || RedisKeys.isCatalog(key.bytes(), key.at(), key.length())
         || LabelIndex.isLabelsRow(key.bytes(), key.at(), key.length());
   }
 
   @Override
   public void applied(List<byte[]> rows, List<KeyRange> deletedRanges, EngineBatch batch) {
-    for (LocalIndex index : followed) {
-      IndexedKeys keys = index.keys();
-      List<byte[]> headers = keys.changedHeaders(rows);
-      List<KeyRange> deleted = deletedRanges.stream().filter(RedisKeys.database(keys.db())::overlaps).toList();
-      if (!headers.isEmpty() || !deleted.isEmpty()) index.lists().add(headers, deleted, batch);
-      if (deleted.stream().anyMatch(range -> range.contains(RedisKeys.catalog(keys.db()))))
-        batch.whenCleared(() -> listener.catalogChanged(keys.db()));
-    }
+    Followed now = followed;
+    if (!deletedRanges.isEmpty()) now.all.forEach(index -> listDeleted(index, deletedRanges, batch));
+    now.covered.changedHeaders(rows)
+        .forEach((keys, headers) -> now.byId.get(keys.spec().id()).lists().add(headers, List.of(), batch));
     for (byte[] row : rows)
       if (RedisKeys.isCatalog(row)) batch.whenCleared(() -> listener.catalogChanged(RedisKeys.databaseAt(row)));
     rows.stream().filter(row -> LabelIndex.isLabelsRow(row, 0, row.length)).map(RedisKeys::databaseAt).distinct()
         .filter(db -> find(LabelIndex.id(db)) == null)
         .forEach(db -> batch.whenCleared(() -> listener.labelsAppeared(db)));
+  }
+
+  private void listDeleted(LocalIndex index, List<KeyRange> deletedRanges, EngineBatch batch) {
+    int db = index.keys().db();
+    List<KeyRange> deleted = deletedRanges.stream().filter(RedisKeys.database(db)::overlaps).toList();
+    if (!deleted.isEmpty()) index.lists().add(List.of(), deleted, batch);
+    if (deleted.stream().anyMatch(range -> range.contains(RedisKeys.catalog(db))))
+      batch.whenCleared(() -> listener.catalogChanged(db));
   }
 
   /** The list before the snapshot is for a crash after which the store's start completes the snapshot. */
@@ -146,7 +159,7 @@ public final class StoreIndexes implements RowObserver {
     synchronized (arriving) {
       arriving.add(ofKeys);
     }
-    if (followed.length == 0) {
+    if (all().isEmpty()) {
       ready.run();
       return;
     }
@@ -163,7 +176,7 @@ public final class StoreIndexes implements RowObserver {
     synchronized (arriving) {
       arriving.remove(ofKeys);
     }
-    for (LocalIndex index : followed) index.wake();
+    for (LocalIndex index : all()) index.wake();
   }
 
   /** Lists the range durably, since a snapshot's rows are durable at once. Blocks. */

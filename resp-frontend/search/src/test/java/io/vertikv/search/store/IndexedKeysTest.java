@@ -32,7 +32,8 @@ class IndexedKeysTest {
 
   @Test
   void theIndexOfLabelsHearsOfStagedRowsThatAreTakenOverButOfNoHeader() {
-    IndexedKeys keys = new IndexedKeys(3, LabelIndex.definition(3));
+    IndexedKeys labels = new IndexedKeys(3, LabelIndex.definition(3));
+    CoveredKeys keys = new CoveredKeys(List.of(labels));
     Key key = new Key(3, Bytes.utf8("s").array());
     byte[] stage = RedisKeys.stage(key, -7);
     Span value = Span.whole(new byte[]{1});
@@ -41,8 +42,8 @@ class IndexedKeysTest {
     assertFalse(keys.follows(Span.whole(stage), value));
     assertFalse(keys.follows(Span.whole(key.header()), value));
     assertEquals(List.of(Bytes.of(key.header())),
-        keys.changedHeaders(List.of(stage, header(3, "other"), RedisKeys.stage(new Key(4, key.name()), -7))).stream()
-            .map(Bytes::of).toList());
+        keys.changedHeaders(List.of(stage, header(3, "other"), RedisKeys.stage(new Key(4, key.name()), -7)))
+            .get(labels).stream().map(Bytes::of).toList());
   }
 
   @Test

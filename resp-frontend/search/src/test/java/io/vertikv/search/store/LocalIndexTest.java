@@ -48,7 +48,7 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   private final LocalIndex.Environment environment = new LocalIndex.Environment(
       new LocalStore(engine, null, false, false, () -> true, indexers::add, Runnable::run, null),
       new SearchPorts(this, indexers::add, queries::add, 30_000, 60, 1000, 1000), this, List::of, () -> {},
-      new DocumentMemory(this), new Verifications(queries::add));
+      new DocumentMemory(this), new Verifications(queries::add), new EngineFlushes(engine::flush));
   private final List<String> answers = new ArrayList<>();
   private final LocalIndex index = start(1);
   private long seconds;
@@ -171,6 +171,27 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
       runAll(queries);
     }
     assertEquals(2, openings);
+  }
+
+  @Test
+  void aQueryIsToldOfTheBuildOrOfTheDropThoughNoWorkerIsFree() {
+    ask(_ -> {});
+    seconds += 2;
+    index.everySecond();
+    ask(_ -> {});
+    index.drop(() -> {});
+    assertEquals(List.of("TRYAGAIN the index is being built (0 % at one node); see FT.INFO", "again"), answers);
+  }
+
+  @Test
+  void commitsShareAFlushOfTheEngineThatBeganAfterTheirChanges() {
+    int[] count = {0};
+    EngineFlushes flushes = new EngineFlushes(() -> count[0]++);
+    long mark = flushes.mark();
+    for (int commit = 0; commit < 1000; commit++) flushes.flushUpTo(mark);
+    assertEquals(1, count[0]);
+    flushes.flushUpTo(flushes.mark());
+    assertEquals(2, count[0]);
   }
 
   @Test

@@ -1,16 +1,21 @@
 package io.vertikv.proof.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimSearch;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.search.index.SearchIndex;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SearchRunTest {
   private static final long HOUR_MILLIS = 3_600_000;
+  private static final WireReply OK = new WireReply.Text("OK");
 
   private final QuietCluster quiet = new QuietCluster(4);
   private final SimCluster cluster = quiet.cluster();
@@ -104,6 +110,82 @@ class SearchRunTest {
             quiet.ask(node, "FT.AGGREGATE " + prefix + " * LOAD * SORTBY 1 @n LIMIT 25 1"));
       }
     }
+  }
+
+  private List<WireReply> block(long store, String... commands) {
+    return WireReply.items(quiet.send(store,
+        Stream.of(Stream.of("MULTI"), Stream.of(commands), Stream.of("EXEC")).flatMap(each -> each).toList()).await()
+        .getLast());
+  }
+
+  @Test
+  void searchesAtAnotherNodeSeeNoStateBetweenTheDefinitionsOfABlockOrScript() {
+    createAndFill(3);
+    quiet.ask(1, "FT.CREATE j SCHEMA c TAG");
+    quiet.ask(1, "FT.ALIASADD a i");
+    for (List<String> change : List.of(List.of("MULTI", "FT.ALIASDEL a", "FT.ALIASADD a j", "EXEC"),
+        List.of("MULTI", "FT.DROPINDEX j", "FT.CREATE j SCHEMA c TAG", "FT.ALIASADD a j", "EXEC"),
+        List.of("MULTI", "FT.INFO a", "FT.ALIASDEL a", "FT.DROP i KEEPDOCS", "FT.CREATE i SCHEMA c TAG",
+            "FT.ALIASADD a i", "EXEC"),
+        List.of("EVAL redis.call('FT.ALIASDEL','a');return(redis.call('FT.ALIASADD','a','j')) 0"))) {
+      for (int store = 1; store <= QuietCluster.STORES; store++) {
+        QuietCluster.Pipeline changing = quiet.send(store, change);
+        List<QuietCluster.Pipeline> searches = new ArrayList<>();
+        for (; !changing.isAnswered(); quiet.passMicros(500))
+          searches.add(quiet.send(store % QuietCluster.STORES + 1, List.of("FT.SEARCH a * LIMIT 0 0")));
+        assertFalse(changing.await().toString().contains("Failure"), changing.await()::toString);
+        for (QuietCluster.Pipeline search : searches)
+          assertEquals(List.of(new WireReply.Items(List.of(new WireReply.Number(3)))), search.await(),
+              change::toString);
+      }
+    }
+  }
+
+  @Test
+  void definitionsTakeEffectInTheOrderOfTheirBlock() {
+    String create = "FT.CREATE i SCHEMA c TAG";
+    for (int store = 1; store <= QuietCluster.STORES; store++) {
+      for (String removal : List.of("FLUSHDB", "FLUSHALL", "FT.DROPINDEX i")) {
+        block(store, create, removal);
+        assertNoIndex();
+        createAndFill(3);
+        assertEquals(OK, block(store, removal, create, "HSET k0 c red").get(1));
+        assertEquals(removal.startsWith("FT.") ? 3 : 1, count("*"));
+        quiet.ask(1, "FLUSHALL");
+      }
+      block(store, create, "SWAPDB 0 1");
+      assertNoIndex();
+      block(store, "SELECT 1", "FT.ALTER i SCHEMA ADD d TAG", "HSET k d new", "SWAPDB 0 1");
+      assertEquals(1, count("@d:{new}"));
+      assertEquals(List.of(new WireReply.Number(1), OK, new WireReply.Number(0), new WireReply.Number(0), OK),
+          block(store, "DBSIZE", "FT.DROPINDEX i DD", "EXISTS k", "DBSIZE", create));
+      assertEquals(0, count("*"));
+      quiet.ask(1, "FLUSHALL");
+    }
+  }
+
+  @Test
+  void theIndexesOfAllDatabasesTogetherAreLimited() {
+    List<String> creations = IntStream.range(0, SimSearch.INDEXES_MAX - 1)
+        .mapToObj(each -> "FT.CREATE i" + each + " SCHEMA c TAG").toList();
+    assertEquals(Collections.nCopies(creations.size(), OK), quiet.send(1, creations).await());
+    quiet.pass(1000);
+    WireReply full = new WireReply.Failure("ERR the heap of a node has room for 100 indexes in all databases together");
+    for (int store = 1; store <= QuietCluster.STORES; store++)
+      assertEquals(List.of(OK, OK, full, full, OK), quiet.send(store, List.of("SELECT 1", "FT.CREATE a SCHEMA c TAG",
+          "FT.CREATE b SCHEMA c TAG", "FT._CREATEIFNX b SCHEMA c TAG", "FT.DROPINDEX a")).await());
+    assertEquals(Collections.nCopies(4, OK),
+        block(2, "FLUSHDB", "SELECT 1", "FT.CREATE a SCHEMA c TAG", "FT.CREATE b SCHEMA c TAG"));
+  }
+
+  @Test
+  void aQueryThatOutwaitsABuildIsToldOfTheBuild() {
+    createAndFill(20);
+    cluster.nodes().forEach(node -> node.store().front().search().delayIndexers(60_000));
+    quiet.ask(2, "FT.ALTER i SCHEMA ADD d TAG");
+    for (int store = 1; store <= QuietCluster.STORES; store++)
+      assertEquals(List.of(new WireReply.Failure("TRYAGAIN the index is being built (0 % at one node); see FT.INFO")),
+          quiet.send(store, List.of("FT.SEARCH i *")).await());
   }
 
   private void shiftClocks(long millis) {
