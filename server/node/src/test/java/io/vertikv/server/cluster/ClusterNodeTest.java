@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -43,6 +44,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole nodes of this machine, found at the addresses of join. */
 @Tag("slow")
 class ClusterNodeTest {
+  /**
+   * Below the ports of outgoing connections, or the first nodes' would take a port of the fourth. No port is given twice, because classes run at
+   * the same time, and a port looks free until its node has started.
+   */
+  private static final AtomicInteger NEXT_PORT = new AtomicInteger(
+      20_000 + (int) (ProcessHandle.current().pid() % 9_000));
   private static final Machine MACHINE = new Machine(2, 1L << 30, 1L << 28);
   private static final int WAIT_SECONDS = 90;
   private static final long POLL_NANOS = 20_000_000;
@@ -250,10 +257,10 @@ class ClusterNodeTest {
   /** Node ports, each with the two that follow from it free as well. */
   static List<Integer> freePorts(int count) {
     List<Integer> free = new ArrayList<>();
-    // Below those that the system gives to outgoing connections: the first nodes' would take a port of the fourth.
-    int first = 20_000 + (int) (ProcessHandle.current().pid() % 9_000);
-    for (int port = first; free.size() < count && port < 30_000; port++)
+    while (free.size() < count) {
+      int port = NEXT_PORT.getAndIncrement();
       if (free(port) && free(port + 1_000) && free(port + 2_000)) free.add(port);
+    }
     return free;
   }
 
