@@ -191,13 +191,24 @@ class StoredBackupsTest {
     changes(10, 30, A);
     full(20, B, "drill");
     changes(20, 40, B);
-    for (long ts : List.of(Long.MAX_VALUE, ts(25)))
+    for (long ts : List.of(Long.MAX_VALUE, ts(25), ts(35)))
       assertTrue(assertThrows(IOException.class, () -> moment(ts, "")).getMessage().contains("--history: ours ("));
     assertEquals(List.of(ts(30), ts(15), ts(35)),
-        List.of(moment(Long.MAX_VALUE, "ours").ts(), moment(ts(15), "").ts(), moment(ts(35), "").ts()));
+        List.of(moment(Long.MAX_VALUE, "ours").ts(), moment(ts(15), "").ts(), moment(ts(35), "drill").ts()));
     expect(1, "has no history typo, only ours (", "restore", folder, "--history", "typo", "-p", 0);
     expect(0, "ours: 2 sets are whole; the last moment is 1970-01-01T00:00:30Z", "verify", folder);
     expect(0, "restore --history chooses one", "list", folder);
+  }
+
+  @Test
+  void aHistoryThatBeganAfterTheLastBackupOfAnotherMayBeADrill() throws IOException {
+    full(10, A);
+    full(20, B, "drill");
+    changes(20, 40, B);
+    for (long ts : List.of(Long.MAX_VALUE, ts(30)))
+      assertTrue(assertThrows(IOException.class, () -> moment(ts, "")).getMessage().contains("--history: ours ("));
+    assertEquals(List.of(ts(10), ts(40)),
+        List.of(moment(Long.MAX_VALUE, "ours").ts(), moment(Long.MAX_VALUE, "drill").ts()));
   }
 
   private BackupMoment.Pin moment(long ts, String history) throws IOException {

@@ -39,7 +39,7 @@ public record BackupHistory(String name, List<BackupSet> sets, List<SetOrigin> o
   }
 
   /** The end of the last complete set; 0: there is none. */
-  long lastTs() {
+  public long lastTs() {
     return sets.stream().mapToLong(BackupSet::untilTs).max().orElse(0);
   }
 

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides from which history of a storage a restore takes its moment. Where several histories had a state at that time, it takes
- * that of the cluster that is restored, or refuses. Blocks; for one thread.
+ * that of the cluster that is restored, or refuses. Only a switchover ends a history: a cluster that takes no backups may still run,
+ * and a drill or a copy then looks like its replacement. Blocks; for one thread.
  *
  * @param name   the operator's choice; empty: there is none
  * @param target the cluster that is restored; null: not known
@@ -95,16 +96,13 @@ public record HistoryChoice(String name, ClusterLink.Attempt<RespLink.Opener> ta
       // The last backup of a former primary is a copy of its successor.
       if (hasHandedOver(last, Long.MAX_VALUE) || isOwn(last)) return List.of(last);
       List<BackupHistory> found = new ArrayList<>();
-      for (BackupHistory history : all)
-        if (history.equals(last)
-            || ((isOwn(history) || last.isOverlappedBy(history)) && !hasHandedOver(history, Long.MAX_VALUE)))
-          found.add(history);
+      for (BackupHistory history : all) if (!hasHandedOver(history, Long.MAX_VALUE)) found.add(history);
       return found;
     }
 
     List<BackupHistory> at(long ts) throws IOException {
       List<BackupHistory> found = new ArrayList<>();
-      for (BackupHistory history : all) if (hadStateAt(history, ts) && !hasHandedOver(history, ts)) found.add(history);
+      for (BackupHistory history : all) if (hadBegun(history, ts) && !hasHandedOver(history, ts)) found.add(history);
       for (BackupHistory history : found)
         if (isOwn(history) && RestorePlan.reaches(ts, history.sets())) return List.of(history);
       if (!found.isEmpty()) return found;
@@ -113,11 +111,9 @@ public record HistoryChoice(String name, ClusterLink.Attempt<RespLink.Opener> ta
           Comparator.comparingLong((BackupHistory history) -> RestorePlan.nearestTs(ts, history.sets()))));
     }
 
-    /** True also where the backups have a gap. The target's history goes on after its last backup. */
-    private boolean hadStateAt(BackupHistory history, long ts) {
-      boolean hadBegun = history.firstTs() <= ts
+    private static boolean hadBegun(BackupHistory history, long ts) {
+      return history.firstTs() <= ts
           || (!history.fork().equals(SetOrigin.Fork.NONE) && history.fork().sharedTs() < ts);
-      return hadBegun && (ts <= history.lastTs() || isOwn(history));
     }
 
     /** Whether a switchover had passed the primary's role to another history, and this one had not acted as a primary since. */

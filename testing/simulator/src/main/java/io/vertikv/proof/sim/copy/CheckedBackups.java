@@ -3,10 +3,13 @@ package io.vertikv.proof.sim.copy;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.transfer.backup.BackupChain;
+import io.vertikv.transfer.backup.BackupHistories;
+import io.vertikv.transfer.backup.BackupHistory;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.HistoryChoice;
 import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.RestorePlan;
@@ -18,6 +21,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -149,7 +154,7 @@ final class CheckedBackups {
   /** In a run with crashes, one node is killed at some point of the job. */
   private void restoreByJob(SimProcess tool, Site target, boolean replaces) throws IOException {
     SimJobs jobs = new SimJobs(world, tool, target);
-    String id = jobs.submitRestore(folder, replaces);
+    String id = jobs.submitRestore(folder, replaces, newestHistory());
     if (world.swarm.has(SimFeature.CRASHES)) {
       world.pass(random.nextInt(KILL_AFTER_MILLIS_MAX));
       target.kill(1 + random.nextInt(target.size()));
@@ -182,7 +187,16 @@ final class CheckedBackups {
   BankState restore(BackupMoment moment) { return restore(false, () -> moment); }
 
   private BankState restore() {
-    return restore(random.nextInt(RESTORES_PER_JOB) == 0, () -> new BackupMoment(storage, null, Long.MAX_VALUE, report));
+    return restore(random.nextInt(RESTORES_PER_JOB) == 0,
+        () -> new BackupMoment(storage, null, Long.MAX_VALUE, new HistoryChoice(newestHistory(), null), report));
+  }
+
+  /** What the operator names after a loss. Empty: the storage has one history. */
+  private String newestHistory() throws IOException {
+    List<BackupHistory> all = BackupHistories.in(storage).restorable();
+    if (all.size() < 2) return "";
+    SimViolation.check(histories.present() > 0, "the backups have forked, though no commit was lost: %s", all);
+    return Collections.max(all, Comparator.comparingLong(BackupHistory::lastTs)).label();
   }
 
   /** @param moment a job restores the latest one instead */

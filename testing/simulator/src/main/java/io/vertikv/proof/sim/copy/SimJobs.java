@@ -34,7 +34,14 @@ final class SimJobs {
   }
 
   String submitRestore(String folder, boolean replaces) throws IOException {
-    return client.submit(ClusterJobs.JobKind.RESTORE, folder, Map.of("replace", replaces ? "yes" : "no"));
+    return submitRestore(folder, replaces, "");
+  }
+
+  /** @param history empty: none is named */
+  String submitRestore(String folder, boolean replaces, String history) throws IOException {
+    Map<String, String> options = new TreeMap<>(Map.of("replace", replaces ? "yes" : "no"));
+    if (!history.isEmpty()) options.put("history", history);
+    return client.submit(ClusterJobs.JobKind.RESTORE, folder, options);
   }
 
   void follow(String id, Report report) throws IOException { client.follow(id, report); }

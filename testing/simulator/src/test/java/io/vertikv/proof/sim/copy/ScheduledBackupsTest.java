@@ -269,7 +269,8 @@ class ScheduledBackupsTest {
     link(old).call("SET", "k", "stale");
     assertTrue(next(old, ScheduleStep.INCREMENTAL).cause().contains("has taken over the schedule"));
     assertRefused("belongs to the schedule of", () -> schedule(old, NEVER, 1, "incremental-every", "10"));
-    assertEquals("promoted", restoredValue());
+    assertRefused("choose one with --history", this::restoredValue);
+    assertEquals("promoted", restoredValue(Long.MAX_VALUE, new HistoryChoice(id(standby.site()), null)));
   }
 
   @Test
@@ -334,7 +335,7 @@ class ScheduledBackupsTest {
     Site original = site("original", true);
     set(original, "shared");
     command(original).increment();
-    Site staging = original.startCopy("staging", false);
+    Site staging = original.startCopy("staging", true);
     set(original, "original");
     set(staging, "staging");
     command(staging).increment();
@@ -342,7 +343,7 @@ class ScheduledBackupsTest {
     assertRefused("not on this cluster's timeline", () -> restoredValue(copied, into(original)));
     command(original).increment();
     assertRefused("choose one with --history", () -> restoredValue(copied, HistoryChoice.NONE));
-    assertEquals("original", restoredValue());
+    assertEquals("original", restoredValue(Long.MAX_VALUE, into(original)));
     command(staging).increment();
     assertRefused("choose one with --history", this::restoredValue);
   }
@@ -364,6 +365,8 @@ class ScheduledBackupsTest {
     new JobClient(link(drill)).unschedule();
     assertRefused("The history of this cluster is " + id(primary), () -> restoredValue(during, into(primary)));
     assertRefused("choose one with --history", () -> restoredValue(Long.MAX_VALUE, into(primary)));
+    for (long ts : List.of(during, Long.MAX_VALUE))
+      assertRefused(id(primary), () -> restoredValue(ts, HistoryChoice.NONE));
 
     command(primary).increment();
     assertEquals("primary", restoredValue(during, into(primary)));
