@@ -15,7 +15,8 @@ public final class BackupChain {
   private static final String NOT_KEPT = "the cluster has not kept the changes since any backup here (there was no lease, or "
       + "it lapsed, was dropped, or exceeded disk.lease-max; see the nodes' logs)";
   private static final String ROLLED_BACK = "the last backup is not on the cluster's timeline (the cluster has gone back to "
-      + "an earlier state, such as an older copy of its folders, or a copy of the cluster has written here)";
+      + "an earlier state, such as an older copy of its folders; or it runs on a copy of its folders; or such a copy has "
+      + "written here)";
   /** An idle archive writes a manifest this often, so that the storage shows how long nothing has changed. */
   private static final Duration IDLE_MAX = Duration.ofHours(1);
 

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 /**
  * The sets that stem from one sequence of commits. A cluster's first history has the cluster's id as its name. A copy of the
  * cluster's folders has the same id, whether it runs beside the original or replaces it. So a cluster that finds a set of its
- * history which is not on its own timeline begins a <em>fork</em>: a history named {@code ID-fork-CHAIN}.
+ * history which is not on its own timeline, or which stems from the original of its folders ({@link SourceNode}), begins a
+ * <em>fork</em>: a history named {@code ID-fork-CHAIN}.
  *
  * @param name    empty: no manifest names it
  * @param sets    oldest first
@@ -59,8 +60,15 @@ public record BackupHistory(String name, List<BackupSet> sets, List<SetOrigin> o
   /** Whether this is the history of the cluster as it runs. Blocks. */
   boolean continuesIn(ClusterLink link, BackupStorage storage) throws IOException {
     Set<String> checked = new HashSet<>();
+    SourceNode present = SourceNode.of(link);
+    boolean isFolderChecked = false;
     for (BackupSet set : looseEnds()) {
-      TimelinePosition end = set.endIn(storage);
+      BackupManifest.Source source = BackupManifest.sourceOf(set, storage);
+      if (!isFolderChecked && present.isSameStoreAs(source.origin().node())) {
+        if (present.runsOnCopyOf(source.origin().node())) return false;
+        isFolderChecked = true;
+      }
+      TimelinePosition end = new TimelinePosition(set.untilTs(), source.timeline());
       // A position vouches for the earlier ones with its id.
       if ((checked.add(end.timeline()) || end.timeline().equals(TimelinePosition.UNKNOWN)) && !end.isInHistory(link))
         return false;

@@ -208,7 +208,8 @@ public final class BackupWriter {
     BackupHistories histories = BackupHistories.in(storage);
     BackupHistories.Naming naming = histories.naming(link, clusterId, BackupSet.chainOf(id));
     BackupManifest.Source source = new BackupManifest.Source(naming.name(), BulkLoader.wordBytesMax(link),
-        end.position().timeline(), List.of(), SetOrigin.of(naming.fork(), snapshot.moment().state()));
+        end.position().timeline(), List.of(),
+        SetOrigin.of(naming.fork(), snapshot.moment().state(), SourceNode.of(link)));
     BackupManifest manifest = new BackupManifest(id, end.position().ts(), source, scanned.parts(), end.catchUp(),
         RestoredUsers.lines(link), settings(link));
     requireParts(manifest, histories.sets());
@@ -287,7 +288,7 @@ public final class BackupWriter {
     long endTs = Math.max(moment.ts(), from.untilTs() + 1);
     BackupWork.StoredChanges stored = work.storeChanges(link, id, from.position, endTs);
     BackupManifest.Source source = BackupManifest.Source.ofChanges(stored.end().timeline(),
-        IncompleteSpans.between(link, from.untilTs(), stored.end().ts()), moment.state());
+        IncompleteSpans.between(link, from.untilTs(), stored.end().ts()), moment.state(), SourceNode.of(link));
     return new BackupManifest(stored.id(), stored.end().ts(), source, stored.parts(), List.of(),
         RestoredUsers.lines(link), settings(link));
   }

@@ -37,10 +37,14 @@ public record FolderIdentity(long inode, long birth, String place) {
   String text() { return inode + "," + birth + "," + place; }
 
   /** @param recorded the {@link #text} of an earlier start, or any other text */
-  boolean isSameAs(String recorded) {
-    String[] parts = recorded.split(",", -1);
-    if (parts.length != 3) return false;
-    boolean isSameBirth = birth == 0 || parts[1].equals("0") || parts[1].equals(Long.toString(birth));
-    return (parts[0].equals(Long.toString(inode)) && isSameBirth) || parts[2].equals(place);
+  boolean isSameAs(String recorded) { return areSame(text(), recorded); }
+
+  /** Compares two {@linkplain #text texts}. */
+  static boolean areSame(String oneText, String otherText) {
+    String[] one = oneText.split(",", -1);
+    String[] other = otherText.split(",", -1);
+    if (one.length != 3 || other.length != 3) return false;
+    boolean isSameBirth = one[1].equals("0") || other[1].equals("0") || one[1].equals(other[1]);
+    return (one[0].equals(other[0]) && isSameBirth) || one[2].equals(other[2]);
   }
 }

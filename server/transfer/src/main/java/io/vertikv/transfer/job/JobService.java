@@ -5,9 +5,11 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.transfer.backup.SourceNode;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.standby.PrimaryAccess;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -168,7 +170,10 @@ public final class JobService implements ClusterJobs {
 
   @Override
   public void status(Consumer<RespReply> done) {
-    records.shared().refresh(host.loop(), replying(done, () -> RespReply.bulk(status().toJson().encode())));
+    records.shared().refresh(host.loop(), replying(done, () -> {
+      JsonObject json = status().toJson();
+      return RespReply.bulk((node.gateway() ? json : SourceNode.describe(node.store(), node.folder(), json)).encode());
+    }));
   }
 
   @Override

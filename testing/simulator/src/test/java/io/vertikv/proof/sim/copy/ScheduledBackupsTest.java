@@ -349,6 +349,31 @@ class ScheduledBackupsTest {
   }
 
   @Test
+  void aCopyOfAClusterWithoutAScheduleBeginsAHistoryOfItsOwnThoughTheOriginalIsIdle() throws IOException {
+    Site original = site("original", true);
+    set(original, "original");
+    command(original).increment();
+    List<BackupSet> ofOriginal = BackupSet.allIn(storage);
+    Site staging = original.startCopy("staging", false);
+    long staged = set(staging, "staging");
+    command(staging).increment();
+    for (long ts : List.of(staged, Long.MAX_VALUE))
+      assertRefused("choose one with --history: " + id(original), () -> restoredValue(ts, HistoryChoice.NONE));
+    assertEquals("staging", restoredValue(Long.MAX_VALUE, into(staging)));
+
+    Site scheduled = original.startCopy("scheduled", false);
+    schedule(scheduled, "20", 1);
+    for (int round = 0; round < 3; round++) next(scheduled, ScheduleStep.PRUNE);
+    assertEquals(ofOriginal, OwnBackups.of(id(original), storage).sets());
+
+    for (Site site : List.of(original, staging)) {
+      command(site).increment();
+      assertEquals(1, OwnBackups.of(link(site), storage).full().size());
+    }
+    assertEquals("original", restoredValue(Long.MAX_VALUE, new HistoryChoice(id(original), null)));
+  }
+
+  @Test
   void aPrimaryNeverGetsTheValueOfADrill() throws IOException {
     Site primary = site("primary", true);
     long before = set(primary, "before");
