@@ -25,7 +25,7 @@ public final class LongReply {
   /** A string of which a part was written; null: none. */
   private RespReply.Bulk cut;
   private int written;
-  /** False: a later page continues the string that is cut. */
+  /** False: a later page continues the string that is cut, or its bytes are already encoded. */
   private boolean endsString = true;
   /** The head of a streamed reply that is yet to be written; 0: none. */
   private char headType;
@@ -88,6 +88,12 @@ public final class LongReply {
         RespEncoder.head('$', bulk.length(), out);
         cut = bulk;
         written = 0;
+        endsString = true;
+      }
+      case RespReply.Encoded(byte[] all) when all.length > bytes - out.readableBytes() -> {
+        cut = new RespReply.Bulk(all, 0, all.length);
+        written = 0;
+        endsString = false;
       }
       case RespReply.Array(List<RespReply> all) -> open('*', all.size(), all, false, out);
       case RespReply.SetOf(List<RespReply> all) -> open(version == 3 ? '~' : '*', all.size(), all, false, out);

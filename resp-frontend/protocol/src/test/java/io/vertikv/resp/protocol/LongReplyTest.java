@@ -47,7 +47,7 @@ class LongReplyTest {
   private static String text(ByteBuf bytes) { return bytes.toString(StandardCharsets.ISO_8859_1); }
 
   private RespReply draw(int depth) {
-    int kind = random.nextInt(depth == 3 ? 4 : 8);
+    int kind = random.nextInt(depth == 3 ? 4 : 9);
     return switch (kind) {
       case 0 -> RespReply.NIL;
       case 1 -> RespReply.decimal(random.nextInt(100) / 8.0);
@@ -55,6 +55,7 @@ class LongReplyTest {
       case 4 -> RespReply.array(items(depth));
       case 5 -> RespReply.set(items(depth));
       case 6 -> RespReply.map(pairs(depth));
+      case 7 -> RespEncoder.encoded(draw(depth + 1), 2);
       default -> RespReply.pairs(pairs(depth));
     };
   }
