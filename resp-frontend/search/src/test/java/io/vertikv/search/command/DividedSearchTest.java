@@ -3,6 +3,8 @@ package io.vertikv.search.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.command.Args;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.search.aggregate.DividedIndex;
 import java.util.Collections;
 import java.util.List;
@@ -94,6 +96,19 @@ class DividedSearchTest {
     assertEquals(3, index.partBytes().size());
     index.betweenRounds(() -> index.write("DEL k21", "HSET new n 20.5"));
     assertEquals("[30 new {n 20.5} k22 {n 22}]", index.ask(DocumentSearch.COMMAND, 3, DEEP));
+  }
+
+  @Test
+  void aRowThatChangesBetweenTheRoundsGivesWayToTheNextAlsoInACursor() {
+    for (String cursor : List.of("", " WITHCURSOR")) {
+      DividedIndex index = numbered(30, 1);
+      index.betweenRounds(() -> index.write("HSET k20 n 100", "DEL k19"));
+      Args args = DividedIndex.args("FT.AGGREGATE i * LOAD 2 n body SORTBY 1 @n LIMIT 20 2" + cursor);
+      RespReply reply = index.run(SearchCommands.read(args), 3, args, 2);
+      if (reply instanceof RespReply.Attributed(_, RespReply rows)) reply = rows;
+      assertEquals((cursor.isEmpty() ? "[29 " : "[") + "{n 21 body x} {n 22 body x}]", DividedIndex.shown(reply));
+      assertEquals(2, index.partBytes().size());
+    }
   }
 
   @Test
