@@ -3,8 +3,8 @@ package io.vertikv.search.index;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The counts behind the scores of one query, over the documents of some ranges. They depend only on those documents, so
@@ -28,8 +28,9 @@ public record WordCounts(long documents, long length, List<Long> having) {
 
   /** @param other {@link #fits} */
   public WordCounts plus(WordCounts other) {
-    return new WordCounts(documents + other.documents, length + other.length,
-        IntStream.range(0, having.size()).mapToObj(i -> having.get(i) + other.having.get(i)).toList());
+    List<Long> sums = new ArrayList<>(having.size());
+    for (int i = 0; i < having.size(); i++) sums.add(having.get(i) + other.having.get(i));
+    return new WordCounts(documents + other.documents, length + other.length, sums);
   }
 
   public ByteWriter writeTo(ByteWriter out) {

@@ -113,9 +113,7 @@ final class ClauseCursors {
   }
 
   private DocCursor words(Clause.Words words) throws IOException {
-    TermUnion union = new TermUnion(search);
-    boolean scores = search.statistics().scores(words);
-    search.eachWord(words.pattern(), at -> union.addWord(at, words.fields(), scores));
+    TermUnion union = search.meeting(words);
     return union.cursor(0) instanceof DocCursor documents ? scored(words, documents, union::frequency) : null;
   }
 

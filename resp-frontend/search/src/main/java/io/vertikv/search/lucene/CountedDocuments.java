@@ -3,13 +3,11 @@ package io.vertikv.search.lucene;
 import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.query.Clause;
 import io.vertikv.search.query.SearchQuery;
-import io.vertikv.search.query.TermPattern;
 import io.vertikv.store.bytes.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.DocIdSetIterator;
@@ -22,14 +20,17 @@ import org.apache.lucene.util.FixedBitSet;
 final class CountedDocuments {
   /** A word in more than one of so many documents is counted faster in a set of bits. */
   private static final int SPARSENESS_MIN = 64;
+  /** The count of a word in so many documents is worth remembering. */
+  private static final int FREQUENT_MIN = 512;
+  private static final int[] NONE = {};
 
   private final LiveInRanges live;
   /** Those of the live documents that were deleted or replaced since the refresh; rising. */
   private final int[] hidden;
 
-  CountedDocuments(LiveInRanges live, IntStream hidden) {
+  CountedDocuments(LiveInRanges live, int[] hidden) {
     this.live = live;
-    this.hidden = hidden.filter(live.documents()::get).toArray();
+    this.hidden = hidden;
   }
 
   /** @param words see {@link SearchQuery#scoredWords} */
@@ -39,7 +40,7 @@ final class CountedDocuments {
     search.endPass();
     List<Long> having = new ArrayList<>(words.size());
     for (Clause word : words) {
-      having.add(word instanceof Clause.Words(TermPattern pattern, _)
+      having.add(word instanceof Clause.Words pattern
           ? having(search, pattern)
           : having(search, ((Clause.Word) word).term()));
       search.endPass();
@@ -47,16 +48,17 @@ final class CountedDocuments {
     return new WordCounts(live.count() - hidden.length, length, having);
   }
 
-  private long having(SegmentSearch search, TermPattern pattern) throws IOException {
-    TermUnion union = new TermUnion(search);
-    search.eachWord(pattern, union::add);
-    return union.documents() instanceof DocIdSetIterator documents ? among(search, documents) : 0;
+  private long having(SegmentSearch search, Clause.Words pattern) throws IOException {
+    return search.having(pattern).documents() instanceof DocIdSetIterator all ? among(search, all, hidden) : 0;
   }
 
   private long having(SegmentSearch search, Bytes word) throws IOException {
     if (!(search.seekWord(word) instanceof TermsEnum at)) return 0;
-    if (live.count() < search.documents()) return among(search, at.postings(null, PostingsEnum.NONE));
     long count = at.docFreq();
+    if (live.count() < search.documents()) {
+      if (count < FREQUENT_MIN) return among(search, at.postings(null, PostingsEnum.NONE), hidden);
+      count = havingFrequent(search, word, at);
+    }
     if (hidden.length == 0) return count;
     search.budget().spend(Math.min(count, hidden.length));
     PostingsEnum postings = at.postings(null, PostingsEnum.NONE);
@@ -64,18 +66,27 @@ final class CountedDocuments {
     return count;
   }
 
-  private long among(SegmentSearch search, DocIdSetIterator documents) throws IOException {
+  /** With the hidden documents, which differ from one query to the next. */
+  private long havingFrequent(SegmentSearch search, Bytes word, TermsEnum at) throws IOException {
+    if (live.frequentWords().get(word) instanceof Long known) return known;
+    long count = among(search, at.postings(null, PostingsEnum.NONE), NONE);
+    live.remember(word, count);
+    return count;
+  }
+
+  /** @param excepted rising */
+  private long among(SegmentSearch search, DocIdSetIterator documents, int[] excepted) throws IOException {
     search.budget().spend(1 + documents.cost() / Long.SIZE);
     long count = 0;
     if (documents.cost() <= search.documents() / SPARSENESS_MIN) {
       for (int doc = documents.nextDoc(); doc != DocCursor.END; doc = documents.nextDoc())
-        if (live.documents().get(doc) && Arrays.binarySearch(hidden, doc) < 0) count++;
+        if (live.documents().get(doc) && Arrays.binarySearch(excepted, doc) < 0) count++;
       return count;
     }
     search.keepBits();
     FixedBitSet bits = new FixedBitSet(search.documents());
     bits.or(documents);
-    for (int doc : hidden) bits.clear(doc);
+    for (int doc : excepted) bits.clear(doc);
     return FixedBitSet.intersectionCount(bits, live.documents());
   }
 }

@@ -6,6 +6,7 @@ import io.vertikv.search.index.SearchMatch;
 import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.match.HeldDocuments;
 import io.vertikv.search.match.NearestDocuments;
+import io.vertikv.search.match.PatternHolders;
 import io.vertikv.search.match.WordStatistics;
 import io.vertikv.search.query.Clause;
 import io.vertikv.search.query.SearchQuery;
@@ -20,6 +21,9 @@ import java.util.function.Consumer;
 
 /** One query's work on a view: on each segment in turn, and on the documents in the heap. For one thread. */
 final class IndexSearch {
+  /** Beyond so much, patterns are expanded for their counts, and again in each segment's turn. */
+  private static final int UNION_BYTES_MAX = 1 << 20;
+
   private final HeldDocuments.Schema schema;
   private final RefreshedReader files;
   private final HeldDocuments held;
@@ -27,7 +31,10 @@ final class IndexSearch {
   private final SearchQuery query;
   private final List<SegmentSearch> segments = new ArrayList<>();
   private final Map<VectorProbe, byte[]> scaled = new HashMap<>();
+  private final PatternHolders holders = new PatternHolders();
   private WordStatistics statistics;
+  /** None if the query only counts. */
+  private long unionBytesLeft;
 
   /** @param visible for each segment of the files */
   IndexSearch(HeldDocuments.Schema schema, RefreshedReader files, List<VisibleDocuments> visible, HeldDocuments held,
@@ -50,10 +57,18 @@ final class IndexSearch {
 
   byte[] scaled(VectorProbe probe) { return scaled.computeIfAbsent(probe, _ -> ScaledBytes.of(probe.floats())); }
 
+  /** Whether the documents of a further pattern are kept from its count until the search. */
+  boolean keepsUnions() { return unionBytesLeft > 0; }
+
+  void keepUnion(long bytes) {
+    budget().keep(bytes);
+    unionBytesLeft -= bytes;
+  }
+
   WordCounts count() {
     try {
       List<Clause> words = query.scoredWords();
-      WordCounts sum = held.count(scope, query);
+      WordCounts sum = held.count(scope, words, holders);
       for (SegmentSearch segment : segments) sum = sum.plus(segment.visible().counted().count(segment, words));
       return sum;
     } catch (IOException failure) {
@@ -62,6 +77,7 @@ final class IndexSearch {
   }
 
   void run(Consumer<SearchMatch> visitor) throws IOException {
+    unionBytesLeft = UNION_BYTES_MAX;
     statistics = new WordStatistics(query, scope.round(), this::count);
     if (query.nearest() != null) {
       visitNearest(visitor);
@@ -71,7 +87,7 @@ final class IndexSearch {
       if (segment.cursor(query.clause()) instanceof DocCursor cursor) visitAll(segment, cursor, visitor);
       segment.endPass();
     }
-    held.search(scope, query, statistics, visitor);
+    held.search(scope, query, statistics, holders, visitor);
   }
 
   private void visitAll(SegmentSearch segment, DocCursor cursor, Consumer<SearchMatch> visitor) throws IOException {

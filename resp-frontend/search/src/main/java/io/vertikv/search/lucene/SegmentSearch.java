@@ -8,9 +8,7 @@ import io.vertikv.search.query.TermPattern;
 import io.vertikv.search.query.VectorProbe;
 import io.vertikv.store.bytes.Bytes;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.LeafReader;
@@ -27,9 +25,6 @@ import org.apache.lucene.util.BytesRef;
 final class SegmentSearch {
   private static final int LOOKUP_BYTES = 160;
 
-  /** A pattern that fits more words is compared with the segment's words again. */
-  private static final int REMEMBERED_WORDS_MAX = 64;
-
   /** Where a word's documents are; no state: the segment lacks it. */
   private record Lookup(BytesRef word, TermState state) {}
 
@@ -39,8 +34,8 @@ final class SegmentSearch {
   private final VisibleDocuments visible;
   /** A word is looked up for the statistics before its segment's turn. */
   private final Map<Bytes, Lookup> lookups = new HashMap<>();
-  /** So is a pattern, and a fuzzy one takes longer to expand than to search. */
-  private final Map<TermPattern, List<Lookup>> expansions = new HashMap<>();
+  /** So is a pattern, whose words take longer to find than their documents take to visit. */
+  private final Map<Clause.Words, TermUnion> unions = new HashMap<>();
   private TermsEnum words;
   private NumericDocValues lengths;
   private int length;
@@ -114,29 +109,41 @@ final class SegmentSearch {
       lookup = new Lookup(bytes, words().seekExact(bytes) ? words().termState() : null);
       lookups.put(word, lookup);
     }
-    return lookup.state() == null ? null : seek(lookup);
+    if (lookup.state() == null) return null;
+    words.seekExact(lookup.word(), lookup.state());
+    return words;
   }
 
   /** Visits the words that fit a pattern. */
   void eachWord(TermPattern pattern, FittingTerms.Visitor visitor) throws IOException {
-    List<Lookup> known = expansions.get(pattern);
-    if (known != null) {
-      for (Lookup lookup : known) visitor.visit(seek(lookup));
-      return;
-    }
-    List<Lookup> found = new ArrayList<>();
-    FittingTerms.each(Terms.getTerms(reader, LuceneLayout.TEXT), pattern, budget(), at -> {
-      if (found.size() <= REMEMBERED_WORDS_MAX) found.add(new Lookup(BytesRef.deepCopyOf(at.term()), at.termState()));
-      visitor.visit(at);
-    });
-    if (found.size() > REMEMBERED_WORDS_MAX) return;
-    budget().keep(LOOKUP_BYTES + found.stream().mapToLong(lookup -> LOOKUP_BYTES + lookup.word().length).sum());
-    expansions.put(pattern, found);
+    FittingTerms.each(Terms.getTerms(reader, LuceneLayout.TEXT), pattern, budget(), visitor);
   }
 
-  private TermsEnum seek(Lookup lookup) throws IOException {
-    words().seekExact(lookup.word(), lookup.state());
-    return words;
+  /** The documents that meet a pattern, with their frequencies if it adds to scores. */
+  TermUnion meeting(Clause.Words clause) throws IOException {
+    if (unions.get(clause) instanceof TermUnion known) return known;
+    TermUnion union = new TermUnion(this);
+    boolean scores = statistics().scores(clause);
+    eachWord(clause.pattern(), at -> union.addWord(at, clause.fields(), scores));
+    return union;
+  }
+
+  /** The documents with a word that fits a scored pattern, in any field. The same pass prepares {@link #meeting}. */
+  TermUnion having(Clause.Words clause) throws IOException {
+    TermUnion inAnyField = new TermUnion(this);
+    if (!whole.keepsUnions()) {
+      eachWord(clause.pattern(), inAnyField::add);
+      return inAnyField;
+    }
+    boolean coversAll = layout().coversAll(clause.fields());
+    TermUnion inFields = coversAll ? inAnyField : new TermUnion(this);
+    eachWord(clause.pattern(), at -> {
+      if (!coversAll) inAnyField.add(at);
+      inFields.addWord(at, clause.fields(), true);
+    });
+    whole.keepUnion(LOOKUP_BYTES + inFields.finish());
+    unions.put(clause, inFields);
+    return inAnyField;
   }
 
   private TermsEnum words() throws IOException {

@@ -5,6 +5,7 @@ import io.vertikv.search.query.TextFields;
 import java.io.IOException;
 import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.search.DocIdSet;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.util.DocIdSetBuilder;
 
@@ -13,10 +14,13 @@ final class TermUnion {
   private static final int PAGE_DOCUMENTS = 256;
 
   private final SegmentSearch search;
-  /** Null: there is no document yet. */
-  private DocIdSetBuilder documents;
+  /** Null: there is no term yet, or no further one will come. */
+  private DocIdSetBuilder builder;
+  /** Null: there is no term, or a further one may come. */
+  private DocIdSet documents;
   /** In pages, which exist only where a frequency is above 1; null: none is. */
   private char[][] frequencies;
+  private long frequenciesBytes;
   private PostingsEnum postings;
 
   TermUnion(SegmentSearch search) { this.search = search; }
@@ -36,34 +40,40 @@ final class TermUnion {
     postings = at.postings(postings, WordCursor.flags(search.layout(), fields, scores, false));
     search.budget().spend(1 + postings.cost() / Long.SIZE);
     WordCursor word = new WordCursor(search, null, postings, fields);
+    DocIdSetBuilder.BulkAdder adder = builder().grow(at.docFreq());
     for (int doc = word.advance(0); doc != DocCursor.END; doc = word.advance(doc + 1)) {
-      builder().grow(1).add(doc);
+      adder.add(doc);
       if (scores) raise(doc, Math.min(word.frequency(), ScoreFormula.PATTERN_FREQUENCY_MAX));
     }
     word.release();
   }
 
   private DocIdSetBuilder builder() {
-    if (documents == null) {
+    if (builder == null) {
       search.keepBits();
-      documents = new DocIdSetBuilder(search.documents());
+      builder = new DocIdSetBuilder(search.documents());
     }
-    return documents;
+    return builder;
   }
 
   private void raise(int doc, int frequency) {
     if (frequency <= frequency(doc)) return;
     if (frequencies == null) {
       int pages = Math.ceilDiv(search.documents(), PAGE_DOCUMENTS);
-      search.keep((long) Long.BYTES * pages);
+      keep((long) Long.BYTES * pages);
       frequencies = new char[pages][];
     }
     int page = doc / PAGE_DOCUMENTS;
     if (frequencies[page] == null) {
-      search.keep(Character.BYTES * PAGE_DOCUMENTS);
+      keep(Character.BYTES * PAGE_DOCUMENTS);
       frequencies[page] = new char[PAGE_DOCUMENTS];
     }
     frequencies[page][doc % PAGE_DOCUMENTS] = (char) frequency;
+  }
+
+  private void keep(long bytes) {
+    search.keep(bytes);
+    frequenciesBytes += bytes;
   }
 
   /** The highest among the words of one of the documents. */
@@ -72,9 +82,18 @@ final class TermUnion {
     return page == null ? 1 : Math.max(1, page[doc % PAGE_DOCUMENTS]);
   }
 
-  /** Once, after the last term. Null: there are none. */
+  /** After the last term. Returns the bytes of heap that the union holds from then on. */
+  long finish() {
+    if (builder != null) documents = builder.build();
+    builder = null;
+    postings = null;
+    return documents == null ? 0 : documents.ramBytesUsed() + frequenciesBytes;
+  }
+
+  /** After the last term. Null: there are none. */
   DocIdSetIterator documents() throws IOException {
-    return documents == null ? null : documents.build().iterator();
+    finish();
+    return documents == null ? null : documents.iterator();
   }
 
   /** As {@link #documents}. */

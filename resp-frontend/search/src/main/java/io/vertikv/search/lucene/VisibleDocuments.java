@@ -4,7 +4,6 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.util.Bits;
@@ -73,9 +72,15 @@ final class VisibleDocuments implements Bits {
 
   /** Those that count for scores. */
   CountedDocuments counted() throws IOException {
-    return new CountedDocuments(segment.liveIn(inRanges), IntStream.range(firstAmendment, amendmentsEnd)
-        .filter(at -> amendments.values()[at].deadlines().equals(HeldChanges.HIDDEN))
-        .map(at -> amendments.numbers()[at] - base));
+    LiveInRanges inFiles = segment.liveIn(inRanges);
+    int[] hidden = new int[amendmentsEnd - firstAmendment];
+    int count = 0;
+    for (int at = firstAmendment; at < amendmentsEnd; at++) {
+      int doc = amendments.numbers()[at] - base;
+      if (amendments.values()[at].deadlines().equals(HeldChanges.HIDDEN) && inFiles.documents().get(doc))
+        hidden[count++] = doc;
+    }
+    return new CountedDocuments(inFiles, Arrays.copyOf(hidden, count));
   }
 
   int estimate() {

@@ -18,6 +18,7 @@ import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoublePredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Tests documents in the heap against one query. For one thread. */
@@ -29,6 +30,7 @@ final class DocumentMatcher implements SearchMatch {
   private final QueryBudget budget;
   private float[] scratch = new float[0];
   private IndexedDocument document;
+  private Predicate<TermPattern> mayFit;
   /** What the phrases that are being tested have taken from the budget. */
   private long placesBytes;
 
@@ -40,14 +42,18 @@ final class DocumentMatcher implements SearchMatch {
     this.budget = budget;
   }
 
-  /** Moves to a document, and says whether it meets the query's clause. */
-  boolean test(IndexedDocument next) {
+  /** Moves to a document, and says whether it meets the query's clause. @param patterns those that it may have */
+  boolean test(IndexedDocument next, Predicate<TermPattern> patterns) {
     document = next;
+    mayFit = patterns;
     return next.failure() == null && meets(query.clause());
   }
 
   /** Moves to a document that has passed the {@link #test}. */
-  void moveTo(IndexedDocument next) { document = next; }
+  void moveTo(IndexedDocument next) {
+    document = next;
+    mayFit = _ -> true;
+  }
 
   private boolean meets(Clause clause) {
     budget.spend(1);
@@ -89,6 +95,7 @@ final class DocumentMatcher implements SearchMatch {
   }
 
   private List<DocumentText.Occurrences> fitting(Clause.Words words) {
+    if (!mayFit.test(words.pattern())) return List.of();
     List<DocumentText.Occurrences> fitting = new ArrayList<>();
     for (DocumentText.Occurrences term : document.text().terms()) {
       budget.spend(words.pattern().steps(term.term().length()));

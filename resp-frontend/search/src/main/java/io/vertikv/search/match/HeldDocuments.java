@@ -16,6 +16,8 @@ import io.vertikv.search.query.SearchQuery;
 import io.vertikv.search.query.TermPattern;
 import io.vertikv.search.query.VectorArithmetic;
 import io.vertikv.store.bytes.Bytes;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -24,6 +26,8 @@ import java.util.stream.Stream;
 public final class HeldDocuments {
   /** What all documents of an index share. */
   public record Schema(IndexSpec index, TextLayout layout, VectorArithmetic arithmetic) {}
+
+  private static final int HEAP_BYTES_PER_PATTERN = 96;
 
   private final Schema schema;
   private final List<HeldDocument> documents;
@@ -38,18 +42,44 @@ public final class HeldDocuments {
     return documents.stream().map(HeldDocument::document).filter(document -> document.failure() == null);
   }
 
-  /** See {@link SearchView#count}. */
-  public WordCounts count(QueryScope scope, SearchQuery query) {
-    List<DocumentText> texts = documents.stream()
-        .filter(held -> held.document().failure() == null && held.liesIn(scope.ranges()))
-        .map(held -> held.document().text()).toList();
-    return new WordCounts(texts.size(), texts.stream().mapToLong(DocumentText::length).sum(), query.scoredWords()
-        .stream().map(word -> texts.stream().filter(text -> has(text, word, scope.budget())).count()).toList());
+  /** See {@link SearchView#count}. @param words see {@link SearchQuery#scoredWords}. @param holders is filled */
+  public WordCounts count(QueryScope scope, List<Clause> words, PatternHolders holders) {
+    // Null stands for a document that does not count.
+    DocumentText[] texts = new DocumentText[documents.size()];
+    long count = 0;
+    long length = 0;
+    for (int i = 0; i < texts.length; i++) {
+      HeldDocument held = documents.get(i);
+      if (held.document().failure() != null || !scope.isWhole() && !held.liesIn(scope.ranges())) continue;
+      texts[i] = held.document().text();
+      count++;
+      length += texts[i].length();
+    }
+    List<Long> having = new ArrayList<>(words.size());
+    for (Clause word : words) {
+      scope.budget().spend(texts.length);
+      having.add(word instanceof Clause.Words(TermPattern pattern, _)
+          ? having(texts, pattern, holders, scope.budget())
+          : having(texts, ((Clause.Word) word).term()));
+    }
+    return new WordCounts(count, length, having);
   }
 
-  private static boolean has(DocumentText text, Clause word, QueryBudget budget) {
-    budget.spend(1);
-    if (!(word instanceof Clause.Words(TermPattern pattern, _))) return text.get(((Clause.Word) word).term()) != null;
+  private static long having(DocumentText[] texts, Bytes word) {
+    long count = 0;
+    for (DocumentText text : texts) if (text != null && text.get(word) != null) count++;
+    return count;
+  }
+
+  private static long having(DocumentText[] texts, TermPattern pattern, PatternHolders holders, QueryBudget budget) {
+    budget.keep(HEAP_BYTES_PER_PATTERN + texts.length / Byte.SIZE);
+    BitSet numbers = new BitSet(texts.length);
+    for (int i = 0; i < texts.length; i++) if (texts[i] != null && has(texts[i], pattern, budget)) numbers.set(i);
+    holders.put(pattern, numbers);
+    return numbers.cardinality();
+  }
+
+  private static boolean has(DocumentText text, TermPattern pattern, QueryBudget budget) {
     for (DocumentText.Occurrences term : text.terms()) {
       budget.spend(pattern.steps(term.term().length()));
       if (pattern.fits(term.term())) return true;
@@ -57,10 +87,16 @@ public final class HeldDocuments {
     return false;
   }
 
-  /** Visits the documents in the scope that meet the query's clause. */
-  public void search(QueryScope scope, SearchQuery query, WordStatistics statistics, Consumer<SearchMatch> visitor) {
+  /** Visits the documents in the scope that meet the query's clause. @param holders of {@link #count}, or empty */
+  public void search(QueryScope scope, SearchQuery query, WordStatistics statistics, PatternHolders holders,
+      Consumer<SearchMatch> visitor) {
     DocumentMatcher matcher = new DocumentMatcher(schema, query, statistics, scope.budget());
-    for (HeldDocument held : documents) if (matcher.test(held.document()) && held.isIn(scope)) visitor.accept(matcher);
+    for (int i = 0; i < documents.size(); i++) {
+      int number = i;
+      HeldDocument held = documents.get(i);
+      if (matcher.test(held.document(), pattern -> holders.mayHave(number, pattern)) && held.isIn(scope))
+        visitor.accept(matcher);
+    }
   }
 
   /** Offers the same documents as the query's nearest. */
@@ -68,7 +104,7 @@ public final class HeldDocuments {
     DocumentMatcher matcher = new DocumentMatcher(schema, query, statistics, scope.budget());
     for (int i = 0; i < documents.size(); i++) {
       HeldDocument held = documents.get(i);
-      if (matcher.test(held.document()) && held.isIn(scope)
+      if (matcher.test(held.document(), _ -> true) && held.isIn(scope)
           && matcher.distanceTo(query.nearest().probe()) instanceof Double distance)
         nearest.offer(distance, NearestDocuments.HELD, i, matcher::name);
     }

@@ -7,6 +7,7 @@ import io.vertikv.search.index.SearchView;
 import io.vertikv.search.index.WordCounts;
 import io.vertikv.search.match.HeldDocuments;
 import io.vertikv.search.match.NearestDocuments;
+import io.vertikv.search.match.PatternHolders;
 import io.vertikv.search.match.WordStatistics;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.store.bytes.Bytes;
@@ -16,13 +17,15 @@ import java.util.function.Consumer;
 /** All documents of a naive index at one moment. */
 record NaiveView(HeldDocuments documents) implements SearchView {
   @Override
-  public WordCounts count(QueryScope scope, SearchQuery query) { return documents.count(scope, query); }
+  public WordCounts count(QueryScope scope, SearchQuery query) {
+    return documents.count(scope, query.scoredWords(), new PatternHolders());
+  }
 
   @Override
   public void search(QueryScope scope, SearchQuery query, Consumer<SearchMatch> visitor) {
     WordStatistics statistics = new WordStatistics(query, scope.round(), () -> count(scope, query));
     if (query.nearest() == null) {
-      documents.search(scope, query, statistics, visitor);
+      documents.search(scope, query, statistics, new PatternHolders(), visitor);
       return;
     }
     NearestDocuments nearest = new NearestDocuments(query.nearest().count(), scope.budget());

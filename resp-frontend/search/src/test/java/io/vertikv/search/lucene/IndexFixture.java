@@ -101,7 +101,7 @@ final class IndexFixture {
   }
 
   QueryScope scope(SearchView view, List<KeyRange> ranges) {
-    return new QueryScope(view, 0, rows, ranges, true, 1,
+    return new QueryScope(view, 0, rows, ranges, ranges.equals(DATABASE), 1,
         new QueryBudget(new LimitedMemory(1L << 30), () -> 0, 1, () -> false));
   }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyHash;
+import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.search.index.IndexStorage;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchIndex;
@@ -64,6 +66,32 @@ class NaiveAgreementTest {
           SearchQuery query = fixture.query("run | ca* | @u:(cat dog)=>{$weight: 3}", "SCORER", scorer);
           assertEquals(hits(fixture.scope(expected, IndexFixture.DATABASE), query),
               hits(fixture.scope(actual, IndexFixture.DATABASE), query), scorer);
+        }
+      }
+    }
+  }
+
+  @Test
+  void whatIsRememberedOfCountsFollowsDeletionsAndRanges() {
+    IndexFixture fixture = new IndexFixture("SCHEMA t TEXT WEIGHT 2 u TEXT a TAG b TAG c TAG n NUMERIC");
+    List<KeyRange> half = List
+        .of(new KeyRange(RedisKeys.database(0).start(), RedisKeys.databaseFrom(0, KeyHash.SLOTS / 2, 0).start()));
+    // The documents of so many patterns are too large to be kept from their counts until the search.
+    String many = String.join("|", Collections.nCopies(400, "w'comm?n'"));
+    try (LuceneStorage storage = new LuceneStorage(folder, new IndexFixture.LimitedMemory(64 << 20));
+        SearchIndex lucene = fixture.open(storage);
+        SearchIndex naive = fixture.open(new NaiveStorage())) {
+      for (int i = 0; i < 1500; i++) fixture.write("HSET", "k" + i, "t", "common word" + i % 3, "u", "word" + i % 5);
+      for (int step = 0; step < 6; step++) {
+        if (step % 2 == 0) lucene.commit(new byte[0]);
+        fixture.write("DEL", "k" + step);
+        fixture.write("HSET", "k" + (100 + step), "t", "word1", "u", "other");
+        try (SearchView expected = naive.view(); SearchView actual = lucene.view()) {
+          List<KeyRange> ranges = step < 5 ? IndexFixture.DATABASE : half;
+          SearchQuery query = fixture.query(step == 4 ? "word1 (" + many + ")" : "common | word1 | @u:word* | -oth*");
+          List<String> hits = hits(fixture.scope(expected, ranges), query);
+          assertTrue(hits.size() > 500, "step " + step);
+          assertEquals(hits, hits(fixture.scope(actual, ranges), query), "step " + step);
         }
       }
     }
