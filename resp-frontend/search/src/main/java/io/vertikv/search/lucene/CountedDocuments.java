@@ -21,7 +21,7 @@ final class CountedDocuments {
   /** A word in more than one of so many documents is counted faster in a set of bits. */
   private static final int SPARSENESS_MIN = 64;
   /** The count of a word in so many documents is worth remembering. */
-  private static final int FREQUENT_MIN = 512;
+  private static final int FREQUENT_MIN = 128;
   private static final int[] NONE = {};
 
   private final LiveInRanges live;

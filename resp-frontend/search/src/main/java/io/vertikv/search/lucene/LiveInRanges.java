@@ -22,7 +22,7 @@ import org.apache.lucene.util.FixedBitSet;
  */
 record LiveInRanges(IndexSegment.InRanges inRanges, int deleted, FixedBitSet documents, int count, long length,
     Map<Bytes, Long> frequentWords) {
-  private static final int FREQUENT_WORDS_MAX = 128;
+  private static final int FREQUENT_WORDS_MAX = 256;
   private static final int FREQUENT_WORD_BYTES_MAX = 32;
 
   /** @param known another state of the same segment, so that only the lengths of the difference are read; may be null */
