@@ -29,6 +29,9 @@ final class NearestElements {
   private static final double ROUNDING = 0.03;
   /** The error that remains at an angle of zero. */
   private static final double ROUNDING_MIN = 1e-4;
+  /** So many steps of a byte are added to the sine, since vectors that differ by less may be rounded alike. */
+  private static final int STEPS_MIN = 2;
+  private static final long TOO_MANY = -1;
   private static final int EFFORT_GROWTH = 4;
   /** Reading more than this share of a set by ids takes longer than a scan. */
   private static final int SCAN_SHARE = 4;
@@ -80,20 +83,23 @@ final class NearestElements {
     tx.execution().takeTime();
     if (!tx.execution().hasTime()) return exactly();
     float[] direction = set.shape().direction(query);
-    double rounding = ROUNDING * largestShare(direction);
+    double largest = largestShare(direction);
     long enough = (long) count + count / SPARE_SHARE + 1;
     for (long asked = Math.max(effort, enough);; asked *= EFFORT_GROWTH) {
       if (asked > Math.min(set.size() / SCAN_SHARE, VectorShape.EFFORT_MAX)) return exactly();
       tx.execution().keep(asked * CANDIDATE_BYTES);
       Candidates found = graphs.nearest(value, direction, (int) asked);
       if (found == null) return exactly();
-      if (offerCandidates(found, enough, rounding) >= Math.min(enough, count) || asked >= candidatesMax) {
+      tx.execution().keep(Math.max(0, found.ids().length - asked) * CANDIDATE_BYTES);
+      long passed = offerCandidates(found, enough, largest);
+      if (passed != TOO_MANY && (passed >= count || asked >= candidatesMax)) {
         offerOwnWrites(found);
         if (found.lastId() < value.lastId()) scanAfter(found.lastId());
         return results();
       }
       best.clear();
       heldBytes = 0;
+      if (passed == TOO_MANY) return exactly();
     }
   }
 
@@ -110,11 +116,13 @@ final class NearestElements {
 
   /**
    * Returns how many exist and pass the filter. Ends when those are enough, and a candidate lies so far behind the
-   * results that rounding cannot have put a nearer one after it.
+   * results that rounding cannot have put a nearer one after it. Returns {@link #TOO_MANY} if that takes more
+   * rows than a scan is worth.
    */
-  private long offerCandidates(Candidates found, long enough, double rounding) {
+  private long offerCandidates(Candidates found, long enough, double largest) {
     long passed = 0;
     for (int from = 0, step = (int) enough; from < found.ids().length; from += step) {
+      if (from > set.size() / SCAN_SHARE) return TOO_MANY;
       if (passed >= enough) step = Math.max(1, from / SPARE_SHARE);
       List<byte[]> keys = Arrays.stream(found.ids(), from, Math.min(found.ids().length, from + step))
           .mapToObj(set.rows()::ofVector).toList();
@@ -127,15 +135,19 @@ final class NearestElements {
           passed++;
           add(match);
         }
-        if (passed >= enough && isFarBehind(match.distance(), rounding)) return passed;
+        if (passed >= enough && isFarBehind(match.distance(), largest)) return passed;
       }
     }
     return passed;
   }
 
-  private boolean isFarBehind(double distance, double rounding) {
+  private boolean isFarBehind(double distance, double largest) {
     double sine = Math.sqrt(Math.max(0, distance * (2 - distance)));
-    return distance - best.element().distance() > ROUNDING_MIN + rounding * sine;
+    // The graph has the bytes of Q8 without loss, but with the length that they really have.
+    double rounding = set.shape().quantization() == Quantization.Q8
+        ? VectorGraphs.lengthMargin(largest)
+        : ROUNDING * largest * (sine + STEPS_MIN * largest / Quantization.STEPS);
+    return distance - best.element().distance() > ROUNDING_MIN + rounding;
   }
 
   /** Since an open transaction wrote them, others may have committed greater ids, which the graph then has. */

@@ -2,6 +2,9 @@ package io.vertikv.search.graph;
 
 import io.vertikv.search.graph.StoredGraph.Coverage;
 import io.vertikv.search.graph.StoredGraph.Hits;
+import io.vertikv.search.hnsw.NearestNodes;
+import io.vertikv.search.vector.SegmentGraph;
+import io.vertikv.search.vector.VectorQuery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +18,6 @@ import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.NumericDocValues;
-import org.apache.lucene.search.AcceptDocs;
 import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.util.Bits;
 
@@ -29,20 +31,22 @@ record GraphReader(DirectoryReader documents, Coverage coverage) {
   private static final Comparator<ScoreDoc> NEAREST_FIRST = (a, b) -> Float.compare(b.score, a.score);
 
   /** Each segment is first asked only for about its share of the results, which keeps several segments cheap. */
-  Hits nearest(byte[] target, int count) throws IOException {
+  Hits nearest(VectorQuery target, int count) throws IOException {
     List<LeafReaderContext> segments = documents.leaves();
     ScoreDoc[][] found = new ScoreDoc[segments.size()][];
-    for (LeafReaderContext segment : segments) found[segment.ord] = search(segment, target, shareOf(segment, count));
-    List<ScoreDoc> best = best(found, count);
-    float worst = best.size() < count ? -1 : best.getLast().score;
+    for (LeafReaderContext segment : segments)
+      found[segment.ord] = search(segment, target, shareOf(segment, count), count);
+    List<ScoreDoc> best = best(found, target, count);
+    float worst = best.size() < count ? Float.NEGATIVE_INFINITY : best.get(count - 1).score;
     boolean repeated = false;
     for (LeafReaderContext segment : segments) {
       ScoreDoc[] own = found[segment.ord];
-      if (own.length == count || own.length < shareOf(segment, count) || own[own.length - 1].score <= worst) continue;
-      found[segment.ord] = search(segment, target, count);
+      int share = shareOf(segment, count);
+      if (share == count || own.length < share || own[share - 1].score <= worst) continue;
+      found[segment.ord] = search(segment, target, count, count);
       repeated = true;
     }
-    return new Hits(idsOf(repeated ? best(found, count) : best), coverage);
+    return new Hits(idsOf(repeated ? best(found, target, count) : best), coverage);
   }
 
   private int shareOf(LeafReaderContext segment, int count) {
@@ -50,19 +54,27 @@ record GraphReader(DirectoryReader documents, Coverage coverage) {
     return (int) Math.min(count, expected + DEVIATIONS * Math.sqrt(expected) + SPARE);
   }
 
-  private static ScoreDoc[] search(LeafReaderContext segment, byte[] target, int count) throws IOException {
+  /** A segment's size bounds the heap of its search. */
+  private static ScoreDoc[] search(LeafReaderContext segment, VectorQuery target, int count, int effort)
+      throws IOException {
     LeafReader reader = segment.reader();
-    ScoreDoc[] hits = reader.searchNearestVectors(VECTOR, target, count,
-        AcceptDocs.fromLiveDocs(reader.getLiveDocs(), reader.maxDoc()), Integer.MAX_VALUE).scoreDocs;
+    ScoreDoc[] hits = SegmentGraph.nearest(reader, VECTOR, target,
+        new NearestNodes.Request(count, count, effort, reader.getLiveDocs(), reader.numDocs(), _ -> {}), _ -> {});
     for (ScoreDoc hit : hits) hit.shardIndex = segment.ord;
     return hits;
   }
 
-  private static List<ScoreDoc> best(ScoreDoc[][] found, int count) {
+  /** Beyond the count, there are all that only rounding may have put behind. */
+  private static List<ScoreDoc> best(ScoreDoc[][] found, VectorQuery target, int count) {
     List<ScoreDoc> all = new ArrayList<>();
     for (ScoreDoc[] hits : found) Collections.addAll(all, hits);
     all.sort(NEAREST_FIRST);
-    return all.subList(0, Math.min(count, all.size()));
+    if (all.size() <= count) return all;
+    float last = all.get(count - 1).score;
+    float least = last - target.margin(-last);
+    int length = count;
+    while (length < all.size() && all.get(length).score > least) length++;
+    return all.subList(0, length);
   }
 
   private long[] idsOf(List<ScoreDoc> hits) throws IOException {

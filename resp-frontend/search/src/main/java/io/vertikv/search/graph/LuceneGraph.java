@@ -3,8 +3,10 @@ package io.vertikv.search.graph;
 import io.vertikv.redis.datatype.graph.GraphedValue;
 import io.vertikv.search.index.DamagedIndex;
 import io.vertikv.search.index.SearchMemory;
+import io.vertikv.search.vector.OutdatedGraphs;
 import io.vertikv.search.vector.ScaledBytes;
 import io.vertikv.search.vector.VectorCodec;
+import io.vertikv.search.vector.VectorQuery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -137,14 +139,14 @@ final class LuceneGraph implements StoredGraph {
     GraphReader held = now;
     return held == null ? null : attempt(() -> {
       try {
-        return held.nearest(ScaledBytes.of(direction), count);
+        return held.nearest(VectorQuery.scaledForSet(direction), count);
       } finally {
         held.documents().decRef();
       }
     });
   }
 
-  /** What Lucene holds for each vector of a graph that it builds: links with their scores, and objects. */
+  /** The most that a build holds for each vector: its links, and objects. */
   private static long nodeBytes(GraphedValue value) {
     return 20L * Math.min(value.links(), LINKS_MAX) + 120;
   }
@@ -167,6 +169,7 @@ final class LuceneGraph implements StoredGraph {
     SegmentRuns.Run run = SegmentRuns.choose(segments.stream().mapToInt(each -> each.reader().numDocs()).toArray(),
         segments.stream().mapToInt(each -> each.reader().maxDoc()).toArray(),
         vectorsMax(nodeBytes(value), SEGMENT_VECTORS_MAX), thorough);
+    if (run == null) run = firstOutdated(segments);
     try (Writing merge = run == null ? null : begin(value, 0, run.vectors() * nodeBytes(value), run)) {
       if (merge == null) return false;
       attempt(() -> {
@@ -181,6 +184,12 @@ final class LuceneGraph implements StoredGraph {
     }
   }
 
+  /** Null: all graphs have the present format. */
+  private static SegmentRuns.Run firstOutdated(List<LeafReaderContext> segments) {
+    return segments.stream().filter(each -> OutdatedGraphs.areIn(each.reader().getFieldInfos())).findFirst()
+        .map(each -> new SegmentRuns.Run(each.ord, each.ord + 1, each.reader().numDocs())).orElse(null);
+  }
+
   /** Null: there is no memory. @param merge null: none */
   private Writing begin(GraphedValue value, long room, long vectorBytes, SegmentRuns.Run merge) {
     long bytes = WRITER_BYTES + vectorBytes;
@@ -189,7 +198,7 @@ final class LuceneGraph implements StoredGraph {
     IndexWriterConfig config = new IndexWriterConfig(null).setCommitOnClose(false)
         // If the files are gone, a new index would claim to have all earlier vectors.
         .setOpenMode(reader == null ? OpenMode.CREATE : OpenMode.APPEND)
-        .setCodec(new VectorCodec(_ -> VectorCodec.scaledHnsw(value.links(), value.buildEffort(), isCancelled)))
+        .setCodec(new VectorCodec(_ -> VectorCodec.hnsw(value.links(), value.buildEffort(), isCancelled)))
         .setMergePolicy(new SegmentRuns(merge)).setMergeScheduler(new SerialMergeScheduler())
         .setMaxBufferedDocs(BATCH_VECTORS_MAX).setRAMBufferSizeMB(IndexWriterConfig.DISABLE_AUTO_FLUSH);
     try {

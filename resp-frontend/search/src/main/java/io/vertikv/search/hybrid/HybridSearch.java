@@ -39,11 +39,12 @@ import java.util.stream.Stream;
 /** One FT.HYBRID. */
 public final class HybridSearch implements IndexRead {
   public static final ReadCommand COMMAND = new ReadCommand(
-      ReadCommand.spec("FT.HYBRID", -7).syntax("index SEARCH query VSIM field vector [option...]").doc(MODULE,
+      ReadCommand.spec("FT.HYBRID", -7).syntax("index [2] SEARCH query VSIM field vector [option...]").doc(MODULE,
           "8.4.0", "O(N) with N documents that match the text", "Ranks documents by both a text query and a vector."),
       HybridSearch::new);
 
   private static final String SCORE = "__score";
+  private static final int SUBQUERIES = 2;
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final QueryOptions options = new QueryOptions();
@@ -61,6 +62,8 @@ public final class HybridSearch implements IndexRead {
     budget.keep(PipelineBuilder.heapBytesFor(args));
     options.dialect(2);
     OptionWords words = new OptionWords(args, 2);
+    if (words.hasInteger() && words.integer("the count of subqueries") != SUBQUERIES)
+      throw new CommandError("FT.HYBRID currently supports only two subqueries");
     if (!words.skip("SEARCH")) throw new CommandError("SEARCH argument is required");
     byte[] text = words.bytes("SEARCH");
     String textAlias = readTextOptions(args, words);

@@ -42,7 +42,7 @@ final class VectorSubquery {
     if (field == null || field.type() != IndexField.Type.VECTOR)
       throw new CommandError("Expected a VECTOR field `" + Letters.shown(name.substring(1)) + "`");
     vector = words.bytes("VSIM");
-    effort = isGraph() ? field.vector().searchEffort() : 0;
+    effort = SearchQuery.Nearest.usualEffort(field.vector());
     epsilon = field.vector().epsilon();
     if (words.skip("KNN")) readNearest(StepWords.of(words.counted("KNN")));
     else if (words.skip("RANGE")) readRange(StepWords.of(words.counted("RANGE")));

@@ -38,15 +38,15 @@ final class BallCursor extends DocCursor.Scanning {
   private DocIdSetIterator candidates() throws IOException {
     boolean usesGraph = ball.probe().options().algorithm() == VectorOptions.Algorithm.HNSW && vectors.canUseGraph();
     for (int effort = FIRST_EFFORT; usesGraph && effort < search.documents() / EFFORT_SHARE; effort *= GROWTH) {
-      ScoreDoc[] near = vectors.neighbours(effort, search.visible(), search.visible().estimate());
-      if (near == null || near.length < effort) break;
-      Double furthest = new SegmentVectors(search, ball.probe()).distance(near[near.length / 2].doc);
+      ScoreDoc[] near = vectors.neighbours(effort, effort, search.visible(), search.visible().estimate());
+      if (near.length < effort) break;
+      Double furthest = new SegmentVectors(search, ball.probe()).distance(near[effort / 2].doc);
       if (furthest <= ball.radius() * (1 + ball.epsilon())) continue;
       search.keepBits();
       FixedBitSet found = new FixedBitSet(search.documents());
       for (ScoreDoc neighbour : near) found.set(neighbour.doc);
       found.or(vectors.outsideGraph());
-      return new BitSetIterator(found, effort);
+      return new BitSetIterator(found, near.length);
     }
     return DocIdSetIterator.all(search.documents());
   }

@@ -105,9 +105,7 @@ final class IndexFiles implements Closeable {
   private static IndexWriterConfig config(IndexSpec index, IndexMerges merges) {
     VectorCodec codec = new VectorCodec(name -> {
       VectorOptions options = index.fields().get(LuceneLayout.Part.field(name)).vector();
-      return SegmentVectors.isScaled(options)
-          ? VectorCodec.scaledHnsw(options.links(), options.buildEffort())
-          : VectorCodec.hnsw(options.links(), options.buildEffort());
+      return VectorCodec.hnsw(options.links(), options.buildEffort());
     });
     return new IndexWriterConfig(null).setCodec(codec).setCommitOnClose(false).setRAMBufferSizeMB(BUFFER_MIB)
         .setMergePolicy(merges.policy()).setMergeScheduler(merges).setMaxFullFlushMergeWaitMillis(0);

@@ -3,6 +3,7 @@ package io.vertikv.search.lucene;
 import io.vertikv.redis.index.IndexField;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.index.VectorOptions;
+import io.vertikv.search.vector.OutdatedGraphs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -58,7 +59,7 @@ final class IndexMerges extends MergeScheduler {
           .setMaxMergedSegmentMB(Math.min(policy.getMaxMergedSegmentMB(), bytes / MIB));
       policy.setFloorSegmentMB(Math.min(LOWEST_TIER_MIB, policy.getMaxMergedSegmentMB()));
     }
-    return new SmallSegmentMerges(policy);
+    return new SmallSegmentMerges(graphs.isEmpty() ? policy : new OutdatedGraphs(policy));
   }
 
   private static long nodeBytes(VectorOptions graph) { return NODE_BYTES + (long) BYTES_PER_LINK * graph.links(); }

@@ -11,7 +11,7 @@ import io.vertikv.search.match.WordStatistics;
 import io.vertikv.search.query.Clause;
 import io.vertikv.search.query.SearchQuery;
 import io.vertikv.search.query.VectorProbe;
-import io.vertikv.search.vector.ScaledBytes;
+import io.vertikv.search.vector.VectorQuery;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class IndexSearch {
   private final QueryScope scope;
   private final SearchQuery query;
   private final List<SegmentSearch> segments = new ArrayList<>();
-  private final Map<VectorProbe, byte[]> scaled = new HashMap<>();
+  private final Map<VectorProbe, VectorQuery> vectors = new HashMap<>();
   private final PatternHolders holders = new PatternHolders();
   private WordStatistics statistics;
   /** None if the query only counts. */
@@ -55,7 +55,7 @@ final class IndexSearch {
 
   WordStatistics statistics() { return statistics; }
 
-  byte[] scaled(VectorProbe probe) { return scaled.computeIfAbsent(probe, _ -> ScaledBytes.of(probe.floats())); }
+  VectorQuery forGraph(VectorProbe probe) { return vectors.computeIfAbsent(probe, SegmentVectors::forGraph); }
 
   /** Whether the documents of a further pattern are kept from its count until the search. */
   boolean keepsUnions() { return unionBytesLeft > 0; }

@@ -186,7 +186,7 @@ final class LuceneLayout {
     fields.add(new BinaryDocValuesField(Part.VECTORS.of(field), new BytesRef(blobs)));
   }
 
-  private static VectorSimilarityFunction similarity(VectorOptions options) {
+  static VectorSimilarityFunction similarity(VectorOptions options) {
     return switch (options.metric()) {
       case L2 -> VectorSimilarityFunction.EUCLIDEAN;
       case IP -> VectorSimilarityFunction.MAXIMUM_INNER_PRODUCT;

@@ -17,14 +17,12 @@ import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.FixedBitSet;
 
 /**
- * KNN over the segments. Each graph proposes candidates, and the best of all get their true distances. Where a filter leaves few documents, or
- * a graph finds too few, all vectors are compared.
+ * KNN over the segments. Each graph proposes candidates. All that may be among the nearest, given the graph's rounding,
+ * get their true distances. Where a filter leaves few documents, all of their vectors are compared.
  */
 final class NearestSearch {
   /** For each neighbour that it is asked for, a search of a graph looks at about so many nodes that pass the filter. */
   private static final int VISITS_PER_NEIGHBOUR = 4;
-  /** Several times the usual error in a score of scaled bytes. A candidate that is no further behind may be among the nearest. */
-  private static final float SCALED_MARGIN = 0.001f;
   private static final int CANDIDATE_BYTES = 32;
 
   private final IndexSpec index;
@@ -65,7 +63,8 @@ final class NearestSearch {
     int count = 0;
     for (ScoreDoc[] candidates : proposed) for (ScoreDoc candidate : candidates) scores[count++] = candidate.score;
     Arrays.sort(scores);
-    return scores[count - query.nearest().count()] - (SegmentVectors.isScaled(probe.options()) ? SCALED_MARGIN : 0);
+    float last = scores[count - query.nearest().count()];
+    return last - segments.getFirst().forGraph(probe).margin(-last);
   }
 
   /** Returns the candidates of the segment's graph, the nearest first. Other documents are offered at once. */
@@ -78,9 +77,7 @@ final class NearestSearch {
     long effort = Math.max(query.nearest().effort(), query.nearest().count());
     boolean usesGraph = query.nearest().effort() > 0 && vectors.canUseGraph()
         && (double) count * count > (double) VISITS_PER_NEIGHBOUR * effort * segment.documents();
-    ScoreDoc[] near = usesGraph ? vectors.neighbours((int) effort, accepted, count) : null;
-    boolean suffices = near != null && near.length >= query.nearest().count();
-    DocIdSetIterator compared = suffices
+    DocIdSetIterator compared = usesGraph
         ? vectors.outsideGraph()
         : filtered == null ? DocIdSetIterator.all(segment.documents()) : new BitSetIterator(filtered, count);
     Offers offers = null;
@@ -88,7 +85,7 @@ final class NearestSearch {
       if (offers == null) offers = new Offers(position);
       if (accepted.get(doc)) offers.offer(doc);
     }
-    return suffices ? near : new ScoreDoc[0];
+    return usesGraph ? vectors.neighbours(query.nearest().count(), (int) effort, accepted, count) : new ScoreDoc[0];
   }
 
   private FixedBitSet filtered(SegmentSearch segment) throws IOException {

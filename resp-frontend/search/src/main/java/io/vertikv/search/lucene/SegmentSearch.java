@@ -6,6 +6,7 @@ import io.vertikv.search.match.WordStatistics;
 import io.vertikv.search.query.Clause;
 import io.vertikv.search.query.TermPattern;
 import io.vertikv.search.query.VectorProbe;
+import io.vertikv.search.vector.VectorQuery;
 import io.vertikv.store.bytes.Bytes;
 import java.io.IOException;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ final class SegmentSearch {
 
   WordStatistics statistics() { return whole.statistics(); }
 
-  byte[] scaled(VectorProbe probe) { return whole.scaled(probe); }
+  VectorQuery forGraph(VectorProbe probe) { return whole.forGraph(probe); }
 
   /** For what is dropped at the {@link #endPass}. */
   void keep(long bytes) {

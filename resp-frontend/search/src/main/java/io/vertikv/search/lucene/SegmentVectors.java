@@ -1,11 +1,13 @@
 package io.vertikv.search.lucene;
 
 import io.vertikv.redis.index.VectorOptions;
-import io.vertikv.search.index.QueryBudget;
+import io.vertikv.search.hnsw.NearestNodes;
 import io.vertikv.search.query.VectorArithmetic;
 import io.vertikv.search.query.VectorProbe;
 import io.vertikv.search.vector.Kernels;
 import io.vertikv.search.vector.ScaledBytes;
+import io.vertikv.search.vector.SegmentGraph;
+import io.vertikv.search.vector.VectorQuery;
 import java.io.IOException;
 import org.apache.lucene.index.BinaryDocValues;
 import org.apache.lucene.index.DocValues;
@@ -14,11 +16,8 @@ import org.apache.lucene.index.KnnVectorValues;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.Term;
-import org.apache.lucene.search.AcceptDocs;
 import org.apache.lucene.search.DocIdSetIterator;
-import org.apache.lucene.search.KnnCollector;
 import org.apache.lucene.search.ScoreDoc;
-import org.apache.lucene.search.TopKnnCollector;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
 
@@ -37,8 +36,8 @@ final class SegmentVectors {
   /** In a smaller index, comparing all vectors takes under a millisecond. */
   private static final int GRAPH_DOCUMENTS_MIN = 1000;
   private static final int DIMENSIONS_PER_STEP = 1024;
-  /** A search of a graph has two queues, and a bit for each node. */
-  private static final int HEAP_BYTES_PER_NEIGHBOUR = 96;
+  /** A search of a graph has queues of its effort's length, and a bit for each node. */
+  private static final int HEAP_BYTES_PER_NEIGHBOUR = 24;
 
   private final SegmentSearch search;
   private final LeafReader reader;
@@ -61,6 +60,14 @@ final class SegmentVectors {
   /** Whether the graph holds {@link ScaledBytes}, which are compared several times as fast. They only choose the candidates. */
   static boolean isScaled(VectorOptions options) {
     return options.metric() == VectorOptions.Metric.COSINE && options.dimensions() >= SCALED_DIMENSIONS_MIN;
+  }
+
+  static VectorQuery forGraph(VectorProbe probe) {
+    VectorOptions options = probe.options();
+    return isScaled(options)
+        ? VectorQuery.scaled(probe.floats())
+        : VectorQuery.ofFloats(LuceneLayout.similarity(options), probe.floats(),
+            options.type() == VectorOptions.NumberType.FLOAT64);
   }
 
   /** The least that a document with a vector in the graph takes on the disk. */
@@ -108,34 +115,14 @@ final class SegmentVectors {
   }
 
   /**
-   * The nearest first, with scores that fall with the distance.
+   * See {@link SegmentGraph#nearest}.
    *
+   * @param effort   at least the count
    * @param accepted an estimate of the documents that the filter accepts
-   * @return null: comparing all of those is faster
    */
-  ScoreDoc[] neighbours(int count, Bits filter, int accepted) throws IOException {
-    QueryBudget budget = search.budget();
-    search.keep((long) HEAP_BYTES_PER_NEIGHBOUR * count + search.documents() / Byte.SIZE);
-    int visitsMax = (int) Math.min(Integer.MAX_VALUE, 2L * accepted + count);
-    KnnCollector collector = new KnnCollector.Decorator(new TopKnnCollector(count, visitsMax)) {
-      @Override
-      public void incVisitedCount(int visited) {
-        budget.spend(visited);
-        super.incVisitedCount(visited);
-      }
-    };
-    AcceptDocs acceptDocs = new AcceptDocs() {
-      @Override
-      public Bits bits() { return filter; }
-
-      @Override
-      public DocIdSetIterator iterator() { throw new UnsupportedOperationException("a graph reads only the bits"); }
-
-      @Override
-      public int cost() { return accepted; }
-    };
-    if (isScaled(probe.options())) reader.searchNearestVectors(graph, search.scaled(probe), collector, acceptDocs);
-    else reader.searchNearestVectors(graph, probe.floats(), collector, acceptDocs);
-    return collector.earlyTerminated() ? null : collector.topDocs().scoreDocs;
+  ScoreDoc[] neighbours(int count, int effort, Bits filter, int accepted) throws IOException {
+    search.keep((long) HEAP_BYTES_PER_NEIGHBOUR * effort + search.documents() / Byte.SIZE);
+    return SegmentGraph.nearest(reader, graph, search.forGraph(probe),
+        new NearestNodes.Request(count, effort, effort, filter, accepted, search::keep), search.budget()::spend);
   }
 }

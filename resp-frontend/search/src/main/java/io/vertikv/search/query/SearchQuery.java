@@ -1,5 +1,7 @@
 package io.vertikv.search.query;
 
+import io.vertikv.redis.index.VectorOptions;
+import io.vertikv.search.hnsw.NearestNodes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +18,14 @@ public record SearchQuery(Clause clause, Nearest nearest, List<Distance> distanc
    *
    * @param effort EF_RUNTIME; 0: all vectors are compared
    */
-  public record Nearest(VectorProbe probe, int count, int effort) {}
+  public record Nearest(VectorProbe probe, int count, int effort) {
+    /** The effort of a query that names none. Redis' default for an index, 10, misses too many neighbours. */
+    public static int usualEffort(VectorOptions options) {
+      return options.algorithm() == VectorOptions.Algorithm.HNSW
+          ? Math.max(options.searchEffort(), NearestNodes.USUAL_EFFORT)
+          : 0;
+    }
+  }
 
   /** @param radius infinite for KNN */
   public record Distance(String name, VectorProbe probe, double radius) {

@@ -88,7 +88,7 @@ final class VectorClauses {
   /** BATCH_SIZE and SHARD_K_RATIO only tune how Redis searches, so they are checked and have no effect. */
   private static int effort(VectorOptions options, Map<String, String> attributes, boolean hasFilter) {
     boolean isGraph = options.algorithm() == VectorOptions.Algorithm.HNSW;
-    int effort = isGraph ? options.searchEffort() : 0;
+    int effort = SearchQuery.Nearest.usualEffort(options);
     for (Map.Entry<String, String> attribute : attributes.entrySet()) {
       switch (attribute.getKey()) {
         case "ef_runtime" -> {

@@ -10,6 +10,8 @@ import java.nio.ByteOrder;
  */
 public final class ScaledBytes {
   private static final VarHandle FLOAT = MethodHandles.byteArrayViewVarHandle(float[].class, ByteOrder.LITTLE_ENDIAN);
+  /** The most that rounded scales add to the squared chord between equal vectors. */
+  private static final float SCALE_ERROR = 2.5e-7f;
 
   private ScaledBytes() {}
 
@@ -23,9 +25,13 @@ public final class ScaledBytes {
     return scaled;
   }
 
-  static float score(byte[] a, byte[] b) {
-    int dimensions = a.length - Float.BYTES;
-    float scale = (float) FLOAT.get(a, dimensions) * (float) FLOAT.get(b, dimensions);
-    return KernelScorer.ofCosine(Kernels.BEST.dot(a, b, dimensions) * scale);
+  /** 0 for a vector of zeros. */
+  static float scale(byte[] scaled) { return (float) FLOAT.get(scaled, scaled.length - Float.BYTES); }
+
+  /** Twice 1 less the cosine. A vector of zeros is at a right angle to all vectors but its copies. */
+  static float squaredChord(byte[] a, byte[] b) {
+    if (scale(a) == 0 && scale(b) == 0) return 0;
+    float squared = (float) (2 - 2.0 * Kernels.BEST.dot(a, b, a.length - Float.BYTES) * scale(a) * scale(b));
+    return squared < SCALE_ERROR ? 0 : squared;
   }
 }

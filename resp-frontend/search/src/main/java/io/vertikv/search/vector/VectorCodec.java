@@ -8,8 +8,8 @@ import org.apache.lucene.codecs.KnnVectorsFormat;
 import org.apache.lucene.codecs.lucene104.Lucene104Codec;
 
 /**
- * Lucene's codec with VertiKV's formats for vector fields. They take vectors of any length, and compute their scores by
- * {@link Kernels}. A reader finds the formats by their names, so only a writer needs this codec.
+ * Lucene's codec with the {@link GroupedGraphFormat} for vector fields. A reader finds formats by their names, so only a writer
+ * needs this codec.
  */
 public final class VectorCodec extends Lucene104Codec {
   /** Lucene would advise a flag that {@link Kernels} makes needless. The field keeps the logger, and so its level. */
@@ -18,7 +18,7 @@ public final class VectorCodec extends Lucene104Codec {
 
   private final Function<String, KnnVectorsFormat> formats;
 
-  /** @param formats gives {@link #hnsw} or {@link #flat} for the name of a vector field */
+  /** @param formats gives a new {@link #hnsw} for the name of a vector field */
   public VectorCodec(Function<String, KnnVectorsFormat> formats) {
     this.formats = formats;
     prepare();
@@ -29,24 +29,14 @@ public final class VectorCodec extends Lucene104Codec {
     ADVICE.setLevel(Level.SEVERE);
   }
 
-  /** A graph with M = {@code links}. Values outside of Lucene's bounds are taken as the nearest bound. */
+  /** A graph with M = {@code links}, for one field of floats or of {@link ScaledBytes}. */
   public static KnnVectorsFormat hnsw(int links, int buildEffort) {
-    return new GraphFormat.Plain(links, buildEffort, GraphFormat.SMALL_SEGMENTS);
+    return hnsw(links, buildEffort, () -> false);
   }
 
-  /** No graph: a search for the nearest vectors compares all of them. */
-  public static KnnVectorsFormat flat() {
-    return new GraphFormat.Plain(1, 1, GraphFormat.ALL_SEGMENTS);
-  }
-
-  /** As {@link #hnsw}, for byte vectors that {@link ScaledBytes} made. The score is {@code (1 + cosine) / 2}. */
-  public static KnnVectorsFormat scaledHnsw(int links, int buildEffort) {
-    return scaledHnsw(links, buildEffort, () -> false);
-  }
-
-  /** @param isCancelled once it is true, the building of a graph ends with a {@code CancellationException} */
-  public static KnnVectorsFormat scaledHnsw(int links, int buildEffort, BooleanSupplier isCancelled) {
-    return new GraphFormat.Scaled(links, buildEffort, isCancelled);
+  /** @param isCancelled once it is true, the merging of graphs ends with a {@code CancellationException} */
+  public static KnnVectorsFormat hnsw(int links, int buildEffort, BooleanSupplier isCancelled) {
+    return new GroupedGraphFormat(links, buildEffort, isCancelled);
   }
 
   @Override

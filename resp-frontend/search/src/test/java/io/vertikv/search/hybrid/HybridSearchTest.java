@@ -33,6 +33,14 @@ class HybridSearchTest {
   }
 
   @Test
+  void theCountOfSubqueriesMayComeFirst() {
+    String rest = SEARCH + "VSIM @v <0> COMBINE RRF 4 CONSTANT 1 WINDOW 1";
+    checkRows(2, "{__score 0.5 __key a} {__score 0.5 __key c}", "2 " + rest);
+    for (String count : List.of("1 ", "3 ")) check("FT.HYBRID currently supports only two subqueries", count + rest);
+    for (String words : List.of("2 VSIM @v <0>", "2 2 " + rest, "two " + rest)) check("SEARCH argument is required", words);
+  }
+
+  @Test
   void aLinearScoreWeighsTheTextsScoreAndTheSimilarity() {
     checkRows(3, "{near 1 both 10 __key c} {text 2 near 0.5 both 7 __key b} {text 3 both 3 __key a}", SEARCH
         + "YIELD_SCORE_AS text VSIM @v <0> RANGE 2 RADIUS 1 YIELD_SCORE_AS near "

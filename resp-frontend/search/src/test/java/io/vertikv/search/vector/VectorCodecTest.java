@@ -3,6 +3,7 @@ package io.vertikv.search.vector;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.search.hnsw.NearestNodes;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -13,8 +14,6 @@ import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.VectorSimilarityFunction;
-import org.apache.lucene.search.IndexSearcher;
-import org.apache.lucene.search.KnnFloatVectorQuery;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.junit.jupiter.api.Test;
 
@@ -34,15 +33,13 @@ class VectorCodecTest {
   }
 
   @Test
-  void bothFormatsFindVectorsOfManyDimensions() throws IOException {
+  void vectorsOfManyDimensionsAreFound() throws IOException {
     assertFindsItsVectors(VectorCodec.hnsw(16, 100), 20, 4096);
-    assertFindsItsVectors(VectorCodec.flat(), 20, 4096);
   }
 
   @Test
-  void bothFormatsFindVectorsInASegmentThatIsLargeEnoughForAGraph() throws IOException {
+  void vectorsAreFoundInASegmentThatIsLargeEnoughForAGraph() throws IOException {
     assertFindsItsVectors(VectorCodec.hnsw(8, 40), 1000, 4);
-    assertFindsItsVectors(VectorCodec.flat(), 1000, 4);
   }
 
   private void assertFindsItsVectors(KnnVectorsFormat format, int count, int dimensions) throws IOException {
@@ -56,23 +53,11 @@ class VectorCodecTest {
       }
       try (var reader = DirectoryReader.open(directory)) {
         for (int i = 0; i < count; i += 7) {
-          var query = new KnnFloatVectorQuery("v", vectors[i], 10);
-          assertEquals(i, new IndexSearcher(reader).search(query, 1).scoreDocs[0].doc);
+          var query = VectorQuery.ofFloats(VectorSimilarityFunction.EUCLIDEAN, vectors[i], false);
+          var request = new NearestNodes.Request(1, 64, 64, null, count, _ -> {});
+          assertEquals(i, SegmentGraph.nearest(reader.leaves().getFirst().reader(), "v", query, request, _ -> {})[0].doc);
         }
       }
-    }
-  }
-
-  @Test
-  void scoresAreThoseOfLucene() {
-    for (VectorSimilarityFunction function : VectorSimilarityFunction.values()) {
-      float[] a = floats(7);
-      float[] b = floats(7);
-      assertEquals(function.compare(a, b), KernelScorer.ofFloats(function).of(a, b), 1e-5);
-      byte[] x = bytes(7);
-      byte[] y = bytes(7);
-      float expected = function.compare(x, y);
-      assertEquals(expected, KernelScorer.ofBytes(function).of(x, y), expected * 1e-5);
     }
   }
 
@@ -80,9 +65,10 @@ class VectorCodecTest {
   void scaledBytesKeepTheCosine() {
     float[] a = floats(300);
     float[] b = floats(300);
-    assertEquals(VectorSimilarityFunction.COSINE.compare(a, b), ScaledBytes.score(ScaledBytes.of(a), ScaledBytes.of(b)),
-        1e-3);
-    assertEquals(0.5f, ScaledBytes.score(ScaledBytes.of(a), ScaledBytes.of(new float[300])));
+    assertEquals(4 - 4 * VectorSimilarityFunction.COSINE.compare(a, b),
+        ScaledBytes.squaredChord(ScaledBytes.of(a), ScaledBytes.of(b)), 4e-3);
+    assertEquals(0, ScaledBytes.squaredChord(ScaledBytes.of(a), ScaledBytes.of(a)));
+    assertEquals(2, ScaledBytes.squaredChord(ScaledBytes.of(a), ScaledBytes.of(new float[300])));
   }
 
   @Test
