@@ -40,6 +40,7 @@ final class LuceneIndex implements SearchIndex, WriterBuffers.Holder {
   /** What another thread has met; null: nothing. */
   private RuntimeException failure;
   private boolean isClosed;
+  private volatile boolean hasMerged;
 
   private LuceneIndex(IndexSpec index, IndexFiles files, WriterBuffers buffers, IndexMerges merges) {
     this.files = files;
@@ -144,6 +145,7 @@ final class LuceneIndex implements SearchIndex, WriterBuffers.Holder {
 
   /** While the writer has changes, a refresh will come anyway, and an early one would only make another small segment. */
   private synchronized void dropMergedSegments() {
+    hasMerged = true;
     if (files.isRefreshed()) makeRoom();
   }
 
@@ -170,8 +172,12 @@ final class LuceneIndex implements SearchIndex, WriterBuffers.Holder {
     change(() -> {
       refresh();
       files.commit(record);
+      hasMerged = false;
     });
   }
+
+  @Override
+  public boolean hasMergedSinceCommit() { return hasMerged; }
 
   @Override
   public byte[] committedRecord() { return files.committedRecord(); }

@@ -196,7 +196,7 @@ final class OpenIndex implements AutoCloseable {
 
   void commit() {
     long upTo = lists.doneUpTo();
-    if (!changed && upTo == committedUpTo) return;
+    if (!changed && upTo == committedUpTo && !index.hasMergedSinceCommit()) return;
     // A power failure must not take back rows whose documents stay.
     if (store.syncsLater()) flushes.flushUpTo(flushMark);
     ByteWriter record = new ByteWriter().u8(VERSION).u64(upTo).u64(expiredMillis);

@@ -23,6 +23,8 @@ import io.vertikv.resp.session.WriteDelays;
 import io.vertikv.search.graph.SegmentRuns.Run;
 import io.vertikv.search.index.DamagedIndex;
 import io.vertikv.search.index.SearchMemory;
+import io.vertikv.search.vector.AwkwardVectors;
+import io.vertikv.search.vector.FirstFormatWriter;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
@@ -47,6 +49,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -198,6 +201,73 @@ class StoreGraphsTest implements SearchMemory {
       List<Double> centre = random.doubles(3).boxed().toList();
       assertEquals(similar(table, centre, List.of("TRUTH")), similar(table, centre, List.of("EF", "200")));
     }
+  }
+
+  @Test
+  void copiesHideNoNeighbours() {
+    assertEquals(List.of(), misses(List.of(AwkwardVectors.REPEATS, AwkwardVectors.PLACEHOLDER), 16, "Q8"));
+  }
+
+  @Test
+  @Tag("slow")
+  void allKindsOfVectorsAreFoundInBytes() {
+    assertEquals(List.of(), misses(List.of(AwkwardVectors.values()), 32, "Q8"));
+  }
+
+  @Test
+  @Tag("slow")
+  void allKindsOfVectorsAreFoundInFloats() {
+    assertEquals(List.of(), misses(List.of(AwkwardVectors.values()), 32, "NOQUANT"));
+  }
+
+  @Test
+  void aGraphOfTheFirstFormatIsRewritten() throws IOException {
+    add(0, 700);
+    pass(5);
+    stop();
+    Path files = files(".si").getFirst().getParent();
+    FirstFormatWriter.convert(files, true);
+    assertTrue(FirstFormatWriter.isIn(files));
+    start();
+    graphs.has(value());
+    pass(5);
+    assertFalse(FirstFormatWriter.isIn(files));
+    assertComplete();
+  }
+
+  /** The kinds for which VSIM has fewer than nine in ten of the scores that it has with TRUTH. */
+  private List<String> misses(List<AwkwardVectors> kinds, int dimensions, String quantization) {
+    List<String> misses = new ArrayList<>();
+    CommandTable table = new CommandTable(DataTypes.VECTORS.commands(graphs));
+    for (AwkwardVectors kind : kinds) {
+      AwkwardVectors.Sample sample = kind.sample(2400, dimensions, 3);
+      run("DEL", "k");
+      apply();
+      for (int i = 0; i < sample.stored().length; i++)
+        run("VADD", "k", "VALUES", dimensions, boxed(sample.stored()[i]), i, quantization, "EF", 40);
+      apply();
+      graphs.has(value());
+      pass(5);
+      assertTrue(graphs.has(value()));
+      long found = 0;
+      for (float[] query : sample.queries()) {
+        double tenth = scores(table, query, List.of("TRUTH")).getLast();
+        found += scores(table, query, List.of()).stream().filter(score -> score >= tenth).count();
+      }
+      if (found < 9L * sample.queries().length) misses.add(kind + ": " + found);
+    }
+    return misses;
+  }
+
+  private static List<Float> boxed(float[] vector) {
+    return IntStream.range(0, vector.length).mapToObj(at -> vector[at]).toList();
+  }
+
+  private List<Double> scores(CommandTable table, float[] query, List<String> options) {
+    Args args = Args.of(0, WriteCommand.of(0, "VSIM", "k", "VALUES", query.length, boxed(query), "WITHSCORES", options)
+        .words().toArray(byte[][]::new));
+    return ((RespReply.MapOf) table.find(args).handler().run(onWorker, args)).flat().stream()
+        .filter(RespReply.Decimal.class::isInstance).map(score -> ((RespReply.Decimal) score).value()).toList();
   }
 
   private List<String> similar(CommandTable table, List<Double> centre, List<String> options) {
