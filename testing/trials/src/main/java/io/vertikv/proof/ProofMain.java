@@ -5,6 +5,7 @@ import io.vertikv.proof.benchmark.DistanceCommand;
 import io.vertikv.proof.benchmark.GoYcsbCommand;
 import io.vertikv.proof.benchmark.SearchBenchCommand;
 import io.vertikv.proof.benchmark.SeriesBenchCommand;
+import io.vertikv.proof.benchmark.VectorRecallCommand;
 import io.vertikv.proof.benchmark.YcsbCommand;
 import io.vertikv.proof.chaos.AwayCommand;
 import io.vertikv.proof.chaos.BankCommand;
@@ -101,7 +102,7 @@ public final class ProofMain {
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand(),
         new CopiesCommand(), new SearchChaosCommand(), new SearchBenchCommand(), new SearchScaleCommand(),
-        new SeriesBenchCommand(), new RecordAnswersCommand());
+        new VectorRecallCommand(), new SeriesBenchCommand(), new RecordAnswersCommand());
   }
 
   private static String alias(String trial) {

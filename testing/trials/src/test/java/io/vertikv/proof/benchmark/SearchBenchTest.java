@@ -2,13 +2,22 @@ package io.vertikv.proof.benchmark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.run.TrialFailed;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SearchBenchTest {
   @Test
@@ -18,6 +27,19 @@ class SearchBenchTest {
     FashionImages images = new FashionImages(stored, new byte[][]{{(byte) 200, 0}});
     assertEquals(1, images.recall(0, IntStream.range(0, 10).mapToObj(i -> "images:" + i).toList()));
     assertEquals(0.2, images.recall(0, List.of("0", "0", "9", "10", "29")));
+  }
+
+  @Test
+  void ofEquallyNearVectorsInAFileAnyCounts(@TempDir Path folder) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(31 * 8).order(ByteOrder.LITTLE_ENDIAN);
+    for (int i = 0; i <= 30; i++) bytes.putInt(1).putFloat(i < 20 || i == 30 ? 1 : i);
+    Path file = Files.write(folder.resolve("vectors"), bytes.array());
+    VectorFile vectors = VectorFile.read(file, 1);
+    List<String> found = List.of("0", "0", "18", "19", "25");
+    assertEquals(0.3, vectors.recall(VectorFile.Metric.L2, vectors.queries().getFirst(), found));
+    assertEquals(0.1, vectors.recall(VectorFile.Metric.IP, vectors.queries().getFirst(), found));
+    Files.write(file, Arrays.copyOf(bytes.array(), bytes.capacity() - 1));
+    assertThrows(TrialFailed.class, () -> VectorFile.read(file, 1));
   }
 
   @Test
