@@ -30,23 +30,28 @@ record GraphReader(DirectoryReader documents, Coverage coverage) {
   private static final int SPARE = 8;
   private static final Comparator<ScoreDoc> NEAREST_FIRST = (a, b) -> Float.compare(b.score, a.score);
 
-  /** Each segment is first asked only for about its share of the results, which keeps several segments cheap. */
+  /**
+   * Each segment is first asked only for about its share of the results, which keeps several segments cheap.
+   *
+   * @return null: too many vectors are alike
+   */
   Hits nearest(VectorQuery target, int count) throws IOException {
     List<LeafReaderContext> segments = documents.leaves();
-    ScoreDoc[][] found = new ScoreDoc[segments.size()][];
-    for (LeafReaderContext segment : segments)
-      found[segment.ord] = search(segment, target, shareOf(segment, count), count);
-    List<ScoreDoc> best = best(found, target, count);
-    float worst = best.size() < count ? Float.NEGATIVE_INFINITY : best.get(count - 1).score;
-    boolean repeated = false;
+    List<ScoreDoc> best = new ArrayList<>();
+    float[] lastOfShare = new float[segments.size()];
     for (LeafReaderContext segment : segments) {
-      ScoreDoc[] own = found[segment.ord];
       int share = shareOf(segment, count);
-      if (share == count || own.length < share || own[share - 1].score <= worst) continue;
-      found[segment.ord] = search(segment, target, count, count);
-      repeated = true;
+      ScoreDoc[] own = search(segment, target, share, count);
+      if (!addBest(best, own, target, count)) return null;
+      lastOfShare[segment.ord] = share == count || own.length < share ? Float.NEGATIVE_INFINITY : own[share - 1].score;
     }
-    return new Hits(idsOf(repeated ? best(found, target, count) : best), coverage);
+    for (LeafReaderContext segment : segments) {
+      if (lastOfShare[segment.ord] <= (best.size() < count ? Float.NEGATIVE_INFINITY : best.get(count - 1).score))
+        continue;
+      best.removeIf(hit -> hit.shardIndex == segment.ord);
+      if (!addBest(best, search(segment, target, count, count), target, count)) return null;
+    }
+    return new Hits(idsOf(best), coverage);
   }
 
   private int shareOf(LeafReaderContext segment, int count) {
@@ -54,27 +59,26 @@ record GraphReader(DirectoryReader documents, Coverage coverage) {
     return (int) Math.min(count, expected + DEVIATIONS * Math.sqrt(expected) + SPARE);
   }
 
-  /** A segment's size bounds the heap of its search. */
+  /** Null: too many vectors are alike. That limit and the effort bound the heap of the search. */
   private static ScoreDoc[] search(LeafReaderContext segment, VectorQuery target, int count, int effort)
       throws IOException {
     LeafReader reader = segment.reader();
     ScoreDoc[] hits = SegmentGraph.nearest(reader, VECTOR, target,
         new NearestNodes.Request(count, count, effort, reader.getLiveDocs(), reader.numDocs(), _ -> {}), _ -> {});
-    for (ScoreDoc hit : hits) hit.shardIndex = segment.ord;
+    if (hits != null) for (ScoreDoc hit : hits) hit.shardIndex = segment.ord;
     return hits;
   }
 
-  /** Beyond the count, there are all that only rounding may have put behind. */
-  private static List<ScoreDoc> best(ScoreDoc[][] found, VectorQuery target, int count) {
-    List<ScoreDoc> all = new ArrayList<>();
-    for (ScoreDoc[] hits : found) Collections.addAll(all, hits);
-    all.sort(NEAREST_FIRST);
-    if (all.size() <= count) return all;
-    float last = all.get(count - 1).score;
+  /** Beyond the count, the list keeps all that only rounding may have put behind. False: those are too many. */
+  private static boolean addBest(List<ScoreDoc> best, ScoreDoc[] hits, VectorQuery target, int count) {
+    if (hits == null) return false;
+    Collections.addAll(best, hits);
+    best.sort(NEAREST_FIRST);
+    if (best.size() <= count) return true;
+    float last = best.get(count - 1).score;
     float least = last - target.margin(-last);
-    int length = count;
-    while (length < all.size() && all.get(length).score > least) length++;
-    return all.subList(0, length);
+    while (best.size() > count && best.getLast().score <= least) best.removeLast();
+    return best.size() - count <= NearestNodes.SURPLUS_MAX;
   }
 
   private long[] idsOf(List<ScoreDoc> hits) throws IOException {

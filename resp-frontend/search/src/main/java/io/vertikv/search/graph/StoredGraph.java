@@ -55,7 +55,7 @@ public interface StoredGraph {
    */
   boolean compact(GraphedValue value, boolean thorough);
 
-  /** Any thread. Null: it is closed. */
+  /** Any thread. Null: it is closed, or cannot tell the nearest vectors from very many others. */
   Hits nearest(float[] direction, int count);
 
   /** Any thread: a running {@link #compact} ends soon, and later ones do nothing. Does not block. */

@@ -17,6 +17,8 @@ import org.apache.lucene.util.Bits;
 public final class NearestNodes {
   /** From this effort on, a search has the whole {@link #SLACK}. */
   public static final int USUAL_EFFORT = 64;
+  /** Bounds the heap for nodes that are too alike to be told apart by the graph. */
+  public static final int SURPLUS_MAX = 1 << 16;
   /** With this effort, a search has no slack. */
   private static final int LOWEST_EFFORT = 10;
   /** By this share a squared distance may exceed that of the last {@link #ANCHORS} result. */
@@ -26,6 +28,8 @@ public final class NearestNodes {
   private static final int VISITS_PER_EFFORT = 256;
   /** A visit by a link costs so many times as much as one in a scan. */
   private static final int SCAN_SHARE = 3;
+  /** The list of results keeps those that nearer ones have replaced: usually fewer than so many for each. */
+  private static final int REPLACED_RESULTS = 16;
   private static final int EFFORT_PER_UPPER_NODE = 16;
 
   /**
@@ -54,6 +58,7 @@ public final class NearestNodes {
   private long reachAnchor;
   /** The nodes whose links were followed, with their members. */
   private int covered;
+  private boolean hasOverflowed;
 
   private NearestNodes(GraphLinks graph, int size, Distances.FromQuery distances, Request request) {
     this.graph = graph;
@@ -70,6 +75,7 @@ public final class NearestNodes {
    * Returns {@linkplain MeasuredNodes entries}, the nearest first: the wanted ones, and all within the margin of the last.
    *
    * @param size the number of nodes
+   * @return null: too many nodes are within the margin, so the caller should compare the true vectors
    */
   public static long[] find(GraphLinks graph, int size, Distances.FromQuery distances, Request request)
       throws IOException {
@@ -77,7 +83,8 @@ public final class NearestNodes {
     NearestNodes search = new NearestNodes(graph, size, distances, request);
     if (graph.entry() != GraphLinks.NO_NODE && search.walk()) return search.found();
     NearestNodes scan = new NearestNodes(graph, size, distances, request);
-    for (int node = 0; node < size; node++) if (scan.accepts(node)) scan.offer(entry(node, distances.to(node)));
+    for (int node = 0; node < size && !scan.hasOverflowed; node++)
+      if (scan.accepts(node)) scan.offer(entry(node, distances.to(node)));
     return scan.found();
   }
 
@@ -86,7 +93,8 @@ public final class NearestNodes {
     Frontier frontier = new Frontier(graph, distances, request.keep);
     frontier.allow(size);
     frontier.restart(frontier.descend(0, 1 + request.effort / EFFORT_PER_UPPER_NODE));
-    int visitsMax = Math.min(size, request.acceptedCount) / SCAN_SHARE;
+    long visitsMax = Math.min(Math.min(size, request.acceptedCount) / SCAN_SHARE,
+        2L * SURPLUS_MAX + 2L * VISITS_PER_EFFORT * request.effort);
     MeasuredNodes measured = frontier.measured();
     NearestEntries beam = new NearestEntries(Math.min(request.width, size));
     MeasuredNodes expanded = new MeasuredNodes(request.keep);
@@ -98,7 +106,7 @@ public final class NearestNodes {
     }
     // In this order, the bound excludes most groups.
     for (long entry : expanded.nearestFirst()) offerGroup(entry);
-    while (frontier.hasNext() && isWorthVisiting(distance(frontier.next()), measured.size())) {
+    while (!hasOverflowed && frontier.hasNext() && isWorthVisiting(distance(frontier.next()), measured.size())) {
       if (measured.size() > visitsMax) return false;
       offerGroup(frontier.expand());
     }
@@ -132,7 +140,7 @@ public final class NearestNodes {
     float radius = graph.radius(node);
     float least = radius == 0 ? distance(entry) : distances.least(distance(entry), radius);
     int wanted = radius == 0 && !distances.isRounded() ? Math.max(count, ANCHORS) : members;
-    for (int i = 0; i < members && wanted > 0 && (least < bound || !anchors.isFull()); i++) {
+    for (int i = 0; i < members && wanted > 0 && !hasOverflowed && (least < bound || !anchors.isFull()); i++) {
       int member = graph.member(node, i);
       if (!accepts(member)) continue;
       offer(entry(member, radius == 0 ? least : distances.to(member)));
@@ -143,11 +151,14 @@ public final class NearestNodes {
   private void offer(long entry) {
     anchors.offer(entry);
     if (distance(entry) >= bound && best.isFull()) return;
+    hasOverflowed = results.size() > SURPLUS_MAX + (long) REPLACED_RESULTS * count;
+    if (hasOverflowed) return;
     results.add(entry);
     if (best.offer(entry) && best.isFull()) bound = distance(best.bound()) + distances.margin(distance(best.bound()));
   }
 
   private long[] found() {
+    if (hasOverflowed) return null;
     long[] sorted = results.nearestFirst();
     int length = Math.min(count, sorted.length);
     while (length < sorted.length && distance(sorted[length]) < bound) length++;

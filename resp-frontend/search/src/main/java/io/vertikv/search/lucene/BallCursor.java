@@ -39,7 +39,7 @@ final class BallCursor extends DocCursor.Scanning {
     boolean usesGraph = ball.probe().options().algorithm() == VectorOptions.Algorithm.HNSW && vectors.canUseGraph();
     for (int effort = FIRST_EFFORT; usesGraph && effort < search.documents() / EFFORT_SHARE; effort *= GROWTH) {
       ScoreDoc[] near = vectors.neighbours(effort, effort, search.visible(), search.visible().estimate());
-      if (near.length < effort) break;
+      if (near == null || near.length < effort) break;
       Double furthest = new SegmentVectors(search, ball.probe()).distance(near[effort / 2].doc);
       if (furthest <= ball.radius() * (1 + ball.epsilon())) continue;
       search.keepBits();

@@ -77,7 +77,8 @@ final class NearestSearch {
     long effort = Math.max(query.nearest().effort(), query.nearest().count());
     boolean usesGraph = query.nearest().effort() > 0 && vectors.canUseGraph()
         && (double) count * count > (double) VISITS_PER_NEIGHBOUR * effort * segment.documents();
-    DocIdSetIterator compared = usesGraph
+    ScoreDoc[] near = usesGraph ? vectors.neighbours(query.nearest().count(), (int) effort, accepted, count) : null;
+    DocIdSetIterator compared = near != null
         ? vectors.outsideGraph()
         : filtered == null ? DocIdSetIterator.all(segment.documents()) : new BitSetIterator(filtered, count);
     Offers offers = null;
@@ -85,7 +86,7 @@ final class NearestSearch {
       if (offers == null) offers = new Offers(position);
       if (accepted.get(doc)) offers.offer(doc);
     }
-    return usesGraph ? vectors.neighbours(query.nearest().count(), (int) effort, accepted, count) : new ScoreDoc[0];
+    return near != null ? near : new ScoreDoc[0];
   }
 
   private FixedBitSet filtered(SegmentSearch segment) throws IOException {

@@ -24,6 +24,7 @@ public final class SegmentGraph {
    *
    * @param request its filter is of documents
    * @param spend   is told the number of comparisons
+   * @return null: too many vectors are alike, so the caller should compare the true vectors
    */
   public static ScoreDoc[] nearest(LeafReader segment, String field, VectorQuery query, NearestNodes.Request request,
       IntConsumer spend) throws IOException {
@@ -34,6 +35,7 @@ public final class SegmentGraph {
     long[] entries = NearestNodes.find(graph, vectors.size(), new VectorDistances.OfQuery(vectors, query, spend),
         new NearestNodes.Request(request.count(), request.width(), request.effort(),
             vectors.getAcceptOrds(request.accepted()), request.acceptedCount(), request.keep()));
+    if (entries == null) return null;
     ScoreDoc[] hits = new ScoreDoc[entries.length];
     Arrays.setAll(hits,
         i -> new ScoreDoc(vectors.ordToDoc(MeasuredNodes.node(entries[i])), -MeasuredNodes.distance(entries[i])));

@@ -41,7 +41,7 @@ public enum AwkwardVectors {
   private static final int QUERIES = 20;
   private static final int LATENT_DIMENSIONS = 8;
   private static final int COPIES = 40;
-  private static final int CLUSTERS = 12;
+  private static final int CLUSTER_SIZE = 300;
 
   public record Sample(float[][] stored, float[][] queries) {
     /**
@@ -91,8 +91,8 @@ public enum AwkwardVectors {
       case FAR_FROM_ORIGIN -> source.shifted(source.ordinary(), 30);
       case DIFFERENT_LENGTHS -> source.times(source.ordinary(), Math.pow(10, random.nextDouble(-2, 2)));
       case TINY -> source.times(source.ordinary(), 1e-5);
-      case TIGHT_CLUSTERS -> source.near(source.centre(random.nextInt(CLUSTERS)), 0.15);
-      case CLUSTERS_IN_A_ROW -> source.near(source.centre(number * CLUSTERS / source.count), 0.15);
+      case TIGHT_CLUSTERS -> source.near(source.centre(random.nextInt(source.count / CLUSTER_SIZE)), 0.15);
+      case CLUSTERS_IN_A_ROW -> source.near(source.centre(number / CLUSTER_SIZE), 0.15);
       case SPARSE -> {
         float[] vector = new float[source.dimensions];
         for (int i = 0; i < 3; i++) vector[random.nextInt(vector.length)] = 1;
@@ -112,7 +112,7 @@ public enum AwkwardVectors {
       this.count = count;
       this.dimensions = dimensions;
       this.random = random;
-      centres = new float[count / COPIES + CLUSTERS][];
+      centres = new float[count / COPIES + 1][];
       Arrays.setAll(centres, _ -> noise());
       Arrays.setAll(axes, _ -> noise());
     }

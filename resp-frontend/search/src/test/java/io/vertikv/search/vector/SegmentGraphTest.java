@@ -5,6 +5,7 @@ import static org.apache.lucene.index.VectorSimilarityFunction.DOT_PRODUCT;
 import static org.apache.lucene.index.VectorSimilarityFunction.EUCLIDEAN;
 import static org.apache.lucene.index.VectorSimilarityFunction.MAXIMUM_INNER_PRODUCT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.search.hnsw.NearestNodes;
@@ -55,6 +56,24 @@ class SegmentGraphTest {
     check(AwkwardVectors.NEAR_REPEATS_IN_A_ROW, EUCLIDEAN, 16, number -> number % 40 > 0);
     check(AwkwardVectors.REPEATS_IN_A_ROW, DOT_PRODUCT, 128, number -> number % 40 > 19);
     assertEquals(List.of(), misses);
+  }
+
+  @Test
+  void moreRoundedCopiesThanFitAreLeftToTheCaller() throws IOException {
+    int count = NearestNodes.SURPLUS_MAX + 1000;
+    float[] vector = {1, 2};
+    try (var directory = new ByteBuffersDirectory();
+        var writer = new IndexWriter(directory,
+            new IndexWriterConfig(null).setCodec(new VectorCodec(_ -> VectorCodec.hnsw(16, 64))))) {
+      for (int i = 0; i < count; i++) writer.addDocument(List.of(new KnnFloatVectorField("v", vector)));
+      try (var reader = DirectoryReader.open(writer)) {
+        LeafReader segment = reader.leaves().getFirst().reader();
+        var request = new NearestNodes.Request(10, 10, 10, null, count, _ -> {});
+        assertNull(SegmentGraph.nearest(segment, "v", VectorQuery.ofFloats(EUCLIDEAN, vector, true), request, _ -> {}));
+        assertEquals(10,
+            SegmentGraph.nearest(segment, "v", VectorQuery.ofFloats(EUCLIDEAN, vector, false), request, _ -> {}).length);
+      }
+    }
   }
 
   @Test

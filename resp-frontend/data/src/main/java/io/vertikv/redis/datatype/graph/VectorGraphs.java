@@ -37,7 +37,7 @@ public interface VectorGraphs {
    * Blocks.
    *
    * @param value as the caller's transaction sees it
-   * @return null: there is no graph for that state of the value
+   * @return null: there is no graph for that state of the value, or too many vectors are alike
    */
   Candidates nearest(GraphedValue value, float[] direction, int count);
 }
