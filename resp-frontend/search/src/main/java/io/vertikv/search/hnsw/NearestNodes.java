@@ -22,7 +22,7 @@ public final class NearestNodes {
   /** With this effort, a search has no slack. */
   private static final int LOWEST_EFFORT = 10;
   /** By this share a squared distance may exceed that of the last {@link #ANCHORS} result. */
-  private static final float SLACK = 0.2f;
+  private static final float SLACK = 0.3f;
   private static final int ANCHORS = 10;
   /** Bounds what the slack costs. */
   private static final int VISITS_PER_EFFORT = 256;
