@@ -26,7 +26,9 @@ final class LinkChoice {
   }
 
   /** A choice leaves a quarter of the room free, so that not every later link needs another choice. */
-  private int chosenMax(int level) { return graph.linksMax(level) - graph.linksMax(level) / 4; }
+  private int chosenMax(int level) {
+    return graph.linksMax(level) - graph.linksMax(level) / 4;
+  }
 
   /** Links a new node both ways. @param candidates the nearest first */
   void connect(int level, int node, long[] candidates) throws IOException {

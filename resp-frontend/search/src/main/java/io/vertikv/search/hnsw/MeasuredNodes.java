@@ -15,7 +15,9 @@ public final class MeasuredNodes {
   private int size;
 
   /** @param keep is told the bytes of heap before the list grows */
-  MeasuredNodes(LongConsumer keep) { this.keep = keep; }
+  MeasuredNodes(LongConsumer keep) {
+    this.keep = keep;
+  }
 
   static long entry(int node, float distance) {
     return (long) NumericUtils.floatToSortableInt(distance) << Integer.SIZE | node;

@@ -18,7 +18,9 @@ final class NearestEntries {
   boolean isFull() { return heap.size() == count; }
 
   /** The furthest entry, or an infinitely far one while there is room. */
-  long bound() { return isFull() ? ~heap.top() : NONE; }
+  long bound() {
+    return isFull() ? ~heap.top() : NONE;
+  }
 
   /** False: the entry is too far. */
   boolean offer(long entry) {

@@ -29,7 +29,9 @@ public interface SearchIndex extends AutoCloseable {
   void commit(byte[] record);
 
   /** Whether a commit is worthwhile even without changes, since a restart would otherwise repeat a merge. */
-  default boolean hasMergedSinceCommit() { return false; }
+  default boolean hasMergedSinceCommit() {
+    return false;
+  }
 
   /** The record of the commit at which the index was opened; null: there was none. */
   byte[] committedRecord();

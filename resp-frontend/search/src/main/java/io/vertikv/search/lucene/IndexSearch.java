@@ -58,7 +58,9 @@ final class IndexSearch {
   VectorQuery forGraph(VectorProbe probe) { return vectors.computeIfAbsent(probe, SegmentVectors::forGraph); }
 
   /** Whether the documents of a further pattern are kept from its count until the search. */
-  boolean keepsUnions() { return unionBytesLeft > 0; }
+  boolean keepsUnions() {
+    return unionBytesLeft > 0;
+  }
 
   void keepUnion(long bytes) {
     budget().keep(bytes);

@@ -13,7 +13,9 @@ public final class PatternHolders {
   private final Map<TermPattern, BitSet> holders = new HashMap<>();
 
   /** @param numbers of the documents in the query's ranges that have a fitting word */
-  void put(TermPattern pattern, BitSet numbers) { holders.put(pattern, numbers); }
+  void put(TermPattern pattern, BitSet numbers) {
+    holders.put(pattern, numbers);
+  }
 
   /** False: the document has no fitting word, or the query cannot find it anyway. */
   boolean mayHave(int number, TermPattern pattern) {

@@ -79,7 +79,9 @@ public final class CoveredKeys {
   }
 
   /** True if the row is the header of a key that has the prefix of an index. */
-  public boolean isHeader(byte[] row) { return longestPrefix(row, 0, row.length) != null; }
+  public boolean isHeader(byte[] row) {
+    return longestPrefix(row, 0, row.length) != null;
+  }
 
   /** On the apply thread: whether this write may change a document. @param value null: the row is deleted */
   boolean follows(Span row, Span value) {

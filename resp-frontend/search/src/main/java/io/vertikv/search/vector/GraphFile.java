@@ -92,5 +92,7 @@ final class GraphFile implements GraphLinks.Mergeable {
   }
 
   @Override
-  public float radius(int node) throws IOException { return Float.intBitsToFloat(file.readInt(positionOf(node) - INT)); }
+  public float radius(int node) throws IOException {
+    return Float.intBitsToFloat(file.readInt(positionOf(node) - INT));
+  }
 }

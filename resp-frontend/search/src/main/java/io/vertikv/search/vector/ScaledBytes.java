@@ -26,7 +26,9 @@ public final class ScaledBytes {
   }
 
   /** 0 for a vector of zeros. */
-  static float scale(byte[] scaled) { return (float) FLOAT.get(scaled, scaled.length - Float.BYTES); }
+  static float scale(byte[] scaled) {
+    return (float) FLOAT.get(scaled, scaled.length - Float.BYTES);
+  }
 
   /** Twice 1 less the cosine. A vector of zeros is at a right angle to all vectors but its copies. */
   static float squaredChord(byte[] a, byte[] b) {

@@ -168,7 +168,8 @@ abstract sealed class VectorDistances implements Distances {
       if (function != MAXIMUM_INNER_PRODUCT) return distance;
       if (Float.isNaN(usualLength)) usualLength = usualLength();
       float length = lengthOf(node);
-      return Math.max(distance + query.length() * length, LENGTH_WEIGHT * query.length() * Math.abs(length - usualLength));
+      return Math.max(distance + query.length() * length,
+          LENGTH_WEIGHT * query.length() * Math.abs(length - usualLength));
     }
 
     private float usualLength() throws IOException {

@@ -68,7 +68,8 @@ public final class VectorQuery {
 
   /** By how much a vector's distance may exceed this distance, although that vector is truly nearer. */
   public float margin(float distance) {
-    if (function == VectorSimilarityFunction.MAXIMUM_INNER_PRODUCT) return step > 0 ? SUM_ERROR * Math.abs(distance) : 0;
+    if (function == VectorSimilarityFunction.MAXIMUM_INNER_PRODUCT)
+      return step > 0 ? SUM_ERROR * Math.abs(distance) : 0;
     float rounding = step > 0 ? DEVIATIONS * step * ((float) Math.sqrt(distance) + STEPS_MIN * step) : 0;
     return function == VectorSimilarityFunction.COSINE ? Math.max(marginMin, rounding) + SUM_ERROR : rounding;
   }

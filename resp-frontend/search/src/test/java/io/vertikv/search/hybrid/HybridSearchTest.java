@@ -37,7 +37,8 @@ class HybridSearchTest {
     String rest = SEARCH + "VSIM @v <0> COMBINE RRF 4 CONSTANT 1 WINDOW 1";
     checkRows(2, "{__score 0.5 __key a} {__score 0.5 __key c}", "2 " + rest);
     for (String count : List.of("1 ", "3 ")) check("FT.HYBRID currently supports only two subqueries", count + rest);
-    for (String words : List.of("2 VSIM @v <0>", "2 2 " + rest, "two " + rest)) check("SEARCH argument is required", words);
+    for (String words : List.of("2 VSIM @v <0>", "2 2 " + rest, "two " + rest))
+      check("SEARCH argument is required", words);
   }
 
   @Test

@@ -63,7 +63,9 @@ class IndexRecallTest {
       return blob.array();
     }
 
-    LuceneStorage storage() { return new LuceneStorage(folder.resolve(name), new IndexFixture.LimitedMemory(64 << 20)); }
+    LuceneStorage storage() {
+      return new LuceneStorage(folder.resolve(name), new IndexFixture.LimitedMemory(64 << 20));
+    }
 
     void build() {
       try (LuceneStorage storage = storage(); SearchIndex index = fixture.open(storage)) {

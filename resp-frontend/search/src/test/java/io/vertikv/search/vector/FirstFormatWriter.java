@@ -32,8 +32,10 @@ public final class FirstFormatWriter extends KnnVectorsFormat {
         DirectoryReader present = DirectoryReader.open(files)) {
       Map<String, String> data = new HashMap<>(SegmentInfos.readLatestCommit(files).getUserData());
       try (IndexWriter writer = new IndexWriter(files, new IndexWriterConfig(null)
-          .setOpenMode(IndexWriterConfig.OpenMode.CREATE).setCodec(new VectorCodec(_ -> new FirstFormatWriter(name))))) {
-        writer.addIndexes(present.leaves().stream().map(leaf -> (CodecReader) leaf.reader()).toArray(CodecReader[]::new));
+          .setOpenMode(IndexWriterConfig.OpenMode.CREATE)
+          .setCodec(new VectorCodec(_ -> new FirstFormatWriter(name))))) {
+        writer
+            .addIndexes(present.leaves().stream().map(leaf -> (CodecReader) leaf.reader()).toArray(CodecReader[]::new));
         writer.setLiveCommitData(data.entrySet());
       }
     }

@@ -71,7 +71,8 @@ class SegmentGraphTest {
         var request = new NearestNodes.Request(10, 10, 10, null, count, _ -> {});
         assertNull(SegmentGraph.nearest(segment, "v", VectorQuery.ofFloats(EUCLIDEAN, vector, true), request, _ -> {}));
         assertEquals(10,
-            SegmentGraph.nearest(segment, "v", VectorQuery.ofFloats(EUCLIDEAN, vector, false), request, _ -> {}).length);
+            SegmentGraph.nearest(segment, "v", VectorQuery.ofFloats(EUCLIDEAN, vector, false), request,
+                _ -> {}).length);
       }
     }
   }
@@ -151,7 +152,8 @@ class SegmentGraphTest {
           function == DOT_PRODUCT ? VectorQuery.scaled(query) : VectorQuery.ofFloats(function, query, false), request,
           count -> comparisons += count);
       assertTrue(Arrays.stream(hits).allMatch(hit -> bits.get(hit.doc)));
-      double[] distances = Arrays.stream(sample.stored()).mapToDouble(each -> distance(function, query, each)).toArray();
+      double[] distances = Arrays.stream(sample.stored()).mapToDouble(each -> distance(function, query, each))
+          .toArray();
       int[] found = Arrays.stream(hits).map(hit -> hit.doc).sorted(Comparator.comparingDouble(doc -> distances[doc]))
           .limit(10).mapToInt(doc -> doc).toArray();
       sum += Sample.recall(found, accepted, doc -> distances[doc]);

@@ -55,7 +55,8 @@ class VectorCodecTest {
         for (int i = 0; i < count; i += 7) {
           var query = VectorQuery.ofFloats(VectorSimilarityFunction.EUCLIDEAN, vectors[i], false);
           var request = new NearestNodes.Request(1, 64, 64, null, count, _ -> {});
-          assertEquals(i, SegmentGraph.nearest(reader.leaves().getFirst().reader(), "v", query, request, _ -> {})[0].doc);
+          assertEquals(i,
+              SegmentGraph.nearest(reader.leaves().getFirst().reader(), "v", query, request, _ -> {})[0].doc);
         }
       }
     }

@@ -105,7 +105,8 @@ public final class BackupChain {
     List<BackupSet> all = list();
     end = writer.livingChain(link, all).orElse(null);
     if (end == null || !writer.isInHistory(link, end, all))
-      throw new IOException("the changes before the switchover are not stored: " + (end == null ? NOT_KEPT : ROLLED_BACK));
+      throw new IOException(
+          "the changes before the switchover are not stored: " + (end == null ? NOT_KEPT : ROLLED_BACK));
     for (boolean stored = false; !stored;) {
       try {
         storeChanges();

@@ -55,7 +55,9 @@ public final class BackupHistories {
   }
 
   /** Only the chains that have this name. */
-  BackupHistory named(String name) { return history(name, set -> nameOf(set.chain()).equals(name)); }
+  BackupHistory named(String name) {
+    return history(name, set -> nameOf(set.chain()).equals(name));
+  }
 
   /** The history of a chain; for a chain that names none, the chain alone. */
   BackupHistory around(String chain) {

@@ -25,7 +25,9 @@ public record BackupHistory(String name, List<BackupSet> sets, List<SetOrigin> o
   private static final int CHECKED_ENDS_MAX = 8;
 
   /** The name for people, and for {@code restore --history}. */
-  public String label() { return name.isEmpty() ? "unnamed" : name; }
+  public String label() {
+    return name.isEmpty() ? "unnamed" : name;
+  }
 
   boolean isOf(String cluster) { return name.equals(cluster) || name.startsWith(cluster + FORK); }
 
@@ -55,7 +57,9 @@ public record BackupHistory(String name, List<BackupSet> sets, List<SetOrigin> o
   }
 
   /** Whether the other history has gained a set since this one began. A lost history gains none. */
-  boolean isOverlappedBy(BackupHistory other) { return other.lastTs() > Math.max(firstTs(), fork().foundTs()); }
+  boolean isOverlappedBy(BackupHistory other) {
+    return other.lastTs() > Math.max(firstTs(), fork().foundTs());
+  }
 
   /** Whether this is the history of the cluster as it runs. Blocks. */
   boolean continuesIn(ClusterLink link, BackupStorage storage) throws IOException {
@@ -103,7 +107,8 @@ public record BackupHistory(String name, List<BackupSet> sets, List<SetOrigin> o
     long ts = shared == 0 ? firstTs() - 1 : complete.get(shared - 1).untilTs();
     // The sets of two writers alternate, so the search may have passed a foreign one.
     for (BackupSet set : looseEnds())
-      if (set.fromTs() <= ts && !set.endIn(storage).isInHistory(link)) ts = set.full() ? set.fromTs() - 1 : set.fromTs();
+      if (set.fromTs() <= ts && !set.endIn(storage).isInHistory(link))
+        ts = set.full() ? set.fromTs() - 1 : set.fromTs();
     return ts;
   }
 

@@ -88,7 +88,8 @@ public final class BackupWriter {
   /** Drops the leases of the listed chains that began after the one that was extended. */
   void endLaterChains(ClusterLink link, ChainEnd extended, List<BackupSet> all) throws IOException {
     if (RestorePlan.fullOnes(all).stream().allMatch(set -> set.chain().equals(extended.chain))) return;
-    for (String chain : leasedChains(link, all).stream().dropWhile(each -> !each.equals(extended.chain)).skip(1).toList())
+    for (String chain : leasedChains(link, all).stream().dropWhile(each -> !each.equals(extended.chain)).skip(1)
+        .toList())
       link.call("RETENTION", "DROP", BackupSet.lease(chain));
   }
 

@@ -75,7 +75,9 @@ public record DataFolders(long store, FolderIdentity folder) {
   }
 
   private static IOException isCopy(Object storage) {
-    return new IOException("this cluster runs on a copy of another cluster's data folders, so it neither writes nor prunes "
-        + storage + ". Run backup unschedule here; or, if this cluster replaces the original, backup schedule --force");
+    return new IOException(
+        "this cluster runs on a copy of another cluster's data folders, so it neither writes nor prunes "
+            + storage
+            + ". Run backup unschedule here; or, if this cluster replaces the original, backup schedule --force");
   }
 }

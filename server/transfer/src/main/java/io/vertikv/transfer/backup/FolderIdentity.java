@@ -37,7 +37,9 @@ public record FolderIdentity(long inode, long birth, String place) {
   String text() { return inode + "," + birth + "," + place; }
 
   /** @param recorded the {@link #text} of an earlier start, or any other text */
-  boolean isSameAs(String recorded) { return areSame(text(), recorded); }
+  boolean isSameAs(String recorded) {
+    return areSame(text(), recorded);
+  }
 
   /** Compares two {@linkplain #text texts}. */
   static boolean areSame(String oneText, String otherText) {

@@ -30,9 +30,10 @@ public record HistoryChoice(String name, ClusterLink.Attempt<RespLink.Opener> ta
     BackupHistory history = choose(storage, new BackupHistories(storage, sets), ts, report);
     RestorePlan plan = RestorePlan.to(ts, history.sets());
     if (name.isEmpty() && isOfCopy(history, plan, storage))
-      throw new IOException(plan.last().id() + " is not on this cluster's timeline: a copy of the cluster has written it, "
-          + "or the cluster has gone back to an earlier state. Nothing was done; --history " + history.label()
-          + " restores it nevertheless");
+      throw new IOException(
+          plan.last().id() + " is not on this cluster's timeline: a copy of the cluster has written it, "
+              + "or the cluster has gone back to an earlier state. Nothing was done; --history " + history.label()
+              + " restores it nevertheless");
     return plan;
   }
 

@@ -34,7 +34,9 @@ public record SourceNode(long store, String folder, boolean scheduled) {
     }
   }
 
-  boolean isSameStoreAs(SourceNode other) { return !folder.isEmpty() && !other.folder.isEmpty() && store == other.store; }
+  boolean isSameStoreAs(SourceNode other) {
+    return !folder.isEmpty() && !other.folder.isEmpty() && store == other.store;
+  }
 
   /** A schedule accepts a folder that was moved, and stops in a copy of the whole cluster. @param earlier of the same store */
   boolean runsOnCopyOf(SourceNode earlier) {

@@ -63,7 +63,8 @@ public final class JobOptions {
     String source = left.containsKey("history")
         ? JobOrder.RestoreTo.HISTORY + text("history", "\\P{Cc}{1,128}", "the name of a history")
         : text("backup", "[\\w-]{1,128}", "the id of a backup");
-    return new JobOrder.RestoreTo(number("at", Long.MAX_VALUE, 0, Long.MAX_VALUE), source, isOn("replace"), isOn("keep-settings"));
+    return new JobOrder.RestoreTo(number("at", Long.MAX_VALUE, 0, Long.MAX_VALUE), source, isOn("replace"),
+        isOn("keep-settings"));
   }
 
   private JobTarget target(String location) {

@@ -37,7 +37,9 @@ public record JobOrder(Goal goal, JobTarget target, NodeShare share, String user
     public String backup() { return source.startsWith(HISTORY) ? "" : source; }
 
     /** Empty: none is named. */
-    String history() { return source.startsWith(HISTORY) ? source.substring(HISTORY.length()) : ""; }
+    String history() {
+      return source.startsWith(HISTORY) ? source.substring(HISTORY.length()) : "";
+    }
   }
 
   /** A job of the backup schedule. */

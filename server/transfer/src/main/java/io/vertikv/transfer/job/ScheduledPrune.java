@@ -56,7 +56,8 @@ final class ScheduledPrune implements JobProgram {
       String rival = activeRival(own, link, terms).orElse(null);
       if (rival != null)
         throw new IOException("another cluster with this one's id writes the history " + rival + " to "
-            + term.job().order().target().location() + ", so one is a copy of the other. Each prunes only its own backups, "
+            + term.job().order().target().location()
+            + ", so one is a copy of the other. Each prunes only its own backups, "
             + "and a restore needs --history. Run backup unschedule at the copy, and delete its backups");
     }
     ScheduleRun.Pruning outcome = new ScheduleRun.Pruning(damaged == 0 ? readTs : trustedTs, damaged,

@@ -62,8 +62,10 @@ public final class VectorRecallCommand extends TrialCommand {
       throws IOException, InterruptedException {
     boolean passed = true;
     for (Metric metric : Metric.values()) {
-      node.ask(SearchWire.command("FT.CREATE " + metric + " PREFIX 1 " + metric + ": SCHEMA vector VECTOR HNSW 6 TYPE FLOAT32 DIM "
-          + vectors.dimensions() + " DISTANCE_METRIC " + metric).toArray(String[]::new));
+      node.ask(SearchWire
+          .command("FT.CREATE " + metric + " PREFIX 1 " + metric + ": SCHEMA vector VECTOR HNSW 6 TYPE FLOAT32 DIM "
+              + vectors.dimensions() + " DISTANCE_METRIC " + metric)
+          .toArray(String[]::new));
       store(node, vectors, (number, blob) -> List.of("HSET", metric + ":" + number, "vector", blob));
       passed &= report(out, "FT.SEARCH with " + metric, recall(node, vectors, metric, List.of("FT.SEARCH",
           metric.name(), "*=>[KNN 10 @vector $centre]", "NOCONTENT", "DIALECT", "2", "PARAMS", "2", "centre")));

@@ -54,7 +54,9 @@ public final class SimSearch {
   }
 
   /** Each later round of an index waits so much longer for its worker. */
-  public void delayIndexers(long millis) { indexerDelayNanos = millis * SimScheduler.MILLI; }
+  public void delayIndexers(long millis) {
+    indexerDelayNanos = millis * SimScheduler.MILLI;
+  }
 
   SearchFeature feature() { return feature; }
 

@@ -183,7 +183,8 @@ class ScheduledBackupsTest {
   }
 
   private BackupChain command(Site site) {
-    return new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage, link(site),
+    return new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage,
+        link(site),
         Duration.ofDays(1), report);
   }
 
@@ -325,7 +326,8 @@ class ScheduledBackupsTest {
     for (Site site : List.of(original, staging)) {
       String chain = OwnBackups.of(link(site), storage).full().getLast().id();
       String history = BackupHistories.in(storage).all().stream()
-          .filter(each -> each.sets().stream().anyMatch(set -> set.id().equals(chain))).findFirst().orElseThrow().name();
+          .filter(each -> each.sets().stream().anyMatch(set -> set.id().equals(chain))).findFirst().orElseThrow()
+          .name();
       assertEquals(site.name(), restoredValue(Long.MAX_VALUE, new HistoryChoice(history, null)));
     }
   }
