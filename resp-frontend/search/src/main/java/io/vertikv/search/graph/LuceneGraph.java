@@ -3,7 +3,7 @@ package io.vertikv.search.graph;
 import io.vertikv.redis.datatype.graph.GraphedValue;
 import io.vertikv.search.index.DamagedIndex;
 import io.vertikv.search.index.SearchMemory;
-import io.vertikv.search.vector.OutdatedGraphs;
+import io.vertikv.search.vector.FirstGraphFormat;
 import io.vertikv.search.vector.ScaledBytes;
 import io.vertikv.search.vector.VectorCodec;
 import io.vertikv.search.vector.VectorQuery;
@@ -186,7 +186,7 @@ final class LuceneGraph implements StoredGraph {
 
   /** Null: all graphs have the present format. */
   private static SegmentRuns.Run firstOutdated(List<LeafReaderContext> segments) {
-    return segments.stream().filter(each -> OutdatedGraphs.areIn(each.reader().getFieldInfos())).findFirst()
+    return segments.stream().filter(each -> FirstGraphFormat.isIn(each.reader().getFieldInfos())).findFirst()
         .map(each -> new SegmentRuns.Run(each.ord, each.ord + 1, each.reader().numDocs())).orElse(null);
   }
 

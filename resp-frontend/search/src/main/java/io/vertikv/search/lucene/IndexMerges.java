@@ -3,7 +3,6 @@ package io.vertikv.search.lucene;
 import io.vertikv.redis.index.IndexField;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.index.VectorOptions;
-import io.vertikv.search.vector.OutdatedGraphs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Runs the merges of one index on the {@link MergeThreads}. */
 final class IndexMerges extends MergeScheduler {
   private static final Logger LOG = LoggerFactory.getLogger(IndexMerges.class);
-  /** A node of a graph in the heap has twice M links, each with a score. */
+  /** With the next, the most that a merge holds for a node of a graph, which has twice M links. */
   private static final int NODE_BYTES = 160;
   private static final int BYTES_PER_LINK = 16;
   /** A query searches the graph of each segment, so an index with graphs keeps fewer. */
@@ -59,7 +58,7 @@ final class IndexMerges extends MergeScheduler {
           .setMaxMergedSegmentMB(Math.min(policy.getMaxMergedSegmentMB(), bytes / MIB));
       policy.setFloorSegmentMB(Math.min(LOWEST_TIER_MIB, policy.getMaxMergedSegmentMB()));
     }
-    return new SmallSegmentMerges(graphs.isEmpty() ? policy : new OutdatedGraphs(policy));
+    return new SmallSegmentMerges(policy);
   }
 
   private static long nodeBytes(VectorOptions graph) { return NODE_BYTES + (long) BYTES_PER_LINK * graph.links(); }

@@ -7,31 +7,29 @@ import org.apache.lucene.codecs.KnnVectorsReader;
 import org.apache.lucene.codecs.KnnVectorsWriter;
 import org.apache.lucene.codecs.hnsw.HnswGraphProvider;
 import org.apache.lucene.codecs.lucene99.Lucene99HnswVectorsReader;
+import org.apache.lucene.codecs.perfield.PerFieldKnnVectorsFormat;
+import org.apache.lucene.index.FieldInfo;
+import org.apache.lucene.index.FieldInfos;
 import org.apache.lucene.index.SegmentReadState;
 import org.apache.lucene.index.SegmentWriteState;
 import org.apache.lucene.util.hnsw.HnswGraph;
 
 /**
- * Reads the files of release 1.1.0, which are Lucene's HNSW format under two names. Repeated vectors split such a graph
- * into islands, so {@link OutdatedGraphs} rewrites it.
+ * Reads the graphs of vector sets that release 1.1.0 wrote: Lucene's HNSW format, with {@link ScaledBytes}. Repeated vectors
+ * split such a graph into islands, so a store rewrites it.
  */
-public abstract sealed class FirstGraphFormat extends KnnVectorsFormat {
-  /** Vectors of floats. */
-  public static final class Plain extends FirstGraphFormat {
-    public Plain() {
-      super("VertikvPlain1");
-    }
+public final class FirstGraphFormat extends KnnVectorsFormat {
+  static final String NAME = "VertikvScaled1";
+
+  public FirstGraphFormat() {
+    super(NAME);
   }
 
-  /** Vectors of {@link ScaledBytes}. */
-  public static final class Scaled extends FirstGraphFormat {
-    public Scaled() {
-      super("VertikvScaled1");
-    }
-  }
-
-  private FirstGraphFormat(String name) {
-    super(name);
+  /** Whether a segment with these fields has such a graph. */
+  public static boolean isIn(FieldInfos fields) {
+    for (FieldInfo field : fields)
+      if (NAME.equals(field.getAttribute(PerFieldKnnVectorsFormat.PER_FIELD_FORMAT_KEY))) return true;
+    return false;
   }
 
   @Override

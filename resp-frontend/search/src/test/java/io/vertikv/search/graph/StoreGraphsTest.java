@@ -221,17 +221,39 @@ class StoreGraphsTest implements SearchMemory {
   }
 
   @Test
-  void aGraphOfTheFirstFormatIsRewritten() throws IOException {
-    add(0, 700);
+  void aGraphOfTheFirstFormatIsSearchedAndRewritten() throws IOException {
+    add(0, 900);
     pass(5);
     stop();
     Path files = files(".si").getFirst().getParent();
-    FirstFormatWriter.convert(files, true);
-    assertTrue(FirstFormatWriter.isIn(files));
+    FirstFormatWriter.convert(files);
+    hasMemory = false;
     start();
     graphs.has(value());
+    pass(1);
+    List<Long> ids = storedIds();
+    // With so low an effort, a search follows the links instead of comparing all vectors.
+    long found = IntStream.range(0, 100).filter(i -> graphs.nearest(value(), vector(i), 10).ids()[0] == ids.get(i))
+        .count();
+    assertTrue(found >= 90, "found " + found);
+    assertTrue(FirstFormatWriter.isIn(files));
+    hasMemory = true;
     pass(5);
     assertFalse(FirstFormatWriter.isIn(files));
+    assertComplete();
+  }
+
+  /** A node finds such a graph after a roll back. */
+  @Test
+  void aGraphOfAnUnknownFormatIsBuiltAgain() throws IOException {
+    add(0, 20);
+    pass(5);
+    stop();
+    FirstFormatWriter.convertToUnknown(files(".si").getFirst().getParent());
+    start();
+    pass(1);
+    assertNull(graphs.nearest(value(), vector(0), 1));
+    pass(10);
     assertComplete();
   }
 

@@ -6,8 +6,6 @@ import static io.vertikv.search.vector.AwkwardVectors.PLACEHOLDER;
 import static io.vertikv.search.vector.AwkwardVectors.REPEATS;
 import static io.vertikv.search.vector.AwkwardVectors.ZEROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.index.VectorOptions.Metric;
 import io.vertikv.redis.index.VectorOptions.NumberType;
@@ -16,17 +14,13 @@ import io.vertikv.search.query.VectorBlobs;
 import io.vertikv.search.query.VectorProbe;
 import io.vertikv.search.vector.AwkwardVectors;
 import io.vertikv.search.vector.AwkwardVectors.Sample;
-import io.vertikv.search.vector.FirstFormatWriter;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,12 +57,9 @@ class IndexRecallTest {
       return blob.array();
     }
 
-    LuceneStorage storage() {
-      return new LuceneStorage(folder.resolve(name), new IndexFixture.LimitedMemory(64 << 20));
-    }
-
     void build() {
-      try (LuceneStorage storage = storage(); SearchIndex index = fixture.open(storage)) {
+      try (LuceneStorage storage = new LuceneStorage(folder.resolve(name), new IndexFixture.LimitedMemory(64 << 20));
+          SearchIndex index = fixture.open(storage)) {
         for (int i = 0; i < DOCUMENTS; i++) fixture.write("HSET", i, "n", i % 10, "v", blobs[i]);
         index.commit(new byte[0]);
         checkRecall(index);
@@ -110,28 +101,6 @@ class IndexRecallTest {
         new Indexed(kinds.get((type.ordinal() + metric.ordinal()) % kinds.size()), type, metric, 16).build();
       new Indexed(kinds.get(type.ordinal() % kinds.size()), type, Metric.COSINE, 128).build();
     }
-    assertEquals(List.of(), misses);
-  }
-
-  @Test
-  void aGraphOfTheFirstFormatIsSearchedAndRewritten() throws IOException {
-    Indexed indexed = new Indexed(REPEATS, NumberType.FLOAT32, Metric.L2, 16);
-    indexed.build();
-    Path files;
-    try (Stream<Path> all = Files.walk(folder)) {
-      files = all.filter(file -> file.toString().endsWith(".si")).findFirst().orElseThrow().getParent();
-    }
-    FirstFormatWriter.convert(files, false);
-    assertTrue(FirstFormatWriter.isIn(files));
-    try (LuceneStorage storage = indexed.storage(); SearchIndex index = indexed.fixture.open(storage)) {
-      // The merge runs on another thread.
-      for (int i = 0; i < 500 && !index.hasMergedSinceCommit(); i++) indexed.checkRecall(index);
-      assertTrue(index.hasMergedSinceCommit());
-      index.commit(new byte[0]);
-      assertFalse(index.hasMergedSinceCommit());
-      indexed.checkRecall(index);
-    }
-    assertFalse(FirstFormatWriter.isIn(files));
     assertEquals(List.of(), misses);
   }
 }

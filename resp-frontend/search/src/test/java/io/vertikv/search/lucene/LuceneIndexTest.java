@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.reply.CommandError;
@@ -15,6 +16,7 @@ import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.search.vector.FirstFormatWriter;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -22,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -189,6 +192,43 @@ class LuceneIndexTest {
     index = reopened();
     assertArrayEquals(RECORD, index.committedRecord());
     assertEquals(List.of("new"), fixture.find(index, "word"));
+  }
+
+  /** The indexes of release 1.1.0 have such graphs. */
+  @Test
+  void graphsOfAnotherLayoutNeedNoReader() throws IOException {
+    IndexFixture vectors = new IndexFixture("SCHEMA v VECTOR HNSW 6 TYPE FLOAT32 DIM 2 DISTANCE_METRIC L2");
+    try (SearchIndex index = vectors.open(storage)) {
+      vectors.write("HSET", "old", "v", new float[]{1, 2});
+      index.commit(RECORD);
+    }
+    Path own = files().getFirst().getParent();
+    FirstFormatWriter.convertToUnknown(own);
+    assertThrows(DamagedIndex.class, () -> vectors.open(storage));
+    try (Directory directory = FSDirectory.open(own);
+        IndexWriter writer = new IndexWriter(directory, new IndexWriterConfig(null))) {
+      writer.setLiveCommitData(Map.of("layout", "1", "record", "AQL/").entrySet());
+    }
+    try (SearchIndex index = vectors.open(storage)) {
+      assertNull(index.committedRecord());
+    }
+  }
+
+  @Test
+  void aMergeAsksForOneMoreCommit() throws IOException {
+    SearchIndex index = fixture.open(storage);
+    for (int i = 0; i < 2; i++) {
+      assertFalse(index.hasMergedSinceCommit());
+      fixture.write("HSET", "k" + i, "t", "word");
+      index.commit(RECORD);
+    }
+    // The merge runs on another thread.
+    assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
+      while (!index.hasMergedSinceCommit()) assertEquals(2, fixture.find(index, "word").size());
+    });
+    index.commit(RECORD);
+    assertFalse(index.hasMergedSinceCommit());
+    assertEquals(1, files().stream().filter(file -> file.toString().endsWith(".si")).count());
   }
 
   @Test

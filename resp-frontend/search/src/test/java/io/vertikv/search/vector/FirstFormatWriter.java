@@ -19,15 +19,23 @@ import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.NoLockFactory;
 
-/** Writes graphs as release 1.1.0 did: with Lucene's builder, under the names of {@link FirstGraphFormat}. */
+/** Writes graphs as release 1.1.0 did: with Lucene's builder, under the name of {@link FirstGraphFormat}. */
 public final class FirstFormatWriter extends KnnVectorsFormat {
   private FirstFormatWriter(String name) {
     super(name);
   }
 
   /** Rewrites a closed index as one segment of that format. */
-  public static void convert(Path folder, boolean isScaled) throws IOException {
-    String name = (isScaled ? new FirstGraphFormat.Scaled() : new FirstGraphFormat.Plain()).getName();
+  public static void convert(Path folder) throws IOException {
+    convert(folder, FirstGraphFormat.NAME);
+  }
+
+  /** The same under a name that no reader of this release has. */
+  public static void convertToUnknown(Path folder) throws IOException {
+    convert(folder, "Unknown");
+  }
+
+  private static void convert(Path folder, String name) throws IOException {
     try (Directory files = FSDirectory.open(folder, NoLockFactory.INSTANCE);
         DirectoryReader present = DirectoryReader.open(files)) {
       Map<String, String> data = new HashMap<>(SegmentInfos.readLatestCommit(files).getUserData());
@@ -45,7 +53,7 @@ public final class FirstFormatWriter extends KnnVectorsFormat {
   public static boolean isIn(Path folder) throws IOException {
     try (Directory files = FSDirectory.open(folder, NoLockFactory.INSTANCE);
         DirectoryReader present = DirectoryReader.open(files)) {
-      return present.leaves().stream().anyMatch(leaf -> OutdatedGraphs.areIn(leaf.reader().getFieldInfos()));
+      return present.leaves().stream().anyMatch(leaf -> FirstGraphFormat.isIn(leaf.reader().getFieldInfos()));
     }
   }
 
