@@ -3,6 +3,7 @@ package io.vertikv.search.graph;
 import io.vertikv.redis.datatype.graph.GraphedValue;
 import io.vertikv.redis.datatype.graph.VectorGraphs;
 import io.vertikv.redis.datatype.graph.VectorGraphs.Candidates;
+import io.vertikv.search.graph.StoredGraph.Compaction;
 import io.vertikv.search.graph.StoredGraph.Coverage;
 import io.vertikv.search.graph.StoredGraph.Hits;
 import io.vertikv.search.index.DamagedIndex;
@@ -227,7 +228,7 @@ final class LocalGraph {
     if (reached == null) {
       insertions = Math.max(insertions, covered + 1);
       boolean progressed = graph.size() > sizeBefore;
-      return graph.compact(value, false) || progressed ? Outcome.CONTINUE : Outcome.REST;
+      return graph.compact(value, false) == Compaction.ADVANCED || progressed ? Outcome.CONTINUE : Outcome.REST;
     }
     allowance = 0;
     long removed = graph.size() - reached.size();
@@ -235,8 +236,9 @@ final class LocalGraph {
     if (removed > 0 && (removed > graph.size() / REMOVED_SHARE
         || isQuiet && now() - prunedTick > graph.size() / ROWS_PER_REST_TICK) && feed.prune())
       prunedTick = now();
-    if (graph.compact(value, isQuiet)) return Outcome.CONTINUE;
-    if (isQuiet && removed == 0) settledId = reached.lastId();
+    Compaction compaction = graph.compact(value, isQuiet);
+    if (compaction == Compaction.ADVANCED) return Outcome.CONTINUE;
+    if (isQuiet && removed == 0 && compaction == Compaction.NEEDLESS) settledId = reached.lastId();
     return Outcome.REST;
   }
 

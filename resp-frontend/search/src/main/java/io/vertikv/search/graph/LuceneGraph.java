@@ -163,30 +163,33 @@ final class LuceneGraph implements StoredGraph {
   }
 
   @Override
-  public boolean compact(GraphedValue value, boolean thorough) {
-    if (reader == null || stopsCompacting) return false;
+  public Compaction compact(GraphedValue value, boolean thorough) {
+    if (reader == null) return Compaction.NEEDLESS;
+    if (stopsCompacting) return Compaction.POSTPONED;
     List<LeafReaderContext> segments = reader.documents().leaves();
+    long vectorsMax = vectorsMax(nodeBytes(value), SEGMENT_VECTORS_MAX);
     SegmentRuns.Run run = SegmentRuns.choose(segments.stream().mapToInt(each -> each.reader().numDocs()).toArray(),
-        segments.stream().mapToInt(each -> each.reader().maxDoc()).toArray(),
-        vectorsMax(nodeBytes(value), SEGMENT_VECTORS_MAX), thorough);
-    if (run == null) run = firstOutdated(segments);
-    try (Writing merge = run == null ? null : begin(value, 0, run.vectors() * nodeBytes(value), run)) {
-      if (merge == null) return false;
+        segments.stream().mapToInt(each -> each.reader().maxDoc()).toArray(), vectorsMax, thorough);
+    if (run == null) run = firstOutdated(segments, vectorsMax);
+    if (run == null) return Compaction.NEEDLESS;
+    try (Writing merge = begin(value, 0, run.vectors() * nodeBytes(value), run)) {
+      if (merge == null) return Compaction.POSTPONED;
       attempt(() -> {
         merge.writer.maybeMerge();
         return null;
       });
       merge.publish(coverage());
-      return true;
+      return Compaction.ADVANCED;
     } catch (DamagedIndex failure) {
-      if (stopsCompacting) return false;
+      if (stopsCompacting) return Compaction.POSTPONED;
       throw failure;
     }
   }
 
-  /** Null: all graphs have the present format. */
-  private static SegmentRuns.Run firstOutdated(List<LeafReaderContext> segments) {
-    return segments.stream().filter(each -> FirstGraphFormat.isIn(each.reader().getFieldInfos())).findFirst()
+  /** Null: all graphs have the present format, or are too large for the memory of a merge. */
+  private static SegmentRuns.Run firstOutdated(List<LeafReaderContext> segments, long vectorsMax) {
+    return segments.stream().filter(each -> each.reader().numDocs() <= vectorsMax)
+        .filter(each -> FirstGraphFormat.isIn(each.reader().getFieldInfos())).findFirst()
         .map(each -> new SegmentRuns.Run(each.ord, each.ord + 1, each.reader().numDocs())).orElse(null);
   }
 

@@ -47,13 +47,20 @@ public interface StoredGraph {
   /** Null: there is no memory at present. @param additions the most that the caller will add */
   Change change(GraphedValue value, long additions);
 
+  enum Compaction {
+    /** A part was reorganized, and another may be due. */
+    ADVANCED,
+    /** There is no memory at present, or compacting was stopped. */
+    POSTPONED,
+    NEEDLESS
+  }
+
   /**
    * Reorganizes a part of the graph, if that pays.
    *
    * @param thorough the value is not being written, so it pays sooner
-   * @return true: call again
    */
-  boolean compact(GraphedValue value, boolean thorough);
+  Compaction compact(GraphedValue value, boolean thorough);
 
   /** Any thread. Null: it is closed, or cannot tell the nearest vectors from very many others. */
   Hits nearest(float[] direction, int count);

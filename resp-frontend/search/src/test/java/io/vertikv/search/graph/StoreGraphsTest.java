@@ -230,7 +230,7 @@ class StoreGraphsTest implements SearchMemory {
     hasMemory = false;
     start();
     graphs.has(value());
-    pass(1);
+    pass(5);
     List<Long> ids = storedIds();
     // With so low an effort, a search follows the links instead of comparing all vectors.
     long found = IntStream.range(0, 100).filter(i -> graphs.nearest(value(), vector(i), 10).ids()[0] == ids.get(i))

@@ -81,7 +81,7 @@ final class MemoryGraphs implements GraphStorage {
     }
 
     @Override
-    public boolean compact(GraphedValue value, boolean thorough) { return false; }
+    public Compaction compact(GraphedValue value, boolean thorough) { return Compaction.NEEDLESS; }
 
     @Override
     public Hits nearest(float[] direction, int count) {
