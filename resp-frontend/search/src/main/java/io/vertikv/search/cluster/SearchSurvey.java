@@ -169,7 +169,7 @@ final class SearchSurvey {
       case SearchAnswer.Part _, SearchAnswer.Counts _, SearchAnswer.Merged _, SearchAnswer.Nothing _ -> keep(answer);
     }
     // A store waits for a build until the time is over, and TRYAGAIN is right for any definition.
-    if (refusal != null && (isValidated || refusal.startsWith(ErrorKind.TRY_AGAIN.text("")))) {
+    if (refusal != null && (isValidated || ErrorKind.of(refusal).is(ErrorKind.TRY_AGAIN))) {
       fail(refusal);
     } else if (missing.isEmpty()) {
       end();
