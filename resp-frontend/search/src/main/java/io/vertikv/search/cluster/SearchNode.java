@@ -2,7 +2,7 @@ package io.vertikv.search.cluster;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.resp.session.WriteDelays;
-import io.vertikv.search.command.ReadCommand;
+import io.vertikv.search.read.ReadCommand;
 import io.vertikv.search.store.IndexStatus;
 import io.vertikv.search.store.LocalIndex;
 import io.vertikv.search.store.LocalStore;

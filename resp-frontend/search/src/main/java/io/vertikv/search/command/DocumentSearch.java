@@ -16,6 +16,8 @@ import io.vertikv.search.match.HitOrder;
 import io.vertikv.search.match.SearchHit;
 import io.vertikv.search.query.ScoreFormula;
 import io.vertikv.search.query.SearchQuery;
+import io.vertikv.search.read.IndexRead;
+import io.vertikv.search.read.ReadCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import java.util.ArrayList;

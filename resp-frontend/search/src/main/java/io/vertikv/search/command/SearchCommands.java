@@ -19,6 +19,7 @@ import io.vertikv.search.aggregate.CursorCommands;
 import io.vertikv.search.cluster.IndexQueries;
 import io.vertikv.search.cluster.SearchNode;
 import io.vertikv.search.hybrid.HybridSearch;
+import io.vertikv.search.read.ReadCommand;
 import io.vertikv.search.series.SeriesQueryCommands;
 import java.util.HashMap;
 import java.util.List;

@@ -10,6 +10,8 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.query.FieldClauses;
+import io.vertikv.search.read.IndexRead;
+import io.vertikv.search.read.ReadCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;

@@ -5,7 +5,7 @@ import static io.vertikv.redis.command.CommandSpec.Group.MODULE;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Category;
 import io.vertikv.redis.command.CommandSpec;
-import io.vertikv.search.command.ReadCommand;
+import io.vertikv.search.read.ReadCommand;
 import io.vertikv.store.version.Feature;
 import java.util.List;
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.search.aggregate.DividedIndex;
+import io.vertikv.search.read.ReadCommand;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;

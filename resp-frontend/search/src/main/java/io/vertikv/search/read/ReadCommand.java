@@ -1,4 +1,4 @@
-package io.vertikv.search.command;
+package io.vertikv.search.read;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Category;
