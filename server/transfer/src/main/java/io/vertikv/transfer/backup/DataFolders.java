@@ -2,7 +2,6 @@ package io.vertikv.transfer.backup;
 
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.ReplyParts;
-import io.vertikv.transfer.standby.Ancestry;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,7 +59,7 @@ public record DataFolders(long store, FolderIdentity folder) {
 
   /** For any writer. A scheduled cluster that runs on a copy must not write where its original does. */
   static void requireOriginalOrOtherStorage(ClusterLink link, BackupStorage storage) throws IOException {
-    String claim = Ancestry.checkpointIfAllowed(link, STATE);
+    String claim = link.checkpointIfAllowed(STATE);
     if (claim.isEmpty() || claim.equals(RECORDED) || !OwnBackups.hasRelated(link, storage)) return;
     // Without a schedule, no store accepts claims.
     if (new JsonObject(ReplyParts.text(link.call("JOB", "STATUS"))).getValue("schedule") == null) return;

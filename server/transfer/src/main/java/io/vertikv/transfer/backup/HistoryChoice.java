@@ -6,7 +6,6 @@ import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
-import io.vertikv.transfer.standby.Ancestry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +40,7 @@ public record HistoryChoice(String name, ClusterLink.Attempt<RespLink.Opener> ta
   private boolean isOfCopy(BackupHistory history, RestorePlan plan, BackupStorage storage) throws IOException {
     if (target == null || history.name().isEmpty()) return false;
     try (ClusterLink link = new ClusterLink(target.run())) {
-      return history.isOf(Ancestry.checkpointIfAllowed(link, BackupMarks.CLUSTER))
+      return history.isOf(link.checkpointIfAllowed(BackupMarks.CLUSTER))
           && !plan.last().endIn(storage).isInHistory(link);
     } catch (Refusal refusal) {
       if (!refusal.is(ErrorKind.NO_PERMISSION)) throw refusal;
@@ -76,7 +75,7 @@ public record HistoryChoice(String name, ClusterLink.Attempt<RespLink.Opener> ta
   private String ownName(BackupHistories histories) throws IOException {
     if (target == null) return null;
     try (ClusterLink link = new ClusterLink(target.run())) {
-      String cluster = Ancestry.checkpointIfAllowed(link, BackupMarks.CLUSTER);
+      String cluster = link.checkpointIfAllowed(BackupMarks.CLUSTER);
       if (cluster.isEmpty()) return null;
       try {
         return histories.ownOf(link, cluster).map(BackupHistory::name).orElse(null);

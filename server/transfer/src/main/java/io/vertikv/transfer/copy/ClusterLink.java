@@ -65,6 +65,15 @@ public final class ClusterLink implements Closeable {
     return ReplyParts.text(call("REPLAY", name));
   }
 
+  /** The same, but empty if it is refused for good. A following node refuses REPLAY, and a cluster before version 21 has no STANDBY. */
+  public String checkpointIfAllowed(String name) throws IOException {
+    for (List<String> command : List.of(List.of("STANDBY", "CHECKPOINT"), List.of("REPLAY"))) {
+      RespReply reply = pipeline(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, command, name))).getFirst();
+      if (!(reply instanceof RespReply.Failure)) return ReplyParts.text(reply);
+    }
+    return "";
+  }
+
   /** False if another client has moved it first. */
   public boolean moveCheckpoint(String name, String from, String to) throws IOException {
     try {

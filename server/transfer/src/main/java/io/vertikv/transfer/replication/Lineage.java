@@ -99,7 +99,7 @@ final class Lineage {
     // An order is withdrawn only after its outcome is stored, so it is read first.
     Ancestry ordered = withOrder ? Announcement.OF_ORDER.read(link) : Ancestry.NONE;
     return Ancestry.through(link).then(Ancestry.parse(info.field("vertikv_lineage")))
-        .then(namedIn(FollowRecord.parse(Ancestry.checkpointIfAllowed(link, FollowRecord.NAME)).upstream()))
+        .then(namedIn(FollowRecord.parse(link.checkpointIfAllowed(FollowRecord.NAME)).upstream()))
         .then(ordered);
   }
 
@@ -137,7 +137,7 @@ final class Lineage {
    */
   static void checkFeed(ClusterLink cluster, FeedId id) throws IOException {
     CopyState.requireComplete(cluster);
-    FollowRecord record = FollowRecord.parse(Ancestry.checkpointIfAllowed(cluster, FollowRecord.NAME));
+    FollowRecord record = FollowRecord.parse(cluster.checkpointIfAllowed(FollowRecord.NAME));
     boolean isLinked = record.linkUp() && FollowGuard.isFresh(record, cluster);
     Ancestry now = isLinked ? namedIn(record.upstream()).then(Ancestry.of(cluster)) : Ancestry.ofStandby(cluster);
     if (!now.without(id.ancestry).isEmpty()) throw new IOException("this cluster follows another master");

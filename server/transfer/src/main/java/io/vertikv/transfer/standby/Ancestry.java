@@ -2,14 +2,11 @@ package io.vertikv.transfer.standby;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.reply.ErrorKind;
-import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +52,7 @@ public record Ancestry(List<String> ids) {
     }
 
     public Ancestry read(ClusterLink cluster) throws IOException {
-      String[] words = checkpointIfAllowed(cluster, checkpoint).split(" ", -1);
+      String[] words = cluster.checkpointIfAllowed(checkpoint).split(" ", -1);
       boolean holds = words.length == 2 && words[0].matches("\\d{1,18}") && !isPast(cluster, Long.parseLong(words[0]));
       return holds ? parse(words[1]) : NONE;
     }
@@ -121,22 +118,13 @@ public record Ancestry(List<String> ids) {
 
   /** The ancestry that a copy of the source has, as far as the login may read it. */
   public static Ancestry through(ClusterLink source) throws IOException {
-    String identity = checkpointIfAllowed(source, IDENTITY);
+    String identity = source.checkpointIfAllowed(IDENTITY);
     try {
       if (identity.isEmpty()) identity = identity(source);
     } catch (Refusal refusal) {
       if (refusal.isPassing()) throw refusal;
     }
     return parse(identity).then(of(source));
-  }
-
-  /** Empty if it is refused for good. A following node refuses REPLAY, and a cluster before version 21 has no STANDBY. */
-  public static String checkpointIfAllowed(ClusterLink cluster, String name) throws IOException {
-    for (List<String> command : List.of(List.of("STANDBY", "CHECKPOINT"), List.of("REPLAY"))) {
-      RespReply reply = cluster.pipeline(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, command, name))).getFirst();
-      if (!(reply instanceof RespReply.Failure)) return ReplyParts.text(reply);
-    }
-    return "";
   }
 
   /** False also if the cluster does not tell its time. */

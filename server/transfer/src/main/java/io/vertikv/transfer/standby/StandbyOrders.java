@@ -60,7 +60,7 @@ public final class StandbyOrders {
       ClusterRole its = roleOfPrimary(primary, addresses);
       // During a switchover each cluster names the other, so a change of addresses is not checked for loops.
       boolean goesOn = role.phase() != Phase.PRIMARY && !force
-          && role.peer().equals(Ancestry.checkpointIfAllowed(primary, BackupMarks.CLUSTER));
+          && role.peer().equals(primary.checkpointIfAllowed(BackupMarks.CLUSTER));
       Ancestry ancestry = goesOn ? role.ancestry() : admit(own, primary, its, addresses);
       if (LeaseKeeper.find(own, LeaseKeeper.FOLLOWING).isPresent() || node.frontEnd().replication().isFollowing())
         throw new IOException("this cluster follows another server; end that with ctl follow --stop");

@@ -89,6 +89,6 @@ public final class StandbyRoster {
 
   /** A cluster gets its id from its first backup or standby. */
   private static Map<String, Long> list(ClusterLink own) throws IOException {
-    return Ancestry.checkpointIfAllowed(own, BackupMarks.CLUSTER).isEmpty() ? Map.of() : LeaseKeeper.all(own);
+    return own.checkpointIfAllowed(BackupMarks.CLUSTER).isEmpty() ? Map.of() : LeaseKeeper.all(own);
   }
 }
