@@ -235,6 +235,14 @@ class SearchOnANodeTest {
         user.ask(command);
       String refused = "-" + IndexQueries.NOT_PERMITTED.text();
       assertEquals("OK " + refused + " i " + refused, user.ask("EXEC"));
+      for (String begin : List.of("BEGIN", "BEGIN PESSIMISTIC")) {
+        assertEquals("OK", user.ask(begin));
+        assertEquals(refused, user.ask("FT.DROPINDEX all"));
+        user.ask("ROLLBACK");
+        assertEquals("OK", user.ask(begin));
+        assertEquals("OK", user.ask("FT.ALIASUPDATE b i"));
+        assertEquals("OK", user.ask("COMMIT"));
+      }
     } finally {
       client.ask("ACL DELUSER searcher");
     }
