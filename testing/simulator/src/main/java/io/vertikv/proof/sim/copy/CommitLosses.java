@@ -65,12 +65,12 @@ final class CommitLosses {
       note(SimFeature.UNSYNCED_WRITES, "the primary loses power without a sync");
       bank.stop();
       primary.cutPower();
-      histories.begin(bank.read(primary));
+      histories.begin(bank.readAfterUnevenLoss(primary));
     } else if (sparesFolders && world.swarm.has(SimFeature.LOST_MAJORITY) && primary.hasThreeNodes()) {
       note(SimFeature.LOST_MAJORITY, "the primary loses its majority");
       primary.loseMajority(bank::stop);
       copies.clear();
-      histories.begin(bank.read(primary));
+      histories.begin(bank.readAfterUnevenLoss(primary));
     } else if (!copies.isEmpty()) {
       note(SimFeature.FOLDERS_PUT_BACK, "the primary's folders are put back" + (unseen ? " unseen" : ""));
       bank.stop();
@@ -86,7 +86,7 @@ final class CommitLosses {
   private void putBack(CopiedFolders copy) {
     primary.putBack(copy.folders);
     if (primary.syncs()) histories.beginWithCopy(bank.read(primary), copy.at);
-    else histories.begin(bank.read(primary));
+    else histories.begin(bank.readAfterUnevenLoss(primary));
   }
 
   /** As in a virtual machine that is restored with its clock, until that is corrected. The lost history's timestamps come again. */

@@ -46,6 +46,8 @@ final class CopiedBank {
   /** Null: no client runs. */
   private SimProcess clients;
   private long reads;
+  /** A loss may have left only a part of a transfer with a lower id. */
+  private int firstWholeTransfer;
 
   CopiedBank(CopyWorld world, Histories histories) {
     this.world = world;
@@ -136,6 +138,12 @@ final class CopiedBank {
     return found.getFirst();
   }
 
+  /** The same, when the regions may have lost different commits. No transfer may have been sent since the loss. */
+  BankState readAfterUnevenLoss(Site site) {
+    firstWholeTransfer = histories.transfers();
+    return read(site);
+  }
+
   /** Empty: the site has refused the read, or has not answered in time. */
   Optional<BankState> tryRead(Site site) {
     int records = histories.transfers() + RECORDS_AHEAD;
@@ -153,7 +161,10 @@ final class CopiedBank {
     }
   }
 
-  /** The index must have the transfers that were read before the query, and no others than are read after it. */
+  /**
+   * The index must have the transfers that were read before the query, and no others than are read after it. Where a loss has left only
+   * the record or only the document of a transfer, the index must follow the document.
+   */
   private void search(Site site, ClusterLink link, BankState before, List<String> keys) throws IOException {
     if (before.records().isEmpty()) return;
     BitSet found = new BitSet();
@@ -167,16 +178,25 @@ final class CopiedBank {
       hits += reply.size() - 1;
     }
     BankState after = state(ReplyParts.items(link.call("MGET", keys)));
-    BankState indexed = new BankState(List.of(), found.get(0, keys.size() - Histories.ACCOUNTS));
-    SimViolation.check(found.cardinality() == hits && indexed.hasAllOf(before) && after.hasAllOf(indexed),
+    boolean agrees = found.cardinality() == hits;
+    for (int id = 0; agrees && id < keys.size() - Histories.ACCOUNTS; id++) {
+      boolean fitsRecord = found.get(id) ? after.records().get(id) : !before.records().get(id);
+      agrees = fitsRecord || id < firstWholeTransfer && found.get(id) == hasDocument(link, id);
+    }
+    SimViolation.check(agrees,
         "site %s finds %s keys for the transfers %s, between reads of %s and of %s", site.name(), hits, found,
         before.records(), after.records());
     world.note("a site's index has its transfers", found.cardinality());
   }
 
-  /** The loss of a majority may leave parts of a transfer, and so of a rule's work. */
+  private static boolean hasDocument(ClusterLink link, int id) throws IOException {
+    return ReplyParts.integer(link.call("EXISTS", DOCUMENT + id)) == 1;
+  }
+
+  /** The loss of a majority or of unsynced writes may leave parts of a transfer, and so of a rule's work. */
   private boolean hasSeries() {
-    return world.swarm.has(SimFeature.SERIES_RULES) && !world.swarm.has(SimFeature.LOST_MAJORITY);
+    return world.swarm.has(SimFeature.SERIES_RULES) && !world.swarm.has(SimFeature.LOST_MAJORITY)
+        && !world.swarm.has(SimFeature.UNSYNCED_WRITES);
   }
 
   /** The series must have the transfers that were read before it, and no others than are read after it. */
