@@ -22,6 +22,7 @@ import io.vertikv.resp.session.client.Subscriptions;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.fence.WriteFence;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -254,6 +255,11 @@ public final class Login {
   public long writer() { return writer; }
 
   public void writeAs(long token) { writer = token; }
+
+  /** Whether the connection's session commands run although this copy is incomplete. */
+  public boolean isServedDuring(IncompleteCopy copy) {
+    return session.isInternal() || copy == IncompleteCopy.OF_BACKUP && restores;
+  }
 
   /** True if the connection belongs to a restore, and so is served while that restore is unfinished. */
   public boolean restores() {

@@ -1,6 +1,7 @@
 package io.vertikv.search.cluster;
 
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.redis.reply.CommandError;
@@ -22,6 +23,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.fence.IncompleteCopy;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -164,7 +166,11 @@ public final class IndexQueries {
     public final boolean accepts(SearchAnswer.Catalog catalog) {
       NodeDatabases databases = session.frontEnd().databases();
       if (catalog.settings().number() > databases.settings().number()) databases.learn(catalog.settings());
-      if (databases.latest().stored(number) != db) loop.execute(this::begin);
+      // The catalog's leader learns of a copy's start before this node, whose dispatcher has admitted the command.
+      IncompleteCopy copy = IncompleteCopy.of(catalog.settings());
+      if (copy != null && !session.login().isServedDuring(copy))
+        loop.execute(() -> refuse(Errors.loading(copy).text()));
+      else if (databases.latest().stored(number) != db) loop.execute(this::begin);
       else if (needsCatalog() && catalog.revision() != revision) outdated();
       else return true;
       return false;

@@ -130,8 +130,7 @@ final class Dispatcher implements Dispatch {
   /** Null: there is none. A command on data is checked by its region, which learns of a copy's start and end before this node. */
   private CommandError refusalWhileLoading(Session session, BoundCommand route) {
     IncompleteCopy copy = frontEnd.replication().incompleteCopy();
-    if (!route.isRefusedDuring(copy) || session.isInternal()) return null;
-    return copy == IncompleteCopy.OF_BACKUP && session.login().restores() ? null : Errors.loading(copy);
+    return route.isRefusedDuring(copy) && !session.login().isServedDuring(copy) ? Errors.loading(copy) : null;
   }
 
   @Override

@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The index of {@link CopiedBank} after a loss of commits, at a standby and during a restore. */
 class CopiedIndexTest {
@@ -101,6 +103,20 @@ class CopiedIndexTest {
     try (ClusterLink restore = new ClusterLink(CopyState.restoring(tool.to(primary)))) {
       assertEquals(Optional.empty(), CopyState.refuseClients(restore));
       assertChangesAreRefused(primary, "LOADING");
+    }
+  }
+
+  /** The node learns of a restore later than its regions do. */
+  @ParameterizedTest
+  @ValueSource(strings = {"FT.SEARCH documents *", "FT.SEARCH unknown *", "FT._LIST", "TS.QUERYINDEX a=b"})
+  void aQueryIsRefusedFromTheFirstMomentOfARestore(String query) throws IOException {
+    bank.transferAt(primary);
+    bank.read(primary);
+    ask(primary, query);
+    try (ClusterLink restore = new ClusterLink(CopyState.restoring(tool.to(primary)))) {
+      assertEquals(Optional.empty(), CopyState.refuseClients(restore));
+      assertRefused("LOADING", ask(primary, query));
+      restore.call("FT.SEARCH", "documents", "*");
     }
   }
 
