@@ -193,10 +193,9 @@ final class CopiedBank {
     return ReplyParts.integer(link.call("EXISTS", DOCUMENT + id)) == 1;
   }
 
-  /** The loss of a majority or of unsynced writes may leave parts of a transfer, and so of a rule's work. */
+  /** The loss of a majority may leave parts of a transfer, and so of a rule's work. */
   private boolean hasSeries() {
-    return world.swarm.has(SimFeature.SERIES_RULES) && !world.swarm.has(SimFeature.LOST_MAJORITY)
-        && !world.swarm.has(SimFeature.UNSYNCED_WRITES);
+    return world.swarm.has(SimFeature.SERIES_RULES) && !world.swarm.has(SimFeature.LOST_MAJORITY);
   }
 
   /** The series must have the transfers that were read before it, and no others than are read after it. */
