@@ -42,7 +42,6 @@ public final class ExecOperation extends DataReply {
   private final List<Queued> onData;
   /** The positions of the {@link LateCommands}, which are not among those. */
   private final BitSet late;
-  private final List<WatchedKey> watched;
   private final boolean publishesWithData;
   private final BlockRun run;
   /** Null: the audit log records none of its commands on data. */
@@ -57,7 +56,6 @@ public final class ExecOperation extends DataReply {
 
   public ExecOperation(Session session, BoundCommand route, MultiBlock block, List<WatchedKey> watched) {
     super(session, route, false);
-    this.watched = watched;
     bytes = block.bytes();
     outcomes = new RespReply[block.commands().size()];
     commands = prepared(block.commands());
