@@ -39,7 +39,7 @@ final class LargeValue implements Closeable {
 
   static RdbValue decode(byte[] payload) { return RdbPayload.decode(payload, Integer.MAX_VALUE); }
 
-  /** It has measured the parts that were added. */
+  /** The joiner, which has measured the added parts. */
   ValueJoiner joiner() { return joiner; }
 
   /** What follows the key. */

@@ -25,7 +25,7 @@ final class CountedDocuments {
   private static final int[] NONE = {};
 
   private final LiveInRanges live;
-  /** Those of the live documents that were deleted or replaced since the refresh; rising. */
+  /** The live documents that were deleted or replaced since the refresh; rising. */
   private final int[] hidden;
 
   CountedDocuments(LiveInRanges live, int[] hidden) {

@@ -70,7 +70,7 @@ final class VisibleDocuments implements Bits {
   @Override
   public int length() { return segment.reader().maxDoc(); }
 
-  /** Those that count for scores. */
+  /** The documents that count for scores. */
   CountedDocuments counted() throws IOException {
     LiveInRanges inFiles = segment.liveIn(inRanges);
     int[] hidden = new int[amendmentsEnd - firstAmendment];

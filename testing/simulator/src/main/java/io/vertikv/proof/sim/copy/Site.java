@@ -173,7 +173,7 @@ final class Site {
   }
 
   /**
-   * Starts another site from copies of this one's folders. Nobody tells it that it is a copy.
+   * Starts another site from copies of this one's folders. The new site has no setting that marks a copy.
    *
    * @param snapshot the copies are snapshots of the volumes, whose files keep their identity
    */
