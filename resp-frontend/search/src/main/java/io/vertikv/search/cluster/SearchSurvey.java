@@ -71,7 +71,7 @@ final class SearchSurvey {
   private long keptBytes;
   private Loop.Cancellable timer;
   /** A store's error. It may rest on an old definition, so it counts only once the catalog is validated. */
-  private String refusal;
+  private CommandError refusal;
   private boolean isValidated;
   private boolean isOver;
 
@@ -169,8 +169,8 @@ final class SearchSurvey {
       case SearchAnswer.Part _, SearchAnswer.Counts _, SearchAnswer.Merged _, SearchAnswer.Nothing _ -> keep(answer);
     }
     // A store waits for a build until the time is over, and TRYAGAIN is right for any definition.
-    if (refusal != null && (isValidated || ErrorKind.of(refusal).is(ErrorKind.TRY_AGAIN))) {
-      fail(refusal);
+    if (refusal != null && (isValidated || refusal.is(ErrorKind.TRY_AGAIN))) {
+      fail(refusal.text());
     } else if (missing.isEmpty()) {
       end();
       listener.covered(results);
@@ -179,7 +179,7 @@ final class SearchSurvey {
 
   /** Only the catalog is wanted from here on. */
   private void refuse(String error) {
-    if (refusal == null) refusal = error;
+    if (refusal == null) refusal = new CommandError(error);
     missing.remove(new KeyRange(RedisKeys.first(), RedisKeys.catalog(whole.db())));
   }
 
