@@ -124,7 +124,9 @@ class BlobFilesTest {
   }
 
   @Test
-  void newValuesAreWrittenOnceAndOverwrittenOnesAreCollected() {
+  void newValuesAreWrittenOnceAndOverwrittenOnesAreCollected() { overwriteAndAwaitCollection(folder); }
+
+  static void overwriteAndAwaitCollection(Path folder) {
     try (RocksEngine engine = RocksEngine.open(folder, BLOBS)) {
       put(engine, shuffled(ROWS), 0, BYTES);
       engine.compactDeleted();

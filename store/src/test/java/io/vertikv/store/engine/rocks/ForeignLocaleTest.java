@@ -68,9 +68,7 @@ class ForeignLocaleTest {
             .getMessage();
         assertTrue(SystemError.ADDRESS_IN_USE.isIn(taken), taken);
       }
-      BlobFilesTest blobs = new BlobFilesTest();
-      blobs.folder = Files.createDirectories(Path.of(arguments[0]));
-      blobs.newValuesAreWrittenOnceAndOverwrittenOnesAreCollected();
+      BlobFilesTest.overwriteAndAwaitCollection(Files.createDirectories(Path.of(arguments[0])));
     }
   }
 }
