@@ -1,5 +1,6 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.proof.run.IdleProcesses;
 import io.vertikv.proof.run.Median;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.search.ParallelClients;
@@ -14,6 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 record TimedTurns(int rounds, double seconds, double warmUpSeconds) {
   private static final int IDLE_SECONDS_MAX = 120;
+  /** The graph of a vector set is merged up to three seconds after its last write. */
+  private static final int LATE_WORK_MILLIS = 3_400;
 
   /** One measured step of a client. */
   interface Request {
@@ -47,5 +50,10 @@ record TimedTurns(int rounds, double seconds, double warmUpSeconds) {
   /** So that merges and compactions do not slow the next turn, which may be another server's. */
   static void awaitIdle(Contender server) throws InterruptedException {
     server.awaitIdle(IDLE_SECONDS_MAX);
+  }
+
+  /** Also waits for work that begins after a pause, and returns the nanoseconds in which the server has worked. */
+  static long awaitLateWork(Contender server) throws InterruptedException {
+    return IdleProcesses.awaitLasting(server.pids(), LATE_WORK_MILLIS, IDLE_SECONDS_MAX);
   }
 }

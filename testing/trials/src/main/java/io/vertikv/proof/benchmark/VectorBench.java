@@ -88,10 +88,9 @@ final class VectorBench {
         image -> collection.insert(image, images.stored(image)));
     collection.awaitAll(to, images.stored(from));
     long indexedNanos = System.nanoTime() - beganNanos;
-    TimedTurns.awaitIdle(server);
+    long lateNanos = TimedTurns.awaitLateWork(server);
     long cpuNanos = server.cpuNanos() - cpuBefore;
-    return new Inserted(TimedTurns.figure(server, to - from, indexedNanos, cpuNanos), System.nanoTime() - beganNanos,
-        cpuNanos);
+    return new Inserted(TimedTurns.figure(server, to - from, indexedNanos, cpuNanos), indexedNanos + lateNanos, cpuNanos);
   }
 
   private void queries(List<VectorCollection> all) throws IOException, InterruptedException {

@@ -21,6 +21,24 @@ public final class IdleProcesses {
     }
   }
 
+  /**
+   * As {@link #await}, for work that a timer starts: blocks until the processes have been idle for so long without a break.
+   *
+   * @return the nanoseconds in which they were busy meanwhile
+   */
+  public static long awaitLasting(List<Long> pids, int quietMillis, int secondsMax) throws InterruptedException {
+    long busyNanos = 0;
+    for (int idleMillis = 0; idleMillis < quietMillis && busyNanos < TimeUnit.SECONDS.toNanos(secondsMax);) {
+      long before = cpuNanos(pids);
+      Thread.sleep(POLL_MILLIS);
+      long usedNanos = cpuNanos(pids) - before;
+      boolean idle = usedNanos <= IDLE_CPU_NANOS * pids.size();
+      idleMillis = idle ? idleMillis + POLL_MILLIS : 0;
+      if (!idle) busyNanos += Math.min(usedNanos, TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+    }
+    return busyNanos;
+  }
+
   private static long cpuNanos(List<Long> pids) {
     return pids.stream().mapToLong(pid -> ProcessUsage.of(pid).cpuNanos()).sum();
   }
