@@ -63,6 +63,7 @@ class SimRunTest {
       176154918, PLACEMENT_RULE DRAINS
       176155964, SQL UPGRADE LOST_STORE
       176157366, SERVICE_CHECK OVERLOAD
+      773214727, SEARCH REORDERING
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

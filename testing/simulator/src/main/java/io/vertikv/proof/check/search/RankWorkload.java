@@ -67,7 +67,8 @@ public final class RankWorkload implements OnlineWorkload {
     if (isOver()) return null;
     if (writes.isEmpty()) return query(random);
     Question pipeline = null;
-    for (List<String> write : writes) {
+    // The healed network may still reorder requests, which no real connection does. A leader then refuses most of a long pipeline.
+    for (List<String> write : pagesAtEnd == Long.MAX_VALUE ? writes : List.of(writes.getFirst())) {
       pipeline = new Question(write, reply -> {
         if (reply instanceof WireReply.Failure) violation.accept(write + " was answered " + reply);
         writes.remove(write);
