@@ -167,7 +167,7 @@ public final class NodeAssembly implements NodeServices {
     return new JobNode(member.store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()),
         cipher,
         context.config().cluster().gateway(), Runtime.getRuntime().availableProcessors(),
-        Runtime.getRuntime().maxMemory(), DataFolder.identity(context.data()));
+        Runtime.getRuntime().maxMemory(), DataFolder.origin(context.data()));
   }
 
   private static Service serviceOf(JobsFeature jobs) {

@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -87,6 +89,18 @@ final class S3Storage implements BackupStorage {
     return requests.send("GET " + this + name, progress -> {
       try (InputStream body = client.getObject(request -> request.bucket(bucket).key(prefix + name))) {
         return progress.of(body).readAllBytes();
+      }
+    });
+  }
+
+  @Override
+  public Optional<byte[]> find(String name) throws IOException {
+    return requests.send("GET " + this + name, progress -> {
+      try (InputStream body = client.getObject(request -> request.bucket(bucket).key(prefix + name))) {
+        return Optional.of(progress.of(body).readAllBytes());
+      } catch (AwsServiceException refusal) {
+        if (refusal.statusCode() != HttpStatusCode.NOT_FOUND) throw refusal;
+        return Optional.empty();
       }
     });
   }

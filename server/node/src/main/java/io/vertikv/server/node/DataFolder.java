@@ -3,6 +3,7 @@ package io.vertikv.server.node;
 import io.vertikv.store.file.AtomicFiles;
 import io.vertikv.store.version.Feature;
 import io.vertikv.transfer.backup.FolderIdentity;
+import io.vertikv.transfer.backup.FolderOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -36,6 +37,7 @@ public final class DataFolder implements AutoCloseable {
   static final int FORMAT_NEWEST = Feature.NEWEST;
 
   private static final String LOCK = "LOCK";
+  private static final String ORIGIN = "ORIGIN";
   public static final String VERSION = "VERSION";
   private static final String VERSION_DRAFT = "VERSION.new";
   private static final String HEADER = "vertikv data ";
@@ -167,9 +169,12 @@ public final class DataFolder implements AutoCloseable {
   }
 
   /** Of a folder that this process holds. Blocks. */
-  public static FolderIdentity identity(Path path) {
+  public static FolderOrigin origin(Path path) {
+    Path record = path.resolve(ORIGIN);
     try {
-      return FolderIdentity.of(path.resolve(LOCK));
+      return new FolderOrigin(FolderIdentity.of(path.resolve(LOCK)),
+          Files.exists(record) ? Files.readString(record, StandardCharsets.ISO_8859_1) : "",
+          text -> AtomicFiles.replace(record, text.getBytes(StandardCharsets.US_ASCII)));
     } catch (IOException failed) {
       throw new UncheckedIOException("the attributes of " + path + " cannot be read", failed);
     }

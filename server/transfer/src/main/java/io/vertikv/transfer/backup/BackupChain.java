@@ -118,7 +118,7 @@ public final class BackupChain {
   }
 
   private List<BackupSet> list() throws IOException {
-    DataFolders.requireOriginalOrOtherStorage(link, storage);
+    HistoryHeartbeat.await(link, storage, report);
     listedNanos = link.runtime().nanoTime();
     return BackupSet.allIn(storage);
   }

@@ -1,6 +1,8 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.TimelinePosition;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -94,6 +96,21 @@ public final class BackupHistories {
   Optional<BackupHistory> ownOf(ClusterLink link, String cluster) throws IOException {
     for (BackupHistory history : of(cluster)) if (history.continuesIn(link, storage)) return Optional.of(history);
     return Optional.empty();
+  }
+
+  /**
+   * Whether an unfinished set in the cluster's journal is its own. A copy of the folders has the journal of its original, which may
+   * still write that set.
+   *
+   * @param timeline the branch in which the set was begun
+   */
+  public boolean isWrittenBy(ClusterLink link, String set, String timeline) throws IOException {
+    String cluster = link.checkpointIfAllowed(BackupMarks.CLUSTER);
+    if (of(cluster).isEmpty() || TimelinePosition.now(link).timeline().equals(timeline)) return true;
+    // The ids of sets sort by their start.
+    return ownOf(link, cluster)
+        .filter(own -> own.fork().equals(SetOrigin.Fork.NONE) || own.sets().getFirst().id().compareTo(set) <= 0)
+        .isPresent();
   }
 
   /** For a new full backup in a chain. @param cluster its id; empty: not known */

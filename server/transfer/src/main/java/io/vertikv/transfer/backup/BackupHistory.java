@@ -3,17 +3,19 @@ package io.vertikv.transfer.backup;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.TimelinePosition;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The sets that stem from one sequence of commits. A cluster's first history has the cluster's id as its name. A copy of the
- * cluster's folders has the same id, whether it runs beside the original or replaces it. So a cluster that finds a set of its
- * history which is not on its own timeline, or which stems from the original of its folders ({@link SourceNode}), begins a
- * <em>fork</em>: a history named {@code ID-fork-CHAIN}.
+ * cluster's folders has the same id, whether it runs beside the original or replaces it. So a cluster that finds a set or a
+ * {@link HistoryHeartbeat} which is not on its own timeline, or whose folders were copied since the last of them ({@link FolderOrigin}),
+ * begins a <em>fork</em>: a history named {@code ID-fork-CHAIN}.
  *
  * @param name    empty: no manifest names it
  * @param sets    oldest first
@@ -63,21 +65,38 @@ public record BackupHistory(String name, List<BackupSet> sets, List<SetOrigin> o
 
   /** Whether this is the history of the cluster as it runs. Blocks. */
   boolean continuesIn(ClusterLink link, BackupStorage storage) throws IOException {
+    List<TimelinePosition> ends = new ArrayList<>();
+    for (BackupSet set : looseEnds()) ends.add(set.endIn(storage));
+    if (ends.isEmpty()) return true;
+    // An older heartbeat says nothing more, and its branch may be forgotten.
+    HistoryHeartbeat.of(name, storage).map(HistoryHeartbeat::position).filter(last -> last.ts() > lastTs())
+        .ifPresent(ends::addFirst);
     Set<String> checked = new HashSet<>();
-    SourceNode present = SourceNode.of(link);
-    boolean isFolderChecked = false;
-    for (BackupSet set : looseEnds()) {
-      BackupManifest.Source source = BackupManifest.sourceOf(set, storage);
-      if (!isFolderChecked && present.isSameStoreAs(source.origin().node())) {
-        if (present.runsOnCopyOf(source.origin().node())) return false;
-        isFolderChecked = true;
-      }
-      TimelinePosition end = new TimelinePosition(set.untilTs(), source.timeline());
+    for (TimelinePosition end : ends)
       // A position vouches for the earlier ones with its id.
       if ((checked.add(end.timeline()) || end.timeline().equals(TimelinePosition.UNKNOWN)) && !end.isInHistory(link))
         return false;
+    return !FolderOrigin.isCopiedSince(ends.getFirst(), link);
+  }
+
+  /**
+   * Names the last start of the cluster, or change of its placement leader, before one of its sets. The later sets may be of a copy that
+   * nothing has told from a restart. Empty: there was none. Blocks.
+   */
+  public Optional<String> lastRestart(long untilTs, BackupStorage storage) throws IOException {
+    List<BackupSet> complete = complete().stream().filter(set -> set.untilTs() <= untilTs).toList();
+    if (complete.isEmpty()) return Optional.empty();
+    String branch = complete.getLast().endIn(storage).timeline();
+    int earlier = 0;
+    for (int same = complete.size() - 1; earlier < same;) {
+      int middle = (earlier + same) >>> 1;
+      if (complete.get(middle).endIn(storage).timeline().equals(branch)) same = middle;
+      else earlier = middle + 1;
     }
-    return true;
+    if (earlier == 0) return Optional.empty();
+    long ts = complete.get(earlier - 1).untilTs();
+    return Optional.of("the cluster of " + label() + " was restarted or had a failover after " + BackupSet.time(ts)
+        + ". If a snapshot of its volumes was started instead, --at " + ts + " restores the original's last backup");
   }
 
   /**

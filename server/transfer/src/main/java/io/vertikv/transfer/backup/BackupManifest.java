@@ -62,8 +62,8 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
       this(cluster, wordBytesMax, timeline, incomplete, SetOrigin.UNKNOWN);
     }
 
-    static Source ofChanges(String timeline, List<IncompleteSpans.Span> incomplete, CopyState state, SourceNode node) {
-      return new Source("", 0, timeline, incomplete, SetOrigin.of(SetOrigin.Fork.NONE, state, node));
+    static Source ofChanges(String timeline, List<IncompleteSpans.Span> incomplete, CopyState state) {
+      return new Source("", 0, timeline, incomplete, SetOrigin.of(SetOrigin.Fork.NONE, state));
     }
   }
 

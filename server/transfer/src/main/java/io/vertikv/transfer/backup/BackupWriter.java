@@ -153,7 +153,7 @@ public final class BackupWriter {
     LeaseKeeper kept = work.leases().adopt(cluster, handover.snapshotLease());
     try {
       awaitEnds(link, all);
-      return resume(link, BackupSet.newId(snapshot.ts(), true, handover.chain(), cluster.runtime()), snapshot);
+      return finish(link, BackupSet.newId(snapshot.ts(), true, handover.chain(), cluster.runtime()), snapshot);
     } finally {
       changes.leave();
       work.leases().release(kept);
@@ -187,8 +187,15 @@ public final class BackupWriter {
         || (refusal.is(ErrorKind.TOO_OLD) && !refusal.is(ErrorKind.OTHER_TIMELINE));
   }
 
-  /** Finishes a full backup that another writer has begun, and whose lease the caller renews. False: its snapshot has ended. */
+  /** Finishes a full backup that another writer has begun, and whose lease the caller renews. False: it has to begin again. */
   public boolean resume(ClusterLink link, String id, SnapshotPoint snapshot) throws IOException {
+    HistoryHeartbeat.await(link, storage, report);
+    return BackupHistories.in(storage).isWrittenBy(link, id, snapshot.timeline())
+        && finish(link, id, snapshot);
+  }
+
+  /** False: its snapshot has ended. */
+  private boolean finish(ClusterLink link, String id, SnapshotPoint snapshot) throws IOException {
     Optional<BackupSet> finished = BackupSet.allIn(storage).stream()
         .filter(set -> set.id().equals(id) && set.isComplete()).findFirst();
     try {
@@ -210,7 +217,7 @@ public final class BackupWriter {
     BackupHistories.Naming naming = histories.naming(link, clusterId, BackupSet.chainOf(id));
     BackupManifest.Source source = new BackupManifest.Source(naming.name(), BulkLoader.wordBytesMax(link),
         end.position().timeline(), List.of(),
-        SetOrigin.of(naming.fork(), snapshot.moment().state(), SourceNode.of(link)));
+        SetOrigin.of(naming.fork(), snapshot.moment().state()));
     BackupManifest manifest = new BackupManifest(id, end.position().ts(), source, scanned.parts(), end.catchUp(),
         RestoredUsers.lines(link), settings(link));
     requireParts(manifest, histories.sets());
@@ -289,7 +296,7 @@ public final class BackupWriter {
     long endTs = Math.max(moment.ts(), from.untilTs() + 1);
     BackupWork.StoredChanges stored = work.storeChanges(link, id, from.position, endTs);
     BackupManifest.Source source = BackupManifest.Source.ofChanges(stored.end().timeline(),
-        IncompleteSpans.between(link, from.untilTs(), stored.end().ts()), moment.state(), SourceNode.of(link));
+        IncompleteSpans.between(link, from.untilTs(), stored.end().ts()), moment.state());
     return new BackupManifest(stored.id(), stored.end().ts(), source, stored.parts(), List.of(),
         RestoredUsers.lines(link), settings(link));
   }

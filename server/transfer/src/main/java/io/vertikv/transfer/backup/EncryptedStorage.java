@@ -52,6 +52,9 @@ public final class EncryptedStorage implements BackupStorage {
     return keyOf(name).decrypt(storedName(name), stored.get(storedName(name)));
   }
 
+  @Override
+  public BackupStorage plain() { return stored; }
+
   /** @throws IOException also if a set is not encrypted, or is encrypted with an unknown key */
   @Override
   public NavigableMap<String, Long> list() throws IOException {

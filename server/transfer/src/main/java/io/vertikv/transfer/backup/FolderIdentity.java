@@ -9,9 +9,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a node's data folder from a copy of it, by what a copy does not take along. A folder is the same if its files are, as after
- * a rename or in a new container, or if it lies in the same place, as after an older copy was put back. A snapshot of a volume has
- * the same files.
+ * Tells a node's data folder from a copy of it, by what a copy does not take along. Inodes may change with a mount, and host names with
+ * a container, so the time of birth counts most. A snapshot of a volume has the same files.
  *
  * @param inode of a file that the node never replaces
  * @param birth of that file, in microseconds; 0: the file system does not tell
@@ -25,28 +24,27 @@ public record FolderIdentity(long inode, long birth, String place) {
   public static FolderIdentity of(Path file) throws IOException {
     BasicFileAttributes times = Files.readAttributes(file, BasicFileAttributes.class);
     boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
-    // Java gives the time of the last change where there is no time of birth.
-    long birth = times.creationTime().equals(times.lastModifiedTime())
-        ? 0
-        : times.creationTime().to(TimeUnit.MICROSECONDS);
+    // Java gives the time of the last change where there is no time of birth. A new file has the same two times anyway.
+    boolean hasBirth = differ(times) || differ(Files.readAttributes(file.getParent(), BasicFileAttributes.class));
+    long birth = hasBirth ? times.creationTime().to(TimeUnit.MICROSECONDS) : 0;
     String place = (Files.isReadable(HOST_NAME) ? Files.readString(HOST_NAME) : "") + file.toRealPath();
     return new FolderIdentity(isUnix ? (Long) Files.getAttribute(file, "unix:ino") : 0, birth,
         Digest.SHA_256.hex(place.getBytes(StandardCharsets.UTF_8)).substring(0, PLACE_DIGITS));
+  }
+
+  private static boolean differ(BasicFileAttributes times) {
+    return !times.creationTime().equals(times.lastModifiedTime());
   }
 
   String text() { return inode + "," + birth + "," + place; }
 
   /** @param recorded the {@link #text} of an earlier start, or any other text */
   boolean isSameAs(String recorded) {
-    return areSame(text(), recorded);
-  }
-
-  /** Compares two {@linkplain #text texts}. */
-  static boolean areSame(String oneText, String otherText) {
-    String[] one = oneText.split(",", -1);
-    String[] other = otherText.split(",", -1);
-    if (one.length != 3 || other.length != 3) return false;
-    boolean isSameBirth = one[1].equals("0") || other[1].equals("0") || one[1].equals(other[1]);
-    return (one[0].equals(other[0]) && isSameBirth) || one[2].equals(other[2]);
+    String[] earlier = recorded.split(",", -1);
+    if (earlier.length != 3) return false;
+    boolean isSameInode = earlier[0].equals(Long.toString(inode));
+    boolean isSamePlace = earlier[2].equals(place);
+    if (birth == 0 || earlier[1].equals("0")) return isSameInode || isSamePlace;
+    return earlier[1].equals(Long.toString(birth)) || (isSameInode && isSamePlace);
   }
 }

@@ -24,27 +24,32 @@ import java.util.stream.Collectors;
 public record HistoryChoice(String name, ClusterLink.Attempt<RespLink.Opener> target) {
   public static final HistoryChoice NONE = new HistoryChoice("", null);
 
+  /** Who has written a backup, as the target sees it. */
+  private enum Writer { TARGET, COPY, UNKNOWN }
+
   /** @param ts Long.MAX_VALUE: the latest moment. @throws IOException the operator has to choose */
   RestorePlan plan(BackupStorage storage, List<BackupSet> sets, long ts, Report report) throws IOException {
     BackupHistory history = choose(storage, new BackupHistories(storage, sets), ts, report);
     RestorePlan plan = RestorePlan.to(ts, history.sets());
-    if (name.isEmpty() && isOfCopy(history, plan, storage))
+    Writer writer = name.isEmpty() ? writerOf(history, plan, storage) : Writer.UNKNOWN;
+    if (writer == Writer.COPY)
       throw new IOException(
           plan.last().id() + " is not on this cluster's timeline: a copy of the cluster has written it, "
               + "or the cluster has gone back to an earlier state. Nothing was done; --history " + history.label()
               + " restores it nevertheless");
+    if (writer == Writer.UNKNOWN) history.lastRestart(plan.untilTs(), storage).ifPresent(report::say);
     return plan;
   }
 
   /** A copy extends its original's history until the original finds that at its next backup. */
-  private boolean isOfCopy(BackupHistory history, RestorePlan plan, BackupStorage storage) throws IOException {
-    if (target == null || history.name().isEmpty()) return false;
+  private Writer writerOf(BackupHistory history, RestorePlan plan, BackupStorage storage) throws IOException {
+    if (target == null || history.name().isEmpty()) return Writer.UNKNOWN;
     try (ClusterLink link = new ClusterLink(target.run())) {
-      return history.isOf(link.checkpointIfAllowed(BackupMarks.CLUSTER))
-          && !plan.last().endIn(storage).isInHistory(link);
+      if (!history.isOf(link.checkpointIfAllowed(BackupMarks.CLUSTER))) return Writer.UNKNOWN;
+      return plan.last().endIn(storage).isInHistory(link) ? Writer.TARGET : Writer.COPY;
     } catch (Refusal refusal) {
       if (!refusal.is(ErrorKind.NO_PERMISSION)) throw refusal;
-      return false;
+      return Writer.UNKNOWN;
     }
   }
 

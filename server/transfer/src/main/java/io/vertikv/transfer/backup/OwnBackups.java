@@ -10,13 +10,14 @@ import java.util.Optional;
 /**
  * The sets of one history, oldest first. It has only chains that name the history, since a schedule deletes without an operator. Blocks.
  *
- * @param rival a history of a copy of the cluster that has gained a set since this one began, the most recent; null: there is none
+ * @param history its name; empty: the cluster continues none
+ * @param rival   a history of a copy of the cluster that has gained a set since this one began, the most recent; null: there is none
  */
-public record OwnBackups(List<BackupSet> sets, int fullOfOthers, BackupHistory rival) {
+public record OwnBackups(String history, List<BackupSet> sets, int fullOfOthers, BackupHistory rival) {
   /** @param history its name */
   public static OwnBackups of(String history, BackupStorage storage) throws IOException {
     BackupHistories histories = BackupHistories.in(storage);
-    return of(histories.named(history).sets(), histories, null);
+    return of(history, histories.named(history).sets(), histories, null);
   }
 
   /** Of the history that a running cluster continues. */
@@ -24,18 +25,14 @@ public record OwnBackups(List<BackupSet> sets, int fullOfOthers, BackupHistory r
     String cluster = BackupMarks.clusterId(link);
     BackupHistories histories = BackupHistories.in(storage);
     BackupHistory own = histories.ownOf(link, cluster).orElse(null);
-    if (own == null) return of(List.of(), histories, null);
-    return of(own.sets(), histories, histories.of(cluster).stream()
+    if (own == null) return of("", List.of(), histories, null);
+    return of(own.name(), own.sets(), histories, histories.of(cluster).stream()
         .filter(other -> !other.name().equals(own.name()) && own.isOverlappedBy(other)).findFirst().orElse(null));
   }
 
-  private static OwnBackups of(List<BackupSet> sets, BackupHistories all, BackupHistory rival) {
-    return new OwnBackups(sets, RestorePlan.fullOnes(all.sets()).size() - RestorePlan.fullOnes(sets).size(), rival);
-  }
-
-  /** Whether the storage has backups of this cluster, of a copy of it, or of the cluster that it is a copy of. */
-  public static boolean hasRelated(ClusterLink link, BackupStorage storage) throws IOException {
-    return !BackupHistories.in(storage).of(BackupMarks.clusterId(link)).isEmpty();
+  private static OwnBackups of(String history, List<BackupSet> sets, BackupHistories all, BackupHistory rival) {
+    return new OwnBackups(history, sets, RestorePlan.fullOnes(all.sets()).size() - RestorePlan.fullOnes(sets).size(),
+        rival);
   }
 
   /** The complete full backups. */

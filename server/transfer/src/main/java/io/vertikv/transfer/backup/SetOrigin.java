@@ -10,8 +10,8 @@ import io.vertx.core.json.JsonObject;
  * @param tookOverTs when a switchover has made the cluster the primary; 0: none has
  * @param standby    the cluster was a standby at the set's end
  */
-public record SetOrigin(Fork fork, long tookOverTs, boolean standby, SourceNode node) {
-  public static final SetOrigin UNKNOWN = new SetOrigin(Fork.NONE, 0, false, SourceNode.UNKNOWN);
+public record SetOrigin(Fork fork, long tookOverTs, boolean standby) {
+  public static final SetOrigin UNKNOWN = new SetOrigin(Fork.NONE, 0, false);
 
   /**
    * How a history has left an earlier one of the same cluster.
@@ -23,20 +23,19 @@ public record SetOrigin(Fork fork, long tookOverTs, boolean standby, SourceNode 
     public static final Fork NONE = new Fork(0, 0);
   }
 
-  static SetOrigin of(Fork fork, CopyState state, SourceNode node) {
+  static SetOrigin of(Fork fork, CopyState state) {
     return new SetOrigin(fork, BackupHandover.in(state).map(BackupHandover::ts).orElse(0L),
-        BackupHandover.isStandby(state), node);
+        BackupHandover.isStandby(state));
   }
 
   void writeTo(JsonObject manifest) {
     if (!fork.equals(Fork.NONE)) manifest.put("forkShared", fork.sharedTs).put("forkFound", fork.foundTs);
     if (tookOverTs != 0) manifest.put("tookOver", tookOverTs);
     if (standby) manifest.put("standby", true);
-    node.writeTo(manifest);
   }
 
   static SetOrigin readFrom(JsonObject manifest) {
     return new SetOrigin(new Fork(manifest.getLong("forkShared", 0L), manifest.getLong("forkFound", 0L)),
-        manifest.getLong("tookOver", 0L), manifest.getBoolean("standby", false), SourceNode.readFrom(manifest));
+        manifest.getLong("tookOver", 0L), manifest.getBoolean("standby", false));
   }
 }

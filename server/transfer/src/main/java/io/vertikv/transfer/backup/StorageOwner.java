@@ -44,7 +44,7 @@ public record StorageOwner(long generation, String cluster) {
   }
 
   /** An administrator can give a cluster any text as its id. */
-  private static String inName(String id) {
+  static String inName(String id) {
     return id.replaceAll("[^\\w-]", "_");
   }
 

@@ -28,6 +28,11 @@ public final class BackupMarks {
       link.moveCheckpoint(LAST, last, Long.toString(ts));
   }
 
+  /** What {@link #backedUp} has recorded; 0: nothing. */
+  public static long lastBackupTs(ClusterLink link) throws IOException {
+    return timestamp(link.checkpointIfAllowed(LAST));
+  }
+
   /** The row that {@link #backedUp} writes. */
   public static byte[] lastBackupKey() {
     return RedisKeys.checkpoint(LAST.getBytes(StandardCharsets.UTF_8));

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.job;
 
 import io.vertikv.transfer.backup.BackupChain;
+import io.vertikv.transfer.backup.BackupHistories;
 import io.vertikv.transfer.backup.BackupManifest;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupWork;
@@ -15,8 +16,10 @@ import io.vertikv.txn.route.cache.RouteCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -167,19 +170,24 @@ final class BackupProgram implements JobProgram, BackupWork {
 
   /** Deletes all files of the job's sets that no manifest names. Returns the ids of the complete sets, as far as they are known. */
   private Set<String> deleteUnfinishedFiles() throws IOException {
-    Set<String> own = new HashSet<>();
-    term.journal().all(JournalEntry.FullSet.class).forEach(set -> own.add(set.id()));
-    term.journal().all(JournalEntry.ChangeSet.class).forEach(set -> own.add(set.id()));
-    if (own.isEmpty()) return Set.of();
+    Map<String, String> timelines = new HashMap<>();
+    term.journal().all(JournalEntry.FullSet.class)
+        .forEach(set -> timelines.put(set.id(), set.snapshot().timeline()));
+    term.journal().all(JournalEntry.ChangeSet.class).forEach(set -> timelines.put(set.id(), set.end().timeline()));
+    if (timelines.isEmpty()) return Set.of();
     Set<String> complete = new HashSet<>();
     try {
-      List<BackupSet> sets = BackupSet.allIn(term.storage()).stream().filter(set -> own.contains(set.id())).toList();
+      List<BackupSet> sets = BackupSet.allIn(term.storage()).stream()
+          .filter(set -> timelines.containsKey(set.id())).toList();
       sets.stream().filter(BackupSet::isComplete).forEach(set -> complete.add(set.id()));
       for (BackupSet set : sets) {
         if (mayGetManifest(set))
           term.report()
               .warn("the files of " + set.id() + " stay, because their manifest may still arrive" + LEFT_TO_PRUNE);
-        else deleteUnnamedFiles(set);
+        else if (set.isComplete() || isOwn(set, timelines.get(set.id()))) deleteUnnamedFiles(set);
+        else
+          term.report()
+              .warn("the files of " + set.id() + " stay, because another cluster may write them" + LEFT_TO_PRUNE);
       }
     } catch (IOException failure) {
       if (Thread.currentThread().isInterrupted()) throw failure;
@@ -188,6 +196,12 @@ final class BackupProgram implements JobProgram, BackupWork {
           .warn("files of unfinished work may be left" + LEFT_TO_PRUNE + ": " + JobFailure.of(failure).cause());
     }
     return complete;
+  }
+
+  private boolean isOwn(BackupSet set, String timeline) throws IOException {
+    try (ClusterLink link = new ClusterLink(term.cluster())) {
+      return BackupHistories.in(term.storage()).isWrittenBy(link, set.id(), timeline);
+    }
   }
 
   private void deleteUnnamedFiles(BackupSet set) throws IOException {

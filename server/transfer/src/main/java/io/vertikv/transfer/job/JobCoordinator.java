@@ -100,7 +100,7 @@ final class JobCoordinator {
       case JobOrder.Scheduled goal -> switch (goal.step()) {
         case SET, FORCED_SET, TAKE_OVER -> new TargetCheck(term, node, records, goal.step());
         case FULL, INCREMENTAL -> new ScheduledBackup(term, node, records, goal, host.routes().get());
-        case PRUNE -> new ScheduledPrune(term, node, host, records, goal.terms());
+        case PRUNE -> new ScheduledPrune(term, host, records, goal.terms());
       };
     };
   }

@@ -2,14 +2,11 @@ package io.vertikv.transfer.job;
 
 import io.vertikv.resp.shared.PasswordCipher;
 import io.vertikv.transfer.backup.BackupStorage;
-import io.vertikv.transfer.backup.DataFolders;
-import io.vertikv.transfer.backup.FolderIdentity;
-import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.backup.FolderOrigin;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,19 +18,12 @@ import org.slf4j.LoggerFactory;
  * @param gateway the node holds no data, so it neither coordinates nor works
  */
 public record JobNode(long store, RespLink.Opener cluster, JobStorages storages, PasswordCipher cipher, boolean gateway,
-    int processors, long heapBytes, FolderIdentity folder) {
+    int processors, long heapBytes, FolderOrigin folder) {
   /** A unit holds a file both compressed and plain, and in a restore also the buffers of its loader. */
   private static final long HEAP_BYTES_PER_UNIT = 512L << 20;
   private static final Logger LOG = LoggerFactory.getLogger(JobNode.class);
 
   CopyRuntime runtime() { return cluster.runtime(); }
-
-  DataFolders folders() { return new DataFolders(store, folder); }
-
-  /** Blocks. @param alone the cluster has no other store. @throws IOException the cluster runs on a copy of another one's folders */
-  void requireOriginal(ClusterLink link, JobTarget target, boolean alone) throws IOException {
-    folders().requireOriginal(link, alone ? Duration.ZERO : DataFolders.PATIENCE, target.location());
-  }
 
   /** How many processors a job may keep busy. */
   double cores(JobOrder.NodeShare share) {

@@ -5,7 +5,6 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
-import io.vertikv.transfer.backup.SourceNode;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.standby.PrimaryAccess;
 import io.vertx.core.json.JsonArray;
@@ -33,7 +32,7 @@ public final class JobService implements ClusterJobs {
   private ScheduleOrders scheduleOrders;
   private ScheduleKeeper keeper;
   private ScheduleCopier copier;
-  private FolderWatch folders;
+  private HeartbeatSender heartbeats;
 
   public JobService(JobNode node, PrimaryAccess roles) {
     this.node = node;
@@ -54,7 +53,7 @@ public final class JobService implements ClusterJobs {
     scheduleOrders = new ScheduleOrders(node, host, records, roles, this::newJob);
     keeper = new ScheduleKeeper(node, host, records, roles, ages, order -> newJob(newId(node.runtime()), order));
     copier = new ScheduleCopier(node, records, roles);
-    folders = new FolderWatch(node, records);
+    heartbeats = new HeartbeatSender(node, records);
   }
 
   /** On the home loop, once the front end has started and the cluster version supports jobs. */
@@ -70,7 +69,7 @@ public final class JobService implements ClusterJobs {
     records.shared().stop();
     keeper.stop();
     copier.stop();
-    folders.stop();
+    heartbeats.stop();
     watch.stop();
     worker.stop();
   }
@@ -79,7 +78,7 @@ public final class JobService implements ClusterJobs {
   public void tick() {
     records.look();
     if (!node.gateway()) {
-      folders.tick();
+      heartbeats.tick();
       keeper.tick();
     }
     copier.tick();
@@ -172,7 +171,7 @@ public final class JobService implements ClusterJobs {
   public void status(Consumer<RespReply> done) {
     records.shared().refresh(host.loop(), replying(done, () -> {
       JsonObject json = status().toJson();
-      return RespReply.bulk((node.gateway() ? json : SourceNode.describe(node.store(), node.folder(), json)).encode());
+      return RespReply.bulk((node.gateway() ? json : node.folder().describe(json)).encode());
     }));
   }
 

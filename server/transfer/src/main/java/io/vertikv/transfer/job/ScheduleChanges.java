@@ -61,7 +61,7 @@ final class ScheduleChanges {
     return stopped.withSchedule(board.schedule().set(next, check.submittedMillis()));
   }
 
-  /** Only the check takes back the storage, and accepts copied folders. */
+  /** Only the check takes back the storage. */
   private static boolean needsCheck(ScheduleRun run, Job check) {
     return run.failing().isPresent() && ScheduleStep.of(check).orElseThrow() == ScheduleStep.FORCED_SET;
   }

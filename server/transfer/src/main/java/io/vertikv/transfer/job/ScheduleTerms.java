@@ -16,9 +16,14 @@ import java.time.Duration;
  * @param keepHours          how long the lease of a new chain lasts
  */
 public record ScheduleTerms(long fullSeconds, long incrementalSeconds, int keep, int keepHours) {
+  private static final long HEARTBEAT_SECONDS_MAX = 60;
+
   boolean hasIncrements() { return incrementalSeconds > 0; }
 
   long shortestSeconds() { return hasIncrements() ? incrementalSeconds : fullSeconds; }
+
+  /** A cluster that has restarted waits for two heartbeats, which must not delay frequent backups for long. */
+  long heartbeatSeconds() { return Math.min(shortestSeconds() / 2, HEARTBEAT_SECONDS_MAX); }
 
   /** The age at which a full backup is replaced. */
   long retentionSeconds() { return keep * fullSeconds; }

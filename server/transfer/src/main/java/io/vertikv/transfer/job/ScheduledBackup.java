@@ -2,6 +2,7 @@ package io.vertikv.transfer.job;
 
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.HistoryHeartbeat;
 import io.vertikv.transfer.backup.OwnBackups;
 import io.vertikv.transfer.backup.StorageOwner;
 import io.vertikv.transfer.copy.BackupMarks;
@@ -40,14 +41,25 @@ final class ScheduledBackup implements JobProgram {
     try (Closeable _ = renewChainLease(term, records)) {
       backup.run();
     }
-    if (isIncremental) lookForRival();
+    try (ClusterLink link = new ClusterLink(term.cluster())) {
+      OwnBackups own = OwnBackups.of(link, term.storage());
+      if (!own.history().isEmpty()) sendHeartbeat(link, own.history());
+      if (isIncremental && ScheduledPrune.activeRival(own, link, terms).isPresent()) pruneAtOnce();
+    }
+  }
+
+  /** The backup may have begun a history. It is complete, so a failure here must not repeat it. */
+  private void sendHeartbeat(ClusterLink link, String history) throws IOException {
+    try {
+      HistoryHeartbeat.write(link, term.storage(), history, terms.heartbeatSeconds());
+    } catch (IOException failure) {
+      if (Thread.currentThread().isInterrupted()) throw failure;
+      term.report().warn("the heartbeat was not written: " + JobFailure.of(failure).cause());
+    }
   }
 
   /** The prune reports a rival, and follows each full backup anyway. */
-  private void lookForRival() throws IOException {
-    try (ClusterLink link = new ClusterLink(term.cluster())) {
-      if (ScheduledPrune.activeRival(OwnBackups.of(link, term.storage()), link, terms).isEmpty()) return;
-    }
+  private void pruneAtOnce() throws IOException {
     records.change(board -> board.withScheduleOfClaim(term.token(),
         schedule -> schedule.run() == null ? schedule : schedule.withRun(schedule.run().withDue(ScheduleStep.PRUNE))));
   }
@@ -62,7 +74,7 @@ final class ScheduledBackup implements JobProgram {
   private void requireOwnership() throws IOException {
     JobTarget target = term.job().order().target();
     try (ClusterLink link = new ClusterLink(term.cluster()); BackupStorage plain = node.openPlain(target)) {
-      node.requireOriginal(link, target, records.others().isEmpty());
+      HistoryHeartbeat.await(link, plain, term.report());
       String cluster = BackupMarks.clusterId(link);
       StorageOwner owner = StorageOwner.of(plain);
       if (owner.isOtherThan(cluster))

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.Digest;
 import io.vertikv.transfer.backup.BackupPrune;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.DamagedBackup;
+import io.vertikv.transfer.backup.HistoryHeartbeat;
 import io.vertikv.transfer.backup.MomentFiles;
 import io.vertikv.transfer.backup.OwnBackups;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
  */
 final class ScheduledPrune implements JobProgram {
   private final JobTerm term;
-  private final JobNode node;
   private final JobHost host;
   private final JobRecords records;
   private final ScheduleTerms terms;
@@ -30,9 +30,8 @@ final class ScheduledPrune implements JobProgram {
   private long trustedTs;
   private long readTs;
 
-  ScheduledPrune(JobTerm term, JobNode node, JobHost host, JobRecords records, ScheduleTerms terms) {
+  ScheduledPrune(JobTerm term, JobHost host, JobRecords records, ScheduleTerms terms) {
     this.term = term;
-    this.node = node;
     this.host = host;
     this.records = records;
     this.terms = terms;
@@ -45,12 +44,12 @@ final class ScheduledPrune implements JobProgram {
     int damaged;
     try (ClusterLink link = new ClusterLink(term.cluster());
         Closeable _ = ScheduledBackup.renewChainLease(term, records)) {
-      node.requireOriginal(link, term.job().order().target(), records.others().isEmpty());
+      HistoryHeartbeat.await(link, term.storage(), term.report());
       OwnBackups own = OwnBackups.of(link, term.storage());
       if (own.fullOfOthers() > 0)
         term.report().warn("full backups of another cluster or history, which are never pruned: " + own.fullOfOthers());
       trustedTs = own.full().isEmpty() ? 0 : Math.min(verifiedTs, own.full().getLast().untilTs() - 1);
-      // A snapshot of the volumes passes for a restart until its original takes a backup, which must find one of its own.
+      // A snapshot of the volumes passes for a restart while its original is down, whose last backup must not go at once.
       int keep = terms.keep() == 1 && own.endsInNewBranch(term.storage()) ? 2 : terms.keep();
       damaged = BackupPrune.runOn(own, term.storage(), keep, this::verify, BackupSet.time(link.now()), term.report());
       String rival = activeRival(own, link, terms).orElse(null);

@@ -2,6 +2,7 @@ package io.vertikv.transfer.job;
 
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.HistoryHeartbeat;
 import io.vertikv.transfer.backup.OwnBackups;
 import io.vertikv.transfer.backup.StorageOwner;
 import io.vertikv.transfer.copy.BackupMarks;
@@ -38,15 +39,13 @@ final class TargetCheck implements JobProgram {
     term.log().doing("checking that all nodes can use the target");
     try (ClusterLink link = new ClusterLink(term.cluster()); BackupStorage plain = node.openPlain(plan.target())) {
       String cluster = BackupMarks.clusterId(link);
+      HistoryHeartbeat.await(link, plain, term.report());
       // The listing also shows a wrong key, and a storage whose backups are encrypted or plain while the plan's are not.
       OwnBackups own = OwnBackups.of(link, term.storage());
-      if (step == ScheduleStep.TAKE_OVER || (step == ScheduleStep.SET && OwnBackups.hasRelated(link, term.storage())))
-        node.requireOriginal(link, plan.target(), records.others().isEmpty());
       StorageOwner owner = StorageOwner.of(plain);
       if (step == ScheduleStep.SET) requireNoLoss(owner, cluster, own.full(), link.now());
       tryAtAllNodes();
       owner.passTo(cluster, plain);
-      node.folders().accept(link);
     } catch (IOException failure) {
       if (step != ScheduleStep.TAKE_OVER) throw failure;
       throw new IOException(

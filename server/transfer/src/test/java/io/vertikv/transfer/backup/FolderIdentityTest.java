@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,15 +20,38 @@ class FolderIdentityTest {
   private FolderIdentity of(String name) throws IOException { return FolderIdentity.of(root.resolve(name)); }
 
   @Test
-  void aFileStaysTheSameWhenItIsWrittenRenamedOrPutBackButNotWhenItIsCopied() throws IOException {
+  void aFileStaysTheSameWhenItIsWrittenOrRenamedButNotWhenItIsCopied() throws IOException {
     Files.writeString(root.resolve("original"), "1");
-    String recorded = of("original").text();
-    Files.copy(root.resolve("original"), root.resolve("copy"), StandardCopyOption.COPY_ATTRIBUTES);
-    assertFalse(of("copy").isSameAs(recorded));
+    FolderIdentity first = of("original");
+    // The file system's clock is coarse.
+    do Files.copy(root.resolve("original"), root.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
+    while (Files.getLastModifiedTime(root.resolve("copy")).equals(Files.getLastModifiedTime(root.resolve("original"))));
+    assertFalse(of("copy").isSameAs(first.text()));
     Files.writeString(Files.move(root.resolve("original"), root.resolve("renamed")), "2");
-    assertTrue(of("renamed").isSameAs(recorded));
-    Files.move(root.resolve("copy"), root.resolve("original"));
-    assertTrue(of("original").isSameAs(recorded));
-    assertFalse(of("original").isSameAs(""));
+    assertTrue(of("renamed").isSameAs(first.text()));
+    assertFalse(of("renamed").isSameAs(""));
+  }
+
+  @Test
+  void theTimeOfBirthCountsMoreThanTheInodeOrThePlace() {
+    String recorded = new FolderIdentity(1, 100, "here").text();
+    assertTrue(new FolderIdentity(2, 100, "there").isSameAs(recorded));
+    assertFalse(new FolderIdentity(2, 200, "here").isSameAs(recorded));
+    assertFalse(new FolderIdentity(1, 200, "there").isSameAs(recorded));
+    assertTrue(new FolderIdentity(1, 200, "here").isSameAs(recorded));
+    assertTrue(new FolderIdentity(2, 0, "here").isSameAs(recorded));
+    assertTrue(new FolderIdentity(1, 0, "there").isSameAs(recorded));
+    assertFalse(new FolderIdentity(2, 0, "there").isSameAs(recorded));
+  }
+
+  @Test
+  void aFolderWithoutAnIntactRecordIsNoCopyAndARecordOfOtherFilesStaysUntilTheCopyIsDated() {
+    FolderIdentity identity = new FolderIdentity(1, 100, "here");
+    List<String> written = new ArrayList<>();
+    for (String recorded : List.of("", "damaged", "2,200,there x", "2,100,there 7\n"))
+      assertFalse(new FolderOrigin(identity, recorded, written::add).isUndated());
+    assertTrue(new FolderOrigin(identity, "2,200,there 7\n", written::add).isUndated());
+    String fresh = "1,100,here 0\n";
+    assertEquals(List.of(fresh, fresh, fresh, "1,100,here 7\n"), written);
   }
 }

@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.folder.Folders;
-import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.BackupHistories;
 import io.vertikv.transfer.backup.FolderStorage;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -43,15 +42,12 @@ class StagingCopyTest {
       MoveTrial.await(() -> backup(original, "jobs", "list").output().contains("full backups stay"));
     }
     Folders.copy(folder.resolve("data"), folder.resolve("copy"));
-    try (BackedUpNode staging = node("copy")) {
-      List<BackupSet> before = BackupSet.allIn(new FolderStorage(storage));
+    try (BackedUpNode staging = node("copy"); BackedUpNode original = node("data")) {
       staging.run("FLUSHALL", "SET a staging");
       MoveTrial.await(() -> staging.ctl("status").output().contains("runs on a copy"));
       staging.backUp(storage).expect(1, "runs on a copy");
-      assertEquals(before, BackupSet.allIn(new FolderStorage(storage)));
-    }
-    try (BackedUpNode original = node("data")) {
       original.backUp(storage).expect(0, "full backup");
+      assertEquals(1, BackupHistories.in(new FolderStorage(storage)).restorable().size());
       backup(original, "unschedule").expect(0);
       original.restore(storage, "--replace").expect(0);
       assertEquals("[1, 2]", original.run("MGET a b"));

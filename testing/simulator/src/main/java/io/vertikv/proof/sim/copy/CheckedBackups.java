@@ -51,7 +51,6 @@ final class CheckedBackups {
   private final Site source;
   private final RandomGenerator random;
   private final MemoryBackups storage;
-  /** Where the nodes find the storage. */
   private final String folder;
   private final StringWriter said = new StringWriter();
   private final Report report = new Report(new PrintWriter(said), new PrintWriter(said));
@@ -183,6 +182,9 @@ final class CheckedBackups {
   }
 
   BackupStorage storage() { return storage; }
+
+  /** Where the nodes find the storage. */
+  String folder() { return folder; }
 
   BankState restore(BackupMoment moment) { return restore(false, () -> moment); }
 

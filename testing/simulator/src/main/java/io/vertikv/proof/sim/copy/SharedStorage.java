@@ -11,24 +11,30 @@ import io.vertikv.transfer.backup.OwnBackups;
 import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
+import io.vertikv.transfer.job.JobClient;
 import io.vertikv.transfer.load.Report;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
  * The end of some runs: a copy of the primary's folders, or the standby after a promotion as a drill, gets data that the primary never
  * had, and backs up into the primary's storage. Both write in any order, also at once, and the storage is pruned. A restore into the
  * primary must then give a state of the primary or be refused, and the primary's last backup must stay and be restored.
+ * While the primary is idle, a restore into an empty cluster must not give the copy's data either, if the primary has a schedule or the
+ * copy is no exact snapshot.
  */
 final class SharedStorage {
   private static final int ROUNDS_MAX = 3;
   private static final int OFFSET_MILLIS_MAX = 60;
   private static final int BACKUPS_PER_FULL_ONE = 3;
+  private static final int COPIES_PER_SCHEDULE = 3;
 
   /** @param at on the clock of {@link Histories#now} */
   private record Moment(long ts, long at) {}
@@ -53,25 +59,69 @@ final class SharedStorage {
   }
 
   void withCopy() throws IOException {
-    play(primary.startCopy(primary.name() + "-staging", random.nextBoolean()));
+    boolean isScheduled = random.nextInt(COPIES_PER_SCHEDULE) == 0;
+    boolean isSnapshot = isScheduled || random.nextBoolean();
+    backups.kill();
+    long at = histories.now();
+    if (isScheduled) schedule();
+    else backUp(primary, false);
+    Site copy = primary.startCopy(primary.name() + "-staging", isSnapshot);
+    if (isScheduled || !isSnapshot) {
+      diverge(copy);
+      backUp(copy, false);
+      restoreOrRefuse(Long.MAX_VALUE, at, HistoryChoice.NONE);
+      world.note(isScheduled ? "a snapshot has backed up beside a schedule" : "a copy has backed up first", 0);
+    }
+    if (isScheduled) for (Site site : List.of(primary, copy)) unschedule(site);
+    if (random.nextBoolean()) backUp(primary, false);
+    play(copy);
     world.note("a copy of the primary has shared its storage", 0);
+  }
+
+  private void schedule() throws IOException {
+    new SimJobs(world, tool, primary).awaitNone();
+    try (ClusterLink link = link(primary)) {
+      new JobClient(link).schedule(backups.folder(),
+          Map.of("full-every", "86400", "incremental-every", "10", "keep", "1", "cpu-percent", "100", "force", "yes"),
+          report);
+    }
+    SimViolation.check(world.eventually(() -> primary.running().stream().anyMatch(SharedStorage::hasBackup)),
+        "the schedule takes no backup");
+  }
+
+  private static boolean hasBackup(SiteNode node) {
+    JsonObject schedule = node.jobsStatus().toJson().getJsonObject("schedule");
+    return schedule != null && schedule.getBoolean("hasBackup", false);
+  }
+
+  private void unschedule(Site site) throws IOException {
+    try (ClusterLink link = link(site)) {
+      new JobClient(link).unschedule();
+    }
+    new SimJobs(world, tool, site).awaitNone();
+  }
+
+  /** The balances of a state of the primary add up to 0. */
+  private void diverge(Site other) throws IOException {
+    try (ClusterLink link = link(other)) {
+      link.call("INCRBY", CopiedBank.FIRST_ACCOUNT, 1_000_000);
+    }
   }
 
   void withDrill(CheckedStandby standby) throws IOException {
     world.cutLink(true);
     standby.order(orders -> orders.promote(true));
+    backups.kill();
+    backUp(primary, false);
     play(standby.site());
     world.note("a drill has shared the primary's storage", 0);
   }
 
   private void play(Site other) throws IOException {
-    backups.kill();
-    backUp(primary, false);
     List<Moment> moments = new ArrayList<>();
     for (int left = 1 + random.nextInt(ROUNDS_MAX); left > 0; left--) {
-      try (ClusterLink there = link(other); ClusterLink here = link(primary)) {
-        // The balances of a state of the primary add up to 0.
-        there.call("INCRBY", CopiedBank.FIRST_ACCOUNT, 1_000_000);
+      diverge(other);
+      try (ClusterLink here = link(primary)) {
         bank.transferAt(primary);
         long at = histories.now();
         moments.add(new Moment(here.now(), at));
@@ -118,9 +168,13 @@ final class SharedStorage {
 
   /** False: the restore is refused. */
   private boolean restoreOrRefuse(long ts, long at) {
+    return restoreOrRefuse(ts, at, new HistoryChoice("", () -> tool.to(primary)));
+  }
+
+  private boolean restoreOrRefuse(long ts, long at, HistoryChoice choice) {
     BackupMoment moment;
     try {
-      moment = new BackupMoment(backups.storage(), null, ts, new HistoryChoice("", () -> tool.to(primary)), report);
+      moment = new BackupMoment(backups.storage(), null, ts, choice, report);
     } catch (IOException refused) {
       world.trace.remark("a restore is refused: " + refused.getMessage());
       return false;

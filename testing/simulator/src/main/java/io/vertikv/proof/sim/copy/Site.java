@@ -18,6 +18,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.TableIngestion;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.transfer.backup.FolderIdentity;
+import io.vertikv.transfer.backup.FolderOrigin;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -44,8 +45,10 @@ final class Site {
 
   private final CopyWorld world;
   private final String name;
+  /** By store: what the folder records of its own identity. */
+  private final Map<Long, String> origins = new TreeMap<>();
   /** The site whose files this one has: itself, or the site of whose volumes it is a snapshot. */
-  private final String volumes;
+  private String volumes;
   private final RandomGenerator random;
   private final Map<Long, SiteNode> incarnations = new TreeMap<>();
   private final SimCluster cluster;
@@ -145,7 +148,7 @@ final class Site {
     for (SimNode node : cluster.nodes()) if (node.up()) cluster.crash(node, power);
   }
 
-  private void start() {
+  void start() {
     world.pass(random.nextInt(DOWN_MILLIS_MIN, DOWN_MILLIS_MAX));
     stopped = false;
     startAll();
@@ -157,7 +160,10 @@ final class Site {
 
   /** Copies the folders of all nodes at one moment: while they are stopped, or as a snapshot of their volumes does. */
   List<SimNode.Folder> copyFolders() {
-    boolean stops = random.nextBoolean();
+    return copyFolders(random.nextBoolean());
+  }
+
+  private List<SimNode.Folder> copyFolders(boolean stops) {
     if (stops) stop(false);
     List<SimNode.Folder> copies = cluster.nodes().stream().map(node -> node.copyFolder(random)).toList();
     world.note(stops ? "the folders of a stopped site are copied" : "the folders of a running site are copied", size());
@@ -175,15 +181,24 @@ final class Site {
   /**
    * Starts another site from copies of this one's folders. The new site has no setting that marks a copy.
    *
-   * @param snapshot the copies are snapshots of the volumes, whose files keep their identity
+   * @param snapshot the copies are exact snapshots of the volumes, with the same inodes, path and host name
    */
   Site startCopy(String copyName, boolean snapshot) {
     Site copy = new Site(world, copyName, snapshot ? volumes : copyName, size() == 1, Set.of());
-    copy.putBack(copyFolders());
+    List<SimNode.Folder> folders = snapshot ? copyFolders(false) : copyFolders();
+    copy.origins.putAll(origins);
+    copy.putBack(folders);
     return copy;
   }
 
-  FolderIdentity folderOf(long store) { return new FolderIdentity(store, volumes.hashCode(), name + "-" + store); }
+  /** From its next start on, each node finds its files changed, as after a move to another machine. */
+  void moveFolders() { volumes += " moved"; }
+
+  /** At a node's start. */
+  FolderOrigin folderOf(long store) {
+    FolderIdentity identity = new FolderIdentity(store, volumes.hashCode(), Integer.toHexString(volumes.hashCode()));
+    return new FolderOrigin(identity, origins.getOrDefault(store, ""), text -> origins.put(store, text));
+  }
 
   /** Sets the wall clocks of all nodes. */
   void shiftClocks(long millis) {

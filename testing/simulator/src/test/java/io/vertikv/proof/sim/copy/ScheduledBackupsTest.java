@@ -14,12 +14,11 @@ import io.vertikv.proof.sim.profile.Swarm;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupHistories;
+import io.vertikv.transfer.backup.BackupHistory;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
-import io.vertikv.transfer.backup.DataFolders;
-import io.vertikv.transfer.backup.FolderIdentity;
 import io.vertikv.transfer.backup.HistoryChoice;
 import io.vertikv.transfer.backup.OwnBackups;
 import io.vertikv.transfer.backup.ReadThrottle;
@@ -29,7 +28,9 @@ import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.job.Job;
 import io.vertikv.transfer.job.JobClient;
 import io.vertikv.transfer.job.JobsStatus;
@@ -39,6 +40,7 @@ import io.vertikv.transfer.standby.StandbyStatus;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.Collections;
@@ -58,6 +60,7 @@ import org.junit.jupiter.api.function.Executable;
 /** The backup schedule on simulated nodes: its checks, its pruning, and its way to a standby. */
 class ScheduledBackupsTest {
   private static final String NEVER = "86400";
+  private static final long HOLD_MILLIS = 60_000;
 
   private final SimRandom random = new SimRandom(1);
   private final SimScheduler time = new SimScheduler(random.of("ties"));
@@ -68,10 +71,13 @@ class ScheduledBackupsTest {
   private final CopiedBank bank = new CopiedBank(world, histories);
   private final SimProcess tool = new SimProcess(world, 1);
   private final MemoryBackups storage = new MemoryBackups(world, random.of("storage"));
-  private final Report report = new Report(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
+  private final StringWriter said = new StringWriter();
+  private final Report report = new Report(new PrintWriter(said), new PrintWriter(Writer.nullWriter()));
   /** How often each part was read. */
   private final Map<String, Integer> reads = new TreeMap<>();
   private int restores;
+  private boolean holdsManifests;
+  private int heldManifests;
   private LongPredicate isReadOnlyAt = _ -> false;
   private final String folder = world.mount(MountedStorage::new);
 
@@ -83,6 +89,10 @@ class ScheduledBackupsTest {
     @Override
     public void put(String name, byte[] content) throws IOException {
       if (isReadOnlyAt.test(store)) throw new IOException("Read-only file system");
+      if (holdsManifests && name.contains("/manifest-")) {
+        heldManifests++;
+        world.pass(HOLD_MILLIS);
+      }
       storage.put(name, content);
     }
 
@@ -143,6 +153,8 @@ class ScheduledBackupsTest {
 
   /** Waits for the end of the next job of a kind, and returns that job. */
   private Job next(Site site, ScheduleStep step) {
+    // A node that has just started does not know the earlier jobs yet.
+    await(site, JobsStatus::isScheduled);
     Set<String> earlier = jobs(site).map(Job::id).collect(Collectors.toSet());
     Predicate<Job> isNext = job -> job.order().kind().equals(step.label()) && !job.isActive()
         && !earlier.contains(job.id());
@@ -182,10 +194,16 @@ class ScheduledBackupsTest {
     return link(site).now();
   }
 
-  private BackupChain command(Site site) {
-    return new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage,
-        link(site),
-        Duration.ofDays(1), report);
+  private BackupChain command(Site site) { return command(tool.to(site)); }
+
+  private BackupChain commandAt(Site site, int store) {
+    RespLink.Opener node = () -> tool.connect(new RedisServer(site.name(), store, "", "", null), 0, 60_000);
+    return command(node.in(tool));
+  }
+
+  private BackupChain command(RespLink.Opener cluster) {
+    return new BackupChain(new BackupWriter(cluster, storage, 1, new ReadThrottle(0), report), storage,
+        new ClusterLink(cluster), Duration.ofDays(1), report);
   }
 
   private void awaitFailure(Site site, String cause) {
@@ -274,40 +292,143 @@ class ScheduledBackupsTest {
     assertEquals("promoted", restoredValue(Long.MAX_VALUE, new HistoryChoice(id(standby.site()), null)));
   }
 
-  @Test
-  void aCopyOfTheFoldersNeitherPrunesNorWritesEvenIfItsOriginalIsDown() throws IOException {
-    Site original = site("original", true);
+  private Site scheduledOriginal(boolean single, String fullSeconds, String... more) throws IOException {
+    Site original = site("original", single);
     set(original, "original");
-    schedule(original, "20", 1, "incremental-every", "10");
+    schedule(original, fullSeconds, 1, more);
     next(original, ScheduleStep.PRUNE);
-    Site staging = original.startCopy("staging", false);
-    original.stop(false);
-    Map<String, Long> files = storage.list();
+    return original;
+  }
+
+  private Site flushedCopy(Site original, boolean snapshot) throws IOException {
+    // The first heartbeats of the nodes would give a copy away without any wait.
+    world.pass(2_000);
+    Site staging = original.startCopy("staging", snapshot);
     link(staging).call("FLUSHALL");
     set(staging, "staging");
-    awaitFailure(staging, "runs on a copy");
-    assertRefused("runs on a copy", () -> command(staging).increment());
-    assertRefused("runs on a copy", () -> schedule(staging, "20", 1, "incremental-every", "10"));
-    assertEquals(files, storage.list());
-    assertEquals("original", restoredValue());
+    return staging;
+  }
 
-    schedule(staging, "20", 1, "incremental-every", "10", "force", "yes");
-    assertEquals(Job.JobState.SUCCEEDED, next(staging, ScheduleStep.INCREMENTAL).state());
-    assertEquals("staging", restoredValue());
+  private List<String> historyNames() throws IOException {
+    return BackupHistories.in(storage).restorable().stream().map(BackupHistory::name).toList();
+  }
+
+  private void assertKept(List<BackupSet> sets, String history) throws IOException {
+    assertEquals(sets, OwnBackups.of(history, storage).sets());
+    assertRefused("choose one with --history: " + history, this::restoredValue);
+    assertEquals("original", restoredValue(Long.MAX_VALUE, new HistoryChoice(history, null)));
   }
 
   @Test
-  void aCopyOfThreeNodesSaysSoLongBeforeItsNextBackupAndOneMovedFolderIsAccepted() throws IOException {
-    Site original = site("original", false);
-    schedule(original, NEVER, 1);
-    next(original, ScheduleStep.PRUNE);
-    world.pass(DataFolders.PATIENCE.toMillis());
-    new DataFolders(2, new FolderIdentity(7, 7, "another disk")).requireOriginal(link(original), DataFolders.PATIENCE,
-        folder);
-    Site staging = original.startCopy("staging", false);
-    original.stop(false);
-    world.pass(DataFolders.PATIENCE.toMillis() + 5_000);
+  void aCopyOfTheFoldersNeitherPrunesNorWritesBesideItsOriginal() throws IOException {
+    Site original = scheduledOriginal(true, NEVER, "incremental-every", "10");
+    Site staging = flushedCopy(original, false);
     awaitFailure(staging, "runs on a copy");
+    assertRefused("runs on a copy", () -> command(staging).increment());
+    assertRefused("runs on a copy", () -> schedule(staging, NEVER, 1, "incremental-every", "10", "force", "yes"));
+    assertEquals("original", restoredValue());
+  }
+
+  @Test
+  void aCopyWhoseOriginalIsDownPrunesOnlyAHistoryOfItsOwnAndTheOriginalGoesOnLater() throws IOException {
+    Site original = scheduledOriginal(true, "20");
+    String history = id(original);
+    Site staging = flushedCopy(original, false);
+    original.stop(false);
+    List<BackupSet> sets = BackupSet.allIn(storage);
+    for (int round = 0; round < 2; round++)
+      assertEquals(Job.JobState.SUCCEEDED, next(staging, ScheduleStep.PRUNE).state());
+    assertKept(sets, history);
+    original.start();
+    assertEquals(Job.JobState.SUCCEEDED, next(original, ScheduleStep.FULL).state());
+    assertEquals(history, OwnBackups.of(link(original), storage).history());
+  }
+
+  @Test
+  void anExactSnapshotThatBacksUpAtOnceLeavesTheHistoryOfAnIdleOriginalAlone() throws IOException {
+    Site original = scheduledOriginal(true, NEVER);
+    List<BackupSet> sets = BackupSet.allIn(storage);
+    Site staging = flushedCopy(original, true);
+    new JobClient(link(staging)).unschedule();
+    command(staging).increment();
+    schedule(staging, "10", 1);
+    for (int round = 0; round < 3; round++) next(staging, ScheduleStep.PRUNE);
+    assertKept(sets, id(original));
+  }
+
+  @Test
+  void anOriginalThatWasDownBesideItsSnapshotBeginsAHistoryAtOnceAndUntilThenARestoreNamesTheRestart()
+      throws IOException {
+    Site original = scheduledOriginal(true, NEVER, "incremental-every", "10");
+    Site staging = flushedCopy(original, true);
+    original.stop(false);
+    long lastTs = BackupHistories.in(storage).all().getFirst().lastTs();
+    next(staging, ScheduleStep.INCREMENTAL);
+    assertEquals("staging", restoredValue());
+    assertTrue(said.toString().contains("--at " + lastTs + " restores the original's last backup"), said::toString);
+    assertEquals("original", restoredValue(lastTs, HistoryChoice.NONE));
+    original.start();
+    assertEquals(Job.JobState.SUCCEEDED, next(original, ScheduleStep.FULL).state());
+    assertRefused("choose one with --history", this::restoredValue);
+  }
+
+  @Test
+  void aSnapshotThatHasTheJobOfItsOriginalNeitherFinishesNorDeletesThatBackup() throws IOException {
+    Site original = scheduledOriginal(true, "20");
+    holdsManifests = true;
+    await(original, _ -> heldManifests > 0);
+    holdsManifests = false;
+    BackupSet begun = BackupSet.allIn(storage).getLast();
+    Site staging = flushedCopy(original, true);
+    assertEquals(Job.JobState.SUCCEEDED, next(staging, ScheduleStep.FULL).state());
+    assertEquals(List.of(begun), BackupSet.allIn(storage).stream().filter(set -> !set.isComplete()).toList());
+    assertEquals(2, historyNames().size());
+  }
+
+  @Test
+  void aRestartAndNodesThatMoveOneByOneKeepTheHistoryAndAMoveOfAllNeedsNoOperator() throws IOException {
+    Site site = scheduledOriginal(false, NEVER, "incremental-every", "10");
+    site.stop(false);
+    site.start();
+    assertEquals(Job.JobState.SUCCEEDED, next(site, ScheduleStep.INCREMENTAL).state());
+    site.moveFolders();
+    for (long store = 1; store <= 3; store++) {
+      site.kill(store);
+      world.pass(4_000);
+    }
+    assertEquals(Job.JobState.SUCCEEDED, next(site, ScheduleStep.INCREMENTAL).state());
+    assertEquals(List.of(List.of(id(site)), 1), List.of(historyNames(), fullOf(site).size()));
+
+    site.stop(false);
+    site.moveFolders();
+    site.start();
+    set(site, "moved");
+    world.pass(8_000);
+    assertEquals(Job.JobState.SUCCEEDED, next(site, ScheduleStep.INCREMENTAL).state());
+    assertEquals("moved", restoredValue(Long.MAX_VALUE, into(site)));
+  }
+
+  @Test
+  void aScheduleIsSetAgainWithoutForceAfterAllFoldersWereReplaced() throws IOException {
+    Site site = scheduledOriginal(true, "10");
+    new JobClient(link(site)).unschedule();
+    site.stop(false);
+    site.moveFolders();
+    site.start();
+    schedule(site, "10", 1);
+    assertEquals(Job.JobState.SUCCEEDED, next(site, ScheduleStep.FULL).state());
+  }
+
+  @Test
+  void aCopyWithoutAScheduleIsFoundThroughAnyStoreAndWhateverTheManifestsSay() throws IOException {
+    Site original = site("original", false);
+    set(original, "original");
+    commandAt(original, 1).increment();
+    List<BackupSet> sets = BackupSet.allIn(storage);
+    Site staging = flushedCopy(original, false);
+    for (int store : List.of(2, 3, 1)) commandAt(staging, store).increment();
+    assertKept(sets, id(original));
+    assertEquals(2, historyNames().size());
   }
 
   @Test
