@@ -57,7 +57,7 @@ final class BackupList {
     if (found.size() > 1)
       report.warn(storage + " has several histories, of which restore --history chooses one: "
           + found.stream().map(BackupHistory::toString).collect(Collectors.joining(", ")));
-    for (BackupHistory history : found) history.lastRestart(Long.MAX_VALUE, storage).ifPresent(report::say);
+    for (BackupHistory history : found) history.lastRestart(Long.MAX_VALUE, storage).ifPresent(report::warn);
     if (storage instanceof EncryptedStorage encrypted) encrypted.usesOfKeys().forEach(report::say);
     out.flush();
   }
