@@ -67,6 +67,8 @@ final class FakeS3 implements AutoCloseable {
     if (!path.matches("/bucket(/.*)?")) refuse(request, 404, "NoSuchBucket", "The specified bucket does not exist");
     else if (key.isEmpty()) list(request);
     else if (request.getRequestMethod().equals("PUT")) put(request, key);
+    else if (request.getRequestMethod().equals("GET") && !objects.containsKey(key))
+      refuse(request, 404, "NoSuchKey", "The specified key does not exist");
     else if (request.getRequestMethod().equals("GET")) answer(request, 200, objects.get(key));
     else answer(request, objects.remove(key) == null ? 404 : 204, new byte[0]);
   }
