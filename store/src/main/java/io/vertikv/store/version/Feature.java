@@ -114,7 +114,9 @@ public enum Feature {
   /** A query of an index may take several rounds: for the counts of its words, and for the place of its page. */
   SEARCH_ROUNDS(31),
   /** A leader runs FT.CREATE and its relatives for other nodes, so they are part of their block's transaction. */
-  INDEX_DEFINITIONS_IN_BLOCKS(31);
+  INDEX_DEFINITIONS_IN_BLOCKS(31),
+  /** A restore that is no job has a token for the write fence, and needs no permission for STANDBY or SQL to take the fence. */
+  LOCAL_RESTORE_TOKENS(31);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

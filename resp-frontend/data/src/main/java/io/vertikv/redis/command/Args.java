@@ -118,6 +118,11 @@ public final class Args {
     return caller != null && !caller.writesCopy();
   }
 
+  /** For a command on a range of raw keys. False: it must leave SQL's keys alone. */
+  public boolean mayUseSql() {
+    return !isRestricted() && (caller == null || !caller.restoresWithoutSql());
+  }
+
   /** The token that the {@link WriteFence} must have for this command to write. */
   public long writer() {
     return caller == null ? WriteFence.CLIENTS : caller.writer();

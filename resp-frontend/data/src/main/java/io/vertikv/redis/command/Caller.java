@@ -17,8 +17,7 @@ public record Caller(String client, byte[] encoded) {
   /** For the commands by which a node repeats a master's writes. They also run while the full copy is incomplete. */
   public static final Caller FOLLOWER = new Caller("follower", new byte[0]);
 
-  /** For the commands of a restore, which also run while that restore is unfinished. */
-  public static final Caller RESTORER = new Caller("restore", new byte[0]);
+  private static final Caller RESTORER = new Caller("restore", new byte[0]);
   private static final String STANDBY = "standby";
 
   /** For the commands by which a standby applies its primary's commits. */
@@ -26,10 +25,17 @@ public record Caller(String client, byte[] encoded) {
     return new Caller(STANDBY, new ByteWriter().u64(writer).toByteArray());
   }
 
-  /** For the commands of a restore that is a job of the cluster. */
-  public static Caller ofRestoreJob(long writer) {
-    return new Caller(RESTORER.client, new ByteWriter().u64(writer).toByteArray());
+  /**
+   * For the commands of a restore, which also run while that restore is unfinished. A byte behind the token says that the user has no
+   * right to SQL's keys.
+   */
+  public static Caller ofRestore(long writer, boolean usesSql) {
+    if (writer == WriteFence.CLIENTS && usesSql) return RESTORER;
+    ByteWriter encoded = new ByteWriter().u64(writer);
+    return new Caller(RESTORER.client, (usesSql ? encoded : encoded.u8(1)).toByteArray());
   }
+
+  boolean restoresWithoutSql() { return restores() && encoded.length > Long.BYTES; }
 
   boolean writesCopy() { return client.equals(STANDBY) || client.equals(FOLLOWER.client) || restores(); }
 

@@ -88,7 +88,9 @@ public final class CommandSpec {
     /** The outcome may depend on what an earlier command {@linkplain #WRITES_LINKED_KEYS has written} through a link. */
     SEES_LINKED_WRITES,
     /** Of its ACL categories only {@code +@admin} allows it, while each of them can forbid it. */
-    GRANTED_ONLY_AS_ADMIN
+    GRANTED_ONLY_AS_ADMIN,
+    /** A restore sends it to shut out the clients, which every user who may restore must be able to do. */
+    GRANTED_FOR_RESTORE
   }
 
   /** What a user needs permission for, beside the command itself. */

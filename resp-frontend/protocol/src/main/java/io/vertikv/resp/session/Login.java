@@ -213,14 +213,31 @@ public final class Login {
 
   /** Null: the user may. A refusal is noted. @param inBlock it is being queued, or its block is about to run */
   public CommandError refusal(BoundCommand command, Args args, boolean inBlock) {
-    if (user.isUnrestricted()) return null;
+    if (user.isUnrestricted() || isGrantedForRestore(command, args)) return null;
     String refusal = access.refusal(user, command, args, () -> attempt(inBlock));
     return refusal != null
         ? new CommandError(ErrorKind.NO_PERMISSION, refusal)
         : Access.patternRefusal(user, command, args);
   }
 
-  /** The same when a command that was queued is about to run. */
+  /** STANDBY WRITER RESTORE makes a connection that of a restore. */
+  private boolean isGrantedForRestore(BoundCommand command, Args args) {
+    return command.is(CommandSpec.Trait.GRANTED_FOR_RESTORE)
+        && (restores || args.is(1, "WRITER") && args.is(2, "RESTORE")) && mayRestore();
+  }
+
+  /** True if the user may run the administrative commands that every restore sends, and the cluster version lets those suffice. */
+  public boolean mayRestore() {
+    return session.frontEnd().supports(Feature.LOCAL_RESTORE_TOKENS)
+        && Stream.of(argsOf("REPLAY", "restore"), argsOf("RETENTION", "CREATE"))
+            .allMatch(args -> user.check(access.catalog().find(args), args) == null);
+  }
+
+  private static Args argsOf(String command, String subcommand) {
+    return Args.of(0, Bytes.utf8(command).array(), Bytes.utf8(subcommand).array());
+  }
+
+  /** As {@link #refusal}, when a command that was queued is about to run. */
   public CommandError refusalInBlock(BoundCommand command, Args args) {
     CommandError refusal = refusal(command, args, true);
     Denial denial = refusal == null ? null : user.check(command, args);
@@ -237,14 +254,16 @@ public final class Login {
 
   /** The arguments, with the user's rules where the command calls others or finds its keys itself. */
   public Args sign(BoundCommand command, Args args) {
-    if (writer != WriteFence.CLIENTS) return args.by(restores ? Caller.ofRestoreJob(writer) : Caller.ofStandby(writer));
+    if (writer != WriteFence.CLIENTS && !WriteFence.isOfLocalRestore(writer))
+      return args.by(restores ? Caller.ofRestore(writer, true) : Caller.ofStandby(writer));
     if (session.isInternal() && session.frontEnd().replication().isFollowing()
         && session.frontEnd().supports(Feature.FULL_SYNC_MARK))
       return args.by(Caller.FOLLOWER);
     // The caller must not replace one that restricts the user.
-    if (restores && user.usesSql() && !command.command.runsScript()
+    if (restores && (user.usesSql() || session.frontEnd().supports(Feature.LOCAL_RESTORE_TOKENS))
+        && !command.command.runsScript()
         && (user.isUnrestricted() || !command.is(CommandSpec.Trait.CHECKS_KEYS)))
-      return args.by(Caller.RESTORER);
+      return args.by(Caller.ofRestore(writer, user.usesSql()));
     if (user.isUnrestricted()) return args;
     return command.command.runsScript()
         ? args.by(new Caller(ClientInfo.of(session), user.permissions()))
@@ -266,11 +285,14 @@ public final class Login {
     return restores;
   }
 
-  public void restores(boolean wanted) { restores = wanted; }
+  public void restores(boolean wanted) {
+    restores = wanted;
+    if (!wanted && WriteFence.isOfLocalRestore(writer)) writer = WriteFence.CLIENTS;
+  }
 
   /** For a command that does as much as another one, which older rules may deny. @throws CommandError if the user may not run that */
   public void require(String command, String subcommand) {
-    Args other = Args.of(0, Bytes.utf8(command).array(), Bytes.utf8(subcommand).array());
+    Args other = argsOf(command, subcommand);
     CommandError refusal = refusal(access.catalog().find(other), other, false);
     if (refusal != null) throw refusal;
   }

@@ -12,7 +12,7 @@ import java.util.Map;
  * behind, so a lease counts only if it is seen to be renewed. Blocks; for one thread.
  */
 public record OtherRestores(ClusterLink link, Report report) {
-  /** Four renewals, and longer than an election. A restore that was only stalled fails when it finds its lease dropped. */
+  /** Four renewals, and longer than an election. A restore that was only stalled has then lost its lease and its token. */
   private static final long SILENT_SECONDS_MAX = 20;
   /** The lease's time is rounded, and is not measured by the oracle's clock. */
   private static final long CLOCK_ERROR_SECONDS = 3;
@@ -31,6 +31,7 @@ public record OtherRestores(ClusterLink link, Report report) {
             + ". Nothing was done; wait for its end, or see backup jobs list");
       link.call("RETENTION", "DROP", name);
     }
+    if (LocalRestoreFence.isSupported(link)) LocalRestoreFence.revoke(link, ownLease);
   }
 
   private boolean isRenewed(String name, long firstSecondsLeft) throws IOException {

@@ -31,6 +31,8 @@ public final class Restore {
   private final boolean keepsSettings;
   /** The cluster's libraries of functions when it was found empty; null: this process has not checked that. */
   private Bytes checkedLibraries;
+  /** Null: this process has not read all files. */
+  private BackupContents contents;
 
   /**
    * @param replaces      the cluster's data is removed, once it is known that the cluster would take the backup
@@ -59,10 +61,10 @@ public final class Restore {
       RestoreCheck.requireNotFollowing(link);
       RestoredKeySpaces spaces = new RestoredKeySpaces(link, report);
       OtherRestores others = new OtherRestores(link, report);
-      if (!work.hasDone(RestoreStep.CHECKED)) others.requireNone("");
-      Optional<WriteCommand> functions = work.hasDone(RestoreStep.CHECKED)
-          ? Optional.empty()
-          : check(cluster, link, spaces);
+      if (!work.hasDone(RestoreStep.CHECKED)) {
+        others.requireNone("");
+        check(cluster, link, spaces);
+      }
       // The lease stops expiry and eviction, on whose absence the changes rely. Its creation shows that all regions have leaders.
       String name = LeaseKeeper.newName(LEASE, cluster.runtime());
       LeaseKeeper lease = work.leases().hold(cluster, name, LeaseKeeper.SHORT, RetentionLease.Kind.EXPIRED);
@@ -72,7 +74,6 @@ public final class Restore {
         if (!work.hasDone(RestoreStep.CHECKED)) {
           if (Timestamps.millis(lease.ts()) <= Timestamps.millis(moment.ts()) && work.findVersions())
             spaces.awaitOracle(moment.ts());
-          if (functions.isPresent()) tryFunctions(link, functions.get());
           work.done(RestoreStep.CHECKED);
         }
         restore(cluster, link, spaces, lease);
@@ -83,9 +84,8 @@ public final class Restore {
     report.say("restored as of " + moment + ": " + work.written() + ", after " + report.seconds() + " s");
   }
 
-  /** Changes nothing. Returns the command that restores the functions, if those are to be tried. */
-  private Optional<WriteCommand> check(RespLink.Opener cluster, ClusterLink link, RestoredKeySpaces spaces)
-      throws IOException {
+  /** Changes nothing. */
+  private void check(RespLink.Opener cluster, ClusterLink link, RestoredKeySpaces spaces) throws IOException {
     Optional<OrderedKeySpace> hidden = spaces.hiddenVersions();
     if (hidden.isPresent() && work.findVersions())
       throw new IOException("the backup has " + hidden.get().title() + ", so the user needs permission for "
@@ -95,13 +95,12 @@ public final class Restore {
       requireEmpty(link, spaces, "");
       // The reading refuses a file that was changed after its encryption.
       if (moment.isEncrypted()) work.findVersions();
-      return Optional.empty();
+      return;
     }
     List<OrderedKeySpace> cleared = spaces.toClear();
-    BackupContents contents = work.contents();
+    contents = work.contents();
     refuse(
         RestoreCheck.obstacles(cluster, link, cleared, contents, moment.full().bytes(), users(link), settings(link)));
-    return contents.functions();
   }
 
   private static void requireEmpty(ClusterLink link, RestoredKeySpaces spaces, String detail) throws IOException {
@@ -132,20 +131,21 @@ public final class Restore {
 
   private void restore(RespLink.Opener cluster, ClusterLink link, RestoredKeySpaces spaces, LeaseKeeper lease)
       throws IOException {
-    boolean writes = !work.hasDone(RestoreStep.WRITTEN);
-    if (writes) write(shutOutClients(cluster, link, spaces), spaces);
-    try {
-      lease.confirm(link);
+    if (work.hasDone(RestoreStep.WRITTEN)) {
       // A job that goes on after its last write may have ended the restore itself.
-      if (writes && !CopyState.isRestoreUnfinished(link))
-        throw new IOException("accept-restore has let clients in while the restore was loading");
-      work.endWrites();
-      report.ifStopped("The data is restored, but the users and settings may not be: restore again, with --replace.");
-      CopyState.endRestore(link);
-    } catch (IOException failure) {
-      throw unfinished(failure);
+      admitClients(link, lease, false);
+    } else {
+      report.ifStopped("No key was changed, but clients may get LOADING until you run backup accept-restore.");
+      RespLink.Opener writer = work.beginWrites(cluster, link, lease);
+      try {
+        write(writer, link, spaces);
+        admitClients(link, lease, true);
+      } catch (IOException failure) {
+        throw cancel(link, failure);
+      }
     }
     try {
+      lease.confirm(link);
       users(link).apply(report);
       settings(link).apply(report);
     } catch (IOException failure) {
@@ -155,26 +155,36 @@ public final class Restore {
     }
   }
 
-  /** Clients could write until now, so only from here on does it count whether the cluster is empty. */
-  private RespLink.Opener shutOutClients(RespLink.Opener cluster, ClusterLink link, RestoredKeySpaces spaces)
-      throws IOException {
-    report.ifStopped("No key was changed, but clients may get LOADING until you run backup accept-restore.");
-    RespLink.Opener writer = work.beginWrites(cluster, link);
-    if (replaces || work.hasDone(RestoreStep.CLEARED)) return writer;
+  private void admitClients(ClusterLink link, LeaseKeeper lease, boolean mustBeUnfinished) throws IOException {
     try {
-      requireEmpty(link, spaces, WRITTEN_MEANWHILE);
-      requireSameFunctions(link);
-      return writer;
+      lease.confirm(link);
+      if (mustBeUnfinished && !CopyState.isRestoreUnfinished(link))
+        throw new IOException("accept-restore has let clients in while the restore was loading");
+      report.ifStopped("The data is restored, but the users and settings may not be: restore again, with --replace.");
+      work.endWrites(link);
     } catch (IOException failure) {
-      work.cancelWrites(link);
-      throw failure;
+      throw unfinished(failure);
     }
   }
 
-  private void write(RespLink.Opener writer, RestoredKeySpaces spaces) throws IOException {
-    report.ifStopped((replaces ? "The cluster's data was deleted, and it has" : "The cluster has")
-        + " only a part of the backup, or none of it: restore again, with --replace.");
+  /** Returns the failure to report. The advice to restore again is wrong if another restore has replaced the data. */
+  private IOException cancel(ClusterLink link, IOException failure) {
+    try {
+      if (work.cancelWrites(link)) return failure;
+      return new IOException("this restore was silent for too long, so another restore or accept-restore has taken "
+          + "over the cluster. The nodes have refused its writes since then", failure);
+    } catch (IOException uncancelled) {
+      report.warn("clients may get LOADING until the next restore or backup accept-restore: "
+          + uncancelled.getMessage());
+      return failure;
+    }
+  }
+
+  private void write(RespLink.Opener writer, ClusterLink link, RestoredKeySpaces spaces) throws IOException {
     try (ClusterLink writing = new ClusterLink(writer)) {
+      if (!work.hasDone(RestoreStep.CLEARED)) checkBehindFence(writing, link, spaces);
+      report.ifStopped((replaces ? "The cluster's data was deleted, and it has" : "The cluster has")
+          + " only a part of the backup, or none of it: restore again, with --replace.");
       CopyState.beginRestore(writing);
       try {
         if (!work.hasDone(RestoreStep.CLEARED)) {
@@ -186,6 +196,17 @@ public final class Restore {
       } catch (IOException failure) {
         throw unfinished(failure);
       }
+    }
+  }
+
+  /** Clients could write until now, so only from here on does it count whether the cluster is empty. */
+  private void checkBehindFence(ClusterLink writing, ClusterLink link, RestoredKeySpaces spaces) throws IOException {
+    if (replaces) {
+      Optional<WriteCommand> functions = (contents == null ? work.contents() : contents).functions();
+      if (functions.isPresent()) tryFunctions(writing, functions.get());
+    } else {
+      requireEmpty(link, spaces, WRITTEN_MEANWHILE);
+      requireSameFunctions(link);
     }
   }
 
@@ -211,7 +232,8 @@ public final class Restore {
 
   /** Only loading them shows whether the cluster takes the libraries. If it does not, its own stay. */
   private void tryFunctions(ClusterLink link, WriteCommand restore) throws IOException {
-    report.ifStopped("No key was deleted, but the cluster's functions may be those of the backup.");
+    report.ifStopped("No key was deleted, but the cluster's functions may be those of the backup, "
+        + "and clients may get LOADING until you run backup accept-restore.");
     try {
       link.call(restore);
     } catch (Refusal refusal) {

@@ -1,6 +1,7 @@
 package io.vertikv.transfer.backup;
 
 import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 
@@ -30,15 +31,20 @@ public interface RestoreWork {
   boolean findVersions() throws IOException;
 
   /** Makes the cluster answer its clients with LOADING. Returns the connections that may write until {@link #endWrites}. */
-  RespLink.Opener beginWrites(RespLink.Opener cluster, ClusterLink link) throws IOException;
+  RespLink.Opener beginWrites(RespLink.Opener cluster, ClusterLink link, LeaseKeeper lease) throws IOException;
 
-  /** Undoes {@link #beginWrites} before the first write. The clients stay shut out if an earlier restore is unfinished. */
-  void cancelWrites(ClusterLink link) throws IOException;
+  /**
+   * Undoes {@link #beginWrites} after a failure. The clients stay shut out if this restore or an earlier one is unfinished.
+   *
+   * @return false: another restore or accept-restore has taken the fence from this restore
+   */
+  boolean cancelWrites(ClusterLink link) throws IOException;
 
   /** Loads the snapshot and repeats the changes. */
   void write(RespLink.Opener writer) throws IOException;
 
-  void endWrites() throws IOException;
+  /** Records that the data is whole, and lets the clients in. */
+  void endWrites(ClusterLink link) throws IOException;
 
   /** For people: how much was written. */
   String written();

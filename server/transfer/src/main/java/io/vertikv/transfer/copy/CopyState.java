@@ -114,7 +114,8 @@ public record CopyState(String role, String restore) {
     return new CopyState(roleIn(settings), restore);
   }
 
-  private static String roleIn(SharedSettings settings) {
+  /** The record of the {@link WriteFence}. */
+  public static String roleIn(SharedSettings settings) {
     return new String(WriteFence.of(settings).record().array(), StandardCharsets.UTF_8);
   }
 
@@ -147,8 +148,14 @@ public record CopyState(String role, String restore) {
     return cluster.beginningWith(Refusal::isPassing, "STANDBY", "WRITER", "RESTORE");
   }
 
+  /** The connections of a restore that write while the {@link WriteFence} has this token. */
+  public static RespLink.Opener restoringAs(RespLink.Opener cluster, long token) {
+    return cluster.beginningWith(_ -> true, "STANDBY", "WRITER", "RESTORE").beginningWith(_ -> true, "STANDBY",
+        "WRITER", token);
+  }
+
   /**
-   * Makes the cluster answer its clients with LOADING until {@link #endRestore}.
+   * Makes the cluster answer its clients with LOADING until {@link #endRestore}, without a token.
    *
    * @param cluster of {@link #restoring}
    * @return why the cluster's version or the user's rights do not allow that; empty: it is done
@@ -191,12 +198,16 @@ public record CopyState(String role, String restore) {
    * @return false: no restore was unfinished
    */
   public static boolean endRestore(ClusterLink cluster) throws IOException {
-    boolean unfinished = isRestoreUnfinished(cluster);
-    if (unfinished) {
-      IncompleteSpans.end(cluster);
-      cluster.call("REPLAY", RESTORE, UNFINISHED, FINISHED + " " + cluster.now());
-    }
+    boolean unfinished = recordEndOfRestore(cluster);
     return admitClients(cluster) || unfinished;
+  }
+
+  /** The part of {@link #endRestore} that needs the fence's token. False: no restore was unfinished. */
+  public static boolean recordEndOfRestore(ClusterLink cluster) throws IOException {
+    if (!isRestoreUnfinished(cluster)) return false;
+    IncompleteSpans.end(cluster);
+    cluster.call("REPLAY", RESTORE, UNFINISHED, FINISHED + " " + cluster.now());
+    return true;
   }
 
   /** True from {@link #beginRestore} to {@link #endRestore}. */
@@ -208,9 +219,13 @@ public record CopyState(String role, String restore) {
   public static boolean admitClients(ClusterLink cluster) throws IOException {
     if (!refusesClients(cluster)) return false;
     changeRole(cluster, RestoreMark::removedFrom);
-    // A node refuses commands such as PING until its replicas have applied the change, which is a moment after the reply.
-    for (int looks = 0; looks < LOOKS_MAX && isLoading(cluster); looks++) cluster.runtime().pause(LOOK_MILLIS);
+    awaitServing(cluster);
     return true;
+  }
+
+  /** A node refuses commands such as PING until its replicas have applied the mark's removal, which is a moment after the reply. */
+  public static void awaitServing(ClusterLink cluster) throws IOException {
+    for (int looks = 0; looks < LOOKS_MAX && isLoading(cluster); looks++) cluster.runtime().pause(LOOK_MILLIS);
   }
 
   private static boolean isLoading(ClusterLink cluster) throws IOException {

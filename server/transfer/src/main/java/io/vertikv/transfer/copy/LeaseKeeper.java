@@ -143,14 +143,23 @@ public final class LeaseKeeper implements Closeable {
 
   /** As {@link #check}, but asks the cluster instead of relying on the last renewal. */
   public void confirm(ClusterLink link) throws IOException {
-    renewOnce(link);
+    try {
+      renewOnce(link);
+    } catch (Refusal refusal) {
+      // Work that ends within the lease's time needs no permission to renew it.
+      if (!refusal.is(ErrorKind.NO_PERMISSION)) throw refusal;
+      if (find(link, name).isEmpty()) noteLoss();
+    }
     check();
   }
 
   private void renewOnce(ClusterLink link) throws IOException {
-    if (!renew(link, name, doneTs))
-      lost = new Refusal(ErrorKind.NO_LEASE,
-          "the retention lease " + name + " has lapsed, was dropped, or exceeded disk.lease-max");
+    if (!renew(link, name, doneTs)) noteLoss();
+  }
+
+  private void noteLoss() {
+    lost = new Refusal(ErrorKind.NO_LEASE,
+        "the retention lease " + name + " has lapsed, was dropped, or exceeded disk.lease-max");
   }
 
   private void renew() {

@@ -13,6 +13,7 @@ import io.vertikv.transfer.backup.RestoreWork;
 import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
+import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
@@ -93,19 +94,21 @@ final class RestoreProgram implements JobProgram, RestoreWork {
 
   /** A node that does not see the target must fail the job before clients are shut out. */
   @Override
-  public RespLink.Opener beginWrites(RespLink.Opener cluster, ClusterLink link) throws IOException {
+  public RespLink.Opener beginWrites(RespLink.Opener cluster, ClusterLink link, LeaseKeeper lease) throws IOException {
     if (term.journal().results(UnitTask.FileUse.LOAD.name()).isEmpty()) {
       JobCrew crew = new JobCrew(term, new UnitTask.ReadFiles(UnitTask.FileUse.LOAD, pin), new JobCrew.Listener() {});
       while (!crew.isGreeted()) crew.step();
     }
     term.log().doing(goal.replaces() ? "shutting out clients, and deleting the old data" : "shutting out clients");
     RestoreFence.take(term.cluster(), term.token());
-    return RestoreFence.writingAs(term.cluster(), term.token());
+    return CopyState.restoringAs(term.cluster(), term.token());
   }
 
   /** {@link #cleanUp} does that, also after the loss of this coordinator. */
   @Override
-  public void cancelWrites(ClusterLink link) {}
+  public boolean cancelWrites(ClusterLink link) {
+    return true;
+  }
 
   @Override
   public void write(RespLink.Opener writer) throws IOException {
@@ -141,9 +144,10 @@ final class RestoreProgram implements JobProgram, RestoreWork {
   }
 
   @Override
-  public void endWrites() throws IOException {
+  public void endWrites(ClusterLink link) throws IOException {
     term.log().doing("letting clients in");
     RestoreFence.release(term.cluster(), term.token());
+    CopyState.endRestore(link);
   }
 
   @Override

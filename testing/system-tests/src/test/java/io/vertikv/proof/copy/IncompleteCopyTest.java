@@ -246,8 +246,8 @@ class IncompleteCopyTest {
       ToolRun.of(new BackupCommand(), "accept-restore", "-p", node.running().port()).expect(0, "is accepted");
       assertEquals("nil", node.run("PING", "GET k"));
 
-      // The restore of a user who cannot stop the clients leaves only its checkpoint.
-      node.restore(damaged, "--user", "narrow").expect(1, "clients can read partial data");
+      node.restore(damaged, "--user", "narrow").expect(1, "only a part of the data");
+      assertLoading(node, List.of("SET k 2"));
       node.backUp(good, "--user", "narrow").expect(1, cause);
       assertHas(assertThrows(Refusal.class, () -> node.run("SAVE")).getMessage(), cause);
     }

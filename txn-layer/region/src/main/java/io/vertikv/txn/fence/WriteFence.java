@@ -9,7 +9,7 @@ import io.vertikv.txn.lease.RetentionLease;
 import java.util.Arrays;
 
 /**
- * Says who may write: the clients, or only the task by which a standby applies its primary's commits. It is part of the
+ * Says who may write: the clients, or only one restore or the task by which a standby applies its primary's commits. It is part of the
  * {@link SharedSettings}, so it changes in all regions at one timestamp, and also stops writes that are already under way.
  *
  * <pre>
@@ -22,7 +22,14 @@ import java.util.Arrays;
 public record WriteFence(long writer, Bytes record) {
   public static final long CLIENTS = 0;
   public static final WriteFence NONE = new WriteFence(CLIENTS, Bytes.EMPTY);
+  /** The tokens of standbys and jobs are positive, and -1 marks a node's own connection. */
+  public static final long LOCAL_RESTORE_TOKEN_MAX = -2;
   private static final int VERSION = 4;
+
+  /** True for the token of a restore that is no job. Only such a token is accepted from outside the node. */
+  public static boolean isOfLocalRestore(long writer) {
+    return writer <= LOCAL_RESTORE_TOKEN_MAX;
+  }
 
   public static WriteFence of(SharedSettings settings) { return readFrom(new ByteReader(settings.content().array())); }
 

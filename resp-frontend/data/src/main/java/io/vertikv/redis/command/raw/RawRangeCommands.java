@@ -83,10 +83,8 @@ public final class RawRangeCommands {
   /** The keys of the command's range that its user may see. */
   static RawScan open(Tx tx, Args args, Direction direction) {
     RawScan scan = RawScan.of(tx, args.bytes(1), args.bytes(2), direction);
-    return mayUseSql(args) ? scan : scan.withoutSql();
+    return args.mayUseSql() ? scan : scan.withoutSql();
   }
-
-  private static boolean mayUseSql(Args args) { return !args.isRestricted(); }
 
   private static RespReply scan(Tx tx, Args args) {
     ScanOptions options = ScanOptions.of(args);
@@ -145,7 +143,7 @@ public final class RawRangeCommands {
   private static RespReply delete(Tx tx, Args args) {
     byte[] from = args.bytes(1);
     byte[] to = args.bytes(2);
-    if (!mayUseSql(args) && RawRemoval.hasSqlKeys(tx, from, to)) throw NOT_DELETED;
+    if (!args.mayUseSql() && RawRemoval.hasSqlKeys(tx, from, to)) throw NOT_DELETED;
     boolean atLeader = tx.region().leader().isPresent();
     return RespReply.bulk(atLeader ? RawScan.clear(tx, from, to) : RawRemoval.removeFirst(tx, from, to));
   }

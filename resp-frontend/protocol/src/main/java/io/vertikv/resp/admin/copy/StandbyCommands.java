@@ -42,12 +42,13 @@ import java.util.function.Supplier;
 public final class StandbyCommands {
   private static final CommandError INTERNAL = new CommandError(
       "ERR only the node itself may send this; see vertikv ctl follow, switchover and promote");
+  private static final int NUMBER_AT = 5;
   private static final SessionCommand HELP = SessionCommand.help(
       "STANDBY <subcommand> [<arg> ...]. Nodes send these; use vertikv ctl follow, switchover and promote.",
       "CHECKPOINT <name>", "    Return a checkpoint of REPLAY.",
       "GET", "    Return the settings that hold the cluster's role.",
       "NODES [TLS]", "    List the addresses of the nodes.",
-      "SET <record> <writer> <next>", "    Change the role.",
+      "SET <record> <writer> <next> [<number>]", "    Change the role.",
       "SETUSERS <table>", "    Replace the users by those of the primary.",
       "USERS", "    Return the table of users.",
       "WRITER <writer | RESTORE>", "    Let the connection write to a standby, or during a restore.",
@@ -68,16 +69,19 @@ public final class StandbyCommands {
           .read("CHECKPOINT", 3, CHECKPOINT_KEY,
               (tx, args) -> RespReply.bulk(ReplayCommand.checkpoint(tx, args.bytes(2))))
           .without(Flag.READONLY).syntax("name"), "Returns a checkpoint of REPLAY, also where writes are refused."),
-      row(CommandSpec.read("GET", 2, Keys.NONE, StandbyCommands::get).without(Flag.READONLY),
+      row(CommandSpec.read("GET", 2, Keys.NONE, StandbyCommands::get).without(Flag.READONLY)
+          .with(Trait.GRANTED_FOR_RESTORE),
           "Returns the number and the content of the settings that hold the cluster's role."),
       CopyCommands.help(),
       row(CommandSpec.session("NODES", -2).syntax("[TLS]"), "Lists the addresses at which clients reach the nodes."),
-      row(CommandSpec.write("SET", 5, Keys.NONE, StandbyCommands::set).alone().over(Scope.KEYSPACE)
-          .with(Trait.CHANGES_SETTINGS, Trait.CHECKS_WRITER).syntax("record writer next"),
-          "For the node itself or a restore: changes the cluster's role, if its record is the given one."),
+      row(CommandSpec.write("SET", -5, Keys.NONE, StandbyCommands::set).alone().over(Scope.KEYSPACE)
+          .with(Trait.CHANGES_SETTINGS, Trait.CHECKS_WRITER, Trait.GRANTED_FOR_RESTORE)
+          .needing(Feature.LOCAL_RESTORE_TOKENS, args -> args.count() > NUMBER_AT)
+          .syntax("record writer next [number]"),
+          "For the node itself or a restore: changes the cluster's role, if its record and number are the given ones."),
       row(CommandSpec.session("SETUSERS", 3).syntax("table"), "For the node itself: takes over the primary's users."),
       row(CommandSpec.session("USERS", 2), "Returns the stored table of users."),
-      row(CommandSpec.session("WRITER", 3).syntax("writer"),
+      row(CommandSpec.session("WRITER", 3).with(Trait.GRANTED_FOR_RESTORE).syntax("writer"),
           "Lets the node's own connection write to a standby. With RESTORE, lets a connection work during a restore."),
       row(CommandSpec.session("YIELD", -5).checking(Subject.ALL_KEYS).syntax("addresses user password [TLS] [DRYRUN]"),
           "Stops writes, if the standby at these addresses has begun a switchover.")))
@@ -110,37 +114,55 @@ public final class StandbyCommands {
 
   /** It may be sent twice. */
   private static RespReply set(Tx tx, Args args) {
-    if (args.writer() == WriteFence.CLIENTS && !changesOnlyRestoreMark(tx, args)) throw INTERNAL;
+    if (args.count() > NUMBER_AT + 1) throw CommandError.SYNTAX;
+    boolean hasNumber = args.count() > NUMBER_AT;
+    boolean isOfNode = args.writer() != WriteFence.CLIENTS && !WriteFence.isOfLocalRestore(args.writer());
+    if (!isOfNode && !changesOnlyRestoreMark(args, hasNumber)) throw INTERNAL;
     DatabaseNumbers.confirmSettings(tx);
-    if (args.writer() != WriteFence.CLIENTS && args.writes(IncompleteCopy.OF_BACKUP)) admitRestoreJob(tx, args);
+    if (!isOfNode) admitLocalRestore(tx, hasNumber);
+    else if (args.writes(IncompleteCopy.OF_BACKUP)) admitRestoreJob(tx, args);
     WriteFence now = WriteFence.of(tx.region().settings());
     WriteFence next = new WriteFence(args.integer(3), Bytes.of(args.bytes(4)));
     if (now.equals(next)) return RespReply.OK;
-    if (!now.record().equals(Bytes.of(args.bytes(2))))
+    // The record comes back after each restore, and the number does not.
+    if (!now.record().equals(Bytes.of(args.bytes(2)))
+        || hasNumber && args.integer(NUMBER_AT) != tx.region().settings().number())
       throw new CommandError(ErrorKind.ROLE_CHANGED.text());
     DatabaseNumbers.settleFence(tx, next);
     return RespReply.OK;
   }
 
-  /** A coordinator that was replaced must not take the fence again, and no job may take that of a standby or hide a full sync. */
+  /** A coordinator that was replaced must not take the fence again, and no job may take that of a standby or of another restore, or hide a full sync. */
   private static void admitRestoreJob(Tx tx, Args args) {
     JobRecordHead.requireClaim(tx, args.writer());
     IncompleteCopy copy = IncompleteCopy.of(tx.region().settings());
-    if (copy == IncompleteCopy.OF_BACKUP) return;
-    if (!WriteFence.admits(tx, WriteFence.CLIENTS)) throw Errors.REPLICA;
+    if (copy == IncompleteCopy.OF_BACKUP && !isHeldByLocalRestore(tx)) return;
+    if (!WriteFence.admits(tx, WriteFence.CLIENTS)) throw Errors.fencedOff(tx);
     if (copy != null) throw Errors.loading(copy);
   }
 
-  private static boolean changesOnlyRestoreMark(Tx tx, Args args) {
-    if (!args.writes(IncompleteCopy.OF_BACKUP) || args.integer(3) != WriteFence.CLIENTS) return false;
-    DatabaseNumbers.confirmSettings(tx);
-    if (!WriteFence.admits(tx, WriteFence.CLIENTS)) throw Errors.fencedOff(tx);
+  private static boolean isHeldByLocalRestore(Tx tx) {
+    return WriteFence.isOfLocalRestore(WriteFence.writerOf(tx.region().settings()));
+  }
+
+  /** Only a caller that names the number of the settings may replace the token of another such restore. */
+  private static void admitLocalRestore(Tx tx, boolean hasNumber) {
+    if (!WriteFence.admits(tx, WriteFence.CLIENTS) && !(hasNumber && isHeldByLocalRestore(tx)))
+      throw Errors.fencedOff(tx);
     // The mark would hide that of a full sync.
     if (IncompleteCopy.of(tx.region().settings()) == IncompleteCopy.OF_MASTER)
       throw Errors.loading(IncompleteCopy.OF_MASTER);
+  }
+
+  /** A token comes only with the mark, which tells clients and operators why writes are refused. */
+  private static boolean changesOnlyRestoreMark(Args args, boolean hasNumber) {
+    if (!args.writes(IncompleteCopy.OF_BACKUP)) return false;
+    long writer = args.integer(3);
     String role = new String(args.bytes(2), StandardCharsets.UTF_8);
     String next = new String(args.bytes(4), StandardCharsets.UTF_8);
-    return next.equals(RestoreMark.addedTo(role)) || (role.endsWith("}") && next.equals(RestoreMark.removedFrom(role)));
+    if (next.equals(RestoreMark.addedTo(role)))
+      return writer == WriteFence.CLIENTS || hasNumber && WriteFence.isOfLocalRestore(writer);
+    return writer == WriteFence.CLIENTS && role.endsWith("}") && next.equals(RestoreMark.removedFrom(role));
   }
 
   private static RespReply nodes(ClusterMap cluster, boolean tls) {
@@ -150,7 +172,7 @@ public final class StandbyCommands {
 
   private static RespReply restorer(Session session) {
     if (!session.frontEnd().supports(Feature.RESTORE_MARK)) throw Errors.UNKNOWN_TO_SOME;
-    if (!session.login().user().usesSql())
+    if (!session.login().user().usesSql() && !session.login().mayRestore())
       throw new CommandError(ErrorKind.NO_PERMISSION, "the user has no permission for the keys of SQL");
     // The mark of a restore stops all clients, so it needs the rights with which a restore replaces their data.
     session.login().require("REPLAY", "restore");
@@ -160,7 +182,9 @@ public final class StandbyCommands {
 
   private static RespReply writer(Session session, Args args) {
     if (args.is(2, "RESTORE")) return restorer(session);
-    if (!session.isInternal()) throw INTERNAL;
+    boolean isOfLocalRestore = session.login().restores() && WriteFence.isOfLocalRestore(args.integer(2))
+        && session.frontEnd().supports(Feature.LOCAL_RESTORE_TOKENS);
+    if (!session.isInternal() && !isOfLocalRestore) throw INTERNAL;
     session.login().writeAs(args.integer(2));
     return RespReply.OK;
   }

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.copy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.Focus;
 import io.vertikv.proof.sim.profile.Swarm;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
@@ -19,6 +21,7 @@ import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.OtherRestores;
 import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -31,6 +34,7 @@ import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
 import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.ordered.SqlRange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -50,6 +54,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A whole restore beside clients and other restores, on three nodes. */
 class RestoreBesideOthersTest {
   private static final String WRITTEN_MEANWHILE = "written after this restore had found it empty. Nothing was done";
+
+  private static final String TAKEN_OVER = "another restore or accept-restore has taken over";
 
   private final SimRandom random = new SimRandom(1);
   private final SimScheduler time = new SimScheduler(random.of("ties"));
@@ -211,8 +217,110 @@ class RestoreBesideOthersTest {
   @Test
   void aRestoreFailsIfItsPartialDataWasAcceptedMeanwhile() throws IOException {
     CopyJob restore = beginHeldRestore(false);
-    CopyState.endRestore(new ClusterLink(CopyState.restoring(tool.to(site))));
+    ClusterLink operator = new ClusterLink(CopyState.restoring(tool.to(site)));
+    assertTrue(assertThrows(Refusal.class, () -> CopyState.endRestore(operator)).is(ErrorKind.INCOMPLETE_COPY));
+    dropLeases();
+    new OtherRestores(operator, report).requireNone("");
+    CopyState.endRestore(operator);
+    write("SET n 7");
     String said = assertThrows(IOException.class, () -> finish(restore)).getMessage();
-    assertTrue(said.contains("accept-restore has let clients in"), said);
+    assertTrue(said.contains(TAKEN_OVER), said);
+    assertEquals("7", ReplyParts.text(client.call("GET", "n")));
+  }
+
+  /** As a restore does that has seen no renewal for 20 seconds. */
+  private void dropLeases() throws IOException {
+    for (String name : LeaseKeeper.all(client).keySet()) client.call("RETENTION", "DROP", name);
+  }
+
+  private void restoreThrough(RespLink.Opener cluster, boolean replaces) throws IOException {
+    new Restore(new BackupMoment(new HoldingStorage(), null, Long.MAX_VALUE, report), report, replaces, false)
+        .run(cluster);
+  }
+
+  private void backUpWithFunction() throws IOException {
+    loadFunction(1);
+    client.call("SET", "n", 41);
+    new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage, client,
+        Duration.ofDays(1), report).full();
+  }
+
+  private void loadFunction(int result) throws IOException {
+    client.call("FUNCTION", "LOAD", "REPLACE",
+        "#!lua name=lib\nredis.register_function('f', function() return " + result + " end)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STANDBY SET .*, false", "FUNCTION RESTORE .*, false", "REPLAY restore .* unfinished, false",
+      "FLUSHALL, true", "RESTORE-KEYS .*, false", "REPLAY incomplete .+ .+, false",
+      "REPLAY restore unfinished .*, false"})
+  void aRestoreThatWasTakenForDeadChangesNothingWhenItWakes(String request, boolean nextIsJob) throws IOException {
+    backUpWithFunction();
+    StallingProcess process = new StallingProcess(threads, tool.to(site), request);
+    CopyJob stalled = new CopyJob(tool, "stalled", () -> restoreThrough(process, true));
+    assertTrue(world.eventually(process::isStalled));
+    dropLeases();
+    restore(nextIsJob, true, () -> {});
+    write("SET n 42");
+    loadFunction(2);
+    CopyState before = CopyState.wholeMoment(client).state();
+    process.wake();
+    String said = assertThrows(IOException.class, stalled::await).getMessage();
+    assertTrue(said.contains(TAKEN_OVER) || said.contains("was dropped"), said);
+    assertFalse(said.contains("restore again"), said);
+    assertEquals(List.of("42", RespReply.integer(2), before), List.of(ReplyParts.text(client.call("GET", "n")),
+        client.call("FCALL", "f", 0), CopyState.wholeMoment(client).state()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"STANDBY SET .*", "FLUSHALL", "STANDBY SET .* 0 .*"})
+  void aRestoreThatWakesDuringTheNextOneLeavesItsFenceAlone(String request) throws IOException {
+    StallingProcess process = new StallingProcess(threads, tool.to(site), request);
+    CopyJob stalled = new CopyJob(tool, "stalled", () -> restoreThrough(process, true));
+    assertTrue(world.eventually(process::isStalled));
+    dropLeases();
+    StallingProcess ofNext = new StallingProcess(threads, tool.to(site), "REPLAY restore unfinished finished.*");
+    CopyJob next = new CopyJob(tool, "next", () -> restoreThrough(ofNext, true));
+    assertTrue(world.eventually(ofNext::isStalled));
+    process.wake();
+    assertThrows(IOException.class, stalled::await);
+    assertTrue(send(client, "GET n").is(ErrorKind.INCOMPLETE_COPY));
+    ofNext.wake();
+    finish(next);
+  }
+
+  private RespLink.Opener userWith(String rules) {
+    write("ACL SETUSER ann reset on nopass " + rules);
+    return tool.to(site).beginningWith(_ -> true, "AUTH", "ann", "any");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-standby", "-sql.login", "-standby -sql.login -retention|renew"})
+  void aUserWithFewPermissionsShutsClientsOutToo(String rules) throws IOException {
+    RespLink.Opener ann = userWith("~* +@all " + rules);
+    holdsLoad = true;
+    CopyJob restore = new CopyJob(tool, "restore", () -> restoreThrough(ann, false));
+    assertTrue(world.eventually(() -> isHeld));
+    for (String line : List.of("INCR n", "RAW.SET r 1"))
+      assertTrue(send(client, line).is(ErrorKind.INCOMPLETE_COPY), line);
+    finish(restore);
+  }
+
+  @Test
+  void theConnectionOfARestoreGetsNoOtherRights() throws IOException {
+    for (String rules : List.of("~* +@all -standby -replay", "~a* +@all -standby", "~* +@all -sql.login -retention"))
+      assertTrue(send(new ClusterLink(userWith(rules)), "STANDBY WRITER RESTORE").is(ErrorKind.NO_PERMISSION), rules);
+    client.call("RAW.SET", SqlRange.versionKey(), 1);
+    ClusterLink ann = new ClusterLink(userWith("~* +@all -standby -sql.login"));
+    assertTrue(send(ann, "STANDBY GET").is(ErrorKind.NO_PERMISSION));
+    ann.call("STANDBY", "WRITER", "RESTORE");
+    assertFalse(ann.hasRows(KeySpaces.RAW));
+    assertTrue(send(ann, "STANDBY USERS").is(ErrorKind.NO_PERMISSION));
+    ann.call("STANDBY", "WRITER", -5);
+    assertFalse(ann.hasRows(KeySpaces.RAW));
+    long number = CopyState.settings(ann).number();
+    for (String line : List.of("WRITER 5", "WRITER -1", "SET  -5 {\"restoring\":true}", "SET  -5  " + number,
+        "SET  5 {\"restoring\":true} " + number, "SET  0 {\"phase\":\"COPYING\"} " + number))
+      assertTrue(send(ann, "STANDBY " + line).toString().contains("only the node itself"), line);
   }
 }
