@@ -52,7 +52,16 @@ final class RestoreProgram implements JobProgram, RestoreWork {
     files = moment.files();
     // The restore creates a new lease. Meanwhile the write fence stops expiry and eviction.
     term.leases().keepOnly(Set.of());
+    if (hasLoadedWithoutMilestone()) done(RestoreStep.CLEARED);
     new Restore(moment, this, term.report(), goal.replaces(), goal.keepsSettings()).run(term.cluster());
+  }
+
+  /** A coordinator of 1.1.0 records CLEARED only with --replace. The keys that it has loaded must not count as a client's. */
+  private boolean hasLoadedWithoutMilestone() throws IOException {
+    if (goal.replaces() || !hasDone(RestoreStep.CHECKED) || hasDone(RestoreStep.CLEARED)) return false;
+    try (ClusterLink link = new ClusterLink(CopyState.restoring(term.cluster()))) {
+      return hasDone(RestoreStep.WRITTEN) || CopyState.isRestoreUnfinished(link);
+    }
   }
 
   @Override

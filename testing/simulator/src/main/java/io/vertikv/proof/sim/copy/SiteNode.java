@@ -17,6 +17,7 @@ import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.resp.shared.RecordAccess;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.feature.JobsFeature;
 import io.vertikv.server.feature.NodeFeature;
@@ -88,6 +89,8 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
   JobBoard jobBoard() { return jobService.board(); }
 
   JobsStatus jobsStatus() { return jobService.status(); }
+
+  RecordAccess records() { return new RecordAccess(loop.loop(), loop::begin); }
 
   SimStore store() { return store; }
 

@@ -18,6 +18,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.job.ClusterJobs;
+import io.vertikv.resp.shared.RecordAccess;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupManifest;
@@ -39,6 +40,7 @@ import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,6 +54,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -310,6 +313,48 @@ class JobFaultsTest {
     loads.keySet().removeIf(file -> file.contains("-changes-"));
     assertTrue(loads.remove(lastFile) > 1);
     assertEquals(Set.of(1), Set.copyOf(loads.values()), loads::toString);
+  }
+
+  /** Gives the milestone CLEARED a name without a meaning, since a coordinator of 1.1.0 records it only with --replace. */
+  private void forgetMilestoneCleared() {
+    List<byte[]> keys = IntStream.range(0, 8).mapToObj(RedisKeys::jobEntry).toList();
+    List<RecordAccess.Outcome<Integer>> outcome = new ArrayList<>();
+    SiteNode node = site.running().getFirst();
+    node.store().loop().execute(() -> node.records().run(keys, true, tx -> {
+      int renamed = 0;
+      for (byte[] key : keys) {
+        byte[] entry = RecordAccess.get(tx, key);
+        String text = entry == null ? "" : new String(entry, StandardCharsets.ISO_8859_1);
+        if (!text.contains("CLEARED")) continue;
+        RecordAccess.put(tx, key, text.replace("CLEARED", "IGNORED").getBytes(StandardCharsets.ISO_8859_1));
+        renamed++;
+      }
+      return renamed;
+    }, outcome::add));
+    assertTrue(world.eventually(() -> !outcome.isEmpty()));
+    assertEquals(new RecordAccess.Outcome<>(1, null), outcome.getFirst());
+  }
+
+  @Test
+  void aRestoreGoesOnFromTheKeysThatACoordinatorOfTheLastReleaseHasLoaded() throws IOException {
+    backUpChain();
+    link.call("FLUSHALL");
+    String lastFile = lastFileOfSnapshot();
+    AtomicBoolean mayGoOn = new AtomicBoolean();
+    fault = (_, file) -> {
+      if (isRestoring() && file.equals(lastFile) && !threads.await(mayGoOn::get, SimThreads.FOREVER, true))
+        throw ClusterLink.interrupted();
+    };
+    String id = jobs.submitRestore(folder, false);
+    assertTrue(world.eventually(this::isRestoring));
+    world.pass(1_000);
+    assertTrue(new ClusterLink(CopyState.restoring(tool.to(site))).hasRedisKeys());
+    forgetMilestoneCleared();
+    site.kill(latestJob().claim().store());
+    world.pass(1_500);
+    mayGoOn.set(true);
+    jobs.follow(id, report);
+    assertLists(2);
   }
 
   private boolean isRestoring() { return site.running().stream().anyMatch(node -> node.incompleteCopy() != null); }
