@@ -61,6 +61,8 @@ public final class PlacementHost implements ClusterWatcher {
   private RouteStream routes;
   private WarningLog warnings;
   private ClusterState record = ClusterState.EMPTY;
+  /** What was proposed through {@link #propose} and is not decided, in the order of the log. The log bounds their number. */
+  private final List<ClusterCommand> undecided = new ArrayList<>();
   private final OldestReads reads = new OldestReads();
   private long term;
   /** When the driver last learned of a region, or began. */
@@ -189,7 +191,20 @@ public final class PlacementHost implements ClusterWatcher {
     if (early) done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_MERGE)));
     else if (driver != null && !record.holdsReplicas() && needsHold(command))
       done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_HOLD)));
-    else log.propose(command, done);
+    else {
+      undecided.add(command);
+      log.propose(command, outcome -> {
+        undecided.remove(command);
+        done.accept(outcome);
+      });
+    }
+  }
+
+  /** The record as a command that is proposed now will find it. A check that only the leader makes must judge this one. */
+  public ClusterState expectedRecord() {
+    ClusterState expected = record;
+    for (ClusterCommand command : undecided) expected = expected.apply(command).state();
+    return expected;
   }
 
   private boolean needsHold(ClusterCommand command) {

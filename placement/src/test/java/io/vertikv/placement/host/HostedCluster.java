@@ -121,7 +121,7 @@ final class HostedCluster {
 
   PlacementQueries overview() { return node(placementLeader()).host.overview().orElseThrow(); }
 
-  private int placementLeader() {
+  int placementLeader() {
     for (int i = 0; i < nodes.size(); i++) if (nodes.get(i).host.leads()) return i + 1;
     throw new AssertionError("nobody places");
   }

@@ -8,6 +8,7 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.CommandResult;
 import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.cluster.RuleReview;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.Versions;
@@ -16,6 +17,7 @@ import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.LoadBucket;
+import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreState;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class PlacementHostTest {
@@ -47,6 +50,27 @@ class PlacementHostTest {
       assertEquals(paused, scheduler.reasons().containsKey(Reason.PAUSED), scheduler.name().label());
     }
     assertEquals(NOTHING, cluster.obeyed);
+  }
+
+  @Test
+  void aRuleIsReviewedWithARemovalThatIsInTheLogButNotApplied() {
+    HostedCluster cluster = new HostedCluster(4);
+    cluster.seconds(35);
+    PlacementHost host = cluster.node(cluster.placementLeader()).host;
+    PlacementRule rule = new PlacementRule("four", Bytes.EMPTY, Bytes.EMPTY, 0,
+        PlacementRule.demands(4, List.of(), List.of(), List.of()));
+    Supplier<String> objection = () -> new RuleReview(host.expectedRecord()).unmet(rule).orElse("");
+    assertEquals("", objection.get());
+    host.propose(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING), _ -> {});
+    assertEquals(4, cluster.overview().record().staying());
+    assertEquals("the rule needs 4 stores, and only 3 can hold its replicas", objection.get());
+    // The record refuses a second removal, which therefore does not count.
+    host.propose(new ClusterCommand.ChangeLife(3, StoreLife.REMOVING), _ -> {});
+    assertEquals(3, host.expectedRecord().staying());
+    cluster.group.settle();
+    assertEquals(3, cluster.overview().record().staying());
+    cluster.command(new ClusterCommand.ChangeLife(4, StoreLife.SERVING));
+    assertEquals("", objection.get());
   }
 
   @Test

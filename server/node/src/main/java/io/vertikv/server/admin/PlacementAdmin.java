@@ -159,8 +159,8 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
       case "barriers/put" -> bar(question, reply);
       case "barriers/remove" ->
         propose(new ClusterCommand.RemoveBarrier(question.parameter("name").orElse("")), reply);
-      case "rules/put" -> propose(RulePages.put(question, record), warning(reply));
-      case "rules/remove" -> propose(RulePages.remove(question, record), warning(reply));
+      case "rules/put" -> propose(RulePages.put(question, host.expectedRecord()), warning(reply));
+      case "rules/remove" -> propose(RulePages.remove(question, host.expectedRecord()), warning(reply));
       case "stores/labels" -> propose(labels(question, record), reply);
       case "stores/drain" -> propose(new ClusterCommand.DrainStore(question.number("store"), true), reply);
       case "stores/undrain" -> propose(new ClusterCommand.DrainStore(question.number("store"), false), reply);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreAddresses;
+import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -100,6 +101,14 @@ class RulePagesTest {
     put("name=r&prefix=a&replicas=6", "needs 6 stores, and only 5");
     put("name=r&prefix=a&leader=zone=edge", "no store has the labels zone=edge");
     put("name=r&prefix=a&replicas=6&force=true", "done");
+  }
+
+  @Test
+  void aRuleThatNeedsAStoreWhichIsBeingRemovedNeedsForce() {
+    record = record.apply(new ClusterCommand.ChangeLife(3, StoreLife.REMOVING)).state();
+    put("name=r&prefix=a&replicas=5", "needs 5 stores, and only 4");
+    put("name=r&prefix=a&on=zone!=z1", "needs 3 stores, and only 2");
+    put("name=r&prefix=a&leader=zone=z0", "no store has the labels zone=z0");
   }
 
   @Test
