@@ -14,11 +14,8 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
@@ -56,23 +53,22 @@ public final class ClusterOptions {
       description = "Private key of the client certificate, in PKCS #8.")
   private String key;
 
-  /** Makes connections with one node, and with the next when that is down. Any thread. @throws IOException none of them answers now */
+  /** Makes connections with one node, and with the next when that is down. Any thread. @throws IOException none of them answers now, or two are of different clusters */
   public RespLink.Opener connect() throws IOException {
     RedisServer named = new RedisServer(host, port, user,
         password(),
         tls ? RedisServer.tls(authorities, certificate, key) : null);
-    Set<RedisServer> all = new LinkedHashSet<>(
+    NodesOfOneCluster cluster = new NodesOfOneCluster(
         nodes.isEmpty() ? List.of(named) : nodes.stream().map(named::at).toList());
-    try (RespLink link = open(List.copyOf(all), new AtomicInteger())) {
+    List<RedisServer> discovered = List.of();
+    try (RespLink link = cluster.open()) {
       String info = ReplyParts.text(link.call("INFO", "server", "cluster"));
       if (!info.contains("vertikv_version:")) throw new IOException("the server is not a VertiKV node");
       if (info.contains("cluster_enabled:1"))
-        NODE.matcher(ReplyParts.text(link.call("CLUSTER", "NODES"))).results()
-            .forEach(node -> all.add(named.at(node.group(1))));
+        discovered = NODE.matcher(ReplyParts.text(link.call("CLUSTER", "NODES"))).results()
+            .map(node -> named.at(node.group(1))).toList();
     }
-    List<RedisServer> known = List.copyOf(all);
-    AtomicInteger current = new AtomicInteger();
-    return () -> open(known, current);
+    return cluster.checkedWith(discovered);
   }
 
   private static String password() { return Objects.requireNonNullElse(System.getenv(Variables.CTL_PASSWORD), ""); }
@@ -87,21 +83,6 @@ public final class ClusterOptions {
       net.setKeyCertOptions(new PemKeyCertOptions().setCertPath(certificate).setKeyPath(key));
     return VertikvClient.connect(vertx, tcp.withNet(net),
         ClientOptions.defaults().withUser(user).withPassword(password()));
-  }
-
-  /** Those that the cluster names are only for when the given ones fail: their addresses may mean something else from here. */
-  private static RespLink open(List<RedisServer> servers, AtomicInteger current) throws IOException {
-    IOException first = null;
-    for (int tried = 0, at = current.get(); tried < servers.size(); tried++, at = (at + 1) % servers.size()) {
-      try {
-        RespLink link = servers.get(at).open();
-        current.set(at);
-        return link;
-      } catch (IOException failure) {
-        if (first == null) first = failure;
-      }
-    }
-    throw first;
   }
 
   /** No database has a key. */
