@@ -25,7 +25,7 @@ public abstract class ReadOnlyTx extends BufferedTx {
 
   /** No record may be written. */
   @Override
-  public final boolean supports(Feature feature) { return false; }
+  public boolean supports(Feature feature) { return false; }
 
   protected static IllegalStateException onlyKeys() {
     return new IllegalStateException("a historical transaction can only read keys");

@@ -12,6 +12,7 @@ import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyChange;
+import io.vertikv.redis.type.ShortBound;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.vector.VectorRows.Location;
@@ -81,7 +82,7 @@ public final class VectorSetType implements ModuleType, GraphedType {
     VectorChanges.describe(change);
   }
 
-  /** A position is a byte that keeps it from being empty, and the next name. */
+  /** A position is a byte that keeps it from being empty, and the start of the next name. */
   @Override
   public Piece readPiece(Tx tx, Key key, Header header, byte[] position) {
     VectorSet set = VectorSet.find(tx, key);
@@ -89,9 +90,12 @@ public final class VectorSetType implements ModuleType, GraphedType {
     Slice first = position.length == 0 ? Slice.EMPTY : VectorRows.decodeName(position);
     VectorPiece.Builder piece = new VectorPiece.Builder(set.shape());
     try (Cursor names = tx.scan(new KeyRange(rows.ofName(first), rows.names().end()), Direction.FORWARD)) {
-      while (names.next()) {
+      for (Slice last = first; names.next();) {
         VectorElement element = set.at(Location.decode(names.value()));
-        if (!piece.add(element)) return new Piece(piece.build(), VectorRows.encodeName(element.name()));
+        if (!piece.add(element))
+          return new Piece(piece.build(),
+              ShortBound.between(VectorRows.encodeName(last), VectorRows.encodeName(element.name())));
+        last = element.name();
       }
     }
     return new Piece(piece.build(), null);

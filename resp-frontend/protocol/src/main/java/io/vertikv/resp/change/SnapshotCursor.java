@@ -12,7 +12,7 @@ import java.util.HexFormat;
 /**
  * Where a scan of a snapshot goes on; opaque for clients.
  *
- * @param rest     of the stored keys; it begins with the header of a value that is not complete
+ * @param rest     of the stored keys; its first row is the header of a value that is not complete
  * @param offset   of that value's next part, see {@link KeyPart}
  * @param position in that value, as its type says it
  */

@@ -13,8 +13,10 @@ import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.RedisUnits;
+import io.vertikv.redis.type.ShortBound;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
@@ -30,6 +32,8 @@ final class SnapshotPage {
   private static final int ROWS_MAX = 4_000;
   /** A page's buffers stay below 512 KiB. Larger arrays start cycles of the garbage collector, whose pauses the node's clients would feel. */
   private static final int BYTES_MAX = 224 << 10;
+  /** Above the longest key of TiKV's clients, with its escapes. */
+  private static final int WHOLE_ROW_BYTES_MAX = 32 << 10;
 
   private final Tx tx;
   private final SnapshotCursor start;
@@ -53,11 +57,30 @@ final class SnapshotPage {
     SnapshotPage page = new SnapshotPage(tx, start, stored);
     for (byte[] from = page.range.start(); from != null && page.range.contains(from);) from = page.scan(from);
     if (page.next == null && !Arrays.equals(page.range.end(), start.rest().end()))
-      page.next = SnapshotCursor.at(page.from(page.range.end()));
+      page.next = page.inNextRegion();
     return List.of(page.next == null ? RespReply.NIL : page.next.toReply(), RespReply.array(page.commands));
   }
 
   private KeyRange from(byte[] key) { return new KeyRange(key, start.rest().end()); }
+
+  /** A region may have been split between a short cursor and the header that it stands for. */
+  private SnapshotCursor inNextRegion() {
+    return rows == 0 && continuesValueAt(range.end())
+        ? new SnapshotCursor(from(range.end()), start.offset(), start.position())
+        : SnapshotCursor.at(from(range.end()));
+  }
+
+  /** The value is gone if its database was flushed during a scan that outlasts that, and the next row then lies at another place. */
+  private boolean continuesValueAt(byte[] firstRow) {
+    int differs = Arrays.mismatch(start.rest().start(), firstRow);
+    return start.offset() != KeyPart.NEW && (differs < 0 || differs >= RedisKeys.PLACE_BYTES);
+  }
+
+  /** Only Redis keys and raw keys can be long. Other rows stay whole, because their key spaces parse a bound. */
+  private byte[] shortened(byte[] row, byte[] last) {
+    if (row.length <= WHOLE_ROW_BYTES_MAX || !tx.supports(Feature.SHORT_CURSORS)) return row;
+    return Arrays.copyOf(row, Math.max(RedisKeys.PLACE_BYTES, ShortBound.between(last, row).length));
+  }
 
   private boolean isFull() { return rows >= ROWS_MAX || bytes >= BYTES_MAX; }
 
@@ -70,11 +93,12 @@ final class SnapshotPage {
           next = SnapshotCursor.at(from(bound));
           return null;
         }
+        byte[] before = last;
         last = key;
         rows++;
         if (RedisKeys.isOfKey(key)) {
           Header header = Header.decode(cursor.value());
-          parts(RedisKeys.keyOf(key), header);
+          parts(RedisKeys.keyOf(key), header, before);
           if (header.encoding().hasParts()) return next == null ? RedisKeys.after(key) : null;
         } else if (RedisKeys.isCatalog(key)) {
           // One page has all of them, so that no loader gets an alias without its index.
@@ -95,18 +119,19 @@ final class SnapshotPage {
    * Where the next page can begin, behind {@code last}. Clients send that bound back as text, so it leaves out the names of keys and members,
    * which may be as long as an argument. Null: the row is one that no header names, and can be skipped on this page.
    */
-  private static byte[] boundBefore(byte[] row, byte[] last) {
-    if (!RedisUnits.INSTANCE.contains(row)) return row;
+  private byte[] boundBefore(byte[] row, byte[] last) {
+    if (!RedisUnits.INSTANCE.contains(row)) return shortened(row, last);
     byte[] place = Arrays.copyOf(row, RedisKeys.PLACE_BYTES);
     if (Arrays.compareUnsigned(place, last) > 0) return place;
-    return RedisKeys.isHeader(row) ? row : null;
+    return RedisKeys.isHeader(row) ? shortened(row, last) : null;
   }
 
-  private void parts(Key key, Header header) {
+  /** @param before the row before the key's header, or where the scan began */
+  private void parts(Key key, Header header, byte[] before) {
     DataType type = DataTypes.of(header);
-    SnapshotCursor at = Arrays.equals(key.header(), start.rest().start())
+    SnapshotCursor at = rows == 1 && continuesValueAt(key.header())
         ? start
-        : SnapshotCursor.at(from(key.header()));
+        : SnapshotCursor.at(from(shortened(key.header(), before)));
     do {
       DataType.Part part = type.readPart(tx, key, header, Math.max(0, at.offset()), at.position());
       add(key, at.offset(), part.position() == null ? header.expireAtMillis() : 0, part.value());

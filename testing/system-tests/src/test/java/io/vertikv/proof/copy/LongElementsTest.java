@@ -8,6 +8,7 @@ import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,34 @@ class LongElementsTest {
     node.call("XGROUP", "CREATE", "groups", LONGEST, "0", "MKSTREAM");
     node.call("EVAL", "for i = 1, 5000 do redis.call('XADD', KEYS[1], i, 'f', 'v') end", 1, "groups");
     node.call("XREADGROUP", "GROUP", LONGEST, "consumer", "STREAMS", "groups", ">");
+  }
+
+  /** In hexadecimal, each of these names exceeds a request. */
+  @Test
+  void aBackupHoldsNamesThatFillHalfARequest(@TempDir Path folder, @TempDir Path ofJob) throws IOException {
+    String name = "x".repeat(550_000);
+    String value = "v".repeat(300_000);
+    Map<String, String> limits = Map.of("limits.bulk-length", "1MiB", "limits.pipeline-bytes", "1MiB");
+    try (RunningNode running = RunningNode.start(Shape.BARE.withoutPassword(), limits);
+        RunningNode second = RunningNode.start(Shape.BARE.withoutPassword(), Map.of())) {
+      LocalServer node = new LocalServer(running.port());
+      for (int i = 0; i < 5; i++) {
+        node.call("HSET", name, i, value);
+        node.call("RAW.SET", i + name, i);
+        node.call("VADD", "vectors", "VALUES", 1, 1, i + name);
+      }
+      node.call("XGROUP", "CREATE", "groups", name, "0", "MKSTREAM");
+      node.call("EVAL", "for i = 1, 5000 do redis.call('XADD', KEYS[1], i, 'f', 'v') end", 1, "groups");
+      node.call("XREADGROUP", "GROUP", name, "consumer", "STREAMS", "groups", ">");
+      ToolRun.of(new BackupCommand(), "create", folder, "--port", running.port()).expect(0);
+      ToolRun.of(new BackupCommand(), "create", ofJob, "--on-nodes", "--port", running.port()).expect(0);
+      LocalServer target = new LocalServer(second.port());
+      for (Path storage : List.of(folder, ofJob)) {
+        ToolRun.of(new RestoreCommand(), storage, "--replace", "--port", second.port()).expect(0);
+        target.assertSameAs(node);
+        for (int i = 0; i < 5; i++) assertEquals("" + i, target.text("RAW.GET", i + name));
+      }
+    }
   }
 
   @Test

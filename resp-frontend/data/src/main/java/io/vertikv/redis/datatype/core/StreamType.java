@@ -8,6 +8,7 @@ import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyChange;
 import io.vertikv.redis.type.KeyEntry;
+import io.vertikv.redis.type.ShortBound;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.stream.PendingEntry;
 import io.vertikv.redis.type.stream.RedisStream;
@@ -18,6 +19,7 @@ import io.vertikv.redis.type.stream.StreamId;
 import io.vertikv.redis.type.stream.StreamValue;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
@@ -79,7 +81,7 @@ public final class StreamType extends CoreType {
     if (!stream.topId().isAfter(part.lastId())) part.mergeInto(stream);
   }
 
-  /** The position: ENTRIES, GROUPS or PRODUCERS u8 | id or place: ms u64, sequence u64 | the name of the group for which that is pending. */
+  /** The position: ENTRIES, GROUPS or PRODUCERS u8 | id or place: ms u64, sequence u64 | the start of the name of the group for which that is pending. */
   @Override
   Part readRows(Tx tx, Key key, Header header, long offset, byte[] position) {
     RedisStream stream = RedisStream.find(tx, key);
@@ -88,7 +90,8 @@ public final class StreamType extends CoreType {
     StreamId from = new StreamId(at.u64(), at.u64());
     PartBuilder part = new PartBuilder(ValueType.STREAM);
     byte[] next = phase == ENTRIES ? entries(stream, from, part) : null;
-    if (next == null && phase <= GROUPS) next = groups(stream, at.rest(), phase == GROUPS ? from : StreamId.MIN, part);
+    if (next == null && phase <= GROUPS)
+      next = groups(tx, stream, at.rest(), phase == GROUPS ? from : StreamId.MIN, part);
     if (next == null) next = producers(stream, phase == PRODUCERS ? from : StreamId.MIN, part);
     return new Part(
         part.stream(stream.lastId(), stream.maxDeletedId(), stream.entriesAdded(), stream.producers().idempotency()),
@@ -119,19 +122,22 @@ public final class StreamType extends CoreType {
     return next[0];
   }
 
-  private static byte[] groups(RedisStream stream, byte[] first, StreamId firstPending, PartBuilder part) {
+  private static byte[] groups(Tx tx, RedisStream stream, byte[] first, StreamId firstPending, PartBuilder part) {
+    byte[] last = null;
     for (StreamGroup group : stream.groups()) {
-      int order = Arrays.compareUnsigned(group.name(), first);
-      if (order < 0) continue;
-      StreamId from = order == 0 ? firstPending : StreamId.MIN;
+      if (Arrays.compareUnsigned(group.name(), first) < 0) continue;
+      StreamId from = last == null ? firstPending : StreamId.MIN;
+      byte[] bound = last == null ? first : ShortBound.between(last, group.name());
+      if (!tx.supports(Feature.SHORT_CURSORS)) bound = group.name();
+      last = group.name();
       List<PendingEntry> pending = new ArrayList<>();
       group.eachPending(null, from, StreamId.MAX,
           entry -> pending.add(entry) && pending.size() <= PartBuilder.ELEMENTS_MAX);
       PendingEntry left = pending.size() > PartBuilder.ELEMENTS_MAX ? pending.removeLast() : null;
-      if (!part.takes(pending.size(), 0)) return position(GROUPS, from, group.name());
+      if (!part.takes(pending.size(), 0)) return position(GROUPS, from, bound);
       part.group(new StreamValue.Group(group.name(), group.lastId(), group.entriesRead(), pending,
           StreamValue.consumersOf(group, _ -> {})));
-      if (left != null) return position(GROUPS, left.id(), group.name());
+      if (left != null) return position(GROUPS, left.id(), bound);
     }
     return null;
   }

@@ -3,6 +3,7 @@ package io.vertikv.redis.type.zset;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.ShortBound;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.zset.RankNode.Child;
 import io.vertikv.store.bytes.KeyRange;
@@ -172,7 +173,7 @@ public final class RankTree {
     return places;
   }
 
-  private byte[] boundBefore(long rank) { return ScoreBlock.between(placeAt(rank - 1), placeAt(rank)); }
+  private byte[] boundBefore(long rank) { return ShortBound.between(placeAt(rank - 1), placeAt(rank)); }
 
   private byte[] placeAt(long rank) {
     ScoredMember found = at(rank);

@@ -1,6 +1,7 @@
 package io.vertikv.redis.type.zset;
 
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.redis.type.ShortBound;
 import io.vertikv.redis.type.Slice;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -173,7 +174,7 @@ final class ScoreBlock implements RankPart {
     int left = stored / 2;
     int last = skip(FIRST, left - 1);
     int cut = next(last);
-    byte[] bound = between(place(last), place(cut));
+    byte[] bound = ShortBound.between(place(last), place(cut));
     ScoreBlock right = empty(bound);
     byte[] second = new byte[FIRST + bytes.length - cut];
     second[0] = VERSION;
@@ -181,11 +182,6 @@ final class ScoreBlock implements RankPart {
     right.become(second, stored - left);
     become(Arrays.copyOf(bytes, cut), left);
     return right;
-  }
-
-  /** The shortest place behind the first and not behind the second. */
-  static byte[] between(byte[] first, byte[] second) {
-    return Arrays.copyOf(second, Arrays.mismatch(first, second) + 1);
   }
 
   /** Takes over the members of the block behind this one. */

@@ -148,7 +148,8 @@ final class DetachedRuns {
   private RegionFailure readPast(RegionOperation operation, EngineReader snapshot, AppliedState state,
       DetachedTx.Moment moment, ExpiryTime time) {
     long ts = operation.asOf();
-    return run(operation, new HistoricalTx(snapshot, moment.region(), state, ts, time.ofSnapshot(ts), moment.random()),
+    return run(operation,
+        new HistoricalTx(snapshot, moment.region(), state, ts, time.ofSnapshot(ts), moment.random(), moment.version()),
         state.settings);
   }
 

@@ -5,6 +5,8 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -36,11 +38,13 @@ public final class HistoricalTx extends ReadOnlyTx {
   private final long ts;
   private final long nowMillis;
   private final RandomGenerator random;
+  private final ClusterVersion version;
   private boolean ignoresDeletions;
 
   /** @param state as the engine has it, but with the leases that {@linkplain io.vertikv.txn.lease.KnownLeases#holding hold} */
   public HistoricalTx(EngineReader engine, Region region, AppliedState state, long ts, long nowMillis,
-      RandomGenerator random) {
+      RandomGenerator random, ClusterVersion version) {
+    this.version = version;
     this.engine = engine;
     this.region = region.id();
     this.range = region.range();
@@ -48,6 +52,12 @@ public final class HistoricalTx extends ReadOnlyTx {
     this.ts = ts;
     this.nowMillis = nowMillis;
     this.random = random;
+  }
+
+  /** A cursor in a reply may be sent to any other store. */
+  @Override
+  public boolean supports(Feature feature) {
+    return version.supports(feature);
   }
 
   private void require(byte[] key) {
