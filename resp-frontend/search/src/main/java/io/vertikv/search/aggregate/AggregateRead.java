@@ -15,6 +15,7 @@ import io.vertikv.search.pipeline.BestRows;
 import io.vertikv.search.pipeline.PipelineBuilder;
 import io.vertikv.search.pipeline.PipelineResult;
 import io.vertikv.search.pipeline.PipelineRow;
+import io.vertikv.search.pipeline.RankedRows;
 import io.vertikv.search.pipeline.RowOrder;
 import io.vertikv.search.pipeline.RowPipeline;
 import io.vertikv.search.pipeline.StoreScan;
@@ -29,7 +30,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** One FT.AGGREGATE. With WITHCURSOR its reply is {@link CursorRows}, from which {@link CursorCommands} makes the client's. */
-public final class AggregateRead implements IndexRead {
+public final class AggregateRead implements IndexRead, RankedRows.Ranker {
   public static final ReadCommand COMMAND = new ReadCommand(
       ReadCommand.spec("FT.AGGREGATE", -3).syntax("index query [option...]").doc(MODULE, "8.0.0",
           "O(N) with N matching documents",
@@ -66,10 +67,17 @@ public final class AggregateRead implements IndexRead {
     return query.nearest() != null || query.formula() == ScoreFormula.BM25STD_NORM;
   }
 
-  private BestRows ranking(QueryBudget budget) {
-    return query.nearest() != null
+  @Override
+  public List<BestRows> rankings(QueryBudget budget) {
+    return List.of(query.nearest() != null
         ? new BestRows(RowOrder.by(distanceSlots[0], false), query.nearest().count(), budget)
-        : new BestRows(RowOrder.by(scoreSlot, true), Long.MAX_VALUE, budget);
+        : new BestRows(RowOrder.by(scoreSlot, true), Long.MAX_VALUE, budget));
+  }
+
+  @Override
+  public List<PipelineRow> combine(List<List<PipelineRow>> ranked, QueryBudget budget) {
+    if (query.formula() == ScoreFormula.BM25STD_NORM) PipelineRow.divideByHighest(ranked.getFirst(), scoreSlot);
+    return ranked.getFirst();
   }
 
   @Override
@@ -78,9 +86,9 @@ public final class AggregateRead implements IndexRead {
   @Override
   public byte[] runAtStore(QueryScope scope) {
     if (ranksFirst()) {
-      BestRows ranking = ranking(scope.budget());
-      scope.view().search(scope, query, match -> ranking.add(rowOf(scope, match)));
-      return pipeline.partOf(List.of(ranking), scope);
+      List<BestRows> rankings = rankings(scope.budget());
+      scope.view().search(scope, query, match -> rankings.getFirst().add(rowOf(scope, match)));
+      return new RankedRows(pipeline, this).partOf(rankings, scope);
     }
     StoreScan scan = new StoreScan(pipeline, scope);
     scope.view().search(scope, query,
@@ -120,14 +128,22 @@ public final class AggregateRead implements IndexRead {
 
   @Override
   public Conclusion conclude(List<byte[]> parts, SearchRound round, Asker asker, QueryBudget budget) {
-    return !ranksFirst() && pipeline.locatePage(parts, budget) instanceof Bytes page
-        ? new Located(page)
-        : new Replied(merge(parts, asker, budget));
+    PipelineResult result = resultOf(parts, round, budget);
+    return result.pageToLoad() instanceof Bytes page ? new Located(page) : new Replied(replyOf(result, asker, budget));
   }
 
   @Override
   public RespReply merge(List<byte[]> parts, Asker asker, QueryBudget budget) {
-    PipelineResult result = ranksFirst() ? mergeRanked(parts, budget) : pipeline.merge(parts, budget);
+    return replyOf(resultOf(parts, SearchRound.ONLY, budget), asker, budget);
+  }
+
+  private PipelineResult resultOf(List<byte[]> parts, SearchRound round, QueryBudget budget) {
+    return ranksFirst()
+        ? new RankedRows(pipeline, this).merge(parts, round, budget)
+        : pipeline.merge(parts, round, budget);
+  }
+
+  private RespReply replyOf(PipelineResult result, Asker asker, QueryBudget budget) {
     List<RespReply> rows = result.rows().stream().map(row -> pipeline.replyOf(row, budget)).toList();
     if (!options.hasCursor) return AggregateReply.of(result.total(), rows, asker.protocol());
     CursorRows.Source source = new CursorRows.Source(index.id(), index.name(), options.pageRows, options.idleMillis);
@@ -135,13 +151,5 @@ public final class AggregateRead implements IndexRead {
     long rowsLeft = rows.size() < pageRows() ? 0 : pagedLength.getAsLong() - rows.size();
     return CursorRows.page(source, rows, rowsLeft, rows.isEmpty() ? Bytes.EMPTY : result.rows().getLast().place())
         .toReply();
-  }
-
-  private PipelineResult mergeRanked(List<byte[]> parts, QueryBudget budget) {
-    BestRows ranking = ranking(budget);
-    parts.forEach(part -> pipeline.readPart(part, List.of(ranking)));
-    List<PipelineRow> rows = ranking.sorted();
-    if (query.formula() == ScoreFormula.BM25STD_NORM) PipelineRow.divideByHighest(rows, scoreSlot);
-    return pipeline.run(rows, budget);
   }
 }

@@ -47,8 +47,6 @@ final class DocumentSearch implements IndexRead {
       .doc(MODULE, "8.0.0", "O(N) with N matching documents", "Finds the documents of an index that match a query."),
       DocumentSearch::new);
   private static final int HIT_BYTES = 256;
-  /** A store loads no more than about so much for hits that may not be on the page. */
-  private static final int EARLY_BYTES_MAX = 1 << 20;
 
   private final IndexSpec index;
   private final SearchArguments arguments;
@@ -80,13 +78,22 @@ final class DocumentSearch implements IndexRead {
     HitContents contents = new HitContents(index, arguments, scope);
     ByteWriter out = new ByteWriter().varint(best.total()).u64(Double.doubleToLongBits(best.highestScore()))
         .varint(hits.size());
+    boolean isEarly = bounds == null && mayLoadLater(scope);
+    boolean hasRoom = !isEarly || !scope.round().seeksPage(arguments.offset(), arguments.limit());
     for (int i = 0; i < hits.size(); i++) {
       codec.write(hits.get(i), out);
+      int markAt = out.length();
       boolean isLoaded = bounds == null
-          ? loadsEarly(scope, i, out.length())
+          ? hasRoom && (!scope.isWhole() || i >= arguments.offset())
           : bounds.encloses(hits.get(i), arguments.order());
       out.u8(isLoaded ? 1 : 0);
       if (isLoaded) contents.write(hits.get(i), out);
+      if (isEarly && isLoaded && out.length() > SearchRound.EARLY_BYTES_MAX) {
+        // One hit may be larger than a part may be, and need not be on the page.
+        hasRoom = false;
+        out.cutBack(markAt);
+        out.u8(0);
+      }
     }
     return out.finish();
   }
@@ -99,11 +106,9 @@ final class DocumentSearch implements IndexRead {
     return needsAllNearest ? nearest.count() : end;
   }
 
-  /** Whether a store loads its hit of this rank before the page is located. */
-  private boolean loadsEarly(QueryScope scope, int rank, int partBytes) {
-    if (scope.isWhole()) return rank >= arguments.offset();
-    if (!scope.round().mayRepeat() || !arguments.hasContent() && !arguments.withPayloads()) return true;
-    return !scope.round().seeksPage(arguments.offset(), arguments.limit()) && partBytes < EARLY_BYTES_MAX;
+  /** Whether a store may leave the contents of its hits to a round that has located the page. */
+  private boolean mayLoadLater(QueryScope scope) {
+    return !scope.isWhole() && scope.round().mayRepeat() && (arguments.hasContent() || arguments.withPayloads());
   }
 
   private boolean isByDistance() {

@@ -12,10 +12,12 @@ import io.vertikv.search.expression.RowValue;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMatch;
+import io.vertikv.search.index.SearchRound;
 import io.vertikv.search.pipeline.BestRows;
 import io.vertikv.search.pipeline.PipelineBuilder;
 import io.vertikv.search.pipeline.PipelineResult;
 import io.vertikv.search.pipeline.PipelineRow;
+import io.vertikv.search.pipeline.RankedRows;
 import io.vertikv.search.pipeline.RowOrder;
 import io.vertikv.search.pipeline.RowPipeline;
 import io.vertikv.search.pipeline.StepWords;
@@ -37,7 +39,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** One FT.HYBRID. */
-public final class HybridSearch implements IndexRead {
+public final class HybridSearch implements IndexRead, RankedRows.Ranker {
   public static final ReadCommand COMMAND = new ReadCommand(
       ReadCommand.spec("FT.HYBRID", -7).syntax("index [2] SEARCH query VSIM field vector [option...]").doc(MODULE,
           "8.4.0", "O(N) with N documents that match the text", "Ranks documents by both a text query and a vector."),
@@ -119,7 +121,8 @@ public final class HybridSearch implements IndexRead {
   }
 
   /** That of the text, and that of the vector. */
-  private List<BestRows> rankings(QueryBudget budget) {
+  @Override
+  public List<BestRows> rankings(QueryBudget budget) {
     return List.of(new BestRows(RowOrder.by(textSlot, true), fusion.window(), budget),
         new BestRows(RowOrder.by(vectorSlot, false), vectors.ranked(fusion.window()), budget));
   }
@@ -132,7 +135,7 @@ public final class HybridSearch implements IndexRead {
     List<BestRows> rankings = rankings(scope.budget());
     rank(scope, textQuery, textSlot, SearchMatch::score, rankings.getFirst());
     rank(scope, vectorQuery, vectorSlot, match -> match.distance(0), rankings.getLast());
-    return pipeline.partOf(rankings, scope);
+    return new RankedRows(pipeline, this).partOf(rankings, scope);
   }
 
   private void rank(QueryScope scope, SearchQuery query, int slot, ToDoubleFunction<SearchMatch> value,
@@ -145,11 +148,17 @@ public final class HybridSearch implements IndexRead {
   }
 
   @Override
+  public Conclusion conclude(List<byte[]> parts, SearchRound round, Asker asker, QueryBudget budget) {
+    PipelineResult result = new RankedRows(pipeline, this).merge(parts, round, budget);
+    return result.pageToLoad() instanceof Bytes page ? new Located(page) : new Replied(replyOf(result, budget));
+  }
+
+  @Override
   public RespReply merge(List<byte[]> parts, Asker asker, QueryBudget budget) {
-    List<BestRows> rankings = rankings(budget);
-    parts.forEach(part -> pipeline.readPart(part, rankings));
-    PipelineResult result = pipeline.run(combine(rankings.getFirst().sorted(), rankings.getLast().sorted(), budget),
-        budget);
+    return replyOf(new RankedRows(pipeline, this).merge(parts, SearchRound.ONLY, budget), budget);
+  }
+
+  private RespReply replyOf(PipelineResult result, QueryBudget budget) {
     return RespReply.map(List.of(
         RespReply.simple("total_results"), RespReply.integer(result.total()),
         RespReply.simple("results"),
@@ -158,7 +167,10 @@ public final class HybridSearch implements IndexRead {
   }
 
   /** One row for each document, by falling combined score. */
-  private List<PipelineRow> combine(List<PipelineRow> byText, List<PipelineRow> byVector, QueryBudget budget) {
+  @Override
+  public List<PipelineRow> combine(List<List<PipelineRow>> ranked, QueryBudget budget) {
+    List<PipelineRow> byText = ranked.getFirst();
+    List<PipelineRow> byVector = ranked.getLast();
     if (textQuery.formula() == ScoreFormula.BM25STD_NORM) PipelineRow.divideByHighest(byText, textSlot);
     budget.keep(2L * RowValue.OVERHEAD_BYTES * (byText.size() + byVector.size()));
     Map<Bytes, PipelineRow> documents = new LinkedHashMap<>();

@@ -20,6 +20,8 @@ import io.vertikv.store.bytes.Bytes;
 public record SearchRound(boolean mayRepeat, WordCounts counts, Bytes page) {
   public static final SearchRound ONLY = new SearchRound(false, null, null);
   public static final SearchRound FIRST = new SearchRound(true, null, null);
+  /** Until the page is located, a store sends fields only while its part stays within this size. */
+  public static final int EARLY_BYTES_MAX = 1 << 20;
   private static final int SKIPPED_HITS_MAX = 100;
   private static final int SKIPPED_PAGES_MAX = 10;
 

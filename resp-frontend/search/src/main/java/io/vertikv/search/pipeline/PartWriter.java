@@ -4,7 +4,6 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
-import java.util.BitSet;
 import java.util.List;
 
 /** Writes a store's part, and charges the budget as the part grows. */
@@ -13,20 +12,23 @@ final class PartWriter {
   enum Form {
     /** Groups, or the rows from the first one on. */
     ALL,
-    /** The same rows, with only what decides their order. */
-    ORDER,
-    /** The rows behind the offset. */
+    /** The same rows, each behind a byte that says whether the row has its fields. */
+    MARKED,
+    /** The rows behind the offset, marked in the same way. */
     PAGE
   }
 
   /** A buffer that doubles, and its copy at the end. */
   private static final int HEAP_BYTES_PER_BYTE = 3;
 
+  private final Form form;
   private final ByteWriter out;
   private final QueryBudget budget;
   private int chargedLength;
+  private boolean hasRoomForFields = true;
 
   PartWriter(Form form, QueryBudget budget) {
+    this.form = form;
     this.budget = budget;
     out = new ByteWriter().u8(form.ordinal() + 1);
   }
@@ -53,21 +55,37 @@ final class PartWriter {
     chargedLength = out.length();
   }
 
-  /** Writes these slots of the rows. Each row first gets the columns that it still lacks, and is dropped once it is written. */
-  void writeRows(List<PipelineRow> rows, BitSet slots, ColumnLoader missing) {
+  /**
+   * Drops each row once it is written.
+   *
+   * @param missing gives a row the fields that it still lacks
+   * @param loaded  all rows, if the form has no marks
+   */
+  void writeRows(List<PipelineRow> rows, RowSlots slots, ColumnLoader missing, LoadedRows loaded) {
     out.varint(rows.size());
     for (int i = 0; i < rows.size(); i++) {
       PipelineRow row = rows.set(i, null);
       long rowBytes = row.heapBytes();
-      missing.load(row);
-      row.write(slots, out);
+      boolean hasFields = hasRoomForFields && loaded.wanted().test(row) && load(row, missing, loaded);
+      if (form != Form.ALL) out.u8(hasFields ? 1 : 0);
+      row.write(hasFields ? slots.all() : slots.deciding(), out);
       charge();
       missing.release();
       budget.release(rowBytes);
     }
   }
 
-  static void readRows(ByteReader in, int width, BitSet slots, BestRows best) {
-    for (int left = in.count(); left > 0; left--) best.add(PipelineRow.read(width, slots, in));
+  /** False: the fields are too large for the part. */
+  private boolean load(PipelineRow row, ColumnLoader missing, LoadedRows loaded) {
+    missing.load(row);
+    hasRoomForFields = out.length() + row.heapBytes() <= loaded.partBytesMax();
+    return hasRoomForFields;
+  }
+
+  static void readRows(ByteReader in, Form form, int width, RowSlots slots, BestRows best) {
+    for (int left = in.count(); left > 0; left--)
+      best.add(form == Form.ALL || in.u8() != 0
+          ? PipelineRow.read(width, slots.all(), in)
+          : PipelineRow.read(width, slots.deciding(), in).withoutFields());
   }
 }

@@ -14,7 +14,9 @@ public final class PipelineRow {
 
   private final RowValue[] values;
   private final Key key;
+  private final Bytes origin;
   private Bytes place;
+  private boolean hasFields = true;
 
   PipelineRow(int width, Bytes place) { this(width, null, place); }
 
@@ -22,6 +24,7 @@ public final class PipelineRow {
   PipelineRow(int width, Key key, Bytes place) {
     this.values = new RowValue[width];
     this.key = key;
+    this.origin = place;
     this.place = place;
   }
 
@@ -30,6 +33,23 @@ public final class PipelineRow {
   /** Decides ties, and differs between all rows of a step. It is made from a document's key, or is the rank that a step gave the row. */
   public Bytes place() {
     return place;
+  }
+
+  /** The first place of the row, by which its store knows it. */
+  Bytes origin() { return origin; }
+
+  boolean hasFields() { return hasFields; }
+
+  /** Marks the row as one that has only what decides whether it is on the page. */
+  PipelineRow withoutFields() {
+    hasFields = false;
+    return this;
+  }
+
+  PipelineRow copy() {
+    PipelineRow copy = new PipelineRow(values.length, key, place);
+    System.arraycopy(values, 0, copy.values, 0, values.length);
+    return copy;
   }
 
   /** Null: the row lacks the property. */

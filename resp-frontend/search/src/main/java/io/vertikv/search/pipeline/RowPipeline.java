@@ -6,6 +6,7 @@ import io.vertikv.search.expression.RowValue;
 import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.index.SearchMatch;
+import io.vertikv.search.index.SearchRound;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
@@ -69,20 +70,27 @@ public final class RowPipeline {
   }
 
   /** The slots of the rows that a store sends. */
-  BitSet slotsToSend(PartWriter.Form form) {
-    return form == PartWriter.Form.ORDER ? inputsOf(List.of(splitStep())) : slotsFrom(split);
+  RowSlots slotsToSend() { return new RowSlots(inputsOf(List.of(splitStep())), slotsFrom(split)); }
+
+  /** The slots that are read from the keys' rows, and that only the rows behind the first SORTBY or LIMIT need. */
+  BitSet slotsOfPage() {
+    BitSet slots = new BitSet();
+    columns.all().stream().filter(DocumentColumn::readsRows).forEach(column -> slots.set(column.slot()));
+    slots.and(slotsFrom(0));
+    slots.andNot(slotsToSelect());
+    return slots;
   }
 
   /** True: the rows have values beside their order that are loaded or computed, and so may be large. */
   boolean sendsMoreThanIndexed() {
     BitSet slots = slotsFrom(split);
-    slots.andNot(slotsToSend(PartWriter.Form.ORDER));
+    slots.andNot(slotsToSend().deciding());
     indexColumns.forEach(column -> slots.clear(column.slot()));
     return !slots.isEmpty();
   }
 
   /** The slots that the reply and the steps from this one on read. */
-  private BitSet slotsFrom(int step) {
+  BitSet slotsFrom(int step) {
     BitSet slots = inputsOf(steps.subList(step, steps.size()));
     outputs.forEach(output -> slots.set(output.slot));
     return slots;
@@ -109,30 +117,6 @@ public final class RowPipeline {
     return new RowPipeline(columns, width, limited, outputs, true);
   }
 
-  /**
-   * For a further round, the row before the page.
-   *
-   * @return null: the parts have all that {@link #merge} needs, which is nothing if the page lies behind the last row
-   */
-  public Bytes locatePage(List<byte[]> parts, QueryBudget budget) {
-    if (!(splitStep() instanceof PipelineStep.Arrange step) || startAtPage(parts)
-        || parts.stream().noneMatch(part -> PartWriter.formOf(part) == PartWriter.Form.ORDER))
-      return null;
-    BestRows best = new BestRows(step.order(), step.offset() + 1, budget);
-    readRows(parts, best);
-    List<PipelineRow> rows = best.sorted();
-    rows.forEach(row -> budget.release(row.heapBytes()));
-    if (rows.size() <= step.offset()) return null;
-    ByteWriter out = new ByteWriter();
-    rows.get(rows.size() - 2).write(slotsToSend(PartWriter.Form.ORDER), out);
-    return out.toBytes();
-  }
-
-  /** @param page of {@link #locatePage} */
-  PipelineRow rowBefore(Bytes page) {
-    return PipelineRow.read(width, slotsToSend(PartWriter.Form.ORDER), new ByteReader(page.array()));
-  }
-
   /** Beside the part of a whole scope there may be one of another form, which has no rows. */
   private static boolean startAtPage(List<byte[]> parts) {
     return parts.stream().anyMatch(part -> PartWriter.formOf(part) == PartWriter.Form.PAGE);
@@ -144,20 +128,20 @@ public final class RowPipeline {
     for (byte[] part : parts) {
       ByteReader in = PartWriter.open(part);
       total += in.varint();
-      PartWriter.readRows(in, width, slotsToSend(PartWriter.formOf(part)), best);
+      PartWriter.readRows(in, PartWriter.formOf(part), width, slotsToSend(), best);
       in.expectEnd();
     }
     return total;
   }
 
   /** @param parts of {@link StoreScan#finish} */
-  public PipelineResult merge(List<byte[]> parts, QueryBudget budget) {
+  public PipelineResult merge(List<byte[]> parts, SearchRound round, QueryBudget budget) {
     PipelineResult result = switch (splitStep()) {
       case PipelineStep.Grouping step -> mergeGroups(step, parts, budget);
-      case PipelineStep.Arrange step -> mergeRows(step, parts, budget);
+      case PipelineStep.Arrange step -> mergeRows(step, parts, round, budget);
       case PipelineStep.Compute step -> throw new IllegalStateException("not a step to split at: " + step);
     };
-    return runFrom(split + 1, result, budget);
+    return result.pageToLoad() == null ? finish(result, budget) : result;
   }
 
   private PipelineResult mergeGroups(PipelineStep.Grouping step, List<byte[]> parts, QueryBudget budget) {
@@ -170,46 +154,41 @@ public final class RowPipeline {
     return resultOf(groups);
   }
 
-  private PipelineResult mergeRows(PipelineStep.Arrange step, List<byte[]> parts, QueryBudget budget) {
+  private PipelineResult mergeRows(PipelineStep.Arrange step, List<byte[]> parts, SearchRound round,
+      QueryBudget budget) {
     long absent = startAtPage(parts) ? step.offset() : 0;
     BestRows best = new BestRows(step.order(), step.end() - absent, budget);
     long total = readRows(parts, best);
-    PipelineResult result = cut(step, total, best, absent);
+    List<PipelineRow> rows = best.sorted();
+    if (rows.stream().skip(step.offset() - absent).anyMatch(row -> !row.hasFields()))
+      return PipelineResult.afterLoading(boundsOf(step, rows, round).encode(this));
+    PipelineResult result = cut(step, total, rows, absent);
     // The stores have not run the filters for rows that their places ruled out.
     boolean isEstimate = step.isUnsortedLimit() && leadingSteps().stream().anyMatch(PipelineStep.Compute::filters);
     return isEstimate ? new PipelineResult(Math.min(total, step.end()), result.rows()) : result;
   }
 
-  /** A store's part for a command that finds the rows for {@link #run} by itself, in several rankings. */
-  public byte[] partOf(List<BestRows> rankings, QueryScope scope) {
-    PartWriter part = new PartWriter(PartWriter.Form.ALL, scope.budget());
-    for (BestRows ranking : rankings)
-      part.writeRows(ranking.sorted(), slotsOf(ranking), loaderOf(slotsFrom(0), scope));
-    return part.out().finish();
+  /** @param rows in order, up to the end of a page that lacks fields */
+  private RowBounds boundsOf(PipelineStep.Arrange step, List<PipelineRow> rows, SearchRound round) {
+    // Writes have taken rows out of the bounds. Without a last row, the next round is the last.
+    if (RowBounds.of(round, this) instanceof RowBounds earlier) return new RowBounds(earlier.after(), null);
+    return new RowBounds(step.offset() == 0 ? null : rows.get((int) step.offset() - 1), rows.getLast());
   }
 
-  /** Adds the rows of {@link #partOf} to the rankings. */
-  public void readPart(byte[] part, List<BestRows> rankings) {
-    ByteReader in = PartWriter.open(part);
-    for (BestRows ranking : rankings) PartWriter.readRows(in, width, slotsOf(ranking), ranking);
-    in.expectEnd();
-  }
-
-  private BitSet slotsOf(BestRows ranking) {
-    BitSet slots = slotsFrom(0);
-    ranking.order().criteria().forEach(criterion -> slots.set(criterion.slot()));
-    return slots;
-  }
-
-  /** Runs all steps. @param rows in order, and with their columns */
-  public PipelineResult run(List<PipelineRow> rows, QueryBudget budget) {
+  /** Runs the steps up to and with the first that needs more than one row. @param rows in order */
+  PipelineResult select(List<PipelineRow> rows, QueryBudget budget) {
     PipelineRow.number(rows, 0);
-    return runFrom(0, new PipelineResult(rows.size(), rows), budget);
+    return run(0, split + 1, new PipelineResult(rows.size(), rows), budget);
   }
 
-  private PipelineResult runFrom(int first, PipelineResult input, QueryBudget budget) {
+  /** Runs the steps behind those of {@link #select}. */
+  PipelineResult finish(PipelineResult selected, QueryBudget budget) {
+    return run(split + 1, steps.size(), selected, budget);
+  }
+
+  private PipelineResult run(int first, int end, PipelineResult input, QueryBudget budget) {
     PipelineResult result = input;
-    for (int i = first; i < steps.size(); i++) {
+    for (int i = first; i < Math.min(end, steps.size()); i++) {
       result = switch (steps.get(i)) {
         case PipelineStep.Compute step -> compute(step, result, budget);
         case PipelineStep.Grouping step -> {
@@ -220,7 +199,7 @@ public final class RowPipeline {
         case PipelineStep.Arrange step -> {
           BestRows best = new BestRows(step.order(), step.end(), budget);
           result.rows().forEach(best::add);
-          yield cut(step, result.total(), best, 0);
+          yield cut(step, result.total(), best.sorted(), 0);
         }
       };
     }
@@ -243,9 +222,8 @@ public final class RowPipeline {
     return new PipelineResult(rows.size(), rows);
   }
 
-  /** @param absent so many of the rows before the offset are not among the best */
-  private static PipelineResult cut(PipelineStep.Arrange step, long total, BestRows best, long absent) {
-    List<PipelineRow> rows = best.sorted();
+  /** @param absent so many of the rows before the offset are not among the sorted rows */
+  private static PipelineResult cut(PipelineStep.Arrange step, long total, List<PipelineRow> rows, long absent) {
     if (!step.order().criteria().isEmpty()) PipelineRow.number(rows, absent);
     return new PipelineResult(total, rows.subList((int) Math.min(step.offset() - absent, rows.size()), rows.size()));
   }

@@ -16,9 +16,8 @@ public final class StoreScan {
   private final BestRows best;
   /** True: a row's place alone can rule it out, before its document is read. */
   private final boolean selectsByPlace;
-  private final PartWriter.Form form;
-  /** The row before the page, as an earlier round has found it; null: none has. */
-  private final PipelineRow after;
+  /** Null: no earlier round has located the page. */
+  private final RowBounds bounds;
   private long total;
 
   public StoreScan(RowPipeline pipeline, QueryScope scope) {
@@ -29,20 +28,11 @@ public final class StoreScan {
     selecting = pipeline.loaderOf(pipeline.slotsToSelect(), scope);
     PipelineStep split = pipeline.splitStep();
     groups = split instanceof PipelineStep.Grouping step ? new GroupTable(step, scope.budget()) : null;
-    after = scope.round().page() == null ? null : pipeline.rowBefore(scope.round().page());
+    bounds = RowBounds.of(scope.round(), pipeline);
     best = split instanceof PipelineStep.Arrange step
-        ? new BestRows(step.order(), after == null ? step.end() : step.count(), scope.budget())
+        ? new BestRows(step.order(), bounds == null ? step.end() : step.count(), scope.budget())
         : null;
-    form = split instanceof PipelineStep.Arrange step ? formOf(step) : PartWriter.Form.ALL;
     selectsByPlace = split instanceof PipelineStep.Arrange step && step.isUnsortedLimit();
-  }
-
-  private PartWriter.Form formOf(PipelineStep.Arrange step) {
-    if (step.offset() == 0 || !scope.round().mayRepeat()) return PartWriter.Form.ALL;
-    if (after != null || scope.isWhole()) return PartWriter.Form.PAGE;
-    return scope.round().seeksPage(step.offset(), step.count()) && pipeline.sendsMoreThanIndexed()
-        ? PartWriter.Form.ORDER
-        : PartWriter.Form.ALL;
   }
 
   /** @param row of {@link RowPipeline#rowOf}, with the properties that the query yields */
@@ -56,7 +46,7 @@ public final class StoreScan {
     if (passes(row)) {
       total++;
       if (groups != null) groups.add(row);
-      else if (after == null || best.order().compare(row, after) > 0) best.add(row);
+      else if (bounds == null || !bounds.isBeforePage(row, best.order())) best.add(row);
     }
     computer.release();
     selecting.release();
@@ -74,19 +64,32 @@ public final class StoreScan {
 
   /** The part for {@link RowPipeline#merge}. */
   public byte[] finish() {
-    PartWriter part = new PartWriter(form, scope.budget());
-    if (groups != null) groups.write(part);
-    else writeRows((PipelineStep.Arrange) pipeline.splitStep(), part);
+    if (pipeline.splitStep() instanceof PipelineStep.Arrange step) return partOfRows(step);
+    PartWriter part = new PartWriter(PartWriter.Form.ALL, scope.budget());
+    groups.write(part);
     return part.out().finish();
   }
 
-  private void writeRows(PipelineStep.Arrange step, PartWriter part) {
+  private byte[] partOfRows(PipelineStep.Arrange step) {
     List<PipelineRow> rows = best.sorted();
-    if (form == PartWriter.Form.PAGE && after == null)
-      rows = rows.subList((int) Math.min(step.offset(), rows.size()), rows.size());
-    BitSet missing = pipeline.slotsToSend(form);
+    if (bounds != null)
+      return partOf(PartWriter.Form.PAGE, rows, LoadedRows.of(row -> !bounds.isBehindPage(row, step.order())));
+    if (scope.round().mayRepeat() && scope.isWhole() && step.offset() > 0) {
+      List<PipelineRow> page = rows.subList((int) Math.min(step.offset(), rows.size()), rows.size());
+      return partOf(PartWriter.Form.PAGE, page, LoadedRows.ALL);
+    }
+    boolean mayMissPage = scope.round().mayRepeat() && !scope.isWhole() && !step.equals(PipelineStep.Arrange.ALL);
+    return mayMissPage && pipeline.sendsMoreThanIndexed()
+        ? partOf(PartWriter.Form.MARKED, rows, LoadedRows.early(scope.round(), step))
+        : partOf(PartWriter.Form.ALL, rows, LoadedRows.ALL);
+  }
+
+  private byte[] partOf(PartWriter.Form form, List<PipelineRow> rows, LoadedRows loaded) {
+    PartWriter part = new PartWriter(form, scope.budget());
+    BitSet missing = pipeline.slotsToSend().all();
     missing.andNot(pipeline.slotsToSelect());
     part.out().varint(total);
-    part.writeRows(rows, pipeline.slotsToSend(form), pipeline.loaderOf(missing, scope));
+    part.writeRows(rows, pipeline.slotsToSend(), pipeline.loaderOf(missing, scope), loaded);
+    return part.out().finish();
   }
 }

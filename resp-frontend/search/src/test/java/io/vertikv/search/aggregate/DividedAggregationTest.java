@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.search.hybrid.HybridSearch;
+import io.vertikv.search.index.SearchRound;
+import io.vertikv.search.read.ReadCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -38,6 +40,8 @@ class DividedAggregationTest {
     for (int i = 0; i < 150; i++)
       index.write("HSET k" + i + " t `" + any(List.of("red", "blue", "red blue", "red red green")) + "` v <"
           + random.nextInt(8) + "> f " + random.nextInt(1000) / 7.0
+          // A store cannot send such a field before the page is located.
+          + (i % 50 == 0 ? " large " + "x".repeat(SearchRound.EARLY_BYTES_MAX) : "")
           + (random.nextInt(5) == 0 ? "" : " n " + random.nextInt(10))
           + (random.nextInt(5) == 0 ? "" : " g " + any(List.of("One", "one", "two", "three"))));
   }
@@ -50,16 +54,16 @@ class DividedAggregationTest {
       String whole = index.ask(AggregateRead.COMMAND, 1, command);
       assertTrue(whole.startsWith("["), command + ": " + whole);
       assertEquals(whole, index.ask(AggregateRead.COMMAND, 2 + random.nextInt(6), command), command);
-      assertEquals(whole, ofOneRound(command), command);
+      assertEquals(whole, ofOneRound(AggregateRead.COMMAND, command), command);
       if (whole.contains("{")) withRows++;
     }
     assertTrue(withRows > PIPELINES * 2 / 3, "pipelines with rows: " + withRows);
   }
 
   /** A store then sends the rows before the offset too. */
-  private String ofOneRound(String command) {
-    Args args = DividedIndex.args(command);
-    return DividedIndex.shown(index.merge(AggregateRead.COMMAND, index.parts(AggregateRead.COMMAND, 1, args), args));
+  private String ofOneRound(ReadCommand command, String words) {
+    Args args = DividedIndex.args(words);
+    return DividedIndex.shown(index.merge(command, index.parts(command, 1, args), args));
   }
 
   @Test
@@ -72,6 +76,7 @@ class DividedAggregationTest {
       String whole = index.ask(HybridSearch.COMMAND, 1, command);
       assertTrue(whole.startsWith("{"), command + ": " + whole);
       assertEquals(whole, index.ask(HybridSearch.COMMAND, 2 + random.nextInt(6), command), command);
+      assertEquals(whole, ofOneRound(HybridSearch.COMMAND, command), command);
     }
   }
 
@@ -117,7 +122,7 @@ class DividedAggregationTest {
 
   private String steps() {
     properties = new ArrayList<>(List.of("@t", "@g", "@n", "@f"));
-    StringBuilder steps = new StringBuilder(" LOAD 3 t n f");
+    StringBuilder steps = new StringBuilder(random.nextInt(4) == 0 ? " LOAD 4 t n f large" : " LOAD 3 t n f");
     boolean isSorted = false;
     for (int left = random.nextInt(6); left > 0; left--) {
       switch (random.nextInt(5)) {

@@ -36,8 +36,8 @@ import java.util.regex.Pattern;
 /** One index in memory, whose keys a test divides among any number of stores. */
 public final class DividedIndex {
   private static final Pattern WORD = Pattern.compile("`([^`]*)`|\\S+");
-  /** For the counts, the page, its fields, and its fields again after a write. */
-  private static final int ROUNDS_MAX = 4;
+  /** For the counts, the page, its fields, and its fields again after each of three writes. */
+  private static final int ROUNDS_MAX = 6;
 
   /** Counts what is taken. */
   static final class CountedMemory implements SearchMemory {

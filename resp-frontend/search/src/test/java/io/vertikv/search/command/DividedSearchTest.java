@@ -80,6 +80,64 @@ class DividedSearchTest {
     }
   }
 
+  private static String nearest(int count, String steps) {
+    return "FT.AGGREGATE i `*=>[KNN " + count + " @v $b AS d]` " + steps + " PARAMS 2 b <0> DIALECT 2";
+  }
+
+  private static String hybrid(String steps) {
+    return "FT.HYBRID i SEARCH * VSIM @v <0> KNN 2 K 30 COMBINE LINEAR 2 WINDOW 30 " + steps;
+  }
+
+  private static String ask(DividedIndex index, int stores, String command) {
+    return index.ask(SearchCommands.read(DividedIndex.args(command)), stores, command);
+  }
+
+  @Test
+  void noStoreSendsTheFieldsOfALargeDocumentThatIsNotOnThePage() {
+    DividedIndex index = numbered(30, 1);
+    for (int i = 0; i < 30; i++) if (i != 3 && i != 4) index.write("HSET k" + i + " body " + "y".repeat(1_100_000));
+    for (String command : List.of("FT.SEARCH i * SORTBY n LIMIT 3 2", "FT.AGGREGATE i * LOAD * LIMIT 3 2",
+        "FT.AGGREGATE i * LOAD * SORTBY 1 @n LIMIT 3 2", "FT.AGGREGATE i `@n:[3 inf]` LOAD * SORTBY 1 @n MAX 2",
+        "FT.AGGREGATE i * LOAD 2 n body SORTBY 1 @n LIMIT 3 2 APPLY strlen(@body) AS length WITHCURSOR",
+        "FT.AGGREGATE i * ADDSCORES SCORER BM25STD.NORM LOAD * SORTBY 1 @n LIMIT 3 2", nearest(30, "LOAD * LIMIT 3 2"),
+        nearest(30, "LOAD 2 n body FILTER @n==3||@n==4"), nearest(30, "LOAD 2 n body SORTBY 1 @d LIMIT 3 2"),
+        nearest(30, "LOAD 2 n body LIMIT 3 2 GROUPBY 2 @n @body"), hybrid("LOAD * LIMIT 3 2"),
+        hybrid("LOAD 2 @n @body FILTER @n>2 SORTBY 1 @n MAX 2"))) {
+      for (int stores : List.of(1, 3)) {
+        Args args = DividedIndex.args(command);
+        RespReply reply = index.run(SearchCommands.read(args), stores, args, 2);
+        assertTrue(Collections.max(index.partBytes()) < 10_000, command + ": " + index.partBytes());
+        String shown = DividedIndex.shown(reply instanceof RespReply.Attributed(_, RespReply rows) ? rows : reply);
+        assertEquals(List.of("body x", "body x", "n 3", "n 4"),
+            Pattern.compile("\\bn \\d+|body \\w").matcher(shown).results().map(MatchResult::group).sorted().toList(),
+            command);
+      }
+    }
+  }
+
+  @Test
+  void smallCandidatesNeedNoFurtherRound() {
+    DividedIndex index = numbered(30, 100);
+    for (String command : List.of("FT.AGGREGATE i * LOAD * SORTBY 1 @n LIMIT 3 2", nearest(30, "LOAD * LIMIT 3 2"),
+        hybrid("LOAD * LIMIT 3 2"))) {
+      assertEquals(ask(index, 1, command), ask(index, 3, command));
+      assertEquals(1, index.partBytes().size(), command);
+    }
+  }
+
+  @Test
+  void aRankedPageFollowsWritesBetweenTheRoundsAndEndsThoughEachRoundHasOne() {
+    for (String command : List.of(nearest(30, "LOAD 2 n body LIMIT 20 1"), hybrid("LOAD 2 @n @body LIMIT 20 1"))) {
+      DividedIndex index = numbered(30, 1);
+      index.betweenRounds(() -> index.write("DEL k20"));
+      assertTrue(ask(index, 3, command).contains("n 21 body x}]"), command);
+      assertEquals(3, index.partBytes().size(), command);
+      index.betweenRounds(() -> index.write("DEL k" + (20 + index.partBytes().size())));
+      assertTrue(ask(index, 3, command).contains("n 25 body x}]"), command);
+      assertEquals(5, index.partBytes().size(), command);
+    }
+  }
+
   @Test
   void eachStoreSendsOnlyItsShareOfALargePage() {
     DividedIndex index = numbered(60, 100_000);
@@ -107,7 +165,7 @@ class DividedSearchTest {
       RespReply reply = index.run(SearchCommands.read(args), 3, args, 2);
       if (reply instanceof RespReply.Attributed(_, RespReply rows)) reply = rows;
       assertEquals((cursor.isEmpty() ? "[29 " : "[") + "{n 21 body x} {n 22 body x}]", DividedIndex.shown(reply));
-      assertEquals(2, index.partBytes().size());
+      assertEquals(3, index.partBytes().size());
     }
   }
 
