@@ -61,7 +61,7 @@ final class PartWriter {
    * @param missing gives a row the fields that it still lacks
    * @param loaded  all rows, if the form has no marks
    */
-  void writeRows(List<PipelineRow> rows, RowSlots slots, ColumnLoader missing, LoadedRows loaded) {
+  void writeRows(List<PipelineRow> rows, SentSlots slots, ColumnLoader missing, LoadedRows loaded) {
     out.varint(rows.size());
     for (int i = 0; i < rows.size(); i++) {
       PipelineRow row = rows.set(i, null);
@@ -82,7 +82,7 @@ final class PartWriter {
     return hasRoomForFields;
   }
 
-  static void readRows(ByteReader in, Form form, int width, RowSlots slots, BestRows best) {
+  static void readRows(ByteReader in, Form form, int width, SentSlots slots, BestRows best) {
     for (int left = in.count(); left > 0; left--)
       best.add(form == Form.ALL || in.u8() != 0
           ? PipelineRow.read(width, slots.all(), in)

@@ -70,12 +70,12 @@ public final class RankedRows {
     return part.out().finish();
   }
 
-  private RowSlots slotsOf(BestRows ranking) {
+  private SentSlots slotsOf(BestRows ranking) {
     BitSet all = pipeline.slotsFrom(0);
     ranking.order().criteria().forEach(criterion -> all.set(criterion.slot()));
     BitSet deciding = (BitSet) all.clone();
     deciding.andNot(pipeline.slotsOfPage());
-    return new RowSlots(deciding, all);
+    return new SentSlots(deciding, all);
   }
 
   private PipelineResult select(List<List<PipelineRow>> ranked, QueryBudget budget) {

@@ -8,4 +8,4 @@ import java.util.BitSet;
  * @param deciding of a row without its fields: those that decide whether the row is on the page
  * @param all      of a row with its fields
  */
-record RowSlots(BitSet deciding, BitSet all) {}
+record SentSlots(BitSet deciding, BitSet all) {}
