@@ -254,9 +254,9 @@ public final class Login {
 
   /** The arguments, with the user's rules where the command calls others or finds its keys itself. */
   public Args sign(BoundCommand command, Args args) {
-    if (writer != WriteFence.CLIENTS && !WriteFence.isOfLocalRestore(writer))
+    if (writer() != WriteFence.CLIENTS && !WriteFence.isOfLocalRestore(writer))
       return args.by(restores ? Caller.ofRestore(writer, true) : Caller.ofStandby(writer));
-    if (session.isInternal() && session.frontEnd().replication().isFollowing()
+    if (session.isInternal() && user.isUnrestricted() && session.frontEnd().replication().isFollowing()
         && session.frontEnd().supports(Feature.FULL_SYNC_MARK))
       return args.by(Caller.FOLLOWER);
     // The caller must not replace one that restricts the user.
@@ -270,8 +270,8 @@ public final class Login {
         : user.confine(command, args);
   }
 
-  /** The connection's token for the {@link WriteFence}. */
-  public long writer() { return writer; }
+  /** The connection's token for the {@link WriteFence}. A restricted user has none, since a token would replace its rules as the caller. */
+  public long writer() { return user.isUnrestricted() ? writer : WriteFence.CLIENTS; }
 
   public void writeAs(long token) { writer = token; }
 

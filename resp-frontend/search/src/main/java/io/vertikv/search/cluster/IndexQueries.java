@@ -8,6 +8,7 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.RedisKeys;
+import io.vertikv.resp.acl.User;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.session.Session;
 import io.vertikv.search.index.QueryBudget;
@@ -53,8 +54,7 @@ public final class IndexQueries {
 
   /** Whether the session's user may read, or read and write, all keys that the index may have with this command. */
   public static boolean permits(Session session, Args command, IndexSpec index, boolean writes) {
-    return session.isInternal() || session.login().user().mayUsePrefixes(
-        session.frontEnd().access().catalog().find(command), command,
+    return session.login().user().mayUsePrefixes(session.frontEnd().access().catalog().find(command), command,
         index.prefixes().stream().map(Bytes::array).toList(), writes);
   }
 
@@ -118,9 +118,8 @@ public final class IndexQueries {
       this.then = then;
       loop = session.loop();
       number = session.db();
-      asker = session.isInternal()
-          ? new IndexRead.Asker(protocol, "", memory, _ -> true)
-          : new IndexRead.Asker(protocol, session.login().user().name(), memory, session.login().user()::mayRead);
+      User user = session.login().user();
+      asker = new IndexRead.Asker(protocol, session.isInternal() ? "" : user.name(), memory, user::mayRead);
       deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(node.ports().timeoutMillis());
     }
 
