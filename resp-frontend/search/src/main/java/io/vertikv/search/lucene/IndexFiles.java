@@ -62,10 +62,10 @@ final class IndexFiles implements Closeable {
     finder = new DocumentFinder(refreshed);
   }
 
-  static IndexFiles open(IndexSpec index, Path folder, MappingBudget mappings, IndexMerges merges) {
+  static IndexFiles open(IndexSpec index, Path folder, MappingBudget mappings, FileLinks links, IndexMerges merges) {
     List<Closeable> opened = new ArrayList<>();
     try {
-      IndexDirectory directory = new IndexDirectory(folder, mappings);
+      IndexDirectory directory = new IndexDirectory(folder, mappings, links);
       opened.addFirst(directory);
       IndexWriter writer = new IndexWriter(directory, config(index, merges));
       opened.addFirst(writer);

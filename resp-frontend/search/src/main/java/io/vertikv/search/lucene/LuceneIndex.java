@@ -50,10 +50,11 @@ final class LuceneIndex implements SearchIndex, WriterBuffers.Holder {
     schema = new HeldDocuments.Schema(index, reader.layout(), SegmentVectors.ARITHMETIC);
   }
 
-  static SearchIndex open(IndexSpec index, Path folder, MappingBudget mappings, WriterBuffers buffers,
+  static SearchIndex open(IndexSpec index, Path folder, MappingBudget mappings, FileLinks links, WriterBuffers buffers,
       MergeThreads threads) {
     IndexMerges merges = new IndexMerges(index, threads);
-    LuceneIndex opened = new LuceneIndex(index, IndexFiles.open(index, folder, mappings, merges), buffers, merges);
+    LuceneIndex opened = new LuceneIndex(index, IndexFiles.open(index, folder, mappings, links, merges), buffers,
+        merges);
     merges.afterEach(opened::dropMergedSegments);
     return opened;
   }

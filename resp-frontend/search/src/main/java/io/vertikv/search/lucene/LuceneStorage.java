@@ -15,12 +15,15 @@ import java.util.stream.Stream;
 
 /** A folder for each index, named by its id. It uses no class of Lucene and starts no thread until an index is opened. */
 public final class LuceneStorage implements IndexStorage, AutoCloseable {
+  private static final String LINKS = "links";
+
   private final Path folder;
   private final MappingBudget mappings;
+  private final FileLinks links;
   private final WriterBuffers buffers;
   private final MergeThreads merges;
 
-  /** @param folder need not exist */
+  /** Blocks. @param folder need not exist */
   public LuceneStorage(Path folder, SearchMemory memory) {
     this(folder, memory, MappingBudget.ofSystem());
   }
@@ -28,20 +31,24 @@ public final class LuceneStorage implements IndexStorage, AutoCloseable {
   LuceneStorage(Path folder, SearchMemory memory, MappingBudget mappings) {
     this.folder = folder;
     this.mappings = mappings;
+    // A crash leaves links behind.
+    delete(folder.resolve(LINKS));
+    links = new FileLinks(folder.resolve(LINKS));
     buffers = new WriterBuffers(memory);
     merges = new MergeThreads(memory);
   }
 
   @Override
   public SearchIndex open(IndexSpec definition) {
-    return LuceneIndex.open(definition, folderOf(definition.id()), mappings, buffers, merges);
+    return LuceneIndex.open(definition, folderOf(definition.id()), mappings, links, buffers, merges);
   }
 
   private Path folderOf(long id) { return folder.resolve(HexFormat.of().toHexDigits(id)); }
 
   @Override
-  public void discard(long id) {
-    Path own = folderOf(id);
+  public void discard(long id) { delete(folderOf(id)); }
+
+  private static void delete(Path own) {
     if (!Files.exists(own)) return;
     try (Stream<Path> files = Files.walk(own)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);

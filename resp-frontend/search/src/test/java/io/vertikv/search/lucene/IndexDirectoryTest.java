@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.index.IndexSpec;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchMemory;
+import io.vertikv.search.index.SearchView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -70,6 +72,43 @@ class IndexDirectoryTest {
         while (mappings() != 1) assertFalse(Thread.interrupted(), "a merge thread should leave one file");
       }
       assertEquals(3, fixture.find(index, "word").size());
+    }
+  }
+
+  @Test
+  void aViewWithoutMappingsOutlivesItsFilesAndTheReuseOfTheirNames() throws IOException {
+    IndexFixture fixture = new IndexFixture("SCHEMA t TEXT");
+    try (LuceneStorage storage = new LuceneStorage(folder, memory, new MappingBudget(0))) {
+      SearchIndex index = fixture.open(storage);
+      for (int i = 0; i < 2000; i++) fixture.write("HSET", "k" + i, "t", "word" + i);
+      index.commit(RECORD);
+      try (SearchView view = index.view()) {
+        index.close();
+        fixture.indexes.clear();
+        storage.discard(fixture.definition.id());
+        view.verify(() -> false);
+        try (SearchIndex again = fixture.open(storage)) {
+          fixture.write("HSET", "other", "t", "word");
+          again.commit(RECORD);
+          view.verify(() -> false);
+        }
+      }
+      storage.discard(fixture.definition.id());
+      assertEquals(List.of(), files());
+    }
+  }
+
+  @Test
+  void aStartRemovesTheLinksThatACrashHasLeft() throws IOException {
+    Path file = Files.writeString(folder.resolve("file"), "content");
+    new FileLinks(folder.resolve("links")).to(file);
+    new LuceneStorage(folder, memory).close();
+    assertEquals(List.of(file), files());
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(Files::isRegularFile).toList();
     }
   }
 
