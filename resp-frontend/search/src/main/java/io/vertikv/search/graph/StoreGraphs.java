@@ -33,7 +33,7 @@ public final class StoreGraphs implements VectorGraphs, RowObserver {
   /** Further sets are searched without a graph. */
   private static final int GRAPHS_MAX = 10_000;
   /** The least recently used one is closed to open another, which bounds the mapped files. */
-  private static final int OPEN_MAX = 256;
+  static final int OPEN_MAX = 256;
   private static final int TYPE_AT = 1;
 
   /**

@@ -108,13 +108,15 @@ class StoreGraphsTest implements SearchMemory {
   }
 
   /** Gives the engine the rows of the commands so far. */
-  private void apply() {
+  private void apply() { apply(KEY); }
+
+  private void apply(Key key) {
     EngineBatch batch = new EngineBatch();
     List<byte[]> followed = new ArrayList<>();
-    batch.deleteRange(Family.WRITE, RedisKeys.all(KEY));
+    batch.deleteRange(Family.WRITE, RedisKeys.all(key));
     ByteWriter head = new ByteWriter();
     CommitRecord.head(1, head);
-    try (Cursor rows = tx.scan(RedisKeys.all(KEY), Direction.FORWARD)) {
+    try (Cursor rows = tx.scan(RedisKeys.all(key), Direction.FORWARD)) {
       while (rows.next()) {
         batch.put(Family.WRITE, rows.key(), head.followedBy(rows.value()));
         if (graphs.follows(Span.whole(rows.key()), Span.whole(rows.value()))) followed.add(rows.key());
@@ -148,7 +150,9 @@ class StoreGraphsTest implements SearchMemory {
     }
   }
 
-  private GraphedValue value() { return DataTypes.VECTORS.outline(KEY, KeyEntry.of(tx, KEY).header()); }
+  private GraphedValue value() { return valueOf(KEY); }
+
+  private GraphedValue valueOf(Key key) { return DataTypes.VECTORS.outline(key, KeyEntry.of(tx, key).header()); }
 
   private List<Long> storedIds() {
     List<Long> ids = new ArrayList<>();
@@ -187,6 +191,36 @@ class StoreGraphsTest implements SearchMemory {
       for (int i = 0; i < 1000; i += 37) assertEquals(ids.get(i), graphs.nearest(value(), vector(i), 50).ids()[0]);
       pass(3);
     }
+  }
+
+  @Test
+  void theLeastRecentlyUsedGraphIsClosedToOpenAnother() {
+    List<Key> keys = IntStream.rangeClosed(0, StoreGraphs.OPEN_MAX)
+        .mapToObj(i -> new Key(0, ("set" + i).getBytes(StandardCharsets.UTF_8))).toList();
+    keys.subList(0, StoreGraphs.OPEN_MAX).forEach(this::fill);
+    pass(5);
+    Key idle = keys.get(100);
+    for (Key key : keys.subList(0, StoreGraphs.OPEN_MAX)) if (!key.equals(idle)) assertTrue(graphs.has(valueOf(key)));
+    assertEquals(List.of(), closedAmong(keys.subList(0, StoreGraphs.OPEN_MAX)));
+
+    fill(keys.getLast());
+    pass(15);
+    assertEquals(List.of(idle), closedAmong(keys));
+
+    assertFalse(graphs.has(valueOf(idle)));
+    pass(1);
+    assertEquals(10, graphs.nearest(valueOf(idle), new float[]{1, 0}, 10).ids().length);
+    assertEquals(1, closedAmong(keys).size());
+  }
+
+  private void fill(Key key) {
+    for (int i = 0; i < 10; i++) run("VADD", key.name(), "VALUES", 2, i, 1, i);
+    apply(key);
+  }
+
+  /** Unlike {@link StoreGraphs#has}, this question does not count as a use. */
+  private List<Key> closedAmong(List<Key> keys) {
+    return keys.stream().filter(key -> graphs.nearest(valueOf(key), new float[]{1, 0}, 1) == null).toList();
   }
 
   @Test
