@@ -6,6 +6,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.os.CFunction;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemoryLayout;
@@ -63,28 +64,28 @@ final class LiveTables {
 
   @SuppressWarnings("restricted")
   private static final class CApi {
-    private final RocksC.Function list = function("", FunctionDescriptor.of(ADDRESS, ADDRESS));
-    private final RocksC.Function destroy = function("_destroy", FunctionDescriptor.ofVoid(ADDRESS));
-    private final RocksC.Function count = function("_count", FunctionDescriptor.of(JAVA_INT, ADDRESS));
-    private final RocksC.Function familyName = field("_column_family_name", ADDRESS);
-    private final RocksC.Function fileName = field("_name", ADDRESS);
-    private final RocksC.Function level = field("_level", JAVA_INT);
-    private final RocksC.Function size = field("_size", JAVA_LONG);
-    private final RocksC.Function largestSeqno = field("_largest_seqno", JAVA_LONG);
-    private final RocksC.Function entries = field("_entries", JAVA_LONG);
-    private final RocksC.Function deletions = field("_deletions", JAVA_LONG);
-    private final RocksC.Function smallestKey = keyField("_smallestkey");
-    private final RocksC.Function largestKey = keyField("_largestkey");
+    private final CFunction list = function("", FunctionDescriptor.of(ADDRESS, ADDRESS));
+    private final CFunction destroy = function("_destroy", FunctionDescriptor.ofVoid(ADDRESS));
+    private final CFunction count = function("_count", FunctionDescriptor.of(JAVA_INT, ADDRESS));
+    private final CFunction familyName = field("_column_family_name", ADDRESS);
+    private final CFunction fileName = field("_name", ADDRESS);
+    private final CFunction level = field("_level", JAVA_INT);
+    private final CFunction size = field("_size", JAVA_LONG);
+    private final CFunction largestSeqno = field("_largest_seqno", JAVA_LONG);
+    private final CFunction entries = field("_entries", JAVA_LONG);
+    private final CFunction deletions = field("_deletions", JAVA_LONG);
+    private final CFunction smallestKey = keyField("_smallestkey");
+    private final CFunction largestKey = keyField("_largestkey");
 
-    private static RocksC.Function function(String suffix, FunctionDescriptor type) {
+    private static CFunction function(String suffix, FunctionDescriptor type) {
       return RocksC.function("livefiles" + suffix, type);
     }
 
-    private static RocksC.Function field(String suffix, MemoryLayout type) {
+    private static CFunction field(String suffix, MemoryLayout type) {
       return function(suffix, FunctionDescriptor.of(type, ADDRESS, JAVA_INT));
     }
 
-    private static RocksC.Function keyField(String suffix) {
+    private static CFunction keyField(String suffix) {
       return function(suffix, FunctionDescriptor.of(ADDRESS, ADDRESS, JAVA_INT, ADDRESS));
     }
 
@@ -113,11 +114,11 @@ final class LiveTables {
       return tables;
     }
 
-    private static String text(RocksC.Function field, MemorySegment files, int index) {
+    private static String text(CFunction field, MemorySegment files, int index) {
       return ((MemorySegment) field.call(files, index)).reinterpret(Integer.MAX_VALUE).getString(0);
     }
 
-    private static MemorySegment key(RocksC.Function field, MemorySegment files, int index, MemorySegment length) {
+    private static MemorySegment key(CFunction field, MemorySegment files, int index, MemorySegment length) {
       return ((MemorySegment) field.call(files, index, length)).reinterpret(length.get(JAVA_LONG, 0));
     }
   }

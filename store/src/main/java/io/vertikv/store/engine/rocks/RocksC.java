@@ -3,12 +3,12 @@ package io.vertikv.store.engine.rocks;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import io.vertikv.store.os.CFunction;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksObject;
@@ -21,11 +21,6 @@ import org.rocksdb.RocksObject;
 final class RocksC {
   static final boolean AVAILABLE = SymbolLookup.loaderLookup().find("rocksdb_livefiles").isPresent()
       && ADDRESS.byteSize() == Long.BYTES;
-
-  /** Public for the proxy that implements it. */
-  public interface Function {
-    Object call(Object... arguments);
-  }
 
   /** A function that releases what RocksDB has allocated. Public for the proxy that implements it. */
   public interface Free {
@@ -40,21 +35,17 @@ final class RocksC {
   static Free freeing(String symbol) { return typed(Free.class, symbol, FunctionDescriptor.ofVoid(JAVA_LONG)); }
 
   /** Looking a function up takes milliseconds, so keep one that is called often. */
-  static Function function(String name, FunctionDescriptor type) {
-    return MethodHandleProxies.asInterfaceInstance(Function.class,
-        handle("rocksdb_" + name, type).asSpreader(Object[].class, type.argumentLayouts().size()));
+  static CFunction function(String name, FunctionDescriptor type) {
+    return CFunction.at(SymbolLookup.loaderLookup().findOrThrow("rocksdb_" + name), type);
   }
 
   static boolean exports(String symbol) { return AVAILABLE && SymbolLookup.loaderLookup().find(symbol).isPresent(); }
 
   /** For a function on the path of a read: a public interface with its exact parameters boxes nothing. Keep it in a constant. */
-  static <T> T typed(Class<T> signature, String symbol, FunctionDescriptor type, Linker.Option... options) {
-    return MethodHandleProxies.asInterfaceInstance(signature, handle(symbol, type, options));
-  }
-
   @SuppressWarnings("restricted")
-  private static MethodHandle handle(String symbol, FunctionDescriptor type, Linker.Option... options) {
-    return Linker.nativeLinker().downcallHandle(SymbolLookup.loaderLookup().findOrThrow(symbol), type, options);
+  static <T> T typed(Class<T> signature, String symbol, FunctionDescriptor type, Linker.Option... options) {
+    return MethodHandleProxies.asInterfaceInstance(signature,
+        Linker.nativeLinker().downcallHandle(SymbolLookup.loaderLookup().findOrThrow(symbol), type, options));
   }
 
   /** For options, a cache or a write buffer manager. The function must touch nothing behind the struct's first field. */
