@@ -26,7 +26,7 @@ final class CoreJoiner implements ValueJoiner {
 
   CoreJoiner(RdbDialect dialect) {
     forValkey = dialect == RdbDialect.VALKEY9;
-    forRedis88 = dialect.hasStreamsOfRedis88();
+    forRedis88 = dialect.hasFormatsOfRedis88();
   }
 
   @Override

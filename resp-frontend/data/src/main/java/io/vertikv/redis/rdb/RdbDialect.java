@@ -2,7 +2,7 @@ package io.vertikv.redis.rdb;
 
 import java.util.Locale;
 
-/** Which server is to read what is written. They differ in the TTLs of hash fields, and in what streams can hold. */
+/** Which server is to read what is written. They differ in the TTLs of hash fields, and in what streams and time series can hold. */
 public enum RdbDialect {
   /** As {@link #REDIS88} in files and payloads; a replica gets what it announces that it can read. */
   AUTO,
@@ -13,8 +13,8 @@ public enum RdbDialect {
   /** Redis 8.8 and later. */
   REDIS88, VALKEY9;
 
-  /** With idempotent producers and released entries. */
-  public boolean hasStreamsOfRedis88() {
+  /** Among them streams with idempotent producers and released entries, and time series with NaN. */
+  public boolean hasFormatsOfRedis88() {
     return this == AUTO || this == REDIS88;
   }
 

@@ -66,7 +66,7 @@ public final class RdbPayload {
 
   /** A payload that this server has made, for a reader of the dialect. Field TTLs have no form for Redis 7.2, which refuses that of 7.4 by its version. */
   public static byte[] inDialect(byte[] payload, RdbDialect dialect) {
-    if (payload[0] == RdbDecoder.STREAM_5 && !dialect.hasStreamsOfRedis88())
+    if (payload[0] == RdbDecoder.STREAM_5 && !dialect.hasFormatsOfRedis88())
       return encode(
           new RdbValue.StreamOf(((RdbValue.StreamOf) decode(payload, Integer.MAX_VALUE)).stream().forOlderServers()));
     return dialect == RdbDialect.VALKEY9 && hasFieldTtls(payload[0]) ? inOtherDialect(payload) : payload;

@@ -99,7 +99,7 @@ public final class RdbWriter implements Closeable {
     }).getBytes(StandardCharsets.US_ASCII);
   }
 
-  private RdbDialect versionOfFieldTtls() { return dialect.hasStreamsOfRedis88() ? RdbDialect.REDIS74 : dialect; }
+  private RdbDialect versionOfFieldTtls() { return dialect.hasFormatsOfRedis88() ? RdbDialect.REDIS74 : dialect; }
 
   public void add(WriteCommand command) throws IOException {
     KeyPart part = KeyPart.of(command);
@@ -119,7 +119,7 @@ public final class RdbWriter implements Closeable {
   }
 
   private void noteStreamOfRedis88(KeyPart part) {
-    if (dialect.hasStreamsOfRedis88()) {
+    if (dialect.hasFormatsOfRedis88()) {
       version = dialect;
     } else if (!warned) {
       warned = true;

@@ -53,7 +53,7 @@ final class SeriesJoiner implements ModuleForm.Joiner {
 
   @Override
   public Optional<String> newerServerThan(RdbDialect dialect) {
-    if (version == SeriesRdb.WITH_NAN && !dialect.hasStreamsOfRedis88()) return Optional.of("Redis 8.6");
+    if (version == SeriesRdb.WITH_NAN && !dialect.hasFormatsOfRedis88()) return Optional.of("Redis 8.6");
     boolean ignores = version == SeriesRdb.WITH_IGNORE;
     return ignores && dialect == RdbDialect.REDIS72 ? Optional.of("Redis Stack 7.4") : Optional.empty();
   }

@@ -82,7 +82,7 @@ final class FeedEncoder {
       if (!toVertikv) indexes.follow(command);
       if (!toVertikv && CatalogCommands.WRITES.contains(name)) continue;
       if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
-      else if (!dialect.hasStreamsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
+      else if (!dialect.hasFormatsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
       else if (!toVertikv && name.equals("COPY")) known.add(asScript(command));
       else if (continues && DataTypes.needsWholeCommit(command)) postponed.add(command);
       else if (!(KeySpaces.ofCommand(name) instanceof OrderedKeySpace)) known.add(command);
