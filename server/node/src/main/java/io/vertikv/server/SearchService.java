@@ -22,7 +22,7 @@ final class SearchService implements Service {
   private static final int INDEX_THREADS_MIN = 4;
   private static final int COMMIT_SECONDS = 60;
   private static final long BACKLOG_KEYS_MAX = 1_000_000;
-  /** A small open index takes about a third of this. */
+  /** A small open index takes about a third of this, so the most indexes that a store opens take half its heap. */
   private static final long HEAP_BYTES_PER_INDEX = 256 << 10;
   private static final Duration CLOSING_TIME = Duration.ofSeconds(60);
 
@@ -58,8 +58,10 @@ final class SearchService implements Service {
   @Override
   public Future<?> start() {
     gauge("indexes", "The indexes on this store.", _ -> 1);
-    gauge("building", "The indexes that this store is building from its rows.", index -> index.built() < 1 ? 1 : 0);
-    gauge("failed", "The indexes that this store cannot write.", index -> index.failure() == null ? 0 : 1);
+    gauge("building", "The indexes that this store is building from its rows.",
+        index -> index.built() < 1 && index.failure() == null ? 1 : 0);
+    gauge("failed", "The indexes that this store cannot write, or has no room for.",
+        index -> index.failure() == null ? 0 : 1);
     gauge("lagging", "The indexes whose backlog delays writers.", index -> index.lags() ? 1 : 0);
     gauge("backlog.keys", "Written keys that wait for an index.", IndexStatus::backlog);
     return Future.succeededFuture();

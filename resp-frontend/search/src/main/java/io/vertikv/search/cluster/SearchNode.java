@@ -63,7 +63,7 @@ public final class SearchNode {
     server = new SearchServer(node, indexes, catalogs, commands);
     queries = new IndexQueries(node, server, catalogs, commands);
     room = new IndexRoom(catalogs, node.ports.indexesMax());
-    indexes.all().forEach(index -> catalogs.doubt(index.keys().db()));
+    indexes.statuses().forEach(index -> catalogs.doubt(index.db()));
   }
 
   private void announce(int db) {
@@ -78,9 +78,7 @@ public final class SearchNode {
   public IndexRoom room() { return room; }
 
   /** Any thread. */
-  public List<IndexStatus> indexes() {
-    return indexes.all().stream().map(LocalIndex::status).toList();
-  }
+  public List<IndexStatus> indexes() { return indexes.statuses(); }
 
   /** Any thread: true if an index of the other store lags or is being built, and none of this store. */
   public boolean isAheadOf(long store) {

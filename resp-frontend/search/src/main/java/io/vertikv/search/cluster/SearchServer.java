@@ -44,6 +44,8 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
   private static final int PART_BYTES_MAX = 16 << 20;
   private static final Result OVERLOADED = new SearchAnswer.Refused(
       ErrorKind.BUSY.text("The server is overloaded. Nothing was done. Too many queries wait for a node's indexes."));
+  private static final Result LEFT_OUT = new SearchAnswer.Refused(ErrorKind.TRY_AGAIN
+      .text("the heap of a node has no room for the index; give that node more memory, or drop other indexes"));
   private static final CommandError PART_TOO_LARGE = new CommandError(
       ErrorKind.REPLY_TOO_LONG, "more than " + PART_BYTES_MAX + " bytes from one node");
 
@@ -134,8 +136,9 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
     }
 
     private void refreshed(CommandError failure) {
-      if (!submit())
-        end(failure == null && !indexes.isStopped() ? new SearchAnswer.Outdated() : new SearchAnswer.Nothing());
+      if (submit()) return;
+      if (failure != null || indexes.isStopped()) end(new SearchAnswer.Nothing());
+      else end(indexes.isLeftOut(request.index()) ? LEFT_OUT : new SearchAnswer.Outdated());
     }
 
     private boolean submit() {

@@ -13,4 +13,10 @@ import java.util.concurrent.Executor;
  * @param indexesMax    of all databases; FT.CREATE is refused beyond it
  */
 public record SearchPorts(IndexStorage storage, Executor indexers, Executor queries, long timeoutMillis,
-    int commitSeconds, long backlogMax, long indexesMax) {}
+    int commitSeconds, long backlogMax, long indexesMax) {
+  /**
+   * The most indexes that a store opens. More than {@link #indexesMax} reach it by a restore, from a primary, from an
+   * older release or from a node with a larger heap.
+   */
+  public long openIndexesMax() { return indexesMax + indexesMax / 2; }
+}

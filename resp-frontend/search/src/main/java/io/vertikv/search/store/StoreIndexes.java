@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +52,8 @@ public final class StoreIndexes implements RowObserver {
   /** The ranges that snapshots are replacing. Guarded by itself. */
   private final RangeSet arriving = new RangeSet(List.of());
   private final List<LocalIndex> dropping = new ArrayList<>();
+  /** The indexes for which the heap has no room, by id. Their keys are not listed. Any thread may read it. */
+  private final Map<Long, IndexedKeys> leftOut = new ConcurrentSkipListMap<>();
   private volatile Followed followed;
   private volatile boolean stopped;
 
@@ -61,7 +64,12 @@ public final class StoreIndexes implements RowObserver {
     environment = new LocalIndex.Environment(store, ports, home, this::arrivingRanges, listener::paceChanged,
         new DocumentMemory(store.memory()), new Verifications(ports.queries()),
         new EngineFlushes(store.engine()::flush));
-    List<IndexedKeys> found = IndexRecords.recover(store.engine());
+    List<IndexedKeys> found = admit(IndexRecords.recover(store.engine()), List.of());
+    // An index that misses changes must be built anew, so its files go first.
+    for (long id : leftOut.keySet()) {
+      ports.storage().discard(id);
+      IndexRecords.remove(store.engine(), id);
+    }
     followed = Followed.of(found.stream()
         .map(keys -> new LocalIndex(keys, environment, IndexRecords.lastNumber(store.engine(), keys.spec().id()), true))
         .toList());
@@ -69,8 +77,35 @@ public final class StoreIndexes implements RowObserver {
     store.replicas().observers().add(this);
   }
 
-  /** Any thread. */
+  /** Returns the indexes that have room beside the open ones, and notes the others as left out. */
+  private List<IndexedKeys> admit(List<IndexedKeys> wanted, List<LocalIndex> open) {
+    long max = environment.ports().openIndexesMax();
+    long room = max - open.stream().filter(index -> !index.keys().isOfLabels()).count();
+    boolean hadRoom = leftOut.isEmpty();
+    List<IndexedKeys> admitted = new ArrayList<>();
+    for (IndexedKeys keys : wanted) {
+      if (keys.isOfLabels() || room-- > 0) admitted.add(keys);
+      else leftOut.put(keys.spec().id(), keys);
+    }
+    if (hadRoom && !leftOut.isEmpty())
+      LOG.warn("the heap has room for {} indexes, so further ones are not built, and their queries fail; "
+          + "give the node more memory, or drop indexes", max);
+    return admitted;
+  }
+
+  /** Any thread. Without those that are left out. */
   public List<LocalIndex> all() { return followed.all; }
+
+  /** Any thread. */
+  public boolean isLeftOut(long id) { return leftOut.containsKey(id); }
+
+  /** Any thread. Also of the indexes that are left out. */
+  public List<IndexStatus> statuses() {
+    String failure = "the heap has room for only " + environment.ports().openIndexesMax() + " indexes";
+    return Stream.concat(all().stream().map(LocalIndex::status),
+        leftOut.values().stream().map(keys -> new IndexStatus(keys.db(), keys.spec().name(), 0, 0, false, failure)))
+        .toList();
+  }
 
   /** Any thread. Null: this store does not have it. */
   public LocalIndex find(long id) {
@@ -88,9 +123,14 @@ public final class StoreIndexes implements RowObserver {
     List<LocalIndex> gone = all().stream()
         .filter(index -> index.keys().db() == db && !index.keys().isOfLabels())
         .filter(index -> !wanted.contains(index.keys().spec().id())).toList();
-    List<LocalIndex> added = catalog.indexes().values().stream().filter(spec -> find(spec.id()) == null)
-        .map(spec -> new LocalIndex(new IndexedKeys(db, spec), environment, 0, false)).toList();
-    if (!gone.isEmpty() || !added.isEmpty()) replace(gone, added);
+    leftOut.values().removeIf(keys -> keys.db() == db && !wanted.contains(keys.spec().id()));
+    Stream<IndexedKeys> unknown = catalog.indexes().values().stream()
+        .filter(spec -> find(spec.id()) == null && !isLeftOut(spec.id())).map(spec -> new IndexedKeys(db, spec));
+    List<IndexedKeys> admitted = admit(Stream.concat(leftOut.values().stream(), unknown).toList(),
+        all().stream().filter(index -> !gone.contains(index)).toList());
+    if (gone.isEmpty() && admitted.isEmpty()) return;
+    replace(gone, admitted.stream().map(keys -> new LocalIndex(keys, environment, 0, false)).toList());
+    admitted.forEach(keys -> leftOut.remove(keys.spec().id()));
   }
 
   /** Begins the stored database's {@link LabelIndex}, unless this store has it. No such index is ever dropped. */

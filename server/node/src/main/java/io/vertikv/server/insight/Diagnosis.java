@@ -67,6 +67,7 @@ final class Diagnosis {
       diagnosis.checkDisk(store, node);
       diagnosis.found.addAll(EngineDiagnosis.of(store, node));
       diagnosis.checkWork(store, node);
+      diagnosis.checkIndexes(store, node);
       diagnosis.checkCertificate(store, node.number("certificateExpiresAt"));
       node.objects("following").forEach(master -> diagnosis.checkFollowing(store, master));
     });
@@ -234,6 +235,14 @@ final class Diagnosis {
       add("replicas-broken", WARNING, "stores", its,
           "Store " + store + " has " + counted(node.number("broken"), "broken replica") + ".",
           "Its /readyz names the cause. Placement replaces the replicas if another store can take them; check the disk.");
+  }
+
+  private void checkIndexes(long store, NodePulse node) {
+    node.objects("indexes").stream().filter(index -> index.getString("failure") != null).findFirst()
+        .ifPresent(index -> add("index-failed", WARNING, "stores", List.of(store),
+            "Store " + store + " cannot answer queries of the index " + index.getString("name") + ": "
+                + index.getString("failure") + ".",
+            "If the heap has no room, give the node more memory, or drop indexes. Otherwise read its log, and check its disk."));
   }
 
   private void checkWork(long store, NodePulse node) {

@@ -108,10 +108,11 @@ final class OwnPulse {
     condition.put("indexes", indexes());
   }
 
-  /** Those that have the most left to do. */
+  /** The failed indexes, and then those that have the most left to do. */
   private JsonArray indexes() {
     return new JsonArray(indexes.get().stream()
-        .sorted(Comparator.comparingDouble(IndexStatus::built).thenComparingLong(index -> -index.backlog()))
+        .sorted(Comparator.comparing((IndexStatus index) -> index.failure() == null)
+            .thenComparingDouble(IndexStatus::built).thenComparingLong(index -> -index.backlog()))
         .limit(INDEXES_MAX)
         .map(index -> JsonObject.of("name", index.name(), "db", frontEnd.databases().latest().numberOf(index.db()),
             "built", index.built(), "backlog", index.backlog(), "lags", index.lags(), "failure", index.failure()))

@@ -69,6 +69,7 @@ class DiagnosisTest {
           warning disk-slow          | {"slowScore": 80}
           warning engine-errors      | {"engineErrors": 1}
           warning replicas-broken    | {"broken": 2}
+          warning index-failed       | {"indexes": [{"name": "a", "failure": null}, {"name": "b", "failure": "x"}]}
           warning slow-script        | {"slowScripts": 1}
           info loop-busy             | {"busyPercent": 95}
           warning not-ready          | {"notReady": ["store: catching up"]}

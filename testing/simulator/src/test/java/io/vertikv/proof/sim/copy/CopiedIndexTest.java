@@ -10,6 +10,7 @@ import io.vertikv.proof.sim.kernel.SimThreads;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.node.SimSearch;
 import io.vertikv.proof.sim.profile.Focus;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.profile.Swarm;
@@ -22,6 +23,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,8 +51,10 @@ class CopiedIndexTest {
   }
 
   /** Returns the last reply. */
-  private RespReply ask(Site site, String... commands) throws IOException {
-    try (RespLink link = tool.to(site).open()) {
+  private RespReply ask(Site site, String... commands) throws IOException { return ask(tool.to(site), commands); }
+
+  private RespReply ask(RespLink.Opener opener, String... commands) throws IOException {
+    try (RespLink link = opener.open()) {
       RespReply reply = null;
       for (String command : commands) {
         List<String> words = List.of(command.split(" "));
@@ -85,6 +90,40 @@ class CopiedIndexTest {
     bank.readAfterUnevenLoss(primary);
     ask(primary, "HSET document:" + (histories.transfers() - 1) + " id -1");
     assertIndexIsBlamed();
+  }
+
+  @Test
+  void theTokenOfAWriterDoesNotLiftTheRulesOfARestrictedUser() throws IOException {
+    bank.transferAt(primary);
+    ask(primary, "FT.CREATE secret PREFIX 1 secret: SCHEMA t TAG", "ACL SETUSER narrow on >pw +@all ~own:*");
+    RespLink.Opener inside = tool.inside(primary.running().getFirst());
+    assertEquals(RespReply.OK, ask(inside, "STANDBY WRITER 7", "STANDBY SET  7 {\"writer\":7}"));
+    for (String command : List.of("FT.CREATE i PREFIX 1 secret: SCHEMA t TAG", "FT.DROPINDEX secret",
+        "FT.SEARCH secret *", "FT.DROPINDEX secret DD")) {
+      String reply = ask(inside, "STANDBY WRITER 7", "AUTH narrow pw", command).toString();
+      assertTrue(reply.contains(command.matches(".*(SEARCH|DD).*") ? "NOPERM" : "READONLY"), command + ": " + reply);
+    }
+    assertEquals(RespReply.OK, ask(inside, "STANDBY WRITER 7", "FT.CREATE i PREFIX 1 secret: SCHEMA t TAG"));
+  }
+
+  @Test
+  void aRestoredIndexForWhichTheHeapHasNoRoomIsBuiltWhenAnotherIsDropped() throws IOException {
+    bank.transferAt(primary);
+    ask(primary, "FLUSHALL", "HSET k c red");
+    assertEquals(RespReply.OK, ask(primary, Stream.concat(Stream.of("STANDBY WRITER RESTORE"),
+        IntStream.range(0, SimSearch.INDEXES_MAX * 3 / 2)
+            .mapToObj(each -> "FT._CREATEIFNX other" + each + " PREFIX 1 none SCHEMA c TAG"))
+        .toArray(String[]::new)));
+    world.pass(2_000);
+    assertEquals(RespReply.OK, ask(primary, "STANDBY WRITER RESTORE", "FT._CREATEIFNX i SCHEMA c TAG"));
+    assertEquals(RespReply.error(
+        "TRYAGAIN the heap of a node has no room for the index; give that node more memory, or drop other indexes"),
+        ask(primary, "FT.SEARCH i *"));
+    assertEquals(RespReply.array(List.of(RespReply.integer(0))), ask(primary, "FT.SEARCH other0 *"));
+
+    ask(primary, "HSET meanwhile c red", "FT.DROPINDEX other0");
+
+    assertEquals(RespReply.array(List.of(RespReply.integer(2))), ask(primary, "FT.SEARCH i @c:{red} LIMIT 0 0"));
   }
 
   @Test
