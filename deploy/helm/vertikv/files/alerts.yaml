@@ -69,6 +69,21 @@ groups:
         annotations:
           summary: "Clients of {{ $labels.vertikv_cluster }} keep getting -{{ $labels.code }}."
           action: Run `vertikv ctl members`, and look for missing nodes and for groups without a leader.
+      - alert: VertikvQueriesWaitForBuild
+        # Builds follow FT.CREATE, FT.ALTER, a restore and some upgrades, and end by themselves.
+        expr: sum by (vertikv_cluster, namespace) (rate(vertikv_error_replies_total{code="TRYAGAIN_BUILD"}[5m])) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Queries of {{ $labels.vertikv_cluster }} have been failing for an hour because a search index is being built."
+          action: Check that percent_indexed of FT.INFO rises. If it does not, find the node on the console's page Stores, and read its log.
+      - alert: VertikvSearchIndexFailed
+        expr: vertikv_search_failed > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot answer the queries of {{ $value }} search indexes."
+          action: The console names the cause. If the heap has no room, give the node more memory, or drop indexes. Otherwise check its disk.
       - alert: VertikvTargetWithoutCluster
         expr: vertikv_ready{vertikv_cluster=""}
         for: 15m

@@ -38,6 +38,7 @@ class ErrorKindTest {
           NOT_REPLAYABLE | ERR 'XIDMPRECORD' cannot be replayed
           REPLY_TOO_LONG | ERR the reply would be too long (limits.total-output-buffer): nothing was done, ask for less at once
           STILL_STOPPING | TRYAGAIN the last writes of the master are still being applied
+          INDEX_BUILDING | TRYAGAIN the index is being built (7 % at one node); see FT.INFO
           TRY_AGAIN | TRYAGAIN Multiple keys request during rehashing of slot
           BUSY | BUSY Redis is busy running a script.
           BUSY_KEY | BUSYKEY Target key name already exists.

@@ -147,7 +147,7 @@ enum InfoSection {
   }
 
   private static void errorStats(Findings findings, Lines lines) {
-    findings.frontEnd().statistics().byErrorCode()
+    findings.frontEnd().statistics().byErrorPrefix()
         .forEach((code, count) -> lines.put("errorstat_" + code, "count=" + count));
   }
 

@@ -355,10 +355,11 @@ public final class LocalIndex {
     for (StoreQuery query : waiting) {
       boolean isLate = nowNanos - query.deadlineNanos() >= 0 && (last != null || !query.acceptsPart());
       if (!isLate || !waiting.remove(query)) continue;
-      query.refused(new CommandError(ErrorKind.TRY_AGAIN, last != null
-          ? "the index cannot be written at a node (" + last.getClass().getSimpleName() + ")"
-          : "the index is being built (" + (int) (100 * share) + " % at one node)"
-              + (keys.isOfLabels() ? "" : "; see FT.INFO")));
+      query.refused(last != null
+          ? new CommandError(ErrorKind.TRY_AGAIN,
+              "the index cannot be written at a node (" + last.getClass().getSimpleName() + ")")
+          : new CommandError(ErrorKind.INDEX_BUILDING,
+              "(" + (int) (100 * share) + " % at one node)" + (keys.isOfLabels() ? "" : "; see FT.INFO")));
     }
   }
 

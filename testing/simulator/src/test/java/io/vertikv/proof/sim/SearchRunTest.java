@@ -13,6 +13,7 @@ import io.vertikv.search.index.SearchIndex;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -186,6 +187,10 @@ class SearchRunTest {
     for (int store = 1; store <= QuietCluster.STORES; store++)
       assertEquals(List.of(new WireReply.Failure("TRYAGAIN the index is being built (0 % at one node); see FT.INFO")),
           quiet.send(store, List.of("FT.SEARCH i *")).await());
+    // Alerts and findings take the code TRYAGAIN for an outage.
+    for (SimNode node : cluster.nodes())
+      assertEquals(Map.of("TRYAGAIN_BUILD", 1L), node.store().front().statistics().byErrorCode());
+    assertEquals("# Errorstats\r\nerrorstat_TRYAGAIN:count=1\r\n", WireReply.text(quiet.ask(1, "INFO errorstats")));
   }
 
   private void shiftClocks(long millis) {

@@ -1,5 +1,6 @@
 package io.vertikv.resp.session.stats;
 
+import io.vertikv.redis.reply.ErrorKind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -111,9 +112,9 @@ public final class LoopStatistics {
     outputBytesBefore = outputBytes;
   }
 
-  /** Counts an error reply by its code, the text's first word. */
+  /** Counts an error reply by its code, the text's first word, or else as {@link Statistics#BUILD_CODE}. */
   public void error(String text) {
-    count(code(text), 1);
+    count(ErrorKind.of(text) == ErrorKind.INDEX_BUILDING ? Statistics.BUILD_CODE : code(text), 1);
   }
 
   /** The same for a script, which can make up any number of codes. They must not crowd out those of the server. */

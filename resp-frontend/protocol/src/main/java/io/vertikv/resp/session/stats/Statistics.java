@@ -16,6 +16,9 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
     long changes, Traffic traffic, Lookups lookups, long errorReplies, long protocolErrors, long outputLimitCloses,
     Rates rates,
     List<CommandStatistics> byCommand, Map<String, Long> byErrorCode) {
+  /** Stands for a TRYAGAIN that an index's build has caused. Alerts and findings take other TRYAGAINs for an outage. */
+  static final String BUILD_CODE = "TRYAGAIN_BUILD";
+  private static final String TRY_AGAIN_CODE = "TRYAGAIN";
 
   /** Of all sockets: how often they were read and written, and how much. */
   public record Traffic(long reads, long inputBytes, long writes, long outputBytes) {}
@@ -29,6 +32,13 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
   /** One line of INFO commandstats; only commands that were called or refused. Name as {@code client|list}. */
   public record CommandStatistics(String name, long calls, long nanos, long rejected, long failed) {
     public long micros() { return nanos / 1000; }
+  }
+
+  /** The errors by the first word of their text, as INFO lists them. */
+  public Map<String, Long> byErrorPrefix() {
+    Map<String, Long> counts = new TreeMap<>(byErrorCode);
+    if (counts.remove(BUILD_CODE) instanceof Long ofBuilds) counts.merge(TRY_AGAIN_CODE, ofBuilds, Long::sum);
+    return counts;
   }
 
   public static Statistics of(BoundCommands routes, List<LoopStatistics> loops, long connected, long refused,

@@ -178,6 +178,8 @@ public final class SimFront {
 
   public SimSearch search() { return search; }
 
+  public Statistics statistics() { return frontLoop.frontEnd().statistics(); }
+
   boolean delaysWriters() { return frontLoop.frontEnd().writeDelays().isActive(); }
 
   SimTikvServer tikv() { return tikv; }
