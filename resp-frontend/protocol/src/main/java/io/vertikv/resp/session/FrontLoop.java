@@ -304,9 +304,9 @@ public final class FrontLoop {
     frontEnd.latencyEvents().executed(route.command.is(Flag.FAST), loop, nanos);
     if (failure != null) {
       statistics.failed[index]++;
-      String text = ((RespReply.Failure) failure).text();
-      if (route.kind == Kind.SCRIPT) statistics.scriptError(text);
-      else statistics.error(text);
+      RespReply.Failure error = (RespReply.Failure) failure;
+      if (route.kind == Kind.SCRIPT) statistics.scriptError(error.text());
+      else statistics.error(error);
     }
   }
 

@@ -242,7 +242,8 @@ final class Diagnosis {
         .ifPresent(index -> add("index-failed", WARNING, "stores", List.of(store),
             "Store " + store + " cannot answer queries of the index " + index.getString("name") + ": "
                 + index.getString("failure") + ".",
-            "If the heap has no room, give the node more memory, or drop indexes. Otherwise read its log, and check its disk."));
+            "If the heap has no room, give the node more memory, or drop indexes. "
+                + "Otherwise read its log, and check its disk."));
   }
 
   private void checkWork(long store, NodePulse node) {

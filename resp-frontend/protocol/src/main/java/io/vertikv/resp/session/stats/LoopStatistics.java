@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.stats;
 
 import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -112,9 +113,14 @@ public final class LoopStatistics {
     outputBytesBefore = outputBytes;
   }
 
-  /** Counts an error reply by its code, the text's first word, or else as {@link Statistics#BUILD_CODE}. */
+  /** Counts an error reply by its code, the text's first word. */
   public void error(String text) {
-    count(ErrorKind.of(text) == ErrorKind.INDEX_BUILDING ? Statistics.BUILD_CODE : code(text), 1);
+    count(code(text), 1);
+  }
+
+  /** The same for a command that has run, which may have waited for the build of an index. */
+  public void error(RespReply.Failure failure) {
+    count(failure.kind() == ErrorKind.INDEX_BUILDING ? Statistics.BUILD_CODE : code(failure.text()), 1);
   }
 
   /** The same for a script, which can make up any number of codes. They must not crowd out those of the server. */
