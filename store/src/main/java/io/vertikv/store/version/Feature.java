@@ -116,9 +116,9 @@ public enum Feature {
   /** A leader runs FT.CREATE and its relatives for other nodes, so they are part of their block's transaction. */
   INDEX_DEFINITIONS_IN_BLOCKS(31),
   /** A restore that is no job has a token for the write fence, and needs no permission for STANDBY or SQL to take the fence. */
-  LOCAL_RESTORE_TOKENS(31),
+  LOCAL_RESTORE_TOKENS(32),
   /** A cursor of a snapshot may have only the start of the name of a key, or of a stream's group. */
-  SHORT_CURSORS(31);
+  SHORT_CURSORS(32);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -113,7 +113,7 @@ public final class KeySpaces {
 
     @Override
     public boolean haveSameWriter(SharedSettings before, SharedSettings after) {
-      // Below cluster version 31, a restore that is no job has no token, and shuts out the clients by its mark alone.
+      // Below cluster version 32, a restore that is no job has no token, and shuts out the clients by its mark alone.
       return WriteFence.writerOf(before) == WriteFence.writerOf(after)
           && IncompleteCopy.isRestoring(before) == IncompleteCopy.isRestoring(after);
     }

@@ -263,15 +263,17 @@ public final class Login {
     if (restores && (user.usesSql() || session.frontEnd().supports(Feature.LOCAL_RESTORE_TOKENS))
         && !command.command.runsScript()
         && (user.isUnrestricted() || !command.is(CommandSpec.Trait.CHECKS_KEYS)))
-      return args.by(Caller.ofRestore(writer, user.usesSql()));
+      return args.by(Caller.ofRestore(writer(), user.usesSql()));
     if (user.isUnrestricted()) return args;
     return command.command.runsScript()
         ? args.by(new Caller(ClientInfo.of(session), user.permissions()))
         : user.confine(command, args);
   }
 
-  /** The connection's token for the {@link WriteFence}. A restricted user has none, since a token would replace its rules as the caller. */
-  public long writer() { return user.isUnrestricted() ? writer : WriteFence.CLIENTS; }
+  /** The connection's token for the {@link WriteFence}. A restricted user has only that of its own restore: any other would replace its rules. */
+  public long writer() {
+    return user.isUnrestricted() || WriteFence.isOfLocalRestore(writer) ? writer : WriteFence.CLIENTS;
+  }
 
   public void writeAs(long token) { writer = token; }
 

@@ -54,7 +54,7 @@ public final class PastReader {
   }
 
   /**
-   * One reply of SNAPSHOT SCAN or SCAN-KEPT. A cursor has the bounds of regions, and below cluster version 31 whole names, in hexadecimal. So it can
+   * One reply of SNAPSHOT SCAN or SCAN-KEPT. A cursor has the bounds of regions, and below cluster version 32 whole names, in hexadecimal. So it can
    * exceed {@code limits.bulk-length} although the names do not.
    */
   public static List<RespReply> scan(ClusterLink link, String subcommand, long ts, String cursor, Object... options)
