@@ -25,12 +25,14 @@ import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.report.Traffic;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.scheduler.ClusterView;
+import io.vertikv.placement.scheduler.LeaderLayout;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.RegionTable;
 import io.vertikv.placement.topology.ReportOutcome;
 import io.vertikv.placement.topology.StoreTable;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,6 +42,7 @@ import java.util.SplittableRandom;
 
 /** A few stores and regions, written down by hand, for tests of one decision at a time. */
 public final class SmallCluster {
+  public final LeaderLayout layout = new LeaderLayout(Succession.Plan.SPREAD, _ -> 0, 0);
   public static final long MIB = 1 << 20;
   public static final long GIB = 1 << 30;
   public final StoreTable stores = new StoreTable();
@@ -88,7 +91,7 @@ public final class SmallCluster {
   }
 
   public ClusterView view() {
-    return new ClusterView(state, new ClusterView.SoftTables(stores, regions, operators),
+    return new ClusterView(state, new ClusterView.SoftTables(stores, regions, operators, layout),
         store -> store == slow ? 0 : 1,
         new SplittableRandom(1), now);
   }

@@ -8,6 +8,7 @@ final class ElectionTimer {
   private final RandomGenerator random;
   private long elapsed;
   private long deadline;
+  private ElectionTurn turn = ElectionTurn.ANY;
 
   ElectionTimer(long minNanos, RandomGenerator random) {
     this.minNanos = minNanos;
@@ -17,8 +18,13 @@ final class ElectionTimer {
 
   void reset() {
     elapsed = 0;
-    deadline = minNanos + random.nextLong(minNanos);
+    deadline = minNanos + (turn == ElectionTurn.ANY ? random.nextLong(minNanos) : delay(turn == ElectionTurn.FIRST));
   }
+
+  ElectionTurn turn() { return turn; }
+
+  /** Counts from the next deadline on. */
+  void turn(ElectionTurn next) { turn = next; }
 
   void advance(long patienceNanos) { elapsed += patienceNanos; }
 
@@ -33,8 +39,11 @@ final class ElectionTimer {
    * at one moment few would else be spared a second election.
    */
   void succeed(long leastNanos, boolean first) {
-    long turn = first ? random.nextLong(minNanos / 4) : minNanos / 2 + random.nextLong(minNanos / 2);
-    deadline = elapsed + leastNanos + turn;
+    deadline = elapsed + leastNanos + delay(first);
+  }
+
+  private long delay(boolean first) {
+    return first ? random.nextLong(minNanos / 4) : minNanos / 2 + random.nextLong(minNanos / 2);
   }
 
   /** Beyond the longest timeout that another replica may have drawn. */

@@ -33,7 +33,7 @@ final class Follower implements Role {
   private final FollowerReads reads;
   /** The leader has said that it sends no heartbeats, and has sent no entry or heartbeat since. */
   private boolean quiesced;
-  /** The host has reported the loss of an idle leader, and the timer is set to this replica's place among the successors. */
+  /** The host has reported the loss of a leader that was idle or had a preferred successor, and the timer is set to this replica's place among the successors. */
   private boolean succeeds;
 
   Follower(Replica replica, Transitions transitions) {
@@ -94,8 +94,8 @@ final class Follower implements Role {
     boolean wasIdle = quiesced;
     wake();
     if ((wasIdle || replica.keepsPromise()) && !replica.isOnlyVoter()) {
-      succeeds = wasIdle;
-      if (wasIdle) replica.timer.succeed(replica.promise.nanosLeft(), replica.isHeir());
+      succeeds = wasIdle || replica.timer.turn() != ElectionTurn.ANY;
+      if (succeeds) replica.timer.succeed(replica.promise.nanosLeft(), replica.isHeir());
       else replica.timer.hurry(replica.promise.nanosLeft());
       return;
     }

@@ -76,8 +76,9 @@ final class Replica {
 
   boolean isOnlyVoter() { return membership().quorum().isOnly(self); }
 
-  /** One of the voters that the leader leaves behind; all of them know which, and of many leaders' heirs each store has its share. */
+  /** One of the voters that the leader leaves behind; all of them know which. Unless the host prefers one, each store has its share of heirs. */
   boolean isHeir() {
+    if (timer.turn() != ElectionTurn.ANY) return timer.turn() == ElectionTurn.FIRST;
     PeerSet others = membership().voters().minus(leader);
     return !others.isEmpty() && others.at((int) ((leader * SPREAD >>> 33) % others.size())) == self;
   }

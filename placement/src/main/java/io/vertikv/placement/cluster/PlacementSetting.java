@@ -45,7 +45,10 @@ public enum PlacementSetting {
   RESEND_MILLIS(34, 10_000, 500, 600_000, "time until an unconfirmed step is resent"), //
   OPERATORS_PER_TICK_MAX(35, 128, 1, 100_000, "operators that one scheduling round may start"), //
   REPLICA_REMOVAL_DELAY_MILLIS(36, 600_000, 0, 86_400_000,
-      "time in which a lower number of replicas can be undone, before a copy is deleted");
+      "time in which a lower number of replicas can be undone, before a copy is deleted"), //
+  GATHER_LEADERS(37, 1, 0, 1, "1: one store leads all regions while it has the capacity; 0: leaders always spread"), //
+  SPREAD_AFTER_MILLIS(38, 30_000, 1_000, 86_400_000, "how long the leading store is overloaded before leaders spread"), //
+  GATHER_AFTER_MILLIS(39, 60_000, 1_000, 86_400_000, "how long the load is low before spread leaders gather again");
 
   private final int code;
   private final long standard;
@@ -77,6 +80,11 @@ public enum PlacementSetting {
   /** True if its value is bytes, or bytes per second, and so may be written with a unit. */
   public boolean isSize() {
     return name().endsWith("_BYTES") || this == HOT_LOAD_MIN || this == SPLIT_LOAD;
+  }
+
+  /** True if it can be set only from {@link io.vertikv.store.version.Feature#GATHERED_LEADERS} on. */
+  public boolean concernsGatheredLeaders() {
+    return this == GATHER_LEADERS || this == SPREAD_AFTER_MILLIS || this == GATHER_AFTER_MILLIS;
   }
 
   /** {@code down-after-millis}. */

@@ -16,6 +16,7 @@ import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.scheduler.ClusterView;
+import io.vertikv.placement.scheduler.LeaderLayout;
 import io.vertikv.placement.scheduler.ObstacleSurvey;
 import io.vertikv.placement.scheduler.SlowStores;
 import io.vertikv.placement.scheduler.StartedStores;
@@ -26,6 +27,7 @@ import io.vertikv.placement.topology.ReportOutcome;
 import io.vertikv.placement.topology.RouteLog;
 import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.placement.topology.StoreTable;
+import io.vertikv.store.group.Succession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -60,6 +62,7 @@ public final class PlacementDriver {
   private final RollCalls rollCalls = new RollCalls();
   private final SlowStores slowStores = new SlowStores();
   private final StartedStores startedStores;
+  private final LeaderLayout layout;
   private final RegionCensus census;
   private final Patrol patrol;
   private final SchedulerRounds rounds;
@@ -71,7 +74,14 @@ public final class PlacementDriver {
   /** The last tick at which all ranges were known, or the start. */
   private long wholeMillis;
 
+  /** For a store that has not heard of gathered leaders. */
   public PlacementDriver(ClusterState record, RegionSlots slots, RandomGenerator random, long now) {
+    this(record, slots, Succession.Plan.SPREAD, random, now);
+  }
+
+  /** @param heard the plan of the previous leader, as far as this store knows it */
+  public PlacementDriver(ClusterState record, RegionSlots slots, Succession.Plan heard, RandomGenerator random,
+      long now) {
     this.regions = new RegionTable(stores, slots);
     this.operators = new OperatorTable(stores, regions, new IdPool(), this::leaderCost);
     this.record = record;
@@ -79,6 +89,7 @@ public final class PlacementDriver {
     this.beganMillis = now;
     this.wholeMillis = now;
     this.startedStores = new StartedStores(now);
+    this.layout = new LeaderLayout(heard, startedStores::startMillis, now);
     this.removalDelay = new RemovalDelay(record, now);
     this.survey = new ObstacleSurvey(now);
     stores.onRecord(record, now);
@@ -89,7 +100,7 @@ public final class PlacementDriver {
   }
 
   private ClusterView viewAt(long now) {
-    return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators),
+    return new ClusterView(record, new ClusterView.SoftTables(stores, regions, operators, layout),
         store -> Math.min(slowStores.leaderShare(store, now), startedStores.leaderShare(store)), random, now);
   }
 
@@ -153,8 +164,12 @@ public final class PlacementDriver {
     if (regions.gaps() == 0) wholeMillis = now;
     collecting = collecting && !complete(now);
     startedStores.advance(view);
-    if (collecting) rounds.collecting();
-    else rounds.turn(view);
+    if (collecting) {
+      rounds.collecting();
+    } else {
+      layout.advance(view);
+      rounds.turn(view);
+    }
     List<Order> orders = operators.tick(record.config(), now);
     survey.tick(view, census.needy(), collecting, votes);
     List<ClusterCommand> wishes = new ArrayList<>(housekeeping.wishes(view, !collecting, votes));
@@ -172,7 +187,10 @@ public final class PlacementDriver {
   /** Something that an operator wants; limits do not apply, what is unsafe is refused all the same. */
   public AddOutcome submit(long region, OperatorGoal wish, String reason, long now) {
     AddOutcome outcome = operators.add(new Proposal(region, OperatorKind.ADMIN, wish, reason), record.config(), now);
-    if (outcome instanceof AddOutcome.Added(Operator operator)) manualSplits.started(operator);
+    if (outcome instanceof AddOutcome.Added(Operator operator)) {
+      manualSplits.started(operator);
+      if (wish instanceof OperatorGoal.MoveLeader(long store)) regions.get(region).chooseLeader(store);
+    }
     return outcome;
   }
 
@@ -199,6 +217,7 @@ public final class PlacementDriver {
 
   private double leaderCost(long store) {
     StoreEntry entry = stores.get(store);
-    return entry != null && view.acceptsLeaders(entry) ? view.leaders(entry) : Double.POSITIVE_INFINITY;
+    if (entry == null || !view.acceptsLeaders(entry)) return Double.POSITIVE_INFINITY;
+    return store == layout.plan().leading() ? -1 : view.leaders(entry);
   }
 }

@@ -10,6 +10,7 @@ import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.scheduler.ClusterView;
+import io.vertikv.placement.scheduler.LeaderLayout;
 import io.vertikv.placement.scheduler.MergeCheck;
 import io.vertikv.placement.scheduler.Obstacle;
 import io.vertikv.placement.scheduler.RegionCheck;
@@ -65,6 +66,9 @@ public final class PlacementQueries {
 
   /** The clock of the operators' times, in milliseconds. */
   public long nowMillis() { return view.now(); }
+
+  /** Whether the leaders are gathered, and if not, why. */
+  public LeaderLayout layout() { return view.layout(); }
 
   public int regionCount() { return view.regions().size(); }
 

@@ -11,7 +11,7 @@ import java.util.Set;
  * Where the placement group should be led, as its leader sees it at one moment. Pure. The first reason that applies decides:
  *
  * <ol>
- * <li>The leader of the only region then gets its timestamps by a plain call.
+ * <li>A store that leads all regions then gets its timestamps by a plain call.
  * <li>A rule wants the leaders in a zone, and this store is outside of it.
  * <li>Timestamps would cost clearly less at another store, within that zone if this store is in it.
  * </ol>
@@ -19,11 +19,11 @@ import java.util.Set;
  * @param self the store of the present leader
  * @param voters the stores of the group's voters
  * @param candidates the other voters' stores that keep up with the group, and are neither drained nor stopping
- * @param onlyRegionLeader the store that leads the cluster's only region; 0: there are more, or it is not known
+ * @param leading the store on which the leaders are gathered, or that leads the only region; 0: there is none
  * @param zone see {@link LeaderZone}
  * @param probed this store and those that answer its probes; empty while the cluster version has no probes
  */
-record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long onlyRegionLeader, Set<Long> zone,
+record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long leading, Set<Long> zone,
     Map<Long, ProbedStatus> probed) {
   private static final double GAIN_MILLIS_MIN = 30;
   private static final double GAIN_SHARE_MIN = 1.0 / 3;
@@ -31,7 +31,7 @@ record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long onl
 
   /** Why the leadership should move, and for how many seconds in a row that must be so. */
   enum Cause {
-    ONLY_REGION(2, "which leads the only region"),
+    ALL_REGIONS(2, "which leads the regions"),
     ZONE(3, "which is in the zone of the leaders"),
     COST(10, "where timestamps cost less");
 
@@ -49,8 +49,8 @@ record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long onl
   /** Empty: it should stay. */
   Optional<Move> move() {
     List<Long> healthy = candidates.stream().filter(this::isHealthy).toList();
-    if (onlyRegionLeader == self) return Optional.empty();
-    if (healthy.contains(onlyRegionLeader)) return Optional.of(new Move(onlyRegionLeader, Cause.ONLY_REGION));
+    if (leading == self) return Optional.empty();
+    if (healthy.contains(leading)) return Optional.of(new Move(leading, Cause.ALL_REGIONS));
     List<Long> inZone = healthy.stream().filter(zone::contains).toList();
     if (!zone.contains(self) && !inZone.isEmpty()) return cheapest(inZone).map(store -> new Move(store, Cause.ZONE));
     return cheapest(zone.contains(self) ? inZone : healthy).filter(this::isClearlyCheaper)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,7 @@ public final class LeaderEvacuation {
 
   private final Loop loop;
   private final Supplier<List<LeaderHandOver.Led>> led;
+  private final LongSupplier heir;
   private final Consumer<RaftGroup> resign;
   /** Null while no group is leaving. */
   private LeaderHandOver handOver;
@@ -30,7 +32,8 @@ public final class LeaderEvacuation {
   private Map<Long, Long> began = Map.of();
 
   /** @param led gives the groups that are led at present */
-  public LeaderEvacuation(Loop loop, Supplier<List<LeaderHandOver.Led>> led, Consumer<RaftGroup> resign) {
+  public LeaderEvacuation(Loop loop, Supplier<List<LeaderHandOver.Led>> led, LongSupplier heir, Consumer<RaftGroup> resign) {
+    this.heir = heir;
     this.loop = loop;
     this.led = led;
     this.resign = resign;
@@ -63,7 +66,7 @@ public final class LeaderEvacuation {
     }
     if (handOver == null) {
       LOG.warn("this store is sick, and gives up the leadership of {} groups", leaving.size());
-      handOver = new LeaderHandOver(store -> healthy.contains(store), List.of(), new HandOverPace(loop.nanoTime()));
+      handOver = new LeaderHandOver(store -> healthy.contains(store), List.of(), heir, new HandOverPace(loop.nanoTime()));
     }
     handOver.advance(leaving, loop.nanoTime());
   }

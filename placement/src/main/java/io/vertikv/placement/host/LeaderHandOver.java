@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 
 /**
  * Hands the groups that a stopping or sick store leads on one loop to other voters. It needs no placement leader and records nothing. Each peer
@@ -34,6 +35,7 @@ public final class LeaderHandOver {
   private final LongPredicate reaches;
   private final List<Long> seniority;
   private final HandOverPace pace;
+  private final LongSupplier heir;
   private final Set<Tried> tried = new HashSet<>();
   /** By store. */
   private final Map<Long, Integer> given = new HashMap<>();
@@ -44,8 +46,10 @@ public final class LeaderHandOver {
   /**
    * @param reaches whether a store may take leaders; the loop must have a connection to it
    * @param seniority stores, beginning with the one that has probably run longest, and whose code Java has therefore compiled
+   * @param heir the store that gets all groups which it can take; 0: the stores share them
    */
-  public LeaderHandOver(LongPredicate reaches, List<Long> seniority, HandOverPace pace) {
+  public LeaderHandOver(LongPredicate reaches, List<Long> seniority, LongSupplier heir, HandOverPace pace) {
+    this.heir = heir;
     this.reaches = reaches;
     this.seniority = seniority;
     this.pace = pace;
@@ -99,7 +103,7 @@ public final class LeaderHandOver {
         : new Attempt(attempt.term, attempt.peer, attempt.sinceNanos, led.handOver.to(attempt.peer));
   }
 
-  /** A voter that keeps up, on the most senior of the stores that were given the fewest groups; 0: there is none. */
+  /** A voter that keeps up, on the heir or else on the most senior of the stores that were given the fewest groups; 0: there is none. */
   private long successor(RaftGroup group) {
     RaftStatus status = group.status();
     return status.peers().stream()
@@ -109,7 +113,8 @@ public final class LeaderHandOver {
         .filter(peer -> peer != group.peer() && status.membership().voters().contains(peer)
             && !tried.contains(new Tried(group.id(), peer)) && reaches.test(group.addresses().storeOf(peer)))
         .min(Comparator.comparing(group.addresses()::storeOf,
-            Comparator.<Long>comparingInt(store -> given.getOrDefault(store, 0)).thenComparingInt(this::rank)))
+            Comparator.comparing((Long store) -> store != heir.getAsLong())
+                .thenComparingInt(store -> given.getOrDefault(store, 0)).thenComparingInt(this::rank)))
         .orElse(0L);
   }
 

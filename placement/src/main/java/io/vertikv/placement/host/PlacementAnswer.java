@@ -4,6 +4,7 @@ import io.vertikv.placement.driver.RegionAnswer;
 import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.placement.report.LedRegion;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.group.Succession;
 import java.util.List;
 
 /** What comes of a {@link PlacementRequest}. */
@@ -12,8 +13,11 @@ public sealed interface PlacementAnswer {
    * @param term changes when the store must report all its regions again: under a new leader, and at a roll call
    * @param keepFrom states from this timestamp on are wanted by somebody; Long.MAX_VALUE: none is; 0: nobody knows yet
    * @param waitsFor why the store is not ready; empty: it is, or the cluster version is below 10
+   * @param plan gathered only from cluster version 32
    */
-  record OfStore(long term, StoreAnswer answer, long keepFrom, String waitsFor) implements PlacementAnswer {}
+  record OfStore(long term, StoreAnswer answer, long keepFrom, String waitsFor, Succession.Plan plan)
+      implements
+        PlacementAnswer {}
 
   /** To a registration without a name, which a new store of release 1.0.0 sends first. */
   record NameWanted() implements PlacementAnswer {}

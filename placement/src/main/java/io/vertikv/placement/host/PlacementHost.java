@@ -21,9 +21,11 @@ import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.topology.RegionSlots;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +51,8 @@ public final class PlacementHost implements ClusterWatcher {
       + ": finish the upgrade of all nodes";
   private static final String NO_HOLD = "the number of replicas cannot be lowered, nor the delay for that be set, before "
       + "cluster version " + Versions.REPLICA_HOLDS + ": finish the upgrade of all nodes";
+  private static final String NO_GATHERING = "leaders are not gathered, and the settings for that cannot be changed, before "
+      + "cluster version " + Feature.GATHERED_LEADERS.since() + ": finish the upgrade of all nodes";
 
   private final Loop loop;
   private final ClusterLog log;
@@ -56,6 +60,7 @@ public final class PlacementHost implements ClusterWatcher {
   private final ClusterVersion version;
   private final PlacementVoters voters;
   private final RegionSlots slots;
+  private final Succession succession;
   /** Null: the group is not led here. */
   private PlacementDriver driver;
   private RouteStream routes;
@@ -70,7 +75,8 @@ public final class PlacementHost implements ClusterWatcher {
 
   /** @param log of the placement group's replica here */
   public PlacementHost(Loop loop, ClusterLog log, PlacementVoters voters, ClusterVersion version, RegionSlots slots,
-      RandomGenerator random) {
+      Succession succession, RandomGenerator random) {
+    this.succession = succession;
     this.slots = slots;
     this.loop = loop;
     this.log = log;
@@ -86,7 +92,7 @@ public final class PlacementHost implements ClusterWatcher {
     term = newTerm;
     learnedMillis = nowMillis();
     record = state;
-    driver = new PlacementDriver(state, slots, random, nowMillis());
+    driver = new PlacementDriver(state, slots, succession.plan(), random, nowMillis());
     routes = new RouteStream(newTerm, driver.routeLog());
     warnings = new WarningLog(nowMillis());
     reads.begin(nowMillis());
@@ -121,7 +127,8 @@ public final class PlacementHost implements ClusterWatcher {
         ? new StoreReadiness(driver.overview(nowMillis), voters, nowMillis - learnedMillis)
             .waitsFor(request.report().store())
         : "";
-    return Optional.of(new PlacementAnswer.OfStore(roundOf(request.report().store()), answer, keepFrom, waitsFor));
+    return Optional.of(new PlacementAnswer.OfStore(roundOf(request.report().store()), answer, keepFrom, waitsFor,
+        driver.overview(nowMillis).layout().plan()));
   }
 
   Optional<PlacementAnswer> heard(PlacementRequest.OfRegions request) {
@@ -191,6 +198,8 @@ public final class PlacementHost implements ClusterWatcher {
     if (early) done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_MERGE)));
     else if (driver != null && !record.holdsReplicas() && needsHold(command))
       done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_HOLD)));
+    else if (driver != null && needsGatheredLeaders(command))
+      done.accept(new CommandOutcome.Decided(new CommandResult.Refused(NO_GATHERING)));
     else {
       undecided.add(command);
       log.propose(command, outcome -> {
@@ -205,6 +214,12 @@ public final class PlacementHost implements ClusterWatcher {
     ClusterState expected = record;
     for (ClusterCommand command : undecided) expected = expected.apply(command).state();
     return expected;
+  }
+
+  private boolean needsGatheredLeaders(ClusterCommand command) {
+    return record.versions().cluster() < Feature.GATHERED_LEADERS.since()
+        && command instanceof ClusterCommand.Configure change
+        && change.changes().keySet().stream().anyMatch(PlacementSetting::concernsGatheredLeaders);
   }
 
   private boolean needsHold(ClusterCommand command) {

@@ -67,7 +67,8 @@ public final class PlacementLeadership {
         .map(peer -> group.addresses().storeOf(peer.peer())).filter(cluster::acceptsLeaders).toList();
     // Until all regions have reported, the zone is not known, and a move might have to be undone.
     if (cluster.collecting()) candidates = List.of();
-    return new LeaderChoice(self, voters, candidates, cluster.regionCount() == 1 ? firstRegionLeader : 0,
+    long leading = cluster.regionCount() == 1 ? firstRegionLeader : cluster.layout().gathersOn(cluster.nowMillis());
+    return new LeaderChoice(self, voters, candidates, leading,
         LeaderZone.of(cluster.record().rules(), cluster.stores(), self), probed());
   }
 

@@ -14,6 +14,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.rpc.RequestKind;
 import java.util.List;
 import java.util.function.Function;
@@ -45,6 +46,7 @@ import java.util.function.Function;
  *   9 NAME_WANTED
  *  10 ON_TIMELINE id u64
  *  11 OFF_TIMELINE
+ *  12 GATHERED  as NOT_READY, with a text that may be empty | leading store u64 | successor u64
  *  45 ROUTES    term u64 | position u64 | count u16 | (region's descriptor | leader's store varint | leader's term varint)*
  *  56 LEASES    answer sized
  * </pre>
@@ -74,6 +76,7 @@ public final class PlacementWire {
   private static final int NAME_WANTED = 9;
   private static final int ON_TIMELINE = 10;
   private static final int OFF_TIMELINE = 11;
+  private static final int GATHERED = 12;
 
   private PlacementWire() {}
 
@@ -131,11 +134,7 @@ public final class PlacementWire {
   public static byte[] encode(PlacementAnswer answer) {
     ByteWriter out = new ByteWriter().u8(VERSION);
     switch (answer) {
-      case PlacementAnswer.OfStore of -> {
-        AnswerCodec.write(of.answer(), out.u8(of.waitsFor().isEmpty() ? OF_STORE : NOT_READY).u64(of.term()));
-        out.u64(of.keepFrom());
-        if (!of.waitsFor().isEmpty()) out.text(of.waitsFor());
-      }
+      case PlacementAnswer.OfStore of -> write(of, out);
       case PlacementAnswer.NameWanted _ -> out.u8(NAME_WANTED);
       case PlacementAnswer.OfRegions of -> {
         out.u8(OF_REGIONS).u64(of.term()).u8(of.answers().size());
@@ -160,13 +159,22 @@ public final class PlacementWire {
     return out.toByteArray();
   }
 
+  private static void write(PlacementAnswer.OfStore of, ByteWriter out) {
+    int what = of.plan().isGathered() ? GATHERED : of.waitsFor().isEmpty() ? OF_STORE : NOT_READY;
+    AnswerCodec.write(of.answer(), out.u8(what).u64(of.term()));
+    out.u64(of.keepFrom());
+    if (what != OF_STORE) out.text(of.waitsFor());
+    if (what == GATHERED) out.u64(of.plan().leading()).u64(of.plan().successor());
+  }
+
   public static PlacementAnswer answer(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     in.expectVersion(VERSION, "placement message");
     int what = in.u8();
     PlacementAnswer answer = switch (what) {
-      case OF_STORE, NOT_READY -> new PlacementAnswer.OfStore(in.u64(), AnswerCodec.storeAnswer(in), in.u64(),
-          what == NOT_READY ? in.text() : "");
+      case OF_STORE, NOT_READY, GATHERED -> new PlacementAnswer.OfStore(in.u64(), AnswerCodec.storeAnswer(in), in.u64(),
+          what == OF_STORE ? "" : in.text(),
+          what == GATHERED ? new Succession.Plan(in.u64(), in.u64()) : Succession.Plan.SPREAD);
       case NAME_WANTED -> new PlacementAnswer.NameWanted();
       case OF_REGIONS -> new PlacementAnswer.OfRegions(in.u64(), list(in, AnswerCodec::regionAnswer));
       case ROUTES -> new PlacementAnswer.Routes(in.u64(), in.u64(), ledRegions(in));

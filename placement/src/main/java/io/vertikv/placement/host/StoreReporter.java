@@ -5,7 +5,6 @@ import io.vertikv.placement.driver.StoreAnswer;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.store.loop.Loop;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -27,10 +26,10 @@ public final class StoreReporter {
    *
    * @param name       empty: the store has none
    * @param oldestRead the least timestamp that a transaction of the front end here reads at; 0: there is none
-   * @param keepFrom   receives {@link PlacementAnswer.OfStore#keepFrom} of each answer
+   * @param answered   receives each answer to a heartbeat
    */
   public record Facts(ClusterCommand.PutStore registration, String name,
-      Supplier<StoreReport> store, LongSupplier oldestRead, LongConsumer keepFrom) {}
+      Supplier<StoreReport> store, LongSupplier oldestRead, Consumer<PlacementAnswer.OfStore> answered) {}
 
   private final Loop loop;
   private final PlacementClient client;
@@ -99,7 +98,7 @@ public final class StoreReporter {
     boolean moved = client.leaderStore() != 0 && client.leaderStore() != lastLeader;
     boolean changed = moved || lastStore == null || lastStore.regions() != now.regions()
         || lastStore.leaders() != now.leaders() || lastStore.condition().slowScore() != now.condition().slowScore()
-        || lastRead == 0 && oldestRead != 0;
+        || now.condition().usage().differsFrom(lastStore.condition().usage()) || lastRead == 0 && oldestRead != 0;
     boolean wasRegistered = registered;
     boolean waiting = wasRegistered && standing instanceof StoreStanding.Waiting;
     if (!changed && !waiting && nowMillis() - storeMillis < STORE_MILLIS) return;
@@ -107,11 +106,11 @@ public final class StoreReporter {
     lastLeader = client.leaderStore();
     client.ask(new PlacementRequest.OfStore(now, oldestRead, stopping), PATIENCE_MILLIS, answer -> {
       askingStore = false;
-      if (answer instanceof PlacementAnswer.OfStore(long heardBy, StoreAnswer said, long keepFrom, String waitsFor)) {
+      if (answer instanceof PlacementAnswer.OfStore heard) {
         lastRead = oldestRead;
-        facts.keepFrom.accept(keepFrom);
-        storeHeard(now, heardBy, said);
-        if (wasRegistered && said == StoreAnswer.WELCOME) waitFor(waitsFor);
+        facts.answered.accept(heard);
+        storeHeard(now, heard.term(), heard.answer());
+        if (wasRegistered && heard.answer() == StoreAnswer.WELCOME) waitFor(heard.waitsFor());
       } else {
         notHeard(answer);
       }

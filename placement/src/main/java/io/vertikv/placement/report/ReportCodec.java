@@ -18,7 +18,8 @@ import java.util.List;
  * descriptor      id u64 | start | end | version u64 | conf version u64 | count u8 (peer u64, store u64, role u8)*
  * traffic         queries | bytes
  * store report    version u8 = 1 | store u64 | capacity | used | available | regions | leaders | slow score u8 | busy snapshots
- *                   | loops, unless 1
+ *                   | loops, unless 1 and last | usage, unless all 0
+ * usage           loops permille | workers permille | cache permille | traffic missed
  * </pre>
  */
 public final class ReportCodec {
@@ -119,7 +120,12 @@ public final class ReportCodec {
     out.varint(report.regions()).varint(report.leaders());
     StoreReport.Condition condition = report.condition();
     out.u8(condition.slowScore()).varint(condition.busySnapshots());
-    if (condition.loops() > 1) out.varint(condition.loops());
+    StoreUsage usage = condition.usage();
+    boolean hasUsage = !usage.equals(StoreUsage.NONE);
+    if (condition.loops() > 1 || hasUsage) out.varint(condition.loops());
+    if (hasUsage)
+      write(usage.misses(),
+          out.varint(usage.loopsPermille()).varint(usage.workersPermille()).varint(usage.cachePermille()));
     return out.toByteArray();
   }
 
@@ -128,12 +134,17 @@ public final class ReportCodec {
     in.expectVersion(VERSION, "store report");
     try {
       StoreReport report = new StoreReport(in.u64(), new StoreReport.Disk(in.varint(), in.varint(), in.varint()),
-          number(in), number(in), new StoreReport.Condition(in.u8(), number(in), in.remaining() > 0 ? number(in) : 1));
+          number(in), number(in), condition(in));
       in.expectEnd();
       return report;
     } catch (IllegalArgumentException notAReport) {
       throw new MalformedBytes(notAReport.getMessage());
     }
+  }
+
+  private static StoreReport.Condition condition(ByteReader in) {
+    return new StoreReport.Condition(in.u8(), number(in), in.remaining() > 0 ? number(in) : 1,
+        in.remaining() > 0 ? new StoreUsage(number(in), number(in), number(in), traffic(in)) : StoreUsage.NONE);
   }
 
   private static int number(ByteReader in) {

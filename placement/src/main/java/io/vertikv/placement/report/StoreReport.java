@@ -20,12 +20,17 @@ public record StoreReport(long store, Disk disk, int regions, int leaders, Condi
    * @param busySnapshots being sent, received or applied
    * @param loops that run regions
    */
-  public record Condition(int slowScore, int busySnapshots, int loops) {
+  public record Condition(int slowScore, int busySnapshots, int loops, StoreUsage usage) {
     public static final Condition GOOD = new Condition(1, 0);
 
     /** Of a store with one loop. */
     public Condition(int slowScore, int busySnapshots) {
       this(slowScore, busySnapshots, 1);
+    }
+
+    /** Of a store that does not report its usage. */
+    public Condition(int slowScore, int busySnapshots, int loops) {
+      this(slowScore, busySnapshots, loops, StoreUsage.NONE);
     }
 
     public Condition {

@@ -26,7 +26,7 @@ import java.util.Queue;
  * {@link HotRegions}.
  *
  * <p>The leaders of one slot's regions move together. When balancing has no move, the leaders of divided slots are gathered; see
- * {@link SlotLeaderMoves}.
+ * {@link SlotLeaderMoves}. While the {@link LeaderLayout} has one store lead all regions, {@link GatherLeaders} decides instead.
  */
 public final class BalanceLeaders implements Scheduler {
   private static final int STORES_TRIED = 5;
@@ -43,6 +43,10 @@ public final class BalanceLeaders implements Scheduler {
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
     if (view.operators().full(OperatorKind.LEADER, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
+    if (view.layout().plan().isGathered()) {
+      decided.clear();
+      return GatherLeaders.propose(view, tally);
+    }
     Proposal next = nextDecided(view);
     if (next != null) return next;
     List<StoreEntry> stores = new ArrayList<>();

@@ -36,7 +36,9 @@ final class BalanceObstacles {
     this.tally = tally;
     regionSwitches = Hindrance.switchedOff(view, SchedulerName.BALANCE_REGIONS, PlacementSetting.REGION_OPERATORS_MAX,
         PlacementSetting.STORE_ADDS_PER_MINUTE, PlacementSetting.STORE_REMOVES_PER_MINUTE);
-    leaderSwitches = Hindrance.switchedOff(view, SchedulerName.BALANCE_LEADERS, PlacementSetting.LEADER_OPERATORS_MAX);
+    leaderSwitches = view.layout().plan().isGathered()
+        ? List.of()
+        : Hindrance.switchedOff(view, SchedulerName.BALANCE_LEADERS, PlacementSetting.LEADER_OPERATORS_MAX);
     List<StoreEntry> live = view.stores().stream()
         .filter(store -> view.state(store).takesMore() && store.report() != null).toList();
     leaderGapMin = BalanceLeaders.gapMin(view.regions().size() / Math.max(1, live.size()), view);

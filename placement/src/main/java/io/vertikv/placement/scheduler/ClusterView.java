@@ -47,7 +47,7 @@ public final class ClusterView {
   private final Map<String, List<Demand>> attainable = new HashMap<>();
 
   /** What is soft. */
-  public record SoftTables(StoreTable stores, RegionTable regions, OperatorTable operators) {}
+  public record SoftTables(StoreTable stores, RegionTable regions, OperatorTable operators, LeaderLayout layout) {}
 
   /** @param leaderShare by store; see {@link SlowStores#leaderShare} and {@link StartedStores#leaderShare} */
   public ClusterView(ClusterState record, SoftTables beliefs, LongToDoubleFunction leaderShare, RandomGenerator random,
@@ -78,6 +78,8 @@ public final class ClusterView {
   public RegionTable regions() { return beliefs.regions(); }
 
   public OperatorTable operators() { return beliefs.operators(); }
+
+  public LeaderLayout layout() { return beliefs.layout(); }
 
   /** Without the gateways, so that no scheduler can choose one or count it in a mean. */
   public List<StoreEntry> stores() {

@@ -31,6 +31,7 @@ public final class HotRegions implements Scheduler {
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
     if (view.operators().full(OperatorKind.HOT, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
+    if (view.layout().plan().isGathered()) return tally.none(name(), Reason.NOTHING_TO_DO);
     Proposal leader = new Pass(view, tally, true).propose();
     return leader != null ? leader : new Pass(view, tally, false).propose();
   }

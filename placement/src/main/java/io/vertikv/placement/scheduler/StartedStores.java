@@ -57,7 +57,7 @@ public final class StartedStores {
         .toList();
     boolean loaded = leading.stream().mapToLong(view::leaderLoad).average().orElse(0) >= view
         .get(PlacementSetting.HOT_LOAD_MIN);
-    long earliestMillis = leading.stream().mapToLong(this::startMillis).min().orElse(Long.MAX_VALUE);
+    long earliestMillis = leading.stream().mapToLong(store -> startMillis(store.id())).min().orElse(Long.MAX_VALUE);
     starts.forEach((id, start) -> {
       StoreEntry store = view.store(id);
       if (store == null || !ClusterView.isCatchingUp(store)) start.ableMillis += elapsedMillis;
@@ -68,8 +68,9 @@ public final class StartedStores {
         .removeIf(each -> each.getValue().ableMillis >= SlowStores.RETURN_MILLIS && view.store(each.getKey()) == null);
   }
 
-  private long startMillis(StoreEntry store) {
-    Start start = starts.get(store.id());
+  /** When the store's process has started; the least number for a start before this placement leader's. */
+  public long startMillis(long store) {
+    Start start = starts.get(store);
     return start == null ? Long.MIN_VALUE : start.startMillis;
   }
 }

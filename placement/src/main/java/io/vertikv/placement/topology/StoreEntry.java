@@ -5,6 +5,7 @@ import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.rule.Isolation;
 import io.vertikv.placement.rule.StoreLabels;
 import java.util.Collection;
@@ -166,6 +167,8 @@ public final class StoreEntry {
   public InFlight inFlight() {
     return inFlight;
   }
+
+  public StoreUsage usage() { return report == null ? StoreUsage.NONE : report.condition().usage(); }
 
   public int slowScore() { return report == null ? 1 : report.condition().slowScore(); }
 }

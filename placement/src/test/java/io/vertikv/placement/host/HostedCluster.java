@@ -24,6 +24,7 @@ import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.placement.tso.ScriptedGroup;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
@@ -207,7 +208,7 @@ final class HostedCluster {
     }
 
     void boot() {
-      host = new PlacementHost(loop, replica.oracle.commands(), this, version, RegionSlots.NONE,
+      host = new PlacementHost(loop, replica.oracle.commands(), this, version, RegionSlots.NONE, new Succession(0),
           new SplittableRandom(store));
       replica.oracle.watch(host);
       handler = new PlacementHandler(host, replica::leaderStore, orders -> regionReporter.obey(orders),
@@ -218,7 +219,7 @@ final class HostedCluster {
           handler);
       reporter = new StoreReporter(loop, client, new StoreReporter.Facts(
           new ClusterCommand.PutStore(store, address, StoreLabels.NONE, gateway), name, this::storeReport,
-          () -> oldestRead, ts -> kept = ts));
+          () -> oldestRead, answer -> kept = answer.keepFrom()));
       regionReporter = new RegionReporter(loop, this, version, this::sendReports);
     }
 

@@ -60,10 +60,10 @@ class LeaderChoiceTest {
   void itFollowsTheLeaderOfTheOnlyRegionAlsoWithoutProbes() {
     onlyRegionLeader = 2;
     zone = Set.of(3L);
-    assertEquals(to(2, Cause.ONLY_REGION), at(1));
+    assertEquals(to(2, Cause.ALL_REGIONS), at(1));
     assertEquals(Optional.empty(), at(2));
     probes = false;
-    assertEquals(to(2, Cause.ONLY_REGION), at(1));
+    assertEquals(to(2, Cause.ALL_REGIONS), at(1));
   }
 
   @Test

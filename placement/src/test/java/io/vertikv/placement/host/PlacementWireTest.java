@@ -24,6 +24,7 @@ import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -86,11 +87,11 @@ class PlacementWireTest {
 
   @Test
   void theAnswersBytesArePinned() {
-    pinned("01 01 0000000000000009 01 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, ""));
-    pinned("01 01 0000000000000009 02 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.UNKNOWN, 7, ""));
-    pinned("01 01 0000000000000009 03 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.REMOVED, 7, ""));
+    pinned("01 01 0000000000000009 01 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "", Succession.Plan.SPREAD));
+    pinned("01 01 0000000000000009 02 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.UNKNOWN, 7, "", Succession.Plan.SPREAD));
+    pinned("01 01 0000000000000009 03 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.REMOVED, 7, "", Succession.Plan.SPREAD));
     pinned("01 08 0000000000000009 01 0000000000000007 02 6e6f",
-        new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "no"));
+        new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "no", Succession.Plan.SPREAD));
     pinned("01 09", new PlacementAnswer.NameWanted());
     pinned("01 02 0000000000000009 03 01 02" + ORDER_BYTES + "03" + DESCRIPTOR, new PlacementAnswer.OfRegions(9,
         List.of(RegionAnswer.NOTHING, new RegionAnswer.Do(ORDER), new RegionAnswer.Stale(REGION))));

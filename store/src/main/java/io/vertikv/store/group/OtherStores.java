@@ -13,15 +13,19 @@ import java.util.function.LongPredicate;
 public final class OtherStores {
   private final LongPredicate links;
   private final StoreSupports supports;
+  private final Succession succession;
   private final Map<Long, Boolean> reached = new TreeMap<>();
 
   /** @param links whether the loop has a direct connection to a store at this moment */
-  public OtherStores(LongPredicate links, StoreSupports supports) {
+  public OtherStores(LongPredicate links, StoreSupports supports, Succession succession) {
+    this.succession = succession;
     this.links = links;
     this.supports = supports;
   }
 
   StoreSupports supports() { return supports; }
+
+  Succession succession() { return succession; }
 
   boolean reaches(long store) {
     Boolean known = reached.get(store);

@@ -1,5 +1,6 @@
 package io.vertikv.store.group;
 
+import io.vertikv.raft.ElectionTurn;
 import io.vertikv.raft.RaftNode;
 import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.RestoredState;
@@ -217,6 +218,7 @@ public final class RaftGroup implements AckTarget {
 
   /** It leads nobody and nobody else is known to: there is no reason to wait for a timeout. */
   public void campaign() {
+    node.takeTurn(electionTurn());
     node.campaign();
     pump();
   }
@@ -248,9 +250,18 @@ public final class RaftGroup implements AckTarget {
     ElectionLimiter elections = host.wire().elections();
     boolean mayBegin = !node.isLeader() && !node.isCampaigning();
     if (mayBegin && !elections.mayBegin(nowNanos)) return;
+    node.takeTurn(electionTurn());
     node.tick(nowNanos);
     if (mayBegin && node.isCampaigning()) elections.begun(this, nowNanos);
   }
+
+  private ElectionTurn electionTurn() {
+    Succession succession = host.wire().stores().succession();
+    return node.isLeader() || !succession.plan().isGathered() ? ElectionTurn.ANY : succession.turnAfter(leaderStore());
+  }
+
+  /** Whether this replica follows, and is meant to take over when its leader stops or fails. */
+  public boolean isSuccessor() { return electionTurn() == ElectionTurn.FIRST; }
 
   /**
    * False while it is idle: nothing is under way, and its leader's store is watched instead of its leader. A retired replica wants

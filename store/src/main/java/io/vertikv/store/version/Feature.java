@@ -118,7 +118,9 @@ public enum Feature {
   /** A restore that is no job has a token for the write fence, and needs no permission for STANDBY or SQL to take the fence. */
   LOCAL_RESTORE_TOKENS(32),
   /** A cursor of a snapshot may have only the start of the name of a key, or of a stream's group. */
-  SHORT_CURSORS(32);
+  SHORT_CURSORS(32),
+  /** Stores report what they use, and placement may gather all leaders on one store, with settings for that. */
+  GATHERED_LEADERS(32);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

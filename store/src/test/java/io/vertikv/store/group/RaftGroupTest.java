@@ -72,7 +72,7 @@ class RaftGroupTest {
   private final SegmentedLog log = SegmentedLog.open(new SimLogDevice(new SplittableRandom(1)),
       RaftLogConfig.defaults());
   private final StoreSupports supports = new StoreSupports(1);
-  private final OtherStores stores = new OtherStores(_ -> true, supports);
+  private final OtherStores stores = new OtherStores(_ -> true, supports, new Succession(0));
   private GroupLimits limits = SMALL;
   private SnapshotPort snapshots = SnapshotPort.NONE;
   private CatchUpBudget budget = new CatchUpBudget(0, 1 << 20);

@@ -5,6 +5,7 @@ import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.ApplyMarks;
 import io.vertikv.store.group.StoreSupports;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.group.catchup.CatchUpBudget;
 import io.vertikv.store.group.member.Tombstones;
 import io.vertikv.store.health.RollbackCheck;
@@ -38,6 +39,8 @@ public final class SharedStore {
   private final RegionHost host;
   private final RollbackCheck rollbackCheck;
   private final StoreSupports supports;
+  private final Succession succession;
+  private final UsageMeter usage;
   private final CatchUpBudget catchUpBudget;
   private final RequestDispatcher dispatcher = new RequestDispatcher();
   private final StoreConditions conditions = new StoreConditions();
@@ -50,6 +53,8 @@ public final class SharedStore {
     CoreConfig config = ports.config();
     rollbackCheck = openRollbackCheck();
     supports = new StoreSupports(ports.secureRandom().get().nextLong());
+    succession = new Succession(ports.store());
+    usage = new UsageMeter(storage.clientWorkers(), ports.links().home()::nanoTime);
     catchUpBudget = new CatchUpBudget(config.catchUpBytesPerSecond(),
         config.raft().inflightBytesMax() / ports.links().loops().size(), ports.throttle());
     ReplicaAbsorber.removeCovered(engine);
@@ -68,7 +73,7 @@ public final class SharedStore {
     ports.links().loops().forEach(storage::apply);
     host = new RegionHost(
         new RegionHost.Shared(engine, storage.log(), storage.writer(), storage::apply, storage.workers(),
-            storage.longWorkers(), storage.splitWorkers(), storage.clientWorkers(),
+            storage.longWorkers(), storage.splitWorkers(), usage.workers(),
             config.raft(), config.limits(), config.region(), ports.probe()::machine,
             ports.probe().breakdown(quarantine), ports.version()),
         config.changeFormat(), config.units().counting());
@@ -119,6 +124,10 @@ public final class SharedStore {
   RollbackCheck rollbackCheck() { return rollbackCheck; }
 
   StoreSupports supports() { return supports; }
+
+  public Succession succession() { return succession; }
+
+  UsageMeter usage() { return usage; }
 
   CatchUpBudget catchUpBudget() { return catchUpBudget; }
 

@@ -6,6 +6,7 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.host.LeaderEvacuation;
 import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.health.LoopSampler;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.health.ProbedStatus;
@@ -49,6 +50,7 @@ public final class StoreHealth {
   /** Null if the node has no placement. */
   private final PlacementPeer peer;
   private final RegionLoops loops;
+  private final Succession succession;
   private final LeaderEvacuation placementGroup;
   /** By loop. */
   private final List<LeaderEvacuation> regions;
@@ -78,6 +80,7 @@ public final class StoreHealth {
     conditions = store.conditions();
     home = ports.links().home();
     this.loops = loops;
+    succession = store.succession();
     placementGroup = evacuation(home, peer == null ? List::of : peer::led);
     regions = loops.all().stream().map(each -> evacuation(each.loop(), each::led)).toList();
     logBefore = ports.storage().logProgress();
@@ -87,7 +90,7 @@ public final class StoreHealth {
 
   private LeaderEvacuation evacuation(Loop loop, Supplier<List<LeaderHandOver.Led>> led) {
     CoreProbe probe = ports.probe();
-    return new LeaderEvacuation(loop, probe.performs(CoreProbe.Duty.EVACUATE) ? led : List::of,
+    return new LeaderEvacuation(loop, probe.performs(CoreProbe.Duty.EVACUATE) ? led : List::of, succession::heir,
         probe.performs(CoreProbe.Duty.RESIGN) ? RaftGroup::resign : _ -> {});
   }
 

@@ -122,7 +122,7 @@ public final class StoreLoop {
     Transport transport = ports.links().transport(loop);
     boolean awaitsGenerations = ports.probe().performs(CoreProbe.Duty.AWAIT_GENERATIONS);
     raftTransport = ports.probe().raftTransport(awaitsGenerations ? store.rollbackCheck().guard(transport) : transport);
-    otherStores = new OtherStores(other -> ports.links().reaches(loop, other), store.supports());
+    otherStores = new OtherStores(other -> ports.links().reaches(loop, other), store.supports(), store.succession());
     wire = newWire();
     groups = new LoopGroups(dispatcher, this::unknownGroup, otherStores);
     groups.onBreakdown(this::broke);

@@ -15,12 +15,14 @@ import io.vertikv.placement.host.StoreReporter;
 import io.vertikv.placement.host.StoreStanding;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.version.ClusterUpgrade;
 import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.redis.type.SlotSpan;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
@@ -59,6 +61,8 @@ public final class StorePlacement {
   private final RegionHost regionHost;
   private final PlacementPeer peer;
   private final StoreHealth health;
+  private final Succession succession;
+  private final UsageMeter usage;
   private final Loop loop;
   private final PlacementHost host;
   private final PlacementHandler handler;
@@ -83,6 +87,8 @@ public final class StorePlacement {
     this.health = health;
     ports = store.ports();
     regionHost = store.host();
+    succession = store.succession();
+    usage = store.usage();
     this.loops = loops;
     loop = ports.links().background(loops.home().loop());
     StoreStorage storage = ports.storage();
@@ -91,7 +97,7 @@ public final class StorePlacement {
     repair = new PlacementRepair(peer.group(), store.groups()::placementPeerOn);
     leadership = new PlacementLeadership(ports.store(), peer.group(), probes, store.conditions());
     host = new PlacementHost(loop, oracle.commands(), repair, ports.version(),
-        region -> SlotSpan.of(region.range()).mainSlot().orElse(RegionSlots.NO_SLOT), ports.secureRandom().get());
+        region -> SlotSpan.of(region.range()).mainSlot().orElse(RegionSlots.NO_SLOT), succession, ports.secureRandom().get());
     oracle.watch(host);
     version = new StoreVersion(ports.version(), storage.folderFormat(), storage.versions(),
         storage.workers(), loop, transport);
@@ -111,7 +117,10 @@ public final class StorePlacement {
     keepFrom.accept(0);
     reporter = new StoreReporter(loop, client,
         new StoreReporter.Facts(ports.config().registration(), ports.config().name(), this::report,
-            () -> holds ? reads.oldest(loop.wallMillis()) : 0, keepFrom));
+            () -> holds ? reads.oldest(loop.wallMillis()) : 0, answer -> {
+              keepFrom.accept(answer.keepFrom());
+              succession.heard(answer.plan());
+            }));
     AtomicBoolean searching = new AtomicBoolean();
     for (StoreLoop each : loops.all())
       reports.add(new LoopReports(ports, each, peer, progresses, isReadyToLead, sender(each.loop()), searching));
@@ -152,7 +161,8 @@ public final class StorePlacement {
   private StoreReport report() {
     LoopReports.Counts sum = reports.stream().map(LoopReports::counts).reduce(LoopReports.Counts::plus).orElseThrow();
     return new StoreReport(ports.store(), ports.storage().space(), sum.held(), sum.led(),
-        new StoreReport.Condition(health.slowScore(), sum.snapshots(), reports.size()));
+        new StoreReport.Condition(health.slowScore(), sum.snapshots(), reports.size(),
+            ports.version().supports(Feature.GATHERED_LEADERS) ? usage.usage() : StoreUsage.NONE));
   }
 
   public PlacementClient client() { return client; }
@@ -196,7 +206,7 @@ public final class StorePlacement {
 
   private void handOver(Loop at, Supplier<List<LeaderHandOver.Led>> led, List<Long> stores, HandOverPace pace,
       Runnable done) {
-    LeaderHandOver handOver = new LeaderHandOver(store -> ports.links().reaches(at, store), stores, pace);
+    LeaderHandOver handOver = new LeaderHandOver(store -> ports.links().reaches(at, store), stores, succession::heir, pace);
     advance(at, () -> handOver.advance(led.get(), at.nanoTime()), done);
   }
 
@@ -217,6 +227,7 @@ public final class StorePlacement {
 
   /** Returns {@link StoreReporter#heardByTerm}. */
   long everySecond() {
+    usage.everySecond(loops.busyShares(), regionHost.cache(loops.home().loop()).readings());
     schedule();
     host.overview().ifPresent(repair::everySecond);
     if (ports.probe().performs(CoreProbe.Duty.MOVE_PLACEMENT_LEADER))

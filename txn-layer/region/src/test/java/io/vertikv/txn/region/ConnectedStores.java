@@ -2,10 +2,11 @@ package io.vertikv.txn.region;
 
 import io.vertikv.store.group.OtherStores;
 import io.vertikv.store.group.StoreSupports;
+import io.vertikv.store.group.Succession;
 
 /** The other stores of a test whose links never break, and whose stores exchange no heartbeats. */
 public final class ConnectedStores {
   private ConnectedStores() {}
 
-  public static OtherStores create() { return new OtherStores(_ -> true, new StoreSupports(0)); }
+  public static OtherStores create() { return new OtherStores(_ -> true, new StoreSupports(0), new Succession(0)); }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.cache;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The memory that the version caches of all regions on a store share: a busy region has what the others do not use. An object
@@ -16,16 +17,26 @@ public final class CacheBudget {
   /** A loop publishes its changes when they reach this part of the whole. */
   private static final int PENDING_PART = 4096;
 
+  /** The misses are totals since the start: rows that exist, and were read from the engine while the cache was tight. */
+  public record Readings(double usedShare, long missedRows, long missedBytes) {}
+
+  private static final class Misses {
+    final LongAdder rows = new LongAdder();
+    final LongAdder bytes = new LongAdder();
+  }
+
   private final long bytesMax;
+  private final Misses misses;
   private final AtomicLong used;
   /** The part of it that {@link EvictedKeys} take, which eviction does not free. */
   private final AtomicLong filters;
   /** Not yet added to {@link #used}: loops that updated it for every row would contend for it. */
   private long pending;
 
-  public CacheBudget(long bytesMax) { this(bytesMax, new AtomicLong(), new AtomicLong()); }
+  public CacheBudget(long bytesMax) { this(bytesMax, new AtomicLong(), new AtomicLong(), new Misses()); }
 
-  private CacheBudget(long bytesMax, AtomicLong used, AtomicLong filters) {
+  private CacheBudget(long bytesMax, AtomicLong used, AtomicLong filters, Misses misses) {
+    this.misses = misses;
     this.filters = filters;
     this.bytesMax = bytesMax;
     this.used = used;
@@ -33,7 +44,7 @@ public final class CacheBudget {
 
   /** The same budget. Any thread. */
   public CacheBudget forAnotherLoop() {
-    return new CacheBudget(bytesMax, used, filters);
+    return new CacheBudget(bytesMax, used, filters, misses);
   }
 
   void use(long deltaBytes) {
@@ -41,6 +52,18 @@ public final class CacheBudget {
     if (Math.abs(pending) < bytesMax / PENDING_PART) return;
     used.addAndGet(pending);
     pending = 0;
+  }
+
+  /** A value was read from the engine. A cache with room is only being filled. */
+  void missed(int valueBytes) {
+    if (!isTight()) return;
+    misses.rows.increment();
+    misses.bytes.add(valueBytes);
+  }
+
+  /** Of the whole store. Any thread. */
+  public Readings readings() {
+    return new Readings((double) used.get() / Math.max(1, bytesMax), misses.rows.sum(), misses.bytes.sum());
   }
 
   /** False: nothing was taken. */

@@ -183,6 +183,7 @@ public final class KeyTable {
     state.value = newest.value();
     state.commitTs = newest.commitTs();
     resized(KeyState.heapBytes(newest.value()));
+    if (newest.value() != null) budget.missed(newest.value().length);
   }
 
   /** Takes a row of the engine, unless something is known of its key. Only between operations. */

@@ -6,9 +6,10 @@ import io.vertikv.txn.region.apply.WrittenVersions;
 import io.vertikv.txn.region.cache.KeyTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Fills the {@link KeyTable} of a follower that is about to be given the leadership, so that it does not begin with an empty cache.
+ * Fills the {@link KeyTable} of a follower that is about to be given the leadership, or is the preferred successor, so that it does not begin with an empty cache.
  *
  * <p>{@link RegionPreload} reads the rows, and each applied entry overwrites those that it changes. So the table is exact when the replica
  * begins to serve, because it has applied all earlier entries by then (R4). Nothing reads the table before that. An entry that changes
@@ -25,11 +26,14 @@ final class FollowerCache {
   /** Null unless the table follows the applied entries. */
   private Loop.Cancellable expiry;
   private boolean loaded;
+  /** The earliest time at which {@link #keep} acts again. */
+  private long keepAgainNanos;
 
   FollowerCache(Loop loop, KeyTable table, RegionPreload preload) {
     this.loop = loop;
     this.table = table;
     this.preload = preload;
+    keepAgainNanos = loop.nanoTime();
   }
 
   /** Only while the replica does not serve. @param done runs once, when no further rows will be loaded */
@@ -40,6 +44,14 @@ final class FollowerCache {
     waiting.add(done);
     if (begins) begin();
     else if (loaded) release();
+  }
+
+  /** As {@link #load}, for a region that is being written. It acts seldom, since some entries empty the table. */
+  void keep() {
+    long nowNanos = loop.nanoTime();
+    if (nowNanos - keepAgainNanos < 0) return;
+    keepAgainNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(KEPT_MILLIS / 2);
+    load(() -> {});
   }
 
   private void begin() {

@@ -353,6 +353,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     for (LogEntry entry : entries) if (entry.kind() == EntryKind.NO_OP) role.opened(entry.term());
     activate();
     reconfiguration.applied(appliedIndex);
+    if (entries.getLast().kind() == EntryKind.COMMAND && group.isSuccessor() && !appliedReads.isSuspended())
+      runner.followerCache().keep();
     runner.openRows();
     if (runner.hasWork()) flush();
     if (afterApply != null) afterApply.forEach(loop::execute);

@@ -30,7 +30,7 @@ class LeaderHandOverTest {
     TestReplica stopping = replicas.all().stream().filter(each -> each.group.leads()).findFirst().orElseThrow();
     List<LeaderHandOver.Led> led = List
         .of(new LeaderHandOver.Led(stopping.group, stopping.region.reconfiguration()::transferLeader));
-    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), new HandOverPace(replicas.loop.nanoTime()));
+    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), () -> 0, new HandOverPace(replicas.loop.nanoTime()));
     assertTrue(handOver.advance(led, replicas.loop.nanoTime()), "no peer has answered yet");
 
     replicas.release();
@@ -60,7 +60,7 @@ class LeaderHandOverTest {
   void aBusyRegionWaitsForItsTurn() throws IOException {
     List<Long> targets = new ArrayList<>();
     List<LeaderHandOver.Led> led = recording(settledLeader(new TestReplicas(folder)), targets);
-    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), secondTurn());
+    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), () -> 0, secondTurn());
     long dueNanos = secondTurn().dueNanos(TestReplicas.REGION);
     assertTrue(handOver.advance(led, dueNanos - 1));
     assertEquals(List.of(), targets);
@@ -71,7 +71,7 @@ class LeaderHandOverTest {
   @Test
   void aRegionThatNoStoreCanTakeDoesNotDelayTheStop() throws IOException {
     List<LeaderHandOver.Led> led = recording(settledLeader(new TestReplicas(folder)), new ArrayList<>());
-    assertFalse(new LeaderHandOver(_ -> false, List.of(), secondTurn()).advance(led, 0));
+    assertFalse(new LeaderHandOver(_ -> false, List.of(), () -> 0, secondTurn()).advance(led, 0));
   }
 
   @Test
@@ -81,7 +81,7 @@ class LeaderHandOverTest {
     List<Long> others = replicas.others(leader).stream().map(each -> each.group.peer()).toList();
     for (List<Long> seniority : List.of(others, others.reversed(), others.subList(1, 2))) {
       List<Long> targets = new ArrayList<>();
-      new LeaderHandOver(_ -> true, seniority, new HandOverPace(0)).advance(recording(leader, targets), 0);
+      new LeaderHandOver(_ -> true, seniority, () -> 0, new HandOverPace(0)).advance(recording(leader, targets), 0);
       assertEquals(List.of(seniority.getFirst()), targets);
     }
   }

@@ -1,0 +1,50 @@
+package io.vertikv.placement.scheduler;
+
+import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.report.StoreUsage;
+import io.vertikv.placement.topology.StoreEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/**
+ * Judges by the stores' reports whether one store can lead all regions. Spread leaders need more of each resource in total than gathered
+ * ones, and the limit for gathering is far below that for spreading. So a steady load cannot move the leaders back and forth.
+ */
+final class LeaderLoad {
+  static final int SPREAD_PERMILLE = 700;
+  static final int GATHER_PERMILLE = 400;
+  /** Misses of the cache count if they are this part of the store's load. */
+  private static final int MISSED_PART = 10;
+  private static final long SECOND_MILLIS = 1_000;
+
+  private LeaderLoad() {}
+
+  /** The resource that limits a store which leads all regions; empty: none does. */
+  static Optional<SpreadCause> limitOf(StoreEntry store, ClusterView view) {
+    StoreUsage usage = store.usage();
+    long missedLoad = usage.misses().loadPerSecond(view.get(PlacementSetting.QUERY_COST_BYTES), SECOND_MILLIS);
+    if (missedLoad >= Math.max(view.get(PlacementSetting.HOT_LOAD_MIN), store.leaderLoad() / MISSED_PART))
+      return Optional.of(SpreadCause.CACHE);
+    if (usage.loopsPermille() >= SPREAD_PERMILLE) return Optional.of(SpreadCause.LOOPS);
+    return usage.workersPermille() >= SPREAD_PERMILLE ? Optional.of(SpreadCause.WORKERS) : Optional.empty();
+  }
+
+  /** Whether the work of all these stores together would leave the threads of one store much time. */
+  static boolean fitsThreads(List<StoreEntry> stores) {
+    int fewestLoops = stores.stream().mapToInt(LeaderLoad::loopsOf).min().orElse(1);
+    return inLoops(stores, StoreUsage::loopsPermille) < (long) GATHER_PERMILLE * fewestLoops
+        && inLoops(stores, StoreUsage::workersPermille) < (long) GATHER_PERMILLE * fewestLoops;
+  }
+
+  /** Whether the cached rows of all these stores would fit into one cache. A leader loads a region that is in use as a whole. */
+  static boolean fitsCache(List<StoreEntry> stores) {
+    return stores.stream().mapToInt(store -> store.usage().cachePermille()).sum() < SPREAD_PERMILLE;
+  }
+
+  private static long inLoops(List<StoreEntry> stores, ToIntFunction<StoreUsage> permille) {
+    return stores.stream().mapToLong(store -> (long) permille.applyAsInt(store.usage()) * loopsOf(store)).sum();
+  }
+
+  private static int loopsOf(StoreEntry store) { return store.report().condition().loops(); }
+}

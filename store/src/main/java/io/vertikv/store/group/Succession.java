@@ -1,0 +1,38 @@
+package io.vertikv.store.group;
+
+import io.vertikv.raft.ElectionTurn;
+
+/**
+ * What this store has last heard about gathered leaders: which store leads all groups, and which store should take them over. Groups
+ * elect separately, so without an agreed successor a failover would scatter the leaders. Any thread.
+ */
+public final class Succession {
+  /** @param leading 0: the leaders are spread. @param successor 0: no store could take over */
+  public record Plan(long leading, long successor) {
+    public static final Plan SPREAD = new Plan(0, 0);
+
+    public boolean isGathered() { return leading != 0; }
+  }
+
+  private final long self;
+  private volatile Plan plan = Plan.SPREAD;
+
+  public Succession(long self) { this.self = self; }
+
+  public Plan plan() { return plan; }
+
+  public void heard(Plan next) { plan = next; }
+
+  /** The place of this store's replica in an election after the loss of a leader on that store. */
+  public ElectionTurn turnAfter(long leaderStore) {
+    Plan now = plan;
+    if (now.successor == 0 || now.leading != leaderStore) return ElectionTurn.ANY;
+    return now.successor == self ? ElectionTurn.FIRST : ElectionTurn.LATER;
+  }
+
+  /** The store that should get the leaders which this store gives up; 0: the other stores share them. */
+  public long heir() {
+    Plan now = plan;
+    return now.leading == self ? now.successor : now.leading;
+  }
+}
