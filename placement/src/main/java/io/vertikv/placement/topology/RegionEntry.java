@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * A region as its leader last described it. There is one of these for each of maybe a million regions, so it is flat, and
- * keeps the descriptor that it has for as long as reports say the same. Only {@link RegionTable} changes what is reported.
+ * keeps the descriptor that it has for as long as reports say the same. Changed by {@link RegionTable} alone.
  */
 public final class RegionEntry {
   /** Loads forget half of what they were in about 42 s. */
@@ -40,8 +40,6 @@ public final class RegionEntry {
   long logPosition;
   /** For each peer, where it lies in its store's bag. */
   int[] slots;
-  /** The store to which an operator has sent the leadership; 0: none. */
-  private long chosenStore;
 
   RegionEntry(RegionReport first, long now) {
     region = first.region();
@@ -50,12 +48,6 @@ public final class RegionEntry {
     rangeSinceMillis = now;
     take(first, now);
   }
-
-  /** An operator sends the leadership to this store. */
-  public void chooseLeader(long store) { chosenStore = store; }
-
-  /** Whether the region is led where an operator has wanted it. */
-  public boolean isLedByChoice() { return chosenStore == leader().store(); }
 
   void take(RegionReport report, long now) {
     leaderPosition = region.peers().positionOf(report.leader().peer());

@@ -8,5 +8,9 @@ import io.vertikv.store.group.Succession;
 public final class ConnectedStores {
   private ConnectedStores() {}
 
-  public static OtherStores create() { return new OtherStores(_ -> true, new StoreSupports(0), new Succession(0)); }
+  public static OtherStores create() { return create(new Succession(0)); }
+
+  static OtherStores create(Succession succession) {
+    return new OtherStores(_ -> true, new StoreSupports(0), succession);
+  }
 }

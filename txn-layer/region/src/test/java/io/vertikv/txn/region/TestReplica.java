@@ -12,6 +12,7 @@ import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.writer.LogWriter;
@@ -63,6 +64,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   private static final SnapshotConfig SNAPSHOTS = new SnapshotConfig(1000, 500, 400, 0, 0, 2, 2, 50, 10, 500, 2_000, 0);
 
   public final long store;
+  public final Succession succession;
   public RegionExecutor region;
   public RaftGroup group;
   public RegionHost host;
@@ -87,6 +89,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   TestReplica(TestReplicas all, long store, Path folder) throws IOException {
     this.all = all;
     this.store = store;
+    succession = new Succession(store);
     this.folder = folder;
     this.device = new SimLogDevice(new SplittableRandom(store));
     start();
@@ -117,7 +120,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
         ClusterVersion.newest()), ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),
         all.addresses);
-    wire = new GroupWire(all.loop, this, ConnectedStores.create());
+    wire = new GroupWire(all.loop, this, ConnectedStores.create(succession));
     RegionHost.Hosted hosted = open(all.region, identity);
     for (Map.Entry<Long, RegionRecord> found : RegionHost.found(engine).entrySet()) {
       if (found.getKey() == TestReplicas.REGION) continue;

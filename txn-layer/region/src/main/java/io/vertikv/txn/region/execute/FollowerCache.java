@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Fills the {@link KeyTable} of a follower that is about to be given the leadership, or is the preferred successor, so that it does not begin with an empty cache.
+ * Fills the {@link KeyTable} of a follower that is about to be given the leadership, or is the preferred successor, so that it does not
+ * begin with an empty cache.
  *
  * <p>{@link RegionPreload} reads the rows, and each applied entry overwrites those that it changes. So the table is exact when the replica
  * begins to serve, because it has applied all earlier entries by then (R4). Nothing reads the table before that. An entry that changes
@@ -18,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 final class FollowerCache {
   /** A follower that is not the leader by then gives the memory back. */
   static final long KEPT_MILLIS = 15_000;
+  /** A successor reads a region at most once in this time, since some entries empty the table. */
+  static final long RELOAD_MILLIS = 60_000;
+  private static final long WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(KEPT_MILLIS / 2);
 
   private final Loop loop;
   private final KeyTable table;
@@ -26,14 +30,17 @@ final class FollowerCache {
   /** Null unless the table follows the applied entries. */
   private Loop.Cancellable expiry;
   private boolean loaded;
-  /** The earliest time at which {@link #keep} acts again. */
-  private long keepAgainNanos;
+  /** Of {@link #keep}: the entries in a window of time, that window's end, and the earliest time of the next load. */
+  private int windowEntries;
+  private long windowEndNanos;
+  private long reloadNanos;
 
   FollowerCache(Loop loop, KeyTable table, RegionPreload preload) {
     this.loop = loop;
     this.table = table;
     this.preload = preload;
-    keepAgainNanos = loop.nanoTime();
+    windowEndNanos = loop.nanoTime();
+    reloadNanos = windowEndNanos;
   }
 
   /** Only while the replica does not serve. @param done runs once, when no further rows will be loaded */
@@ -46,11 +53,20 @@ final class FollowerCache {
     else if (loaded) release();
   }
 
-  /** As {@link #load}, for a region that is being written. It acts seldom, since some entries empty the table. */
-  void keep() {
+  /**
+   * The preferred successor has applied so many entries. It loads a region that is written often, and keeps the rows while writes go on.
+   * An occasional write is not worth reading the region. Only while the replica does not serve.
+   */
+  void keep(int entries) {
     long nowNanos = loop.nanoTime();
-    if (nowNanos - keepAgainNanos < 0) return;
-    keepAgainNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(KEPT_MILLIS / 2);
+    if (nowNanos - windowEndNanos >= 0) {
+      windowEndNanos = nowNanos + WINDOW_NANOS;
+      windowEntries = 0;
+      if (expiry != null) load(() -> {});
+    }
+    windowEntries += entries;
+    if (expiry != null || !preload.isWorth(windowEntries) || nowNanos - reloadNanos < 0) return;
+    reloadNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(RELOAD_MILLIS);
     load(() -> {});
   }
 

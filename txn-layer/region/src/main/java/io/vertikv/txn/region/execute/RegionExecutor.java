@@ -353,8 +353,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     for (LogEntry entry : entries) if (entry.kind() == EntryKind.NO_OP) role.opened(entry.term());
     activate();
     reconfiguration.applied(appliedIndex);
-    if (entries.getLast().kind() == EntryKind.COMMAND && group.isSuccessor() && !appliedReads.isSuspended())
-      runner.followerCache().keep();
+    if (!role.leading() && !appliedReads.isSuspended() && group.isSuccessor())
+      runner.followerCache().keep(entries.size());
     runner.openRows();
     if (runner.hasWork()) flush();
     if (afterApply != null) afterApply.forEach(loop::execute);

@@ -89,6 +89,11 @@ final class RegionPreload {
     return table.count() >= missesMax;
   }
 
+  /** Whether so many entries within seconds justify a preload at a follower. An entry often has several writes. */
+  boolean isWorth(int entries) {
+    return entries >= Math.max(2, missesMax / 4);
+  }
+
   /** Reads the region without waiting for misses. @param ended runs when it is read, or the preload has given up */
   void start(Runnable ended) {
     clears = table.clears();

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.group.WriteBehind;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionConfig;
@@ -199,5 +200,53 @@ class FollowerCacheTest {
     assertFalse(next.region.dependsOnCache());
     transfer();
     assertFalse(next.region.dependsOnCache());
+  }
+
+  private void nameSuccessor() {
+    for (TestReplica each : replicas.all()) each.succession.heard(new Succession.Plan(leader.store, next.store));
+  }
+
+  private void writeOften() {
+    for (int i = 0; i < 3; i++) fill(i, i + 1);
+  }
+
+  @Test
+  void theSuccessorKeepsTheRowsOfABusyRegionAndWinsTheElection() {
+    nameSuccessor();
+    writeOften();
+    for (int i = 0; i < 6; i++) {
+      replicas.loop.elapse(FollowerCache.KEPT_MILLIS / 3);
+      leader.run(put("key 0", "new " + i));
+    }
+    replicas.loop.elapse(APPLIED_MILLIS);
+    assertEquals(0, replicas.others(leader).getLast().region.runner().stats().rowBytes());
+    replicas.cutOff(leader);
+    replicas.loop.until(next::serves);
+    replicas.loop.elapse(APPLIED_MILLIS);
+    assertEquals("new 5", inMemory("key 0"));
+    assertEquals(value(ROWS - 1), inMemory("key " + (ROWS - 1)));
+  }
+
+  @Test
+  void theSuccessorDoesNotReadARegionForAnOccasionalWrite() {
+    nameSuccessor();
+    for (int i = 0; i < 3; i++) {
+      fill(i, i + 1);
+      assertEquals(0, cachedBytes());
+      replicas.loop.elapse(FollowerCache.KEPT_MILLIS);
+    }
+  }
+
+  @Test
+  void theSuccessorWaitsBeforeItReadsARegionAgain() {
+    nameSuccessor();
+    writeOften();
+    change(Mode.EXCLUSIVE, tx -> tx.region().deleteRange(new KeyRange(bytes("key 10"), bytes("key 11"))));
+    replicas.loop.elapse(FollowerCache.KEPT_MILLIS);
+    writeOften();
+    assertEquals(0, cachedBytes());
+    replicas.loop.elapse(FollowerCache.RELOAD_MILLIS);
+    writeOften();
+    assertTrue(cachedBytes() > 50 * ROWS);
   }
 }
