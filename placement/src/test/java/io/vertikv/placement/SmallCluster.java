@@ -42,12 +42,12 @@ import java.util.SplittableRandom;
 
 /** A few stores and regions, written down by hand, for tests of one decision at a time. */
 public final class SmallCluster {
-  public final LeaderLayout layout = new LeaderLayout(Succession.Plan.SPREAD, _ -> 0, 0);
   public static final long MIB = 1 << 20;
   public static final long GIB = 1 << 30;
   public final StoreTable stores = new StoreTable();
   public final RegionTable regions = new RegionTable(stores, RegionSlots.NONE);
   public final OperatorTable operators = new OperatorTable(stores, regions, new IdPool(), store -> store);
+  private final LeaderLayout layout = new LeaderLayout(Succession.Plan.SPREAD, _ -> 0, 0);
   public ClusterState state = ClusterState.EMPTY;
   public long now = 1_000_000;
   public long slow;

@@ -30,6 +30,7 @@ import io.vertikv.placement.topology.StoreTable;
 import io.vertikv.store.group.Succession;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
@@ -144,6 +145,9 @@ public final class PlacementDriver {
     if (entry != null) entry.stopping(stopping);
   }
 
+  /** See {@link LeaderLayout#distant}. */
+  public void distant(Set<Long> distantStores) { layout.distant(distantStores); }
+
   public RegionAnswer heard(RegionReport report, long now) {
     return switch (regions.admit(report, record.config().get(PlacementSetting.QUERY_COST_BYTES), now)) {
       case ReportOutcome.Stale stale -> new RegionAnswer.Stale(stale.known());
@@ -164,12 +168,8 @@ public final class PlacementDriver {
     if (regions.gaps() == 0) wholeMillis = now;
     collecting = collecting && !complete(now);
     startedStores.advance(view);
-    if (collecting) {
-      rounds.collecting();
-    } else {
-      layout.advance(view);
-      rounds.turn(view);
-    }
+    if (collecting) rounds.collecting();
+    else rounds.turn(view);
     List<Order> orders = operators.tick(record.config(), now);
     survey.tick(view, census.needy(), collecting, votes);
     List<ClusterCommand> wishes = new ArrayList<>(housekeeping.wishes(view, !collecting, votes));
@@ -189,7 +189,7 @@ public final class PlacementDriver {
     AddOutcome outcome = operators.add(new Proposal(region, OperatorKind.ADMIN, wish, reason), record.config(), now);
     if (outcome instanceof AddOutcome.Added(Operator operator)) {
       manualSplits.started(operator);
-      if (wish instanceof OperatorGoal.MoveLeader(long store)) regions.get(region).chooseLeader(store);
+      if (wish instanceof OperatorGoal.MoveLeader(long store)) layout.transferred(region, store);
     }
     return outcome;
   }

@@ -10,7 +10,7 @@ import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.scheduler.ClusterView;
-import io.vertikv.placement.scheduler.LeaderLayout;
+import io.vertikv.placement.scheduler.LayoutStatus;
 import io.vertikv.placement.scheduler.MergeCheck;
 import io.vertikv.placement.scheduler.Obstacle;
 import io.vertikv.placement.scheduler.RegionCheck;
@@ -68,7 +68,10 @@ public final class PlacementQueries {
   public long nowMillis() { return view.now(); }
 
   /** Whether the leaders are gathered, and if not, why. */
-  public LeaderLayout layout() { return view.layout(); }
+  public LayoutStatus layout() { return view.layout().status(view); }
+
+  /** The store to which leaders are to move at this time; 0: none. */
+  public long gathersOn() { return view.layout().gathersOn(view); }
 
   public int regionCount() { return view.regions().size(); }
 

@@ -55,6 +55,7 @@ final class SchedulerRounds {
     room = (int) view.get(PlacementSetting.OPERATORS_PER_TICK_MAX);
     if (!view.config().runs(SchedulerName.EVICT_SLOW_STORE)) slowStores.forget();
     urgent.forEach(scheduler -> run(scheduler, view));
+    view.layout().advance(view);
     walk(view);
     balancing.forEach(scheduler -> run(scheduler, view));
   }

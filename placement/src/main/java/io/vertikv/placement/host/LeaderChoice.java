@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Where the placement group should be led, as its leader sees it at one moment. Pure. The first reason that applies decides:
  *
  * <ol>
- * <li>A store that leads all regions then gets its timestamps by a plain call.
+ * <li>The leader of the only region then gets its timestamps by a plain call.
+ * <li>So does the store on which the leaders are gathered, unless a rule wants leaders in a zone without that store.
  * <li>A rule wants the leaders in a zone, and this store is outside of it.
  * <li>Timestamps would cost clearly less at another store, within that zone if this store is in it.
  * </ol>
@@ -19,12 +21,13 @@ import java.util.Set;
  * @param self the store of the present leader
  * @param voters the stores of the group's voters
  * @param candidates the other voters' stores that keep up with the group, and are neither drained nor stopping
- * @param leading the store on which the leaders are gathered, or that leads the only region; 0: there is none
+ * @param onlyRegionLeader the store that leads the cluster's only region; 0: there are more, or it is not known
+ * @param gathersOn the store on which the leaders are gathered; 0: there is none
  * @param zone see {@link LeaderZone}
  * @param probed this store and those that answer its probes; empty while the cluster version has no probes
  */
-record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long leading, Set<Long> zone,
-    Map<Long, ProbedStatus> probed) {
+record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long onlyRegionLeader, long gathersOn,
+    Set<Long> zone, Map<Long, ProbedStatus> probed) {
   private static final double GAIN_MILLIS_MIN = 30;
   private static final double GAIN_SHARE_MIN = 1.0 / 3;
   private static final double UNREACHABLE = Double.POSITIVE_INFINITY;
@@ -49,6 +52,8 @@ record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long lea
   /** Empty: it should stay. */
   Optional<Move> move() {
     List<Long> healthy = candidates.stream().filter(this::isHealthy).toList();
+    long leading = onlyRegionLeader;
+    if (leading == 0 && (zone.isEmpty() || zone.contains(gathersOn))) leading = gathersOn;
     if (leading == self) return Optional.empty();
     if (healthy.contains(leading)) return Optional.of(new Move(leading, Cause.ALL_REGIONS));
     List<Long> inZone = healthy.stream().filter(zone::contains).toList();
@@ -70,9 +75,20 @@ record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long lea
 
   private boolean isClearlyCheaper(long store) {
     if (probed.isEmpty()) return false;
-    double present = costMillis(self);
-    // A leader that misses answers knows too little. If it has lost its quorum, Raft replaces it.
-    return present < UNREACHABLE && present - costMillis(store) >= Math.max(GAIN_MILLIS_MIN, present * GAIN_SHARE_MIN);
+    return isClearGain(costMillis(self), costMillis(store));
+  }
+
+  /** A store that misses answers knows too little. If it has lost its quorum, Raft replaces its leaders. */
+  private static boolean isClearGain(double presentMillis, double otherMillis) {
+    return presentMillis < UNREACHABLE
+        && presentMillis - otherMillis >= Math.max(GAIN_MILLIS_MIN, presentMillis * GAIN_SHARE_MIN);
+  }
+
+  /** The voters whose round trip to a quorum is clearly longer than that of another voter. */
+  static Set<Long> distant(Set<Long> voters, Map<Long, ProbedStatus> probed) {
+    double least = voters.stream().mapToDouble(store -> quorumMillis(store, voters, probed)).min().orElse(UNREACHABLE);
+    return voters.stream().filter(store -> isClearGain(quorumMillis(store, voters, probed), least))
+        .collect(Collectors.toSet());
   }
 
   /**
@@ -87,9 +103,12 @@ record LeaderChoice(long self, Set<Long> voters, List<Long> candidates, long lea
       if (led > 0) sum += led * roundTripMillis(probed, each.getKey(), store);
       leaders += led;
     }
-    double quorum = voters.stream().mapToDouble(voter -> roundTripMillis(probed, store, voter)).sorted()
+    return sum / Math.max(1, leaders) + quorumMillis(store, voters, probed);
+  }
+
+  private static double quorumMillis(long store, Set<Long> voters, Map<Long, ProbedStatus> probed) {
+    return voters.stream().mapToDouble(voter -> roundTripMillis(probed, store, voter)).sorted()
         .skip(voters.size() / 2).findFirst().orElseThrow();
-    return sum / Math.max(1, leaders) + quorum;
   }
 
   /**

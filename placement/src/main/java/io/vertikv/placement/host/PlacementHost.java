@@ -29,6 +29,7 @@ import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -113,6 +114,9 @@ public final class PlacementHost implements ClusterWatcher {
   }
 
   public boolean leads() { return driver != null; }
+
+  /** Only while the group is led here; see {@link PlacementLeadership#distantStores}. */
+  public void distant(Set<Long> stores) { driver.distant(stores); }
 
   /** What came of it, or empty: ask elsewhere. */
   Optional<PlacementAnswer> heard(PlacementRequest.OfStore request) {

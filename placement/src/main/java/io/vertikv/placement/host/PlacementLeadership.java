@@ -60,16 +60,23 @@ public final class PlacementLeadership {
 
   private LeaderChoice choice(PlacementQueries cluster, long firstRegionLeader) {
     PeerSet peers = group.membership().voters();
-    Set<Long> voters = new TreeSet<>();
-    for (int i = 0; i < peers.size(); i++) voters.add(group.addresses().storeOf(peers.at(i)));
     List<Long> candidates = group.status().peers().stream()
         .filter(peer -> peers.contains(peer.peer()) && keepsUp(peer))
         .map(peer -> group.addresses().storeOf(peer.peer())).filter(cluster::acceptsLeaders).toList();
     // Until all regions have reported, the zone is not known, and a move might have to be undone.
     if (cluster.collecting()) candidates = List.of();
-    long leading = cluster.regionCount() == 1 ? firstRegionLeader : cluster.layout().gathersOn(cluster.nowMillis());
-    return new LeaderChoice(self, voters, candidates, leading,
-        LeaderZone.of(cluster.record().rules(), cluster.stores(), self), probed());
+    return new LeaderChoice(self, voters(), candidates, cluster.regionCount() == 1 ? firstRegionLeader : 0,
+        cluster.gathersOn(), LeaderZone.of(cluster.record().rules(), cluster.stores(), self), probed());
+  }
+
+  /** The voters' stores from which a majority is clearly further away than from another one. */
+  public Set<Long> distantStores() { return LeaderChoice.distant(voters(), probed()); }
+
+  private Set<Long> voters() {
+    PeerSet peers = group.membership().voters();
+    Set<Long> voters = new TreeSet<>();
+    for (int i = 0; i < peers.size(); i++) voters.add(group.addresses().storeOf(peers.at(i)));
+    return voters;
   }
 
   private static boolean keepsUp(RaftStatus.PeerStatus peer) {

@@ -64,7 +64,7 @@ public final class EvictLeaders implements Scheduler {
     return null;
   }
 
-  /** A healthy voter on the leading store, or else where few regions are led; or null. */
+  /** A healthy voter on the heir of gathered leaders, or else where few regions are led; or null. */
   private static StoreEntry successor(RegionEntry region, ClusterView view) {
     StoreEntry best = null;
     for (RegionPeer peer : region.peers().list()) {
@@ -72,7 +72,7 @@ public final class EvictLeaders implements Scheduler {
       boolean can = peer.role() == PeerRole.VOTER && peer.id() != region.leader().id()
           && region.health().good(peer.id());
       if (!can || !view.acceptsLeaders(store) || !view.mayLead(region, store)) continue;
-      if (store.id() == view.layout().plan().leading()) return store;
+      if (store.id() == view.layout().plan().heirOf(region.leader().store())) return store;
       if (best == null || view.leaders(store) < view.leaders(best)) best = store;
     }
     return best;

@@ -22,7 +22,7 @@ final class GatherLeaders {
   private GatherLeaders() {}
 
   static Proposal propose(ClusterView view, SchedulerCounts tally) {
-    StoreEntry to = view.store(view.layout().gathersOn(view.now()));
+    StoreEntry to = view.store(view.layout().gathersOn(view));
     if (to == null) return tally.none(NAME, Reason.NOTHING_TO_DO);
     if (!view.wantsLeaders(to) || ClusterView.isCatchingUp(to)) return tally.none(NAME, Reason.NO_TARGET);
     Reason reason = Reason.BALANCED;
@@ -44,7 +44,8 @@ final class GatherLeaders {
       RegionEntry region = led.at((begin + i) % led.size());
       RegionPeer peer = region.peers().onStore(to.id());
       boolean able = peer != null && peer.role() == PeerRole.VOTER && region.health().good(peer.id());
-      if (able && !view.busy(region) && !region.isLedByChoice() && view.mayLead(region, to)) return region;
+      if (able && !view.busy(region) && !view.layout().isTransferred(region) && view.mayLead(region, to))
+        return region;
     }
     return null;
   }

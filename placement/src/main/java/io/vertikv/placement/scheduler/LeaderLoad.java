@@ -37,9 +37,13 @@ final class LeaderLoad {
         && inLoops(stores, StoreUsage::workersPermille) < (long) GATHER_PERMILLE * fewestLoops;
   }
 
-  /** Whether the cached rows of all these stores would fit into one cache. A leader loads a region that is in use as a whole. */
-  static boolean fitsCache(List<StoreEntry> stores) {
-    return stores.stream().mapToInt(store -> store.usage().cachePermille()).sum() < SPREAD_PERMILLE;
+  /**
+   * Whether the cached rows of all these stores would fit into one cache; a leader loads a region that is in use as a whole. Caches stay
+   * full after their load has ended, so it is also true if the load is too low for its misses to count.
+   */
+  static boolean fitsCache(List<StoreEntry> stores, ClusterView view) {
+    return stores.stream().mapToInt(store -> store.usage().cachePermille()).sum() < SPREAD_PERMILLE
+        || 2 * stores.stream().mapToLong(StoreEntry::leaderLoad).sum() < view.get(PlacementSetting.HOT_LOAD_MIN);
   }
 
   private static long inLoops(List<StoreEntry> stores, ToIntFunction<StoreUsage> permille) {

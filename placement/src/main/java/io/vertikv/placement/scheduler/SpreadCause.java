@@ -7,11 +7,11 @@ public enum SpreadCause {
   SETTING("gather-leaders is 0"),
   UPGRADE("the upgrade of the cluster is not finished"),
   STORES("there are more stores than replicas"),
-  LOOPS("the event loops of one store were the limit"),
-  WORKERS("the workers of one store were the limit"),
-  CACHE("the row cache of one store was too small for the data in use"),
+  LOOPS("the event loops of one store have reached their limit"),
+  WORKERS("the workers of one store have reached their limit"),
+  CACHE("the data in use has outgrown the cache of one store"),
   /** By an earlier placement leader, or before one of the first three causes has ended. */
-  EARLIER("they were spread earlier, and the load has not been low since");
+  EARLIER("they were spread earlier");
 
   private final String text;
 

@@ -30,9 +30,10 @@ class LeaderChoiceTest {
   private final Set<Long> drained = new HashSet<>();
   private Set<Long> zone = Set.of();
   private long onlyRegionLeader;
+  private long gathersOn;
   private boolean probes = true;
 
-  private Optional<Move> at(long self) {
+  private Map<Long, ProbedStatus> probed() {
     Map<Long, ProbedStatus> probed = new TreeMap<>();
     for (int store = 1; probes && store <= 3; store++) {
       SortedMap<Long, Integer> micros = new TreeMap<>();
@@ -41,8 +42,12 @@ class LeaderChoiceTest {
       probed.put((long) store,
           new ProbedStatus(null, paces[store], leaders[store], RoundTrips.of(micros, Integer::intValue)));
     }
+    return probed;
+  }
+
+  private Optional<Move> at(long self) {
     List<Long> others = VOTERS.stream().filter(store -> store != self && !drained.contains(store)).sorted().toList();
-    return new LeaderChoice(self, VOTERS, others, onlyRegionLeader, zone, probed).move();
+    return new LeaderChoice(self, VOTERS, others, onlyRegionLeader, gathersOn, zone, probed()).move();
   }
 
   private void link(int one, int other, int roundTrip) {
@@ -133,5 +138,29 @@ class LeaderChoiceTest {
       for (Optional<Move> move = at(1); move.isPresent(); move = at(move.get().store()))
         assertTrue(visited.add(move.get().store()), () -> Arrays.deepToString(millis));
     }
+  }
+
+  @Test
+  void itFollowsGatheredLeadersUnlessARuleWantsAnotherZone() {
+    gathersOn = 2;
+    assertEquals(to(2, Cause.ALL_REGIONS), at(1));
+    assertEquals(Optional.empty(), at(2));
+    zone = Set.of(3L);
+    assertEquals(to(3, Cause.ZONE), at(2));
+    assertEquals(Optional.empty(), at(3));
+    zone = Set.of(2L, 3L);
+    assertEquals(to(2, Cause.ALL_REGIONS), at(3));
+  }
+
+  @Test
+  void aStoreIsDistantOnlyIfAnotherIsClearlyNearerToAMajority() {
+    distant(1, 20);
+    assertEquals(Set.of(), LeaderChoice.distant(VOTERS, probed()));
+    distant(1, 230);
+    assertEquals(Set.of(1L), LeaderChoice.distant(VOTERS, probed()));
+    link(2, 3, 200);
+    assertEquals(Set.of(), LeaderChoice.distant(VOTERS, probed()));
+    distant(1, CUT);
+    assertEquals(Set.of(), LeaderChoice.distant(VOTERS, probed()));
   }
 }

@@ -73,6 +73,17 @@ class ReportFormatTest {
   }
 
   @Test
+  void theUsageFollowsTheLoopsOfAStoreReport() {
+    StoreReport report = new StoreReport(3, new StoreReport.Disk(300, 100, 200), 4, 2,
+        new StoreReport.Condition(80, 1, 1, new StoreUsage(1000, 5, 6, new Traffic(7, 300))));
+    String text = "01 0000000000000003 ac02 64 c801 04 02 50 01 01 e807 05 06 07 ac02";
+    assertArrayEquals(hex(text), ReportCodec.encode(report));
+    assertEquals(report, ReportCodec.storeReport(hex(text)));
+    for (String wrong : List.of(text.replace("e807", "e907"), text.replace(" 07 ac02", ""), text + "00"))
+      assertThrows(MalformedBytes.class, () -> ReportCodec.storeReport(hex(wrong)));
+  }
+
+  @Test
   void peersOfAJointPhaseAreReadFromTheMembership() {
     Membership joint = new Membership(PeerSet.of(1, 2, 4), PeerSet.of(1, 2, 3, 5), PeerSet.of(6), PeerSet.of(5));
     RegionPeers peers = RegionPeers.of(joint,

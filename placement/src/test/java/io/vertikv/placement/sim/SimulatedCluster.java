@@ -20,11 +20,13 @@ import io.vertikv.placement.report.RegionDescriptor;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +38,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.DoubleFunction;
 
 /**
  * Stores and regions in virtual time, which do what the driver under test orders and report what has become of it. Everything is
@@ -74,6 +77,10 @@ public final class SimulatedCluster {
   private List<SimulatedRegion> inOrder = List.of();
   /** Set before {@link #lead}. */
   RegionSlots slots = RegionSlots.NONE;
+  /** What the store of the next placement leader has heard. */
+  Succession.Plan heardPlan = Succession.Plan.SPREAD;
+  /** By store, from the share of the regions that it leads. */
+  DoubleFunction<StoreUsage> usage = _ -> StoreUsage.NONE;
   long transfers;
   long adds;
   long removes;
@@ -172,7 +179,7 @@ public final class SimulatedCluster {
 
   /** A placement leader begins, and everybody reports. */
   public void lead() {
-    driver = new PlacementDriver(state, slots, random, now);
+    driver = new PlacementDriver(state, slots, heardPlan, random, now);
     capacities.keySet().forEach(this::reportStore);
     List.copyOf(regions.values()).forEach(this::report);
   }
@@ -232,6 +239,12 @@ public final class SimulatedCluster {
     later(2_000, () -> report(region));
   }
 
+  /** A leader moves without an order of placement. */
+  void handOver(SimulatedRegion region, long store) {
+    moveLeader(region, region.region.peers().onStore(store).id());
+    report(region);
+  }
+
   public void revive(long store) {
     dead.remove(store);
     reportStore(store);
@@ -288,7 +301,9 @@ public final class SimulatedCluster {
     long full = used.getOrDefault(store, 0L) + otherFiles.getOrDefault(store, 0L);
     int peers = state.stores().get(store).life() == StoreLife.REMOVING ? peersOf(store) : 1;
     driver.heard(new StoreReport(store, new StoreReport.Disk(capacity, full, Math.max(0, capacity - full)), peers,
-        led.getOrDefault(store, 0), new StoreReport.Condition(slowScores.getOrDefault(store, 1), 0)), now);
+        led.getOrDefault(store, 0), new StoreReport.Condition(slowScores.getOrDefault(store, 1), 0, 1,
+            usage.apply((double) led.getOrDefault(store, 0) / Math.max(1, regions.size())))),
+        now);
   }
 
   private int peersOf(long store) {

@@ -7,11 +7,17 @@ import io.vertikv.raft.ElectionTurn;
  * elect separately, so without an agreed successor a failover would scatter the leaders. Any thread.
  */
 public final class Succession {
-  /** @param leading 0: the leaders are spread. @param successor 0: no store could take over */
+  /**
+   * @param leading   0: the leaders are spread
+   * @param successor 0: no store could take over
+   */
   public record Plan(long leading, long successor) {
     public static final Plan SPREAD = new Plan(0, 0);
 
     public boolean isGathered() { return leading != 0; }
+
+    /** The store that should get the leaders which that store gives up; 0: the other stores share them. */
+    public long heirOf(long store) { return store == leading ? successor : leading; }
   }
 
   private final long self;
@@ -30,9 +36,6 @@ public final class Succession {
     return now.successor == self ? ElectionTurn.FIRST : ElectionTurn.LATER;
   }
 
-  /** The store that should get the leaders which this store gives up; 0: the other stores share them. */
-  public long heir() {
-    Plan now = plan;
-    return now.leading == self ? now.successor : now.leading;
-  }
+  /** See {@link Plan#heirOf}. */
+  public long heir() { return plan.heirOf(self); }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.server.core;
 
 import io.vertikv.placement.host.RegionReplica;
+import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.tso.PlacementReplica;
 import io.vertikv.placement.tso.TimestampSource;
@@ -95,6 +96,8 @@ public interface CoreProbe {
   default TimestampSource relayedTimestamps(TimestampSource source) { return source; }
 
   default RegionReplica placedRegion(RegionReplica region) { return region; }
+
+  default Supplier<StoreUsage> reportedUsage(Supplier<StoreUsage> usage) { return usage; }
 
   // ---- front end
 

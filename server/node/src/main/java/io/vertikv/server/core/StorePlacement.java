@@ -62,7 +62,8 @@ public final class StorePlacement {
   private final PlacementPeer peer;
   private final StoreHealth health;
   private final Succession succession;
-  private final UsageMeter usage;
+  private final UsageMeter meter;
+  private final Supplier<StoreUsage> usage;
   private final Loop loop;
   private final PlacementHost host;
   private final PlacementHandler handler;
@@ -88,7 +89,8 @@ public final class StorePlacement {
     ports = store.ports();
     regionHost = store.host();
     succession = store.succession();
-    usage = store.usage();
+    meter = store.usage();
+    usage = ports.probe().reportedUsage(meter::usage);
     this.loops = loops;
     loop = ports.links().background(loops.home().loop());
     StoreStorage storage = ports.storage();
@@ -162,7 +164,7 @@ public final class StorePlacement {
     LoopReports.Counts sum = reports.stream().map(LoopReports::counts).reduce(LoopReports.Counts::plus).orElseThrow();
     return new StoreReport(ports.store(), ports.storage().space(), sum.held(), sum.led(),
         new StoreReport.Condition(health.slowScore(), sum.snapshots(), reports.size(),
-            ports.version().supports(Feature.GATHERED_LEADERS) ? usage.usage() : StoreUsage.NONE));
+            ports.version().supports(Feature.GATHERED_LEADERS) ? usage.get() : StoreUsage.NONE));
   }
 
   public PlacementClient client() { return client; }
@@ -227,7 +229,8 @@ public final class StorePlacement {
 
   /** Returns {@link StoreReporter#heardByTerm}. */
   long everySecond() {
-    usage.everySecond(loops.busyShares(), regionHost.cache(loops.home().loop()).readings());
+    meter.everySecond(loops.busyShares(), regionHost.cache(loops.home().loop()).readings());
+    if (host.leads()) host.distant(leadership.distantStores());
     schedule();
     host.overview().ifPresent(repair::everySecond);
     if (ports.probe().performs(CoreProbe.Duty.MOVE_PLACEMENT_LEADER))

@@ -85,4 +85,17 @@ class LeaderHandOverTest {
       assertEquals(List.of(seniority.getFirst()), targets);
     }
   }
+
+  @Test
+  void theHeirComesBeforeSeniorityUnlessItIsOutOfReach() throws IOException {
+    TestReplicas replicas = new TestReplicas(folder);
+    TestReplica leader = settledLeader(replicas);
+    List<Long> others = replicas.others(leader).stream().map(each -> each.group.peer()).toList();
+    long heir = others.getLast();
+    List<Long> targets = new ArrayList<>();
+    new LeaderHandOver(_ -> true, others, () -> heir, new HandOverPace(0)).advance(recording(leader, targets), 0);
+    new LeaderHandOver(store -> store != heir, others, () -> heir, new HandOverPace(0))
+        .advance(recording(leader, targets), 0);
+    assertEquals(List.of(heir, others.getFirst()), targets);
+  }
 }
