@@ -32,6 +32,7 @@ import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.service.FreshRoutes;
+import io.vertikv.proof.sim.service.LayoutTrial;
 import io.vertikv.proof.sim.service.QueueOrderTrial;
 import io.vertikv.proof.sim.service.ServiceTrial;
 import io.vertikv.proof.sim.sized.SizedPhase;
@@ -228,6 +229,7 @@ public final class SimRun {
     if (FreshRoutes.applies(cluster)) new FreshRoutes(cluster, this::step).await();
     if (rows.strike()) awaitRepair();
     if (cluster.has(SimFeature.QUEUES)) new QueueOrderTrial(cluster, this::step).run();
+    if (LayoutTrial.applies(cluster)) new LayoutTrial(cluster, this::step).run();
     if (cluster.has(SimFeature.SERVICE_CHECK)) new ServiceTrial(cluster, this::step).run();
     // A full cache refuses SQL's writes, and the service check leaves its fault in place.
     else if (cluster.has(SimFeature.SQL) && !cluster.has(SimFeature.EVICTION)) new SqlTrial(cluster, this::step).run();

@@ -13,6 +13,7 @@ import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.PlacementProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.store.version.Feature;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class SimClusterTest {
 
   private static PlacementConfig configured(PlacementProfile profile, PlacementConfig now, int regions,
       boolean healed) {
-    return profile.next(now, regions, healed).orElse(null) instanceof ClusterCommand.Configure change
+    return profile.next(now, Feature.NEWEST, regions, healed).orElse(null) instanceof ClusterCommand.Configure change
         ? now.with(change.changes())
         : now;
   }

@@ -76,6 +76,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   private final RandomGenerator loops;
   private final RandomGenerator searchRandom;
   private final SimPrograms programs;
+  private final SimUsage usage = new SimUsage(this);
   private final Membership founders;
   private final SortedMap<Long, Long> homes = new TreeMap<>();
   private final SortedMap<Long, StoreAddress> addresses = new TreeMap<>();
@@ -263,6 +264,8 @@ public final class SimCluster implements MutatedReplica.Finder {
   public ServiceOrder serviceOrder() { return serviceOrder; }
 
   public SimPrograms programs() { return programs; }
+
+  public SimUsage usage() { return usage; }
 
   public List<SimNode> nodes() { return nodes; }
 

@@ -8,14 +8,20 @@ import io.vertikv.placement.host.RegionReplica;
 import io.vertikv.placement.host.StoreStanding;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionReport;
+import io.vertikv.placement.scheduler.LayoutStatus;
+import io.vertikv.placement.scheduler.SpreadCause;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.server.admin.ClusterAdmin;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.StorePlacement;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.version.Feature;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** The operator's view of placement on one incarnation of a store. */
 public final class SimPlacement {
@@ -28,6 +34,7 @@ public final class SimPlacement {
   private final ClusterAdmin admin;
   private final StorePlacement placement;
   private long countedVisits;
+  private Succession.Plan tracedPlan = Succession.Plan.SPREAD;
 
   SimPlacement(SimStore store, SimCluster cluster, NodeCore core) {
     this.store = store;
@@ -71,9 +78,21 @@ public final class SimPlacement {
     if (host.overview().filter(overview -> !overview.record().rules().rules().isEmpty()).isPresent())
       cluster.acts(SimFeature.PLACEMENT_RULE);
     int regions = cluster.ledger().all().size();
-    host.overview()
-        .flatMap(overview -> cluster.profile().placement().next(overview.record().config(), regions, cluster.isCalm()))
-        .or(this::missingRule).ifPresent(this::proposeSetting);
+    host.overview().ifPresent(this::traceLayout);
+    host.overview().map(PlacementQueries::record)
+        .flatMap(record -> cluster.profile().placement().next(record.config(), record.versions().cluster(), regions,
+            cluster.isCalm()))
+        .or(this::missingRule).or(this::missingVersion).ifPresent(this::proposeSetting);
+  }
+
+  private void traceLayout(PlacementQueries overview) {
+    LayoutStatus now = overview.layout();
+    if (now.plan().equals(tracedPlan)) return;
+    tracedPlan = now.plan();
+    store.trace(now.plan().isGathered()
+        ? "gathers the leaders"
+        : "spreads the leaders: " + now.cause().map(SpreadCause::label).orElse(now.label()), now.plan().leading(),
+        now.plan().successor());
   }
 
   /** Adds what the placement leader has visited since the last call. Its count begins at zero with each term. */
@@ -87,6 +106,19 @@ public final class SimPlacement {
   private void proposeSetting(ClusterCommand command) {
     if (cluster.profile().isSized()) propose(command, () -> store.loop().execute(this::configure));
     else host.propose(command, outcome -> {});
+  }
+
+  /**
+   * Without an upgrade the stores have the newest version from the start, but leaders gather only when it is on record. Many mutations
+   * show only where several stores lead.
+   */
+  private Optional<ClusterCommand> missingVersion() {
+    if (!cluster.profile().placement().gathersLeaders() || cluster.programs().present()
+        || cluster.mutation() != Mutation.NONE)
+      return Optional.empty();
+    return host.overview().map(PlacementQueries::record)
+        .filter(record -> record.versions().cluster() < Feature.NEWEST)
+        .map(record -> new ClusterCommand.RaiseVersion(Feature.NEWEST, new TreeSet<>(record.stores().keySet())));
   }
 
   /** Not before it can be met, even if a store is yet to be lost. */
@@ -135,6 +167,7 @@ public final class SimPlacement {
   private static String describe(PlacementQueries driver) {
     StringBuilder all = new StringBuilder("\n  places regions, ").append(driver.gaps()).append(" gaps");
     if (driver.collecting()) all.append(", collecting");
+    all.append("\n    ").append(driver.layout().text());
     driver.stores().forEach(store -> all.append("\n    store ").append(store.record().id()).append(' ')
         .append(store.state()));
     for (RegionEntry region : driver.regionsFrom(Bytes.EMPTY, REGIONS_DESCRIBED))

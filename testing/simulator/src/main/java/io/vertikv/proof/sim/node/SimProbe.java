@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.host.RegionReplica;
+import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.tso.PlacementReplica;
 import io.vertikv.placement.tso.TimestampSource;
@@ -266,6 +267,11 @@ final class SimProbe implements CoreProbe {
   @Override
   public RegionReplica placedRegion(RegionReplica region) {
     return mutation.region(new SimPlacement.Obedient(store, region));
+  }
+
+  @Override
+  public Supplier<StoreUsage> reportedUsage(Supplier<StoreUsage> usage) {
+    return () -> cluster.usage().of(store, usage.get());
   }
 
   // ---- front end

@@ -11,6 +11,7 @@ import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -39,6 +40,9 @@ public final class PlacementProfile {
   private final double commands;
   private final int zones;
   private final int regionsMax;
+  private final Map<PlacementSetting, Long> layoutSettings = new EnumMap<>(PlacementSetting.class);
+  /** See {@link #isOverloaded}; 0: never. */
+  private long overloadRounds;
   private final Map<PlacementSetting, Long> settings = new EnumMap<>(PlacementSetting.class);
   private final Set<SchedulerName> schedulers = EnumSet.noneOf(SchedulerName.class);
 
@@ -71,6 +75,26 @@ public final class PlacementProfile {
     regionsMax = swarm.isCopySite()
         ? 0
         : random.nextInt(RUNS_PER_LARGE_RUN) == 0 ? MANY_REGIONS : 4 + random.nextInt(12);
+    setLayout(random);
+  }
+
+  private void setLayout(RandomGenerator random) {
+    layoutSettings.put(PlacementSetting.GATHER_LEADERS, (long) random.nextInt(2));
+    layoutSettings.put(PlacementSetting.SPREAD_AFTER_MILLIS, 1_000L + random.nextInt(3_000));
+    layoutSettings.put(PlacementSetting.GATHER_AFTER_MILLIS, 1_000L + random.nextInt(3_000));
+    overloadRounds = random.nextBoolean() ? 0 : 5 + random.nextInt(25);
+  }
+
+  /** Whether the run has drawn 1 for {@code gather-leaders}. A sized run draws nothing. */
+  public boolean gathersLeaders() {
+    return layoutSettings.getOrDefault(PlacementSetting.GATHER_LEADERS, 0L) == 1;
+  }
+
+  public boolean balancesLeaders() { return present && schedulers.contains(SchedulerName.BALANCE_LEADERS); }
+
+  /** Whether the stores report, at this time of the faults, a load that is too high for one store. */
+  public boolean isOverloaded(long nowNanos) {
+    return overloadRounds > 0 && nowNanos / FaultProfile.ROUND_NANOS / overloadRounds % 2 == 1;
   }
 
   private void set(RandomGenerator random) {
@@ -158,8 +182,9 @@ public final class PlacementProfile {
   }
 
   /** What is to be said next so that the record becomes what it shall be; empty: it is. */
-  public Optional<ClusterCommand> next(PlacementConfig now, int regions, boolean healed) {
+  public Optional<ClusterCommand> next(PlacementConfig now, int clusterVersion, int regions, boolean healed) {
     Map<PlacementSetting, Long> wanted = new EnumMap<>(settings);
+    if (clusterVersion >= Feature.GATHERED_LEADERS.since()) wanted.putAll(layoutSettings);
     // Without limits regions merge, and with them they split again. Like any other fault, that must end.
     boolean staysUnlimited = healed && now.get(PlacementSetting.SPLIT_REGION_KEYS) == NO_SPLIT;
     if (regions >= regionsMax || staysUnlimited) {

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.service;
 import static io.vertikv.proof.sim.kernel.SimViolation.check;
 import static io.vertikv.proof.sim.profile.FaultProfile.ROUND_NANOS;
 
+import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.proof.sim.fault.Sickness;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
@@ -11,6 +12,7 @@ import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.health.SlowScore;
+import io.vertikv.store.version.Feature;
 import java.util.List;
 
 /** A store that is stalled, slower than the others or far from them loses its leaders and gets some back later; among equally slow stores none does. */
@@ -131,9 +133,12 @@ final class SlowStoreChecks {
     cluster.trace().note(relieved.id(), led(relieved) > 0 ? "leads again" : "is no longer slow", 0, 0);
   }
 
-  /** It votes in a region whose leader leads more than balancing tolerates beside a store without leaders. */
+  /** Leaders are not to be gathered, and it votes in a region whose leader leads more than balancing tolerates beside a store without leaders. */
   private boolean isOwedLeaders(SimNode node) {
-    if (node.store().replicas().oracle().oracle().cluster().stores().get(node.id()).draining()) return false;
+    ClusterState record = node.store().replicas().oracle().oracle().cluster();
+    if (record.versions().cluster() >= Feature.GATHERED_LEADERS.since() && LayoutTrial.mayGather(cluster, record))
+      return false;
+    if (record.stores().get(node.id()).draining()) return false;
     return node.store().replicas().all().stream().map(SimReplica::group)
         .filter(group -> group.leaderStore() != 0 && group.membership().voters().contains(group.peer()))
         .anyMatch(group -> led(cluster.node(group.leaderStore())) >= 2);

@@ -1,0 +1,28 @@
+package io.vertikv.proof.sim.node;
+
+import io.vertikv.placement.report.StoreUsage;
+import io.vertikv.placement.report.Traffic;
+import java.util.OptionalInt;
+
+/** Simulated work takes no time, so the stores report a drawn load of their loops. Each store bears the share of the regions that it leads. */
+public final class SimUsage {
+  private final SimCluster cluster;
+  private OptionalInt fixedPermille = OptionalInt.empty();
+
+  SimUsage(SimCluster cluster) { this.cluster = cluster; }
+
+  /** From here on the only load is one that keeps the loops of a store that leads all regions busy for this share of the time. */
+  public void fix(int permille) { fixedPermille = OptionalInt.of(permille); }
+
+  StoreUsage of(SimStore store, StoreUsage measured) {
+    if (fixedPermille.isPresent()) return new StoreUsage(share(store, fixedPermille.getAsInt()), 0, 0, Traffic.NONE);
+    if (cluster.isCalm() || !cluster.profile().placement().isOverloaded(cluster.time().nowNanos())) return measured;
+    return new StoreUsage(share(store, StoreUsage.FULL), measured.workersPermille(), measured.cachePermille(),
+        measured.misses());
+  }
+
+  private int share(SimStore store, int permille) {
+    long led = store.replicas().all().stream().filter(replica -> replica.group().leads()).count();
+    return Math.clamp(permille * led / Math.max(1, cluster.ledger().all().size()), 0, StoreUsage.FULL);
+  }
+}
