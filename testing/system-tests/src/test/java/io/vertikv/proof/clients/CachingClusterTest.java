@@ -52,6 +52,7 @@ class CachingClusterTest {
   void whatIsCachedAtOneNodeIsInvalidWhenItChangesAtAnother() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, SETTINGS)) {
       cluster.start();
+      cluster.spreadLeaders();
       cluster.awaitLeader();
       cluster.split(REGIONS);
       for (ChaosNode node : cluster.nodes()) awaitTracking(node);

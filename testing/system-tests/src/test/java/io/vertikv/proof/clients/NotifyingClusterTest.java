@@ -49,6 +49,7 @@ class NotifyingClusterTest {
   void whatAnyNodeDoesIsHeardAtAnyOther() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
+      cluster.spreadLeaders();
       cluster.awaitLeader();
       // One region, led by one of them: events of all commands, in order, at each.
       for (ChaosNode node : cluster.nodes()) {

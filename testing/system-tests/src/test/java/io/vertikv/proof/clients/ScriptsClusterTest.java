@@ -44,6 +44,7 @@ class ScriptsClusterTest {
   void whatIsLoadedAtOneNodeIsCalledAtAll() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
+      cluster.spreadLeaders();
       cluster.awaitLeader();
       List<ChaosNode> nodes = cluster.nodes();
       try (Jedis first = client(nodes.getFirst())) {

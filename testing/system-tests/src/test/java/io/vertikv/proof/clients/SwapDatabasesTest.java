@@ -43,6 +43,7 @@ class SwapDatabasesTest {
   void everyNodeSeesASwapInAllRegionsAtOnce() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, List.of("--sync", "never"))) {
       cluster.start();
+      cluster.spreadLeaders();
       cluster.awaitLeader();
       write(cluster.node(0));
       swapAndRead(cluster.nodes());

@@ -85,6 +85,7 @@ class WaitForReplicasTest {
   void itWaitsUntilSoManyOthersHaveWhatWasWritten() throws Exception {
     try (ChaosCluster cluster = ChaosCluster.of(Shape.BARE, 3, Main.class, folder, SETTINGS)) {
       cluster.start();
+      cluster.spreadLeaders();
       for (ChaosNode node : cluster.nodes()) writeAllAndWait(node);
       ChaosNode away = cluster.node((cluster.awaitLeader() + 1) % 3);
       List<ChaosNode> left = cluster.nodes().stream().filter(node -> node != away).toList();

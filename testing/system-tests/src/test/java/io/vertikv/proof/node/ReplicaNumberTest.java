@@ -98,7 +98,7 @@ class ReplicaNumberTest {
     assertTrue(isWhole(asked, SHAPE.regions()));
   }
 
-  /** The founder has led all regions, and balancing leaves it its share. */
+  /** The founder has led all regions, and keeps some or all of them. */
   private void aBlockedDrainIsNamedEverywhere(List<TestNode> all) throws Exception {
     TestNode asked = all.getLast();
     String store = new JsonObject(page(all.getFirst(), "/cluster")).getLong("store").toString();

@@ -78,6 +78,7 @@ class SqlBankTest {
         List.of("--sync", "always", "--sql-read-committed", "true"))) {
       ports.addAll(cluster.serveSql());
       cluster.start();
+      cluster.spreadLeaders();
       ports.add(SqlNode.freePort());
       String nodes = cluster.nodes().stream().map(node -> "127.0.0.1:" + node.redisPort())
           .collect(Collectors.joining(","));

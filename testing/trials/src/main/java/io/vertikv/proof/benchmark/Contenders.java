@@ -276,6 +276,7 @@ final class Contenders {
     List<JsonObject> rows = new ArrayList<>();
     try (AdminPort admin = new AdminPort(ports.getFirst().admin())) {
       for (String scheduler : List.of("split", "hot-regions")) admin.change("schedulers/pause?name=" + scheduler);
+      new LeaderWatch(admin).forceSpread();
       admin.change("schedulers/resume?name=balance-leaders");
       await(regions + " regions with balanced leaders", () -> {
         rows.clear();

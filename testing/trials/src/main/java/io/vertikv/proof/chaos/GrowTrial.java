@@ -65,6 +65,7 @@ public final class GrowTrial {
   private void run() throws IOException, InterruptedException {
     List<ChaosNode> founders = stage.cluster().nodes().subList(0, stage.cluster().nodes().size() - 1);
     configure(founders.getFirst());
+    stage.cluster().spreadLeaders();
     BulkData bulk = new BulkData(megabytes);
     load(bulk, founders.getFirst());
     await("the data lies in " + regions + " regions, whole and spread", view -> view.regions() >= regions

@@ -52,6 +52,7 @@ public final class HotTrial {
   public static boolean run(Path folder, int clients, PrintWriter out) throws IOException, InterruptedException {
     try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, folder, List.of("--sync", "always"))) {
       cluster.start();
+      cluster.spreadLeaders();
       HotLoad load = HotLoad.start(cluster.nodes(), clients);
       try {
         new HotTrial(cluster, load, out).run();

@@ -116,7 +116,7 @@ public final class ManyTrial {
     say("%s, idle: CPU of the nodes%s of a core", when, text);
   }
 
-  private void spread() throws InterruptedException {
+  private void spread() throws IOException, InterruptedException {
     long beganNanos = System.nanoTime();
     layout.awaitSpread();
     say("leaders are spread over the stores after %.1f s", seconds(beganNanos));

@@ -71,6 +71,7 @@ public final class BusyTrial {
     List<String> settings = List.of("--sync", "always", "--server-busy-reply-threshold", plan.thresholdMillis + "ms");
     try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, folder, settings)) {
       cluster.start();
+      cluster.spreadLeaders();
       try {
         return new BusyTrial(cluster, plan, out).run();
       } catch (TrialFailed failed) {

@@ -1,5 +1,6 @@
 package io.vertikv.proof.chaos.cluster;
 
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.proof.run.Credentials;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -80,6 +81,11 @@ public final class AdminPort implements AutoCloseable {
         throw new ChaosFailed(page + " was refused: " + said.body().strip());
       Thread.sleep(PAUSE_MILLIS);
     }
+  }
+
+  /** For a test or trial that needs several stores to lead regions. It does not wait for the leaders to move. */
+  public void spreadLeaders() throws IOException, InterruptedException {
+    change("config?" + PlacementSetting.GATHER_LEADERS.label() + "=0");
   }
 
   /** Asks placement once for a change, and returns its answer, which may be a refusal. */

@@ -149,6 +149,13 @@ public final class ChaosCluster implements AutoCloseable {
     EvenSplit.into(regions, asked.adminPort(), asked.defaultLogin());
   }
 
+  /** See {@link AdminPort#spreadLeaders}. Asks the first node that is up. */
+  public void spreadLeaders() throws IOException, InterruptedException {
+    try (AdminPort admin = nodes.stream().filter(ChaosNode::isUp).findFirst().orElseThrow().admin()) {
+      admin.spreadLeaders();
+    }
+  }
+
   /** Until they serve. */
   public void startSpares() throws IOException, InterruptedException {
     start(nodes.subList(founders, nodes.size()));

@@ -50,8 +50,9 @@ public final class EvenRegions {
     return page("regions?limit=1").map(page -> page.getLong("known")).orElse(0L);
   }
 
-  /** Waits until each node has its share of the leaders and of the replicas. */
-  public void awaitSpread() throws InterruptedException {
+  /** Keeps the leaders from gathering, and waits until each node has its share of them and of the replicas. */
+  public void awaitSpread() throws IOException, InterruptedException {
+    cluster.spreadLeaders();
     await("leaders and replicas are spread", SPREAD_MINUTES_MAX, this::isSpread);
   }
 

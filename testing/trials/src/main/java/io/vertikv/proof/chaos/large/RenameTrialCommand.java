@@ -45,6 +45,7 @@ public final class RenameTrialCommand extends TrialCommand {
     try (ChaosCluster cluster = ChaosCluster.of(SHAPE, NODES, Main.class, place, List.of())) {
       for (ChaosNode node : cluster.nodes()) node.useJavaFlags(NodeProcess.memoryFlags(HEAP_MEGABYTES, place));
       cluster.start();
+      cluster.spreadLeaders();
       new RenameTrial(cluster, (int) (((long) megabytes << 20) / valueBytes), valueBytes, out).run();
     } catch (TrialFailed failed) {
       out.println(failed.getMessage());

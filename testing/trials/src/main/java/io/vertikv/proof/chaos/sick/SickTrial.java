@@ -53,6 +53,7 @@ final class SickTrial {
           plan.settings())) {
         if (library.isPresent()) cluster.preloadFaults(library.get());
         cluster.start();
+        cluster.spreadLeaders();
         runUntilOneFails(cluster, folder);
       }
     }
