@@ -65,7 +65,9 @@ public final class CtlCommand implements Callable<Integer> {
   /** The node's own view is needed most when there is no placement leader, so a failure to get the warnings is part of the answer. */
   private static JsonObject withWarnings(JsonObject status, AdminClient client) throws InterruptedException {
     try {
-      return status.put("warnings", client.get("/placement/stores").getJsonArray("warnings", new JsonArray()));
+      JsonObject stores = client.get("/placement/stores");
+      if (stores.containsKey("layout")) status.put("layout", stores.getJsonObject("layout"));
+      return status.put("warnings", stores.getJsonArray("warnings", new JsonArray()));
     } catch (CtlFailed unanswered) {
       return status.put("warningsUnknown", unanswered.getMessage());
     }

@@ -48,6 +48,8 @@ final class StoresCommand extends CtlSubcommand {
     // Scripts that were written before stores had names count the columns.
     table.dropIfEmpty("name");
     table.print(out);
+    if (said.containsKey("layout") && said.getJsonArray("stores").size() > 1)
+      out.println(said.getJsonObject("layout").getString("text"));
     if (said.containsKey("clusterVersion")) out.println(upgrade(said)); // older programs say nothing of it
   }
 

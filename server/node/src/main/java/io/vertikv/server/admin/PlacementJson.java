@@ -17,6 +17,7 @@ import io.vertikv.placement.operator.OperatorTable;
 import io.vertikv.placement.report.RegionDescriptor;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.scheduler.LayoutStatus;
 import io.vertikv.placement.scheduler.Obstacle;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.placement.topology.RegionEntry;
@@ -53,7 +54,17 @@ public final class PlacementJson {
     }
     return new JsonObject().put("collecting", overview.collecting())
         .put("clusterVersion", overview.record().versions().cluster())
-        .put("heldBackBy", new JsonArray(List.copyOf(upgrade.heldBackBy(overview.record())))).put("stores", all);
+        .put("heldBackBy", new JsonArray(List.copyOf(upgrade.heldBackBy(overview.record())))).put("stores", all)
+        .put("layout", layout(overview.layout()));
+  }
+
+  private static JsonObject layout(LayoutStatus status) {
+    JsonObject json = JsonObject.of("leaders", status.label(), "text", status.text());
+    if (status.plan().isGathered()) json.put("store", status.plan().leading());
+    if (status.plan().successor() != 0) json.put("successor", status.plan().successor());
+    status.cause().ifPresent(cause -> json.put("cause", cause.label()));
+    status.leftMillis().ifPresent(millis -> json.put("changesInMillis", millis));
+    return json;
   }
 
   private static JsonObject store(StoreStatus status) {

@@ -68,7 +68,7 @@ final class OperatorsPage {
       case EVICT -> "A store must give up its leaders";
       case SPLIT -> "The region is too large or too busy";
       case HOT -> "Load is uneven";
-      case LEADER -> "Leaders are uneven";
+      case LEADER -> "Leaders are gathered or spread";
       case REGION -> "Data is uneven";
       case MERGE -> "The region is small";
       case ADMIN -> "Manual";
@@ -81,8 +81,8 @@ final class OperatorsPage {
       case EVICT_LEADERS -> "Moves leaders away from drained stores.";
       case EVICT_SLOW_STORE -> "Moves leaders away from a store that is slow.";
       case SPLIT -> "Splits regions that are too large or too busy.";
-      case HOT_REGIONS -> "Spreads busy regions over the stores.";
-      case BALANCE_LEADERS -> "Gives each store about as many leaders.";
+      case HOT_REGIONS -> "Spreads busy regions over the stores, unless the leaders are gathered.";
+      case BALANCE_LEADERS -> "Gathers the leaders on one store, or gives each store about as many.";
       case BALANCE_REGIONS -> "Gives each store about as much data.";
       case MERGE -> "Joins small neighbouring regions.";
     };

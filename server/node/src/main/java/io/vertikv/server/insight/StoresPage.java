@@ -23,7 +23,7 @@ final class StoresPage {
     return JsonObject.of("placementLeader", placement.isStale() ? null : told.getLong("placementLeader"),
         "clusterVersion",
         told.getInteger("clusterVersion"), "placement", placement.age(), "missing", pulse.answers().missingJson(),
-        "stores", rows);
+        "stores", rows, "layout", placement.isStale() ? null : told.getJsonObject("layout"));
   }
 
   private static JsonObject node(ClusterPulse.Heard heard, long nowNanos) {

@@ -9,6 +9,7 @@ import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.scheduler.Obstacle;
 import io.vertikv.placement.scheduler.ObstacleCause;
 import io.vertikv.placement.scheduler.PlacementTask;
+import io.vertikv.placement.scheduler.SpreadCause;
 import io.vertikv.placement.topology.StoreState;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -52,6 +53,15 @@ final class PlacementMetrics {
       gauges("vertikv_placement_replica_removal_seconds",
           "Time until copies are deleted because the number of replicas was lowered.", "",
           atLeader(now -> Map.of("", now.removalLeftMillis() / MILLIS_PER_SECOND))),
+      gauges("vertikv_placement_leading_store", "The store on which the leaders are gathered; 0 if they are spread.", "",
+          atLeader(now -> Map.of("", (double) now.layout().plan().leading()))),
+      gauges("vertikv_placement_successor_store", "The store that would take over the gathered leaders, or 0.", "",
+          atLeader(now -> Map.of("", (double) now.layout().plan().successor()))),
+      gauges("vertikv_placement_spread_cause", "1 while the leaders are spread, or about to spread, for this cause.",
+          "cause", atLeader(now -> flags(SpreadCause.class, now.layout().cause().stream()))),
+      gauges("vertikv_placement_layout_change_seconds",
+          "Time until the leaders spread or gather if the load stays as it is; 0 if they would not.", "",
+          atLeader(now -> Map.of("", now.layout().leftMillis().orElse(0) / MILLIS_PER_SECOND))),
       gauges("vertikv_placement_operators", "Running operators.", "kind", atLeader(now -> byWord(now.running()))),
       counters("vertikv_placement_operators_finished", "Operators that have ended under this leader.", "status",
           atLeader(now -> byWord(now.ended()))),

@@ -9,6 +9,7 @@ import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.operator.Operator;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.OperatorStatus;
+import io.vertikv.placement.scheduler.LayoutStatus;
 import io.vertikv.placement.scheduler.Obstacle;
 import java.util.EnumMap;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.Map;
 public record PlacementReadings(List<StoreStatus> stores, int regions, int leaderless, int gaps,
     Map<RegionCondition, Integer> conditions,
     Map<OperatorKind, Integer> running, Map<OperatorStatus, Long> ended, PlacementConfig config,
-    List<ReplicaWarning> warnings, long removalLeftMillis, List<Obstacle> obstacles) {
+    List<ReplicaWarning> warnings, long removalLeftMillis, List<Obstacle> obstacles, LayoutStatus layout) {
 
   /** On the loop of the placement group. */
   public static PlacementReadings of(PlacementQueries cluster) {
@@ -36,6 +37,7 @@ public record PlacementReadings(List<StoreStatus> stores, int regions, int leade
       if (how != OperatorStatus.RUNNING) ended.put(how, cluster.ended(how));
     return new PlacementReadings(cluster.stores(), cluster.regionCount(), cluster.count(RegionHealth.LEADERLESS),
         cluster.gaps(), cluster.regionCounts(), running, ended,
-        cluster.record().config(), cluster.warnings(), cluster.removalLeftMillis(), cluster.obstacles());
+        cluster.record().config(), cluster.warnings(), cluster.removalLeftMillis(), cluster.obstacles(),
+        cluster.layout());
   }
 }

@@ -42,7 +42,7 @@ function drain({ store, draining }) {
   ask({
     title: draining ? `End the drain of store ${store}?` : `Drain store ${store}?`,
     text: draining
-      ? 'The store may lead regions again, and placement gives it its share.'
+      ? 'The store may lead regions again, and gets its share unless the leaders are gathered.'
       : 'Its leaders move to other stores. It keeps its data and its clients, and stays drained until you end the drain, even after a restart.',
     verb: draining ? 'End drain' : 'Drain',
     async run() {
@@ -56,6 +56,7 @@ function columns(session, page) {
   const labels = store => Object.entries(store.labels ?? {}).map(([name, value]) => `${name}=${value}`);
   const notes = store => [store.gateway && 'gateway', store.name, store.clientAddress && `clients ${store.clientAddress}`,
     page.stores.length > 1 && `nodes ${store.address}`, ...labels(store), store.store === page.placementLeader && 'leads placement',
+    store.store === page.layout?.successor && 'successor',
     live(store).ready && lack(store)].filter(Boolean);
   const age = store => (store.answers ? store.node && `up ${duration(page.now - store.node.startedAt)}` : lastHeard(store));
   const link = (filter, store, number) => html`<a href="#/regions?${filter}=${store.store}">${count(number)}</a>`;
@@ -125,6 +126,7 @@ function Indexes({ stores }) {
 export function Stores({ session }) {
   return html`<${Loaded} poll=${usePoll('api/stores')}>${page => html`
     <${Gaps} of=${page} />
+    ${page.layout && page.stores.length > 1 && html`<p class="hint">${page.layout.text}</p>`}
     <${Card}><${Table} label="Stores" columns=${columns(session, page)} rows=${page.stores} rowKey=${store => store.store} /><//>
     <${Engines} stores=${page.stores} />
     <${Indexes} stores=${page.stores} />`}<//>`;

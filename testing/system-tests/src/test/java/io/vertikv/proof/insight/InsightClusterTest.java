@@ -43,6 +43,7 @@ class InsightClusterTest {
       until(() -> ctl(0, "split", "--even", "4"), "done\n"::equals);
       showsTheClientsOfOtherNodes();
       everyNodeKnowsHowFarAllReplicasAre();
+      explainsWhereTheLeadersAre();
       movesOneLeader();
       namesAStoreThatIsLost();
       keepsTheLastStateWithoutAQuorum();
@@ -78,6 +79,20 @@ class InsightClusterTest {
   private static List<String> behind(JsonObject status) {
     return NodeQuestions.objects(status, "groups").stream()
         .flatMap(group -> column(group, "members", "behind").stream()).toList();
+  }
+
+  private void explainsWhereTheLeadersAre() throws Exception {
+    until(() -> ctl(0, "stores"), table -> table.contains("Leaders are gathered on store ")
+        && table.contains("Its successor is store ") && table.contains("4 + placement"));
+    JsonObject status = new JsonObject(ctl(1, "status"));
+    JsonObject layout = status.getJsonObject("layout");
+    assertEquals("gathered", layout.getString("leaders"));
+    assertTrue(layout.getLong("successor").longValue() != layout.getLong("store"));
+    assertTrue(status.getJsonArray("warnings").isEmpty(), status::encode);
+    data.await("stores", page -> page.encode().contains("Leaders are gathered on store " + layout.getLong("store")));
+    cluster.spreadLeaders();
+    until(() -> ctl(0, "stores"), table -> table.contains("Leaders are spread, because gather-leaders is 0."));
+    ctl(0, "config", "set", "gather-leaders", "1");
   }
 
   private void movesOneLeader() throws Exception {
