@@ -7,6 +7,7 @@ import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.report.StoreUsage;
+import io.vertikv.proof.sim.invariant.ReplicaCount;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
@@ -53,6 +54,10 @@ public final class LayoutTrial {
   public void run() {
     cluster.nodes().forEach(SimNode::endLingeringFaults);
     cluster.usage().fix(0);
+    await("the record lacks a store, or has another number of replicas", () -> placement()
+        .map(PlacementQueries::record).filter(record -> record.stores().size() == cluster.nodes().size()
+            && record.replicas() == ReplicaCount.REPLICAS)
+        .isPresent());
     await("the layout is not the one that the setting and the stores call for", () -> placement()
         .filter(overview -> overview.layout().plan().isGathered() == mayGather(cluster, overview.record())).isPresent());
     if (!placement().orElseThrow().layout().plan().isGathered()) return;
