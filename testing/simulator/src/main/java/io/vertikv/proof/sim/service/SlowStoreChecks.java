@@ -135,7 +135,10 @@ final class SlowStoreChecks {
 
   /** Leaders are not to be gathered, and it votes in a region whose leader leads more than balancing tolerates beside a store without leaders. */
   private boolean isOwedLeaders(SimNode node) {
-    ClusterState record = node.store().replicas().oracle().oracle().cluster();
+    // The node itself may have no replica of the placement group.
+    ClusterState record = cluster.living().stream().filter(SimNode::leadsPlacement)
+        .map(leader -> leader.store().replicas().oracle().oracle().cluster()).findFirst().orElse(null);
+    if (record == null || !record.stores().containsKey(node.id())) return true;
     if (record.versions().cluster() >= Feature.GATHERED_LEADERS.since() && LayoutTrial.mayGather(cluster, record))
       return false;
     if (record.stores().get(node.id()).draining()) return false;
