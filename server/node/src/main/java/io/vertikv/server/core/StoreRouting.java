@@ -189,7 +189,7 @@ public final class StoreRouting {
           new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at, router)),
           config.busyRegionNanos());
     coordinator.copyRowsThrough(router.directReader());
-    coordinator.handOverUnless(this::leads);
+    if (!ports.member().isAlone()) coordinator.handOverFrom(ports.store(), replicas);
     coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;
   }
@@ -197,12 +197,6 @@ public final class StoreRouting {
   private QuietReadServer quietReadServer(Loop at, RegionRouter router) {
     return quietReadServers.computeIfAbsent(at,
         _ -> new QuietReadServer(at, ports.links().transport(at), replicas, router.directReader()));
-  }
-
-  private boolean leads(byte[] key) {
-    RegionRoute route = routes.find(key);
-    LocalReplica replica = route == null ? null : replicas.find(route.region());
-    return replica != null && replica.leader().leaderStore() == ports.store();
   }
 
   private JointCommits.Replica jointReplica(byte[] key) {

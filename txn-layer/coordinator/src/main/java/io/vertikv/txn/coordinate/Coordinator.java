@@ -32,6 +32,7 @@ import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
+import io.vertikv.txn.route.Replicas;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteMap;
 import io.vertikv.txn.route.quiet.QuietReadSender;
@@ -47,7 +48,6 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -179,9 +179,9 @@ public final class Coordinator implements CrossRegionExecutor {
     busyRegionNanos = busyNanos;
   }
 
-  /** Before the first operation. @param ledHere whether this store leads the region of a key; without it no operation goes to another node */
-  public void handOverUnless(Predicate<byte[]> ledHere) {
-    handovers.ledHere(ledHere);
+  /** Lets operations go to the coordinators of other stores. Call it before the first operation, in a cluster. */
+  public void handOverFrom(long ownStore, Replicas replicas) {
+    handovers.chooseBy(new CoordinatorChoice(ownStore, replicas, environment.routes));
   }
 
   @Override

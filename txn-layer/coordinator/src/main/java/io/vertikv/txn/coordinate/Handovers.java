@@ -5,29 +5,27 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.PortableOperation;
-import java.util.function.Predicate;
+import java.util.List;
 
 /**
- * Sends writers of contended units to the store that leads one of those units, where they share batches with those of all other nodes. A pipeline
- * stays: it fills a batch by itself, and takes its turn by locks. On the coordinator's loop.
+ * Sends writers to the store that leads a contended unit of theirs, or else to the store of the {@link CoordinatorChoice}. There they share batches with
+ * the writers of all other nodes. A pipeline stays: it fills a batch by itself, and takes its turn by locks. On the coordinator's loop.
  */
 final class Handovers {
   private final Coordinator home;
-  /** Whether this store leads the region of a key. */
-  private Predicate<byte[]> ledHere = _ -> true;
+  /** Null: no operation goes to another node. */
+  private CoordinatorChoice choice;
 
   Handovers(Coordinator home) { this.home = home; }
 
-  void ledHere(Predicate<byte[]> test) { ledHere = test; }
+  void chooseBy(CoordinatorChoice stores) { choice = stores; }
 
   /** True if it has left; it comes back to the scheduler if it was not run there. */
   boolean takes(MemberPipeline pipeline) {
     Member member = pipeline.first();
-    if (home.contention().isQuiet() || pipeline.members.size() > 1 || !mayLeave(member)) return false;
-    Bytes unit = home.contention().hottest(
-        member.declared.stream().filter(each -> !home.units().isReadMostly(each.array())).toList(),
-        member.operation.lane());
-    if (unit == null || ledHere.test(unit.array())) return false;
+    if (choice == null || pipeline.members.size() > 1 || !mayLeave(member)) return false;
+    Bytes unit = unitOfCoordinator(member);
+    if (unit == null) return false;
     // Nothing loses here any more, which would let the units seem free.
     member.declared.forEach(home.contention()::renew);
     member.staysHere = true;
@@ -42,6 +40,14 @@ final class Handovers {
     home.counters().handedOver.increment();
     home.steps().send(sent[0]);
     return true;
+  }
+
+  /** Null: this store coordinates. */
+  private Bytes unitOfCoordinator(Member member) {
+    List<Bytes> units = member.declared.stream().filter(each -> !home.units().isReadMostly(each.array())).toList();
+    Bytes contended = home.contention().isQuiet() ? null : home.contention().hottest(units, member.operation.lane());
+    if (contended == null) return choice.unitOfCoordinator(units);
+    return choice.isLedHere(contended) ? null : contended;
   }
 
   private boolean mayLeave(Member member) {

@@ -1,0 +1,90 @@
+package io.vertikv.txn.coordinate;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.Replicas;
+import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.cache.RouteMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Chooses the store that coordinates a transaction, by the leaders of its units. On the coordinator's loop.
+ *
+ * <p>A handover costs a round trip, and the transaction then shares a batch with others. It pays only if that whole batch needs no other store. So
+ * the choice rests on the <em>main store</em>, which leads most regions of the cluster, and not on two keys that share a store by chance.
+ */
+final class CoordinatorChoice {
+  /** The main store leads at least this percentage of the regions. */
+  private static final int MAIN_PERCENT = 75;
+  /** The main store is found from a sample, so the cost does not grow with the cluster. */
+  private static final int SAMPLED_REGIONS_MAX = 64;
+  /** Without a main store, it is hardly chance if one store leads all of so many regions. */
+  private static final int SAME_LEADER_REGIONS_MIN = 4;
+
+  private final long ownStore;
+  private final Replicas replicas;
+  private final RouteCache routes;
+  /** The routes from which {@link #mainStore} was found. */
+  private RouteMap sampled;
+  /** 0: the leaders are spread. */
+  private long mainStore;
+
+  CoordinatorChoice(long ownStore, Replicas replicas, RouteCache routes) {
+    this.ownStore = ownStore;
+    this.replicas = replicas;
+    this.routes = routes;
+  }
+
+  boolean isLedHere(Bytes unit) { return leaderOf(routes.find(unit.array())) == ownStore; }
+
+  /** Returns one of the units whose leader should coordinate; null: this store should. */
+  Bytes unitOfCoordinator(List<Bytes> units) {
+    RouteMap map = routes.map();
+    if (map != sampled) findMainStore(map);
+    if (mainStore == ownStore || units.isEmpty()) return null;
+    return mainStore == 0 ? unitOfSoleLeader(map, units) : unitOfMainStore(map, units);
+  }
+
+  private Bytes unitOfMainStore(RouteMap map, List<Bytes> units) {
+    Bytes first = null;
+    int led = 0;
+    for (Bytes unit : units) {
+      if (leaderOf(map.find(unit.array())) != mainStore) continue;
+      if (led++ == 0) first = unit;
+    }
+    return 2 * led >= units.size() ? first : null;
+  }
+
+  private Bytes unitOfSoleLeader(RouteMap map, List<Bytes> units) {
+    if (units.size() < SAME_LEADER_REGIONS_MIN) return null;
+    long leader = leaderOf(map.find(units.getFirst().array()));
+    if (leader == 0 || leader == ownStore) return null;
+    Set<Long> regions = new HashSet<>();
+    for (Bytes unit : units) {
+      RegionRoute route = map.find(unit.array());
+      if (leaderOf(route) != leader) return null;
+      regions.add(route.region());
+    }
+    return regions.size() >= SAME_LEADER_REGIONS_MIN ? units.getFirst() : null;
+  }
+
+  /** Reads the leaders in the routes, since each change of them makes a new map. */
+  private void findMainStore(RouteMap map) {
+    sampled = map;
+    mainStore = 0;
+    List<RegionRoute> all = map.all();
+    int samples = Math.min(all.size(), SAMPLED_REGIONS_MAX);
+    Map<Long, Integer> ledByStore = new HashMap<>();
+    for (int i = 0; i < samples; i++) {
+      long leader = all.get((int) ((long) i * all.size() / samples)).leaderStore();
+      if (100 * ledByStore.merge(leader, 1, Integer::sum) >= MAIN_PERCENT * samples) mainStore = leader;
+    }
+  }
+
+  /** 0: the region or its leader is not known. */
+  private long leaderOf(RegionRoute route) { return route == null ? 0 : replicas.leaderStore(route); }
+}

@@ -1,0 +1,61 @@
+package io.vertikv.txn.coordinate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The choice at store 1. Region n has the keys that begin with byte n. */
+class CoordinatorChoiceTest {
+  private final RouteCache routes = new RouteCache();
+  private final CoordinatorChoice choice = new CoordinatorChoice(1, _ -> null, routes);
+  private long term;
+
+  private void lead(long... storeByRegion) {
+    term++;
+    routes.put(IntStream.range(0, storeByRegion.length).mapToObj(i -> new RegionRoute(i + 1,
+        new KeyRange(unit(i).array(), unit(i + 1).array()), new RegionEpoch(1, 1), storeByRegion[i],
+        List.of(1L, 2L, 3L), term)).toList());
+  }
+
+  private static Bytes unit(int region) { return Bytes.of(new byte[]{(byte) region}); }
+
+  private Bytes chosen(int... regions) {
+    return choice.unitOfCoordinator(IntStream.of(regions).mapToObj(CoordinatorChoiceTest::unit).toList());
+  }
+
+  @Test
+  void theMainStoreCoordinatesIfItLeadsHalfOfTheUnits() {
+    lead(1, 3, 2, 2, 2, 2, 2, 2);
+
+    assertEquals(unit(2), chosen(2, 3));
+    assertEquals(unit(5), chosen(0, 5));
+    assertNull(chosen(0, 1, 5));
+  }
+
+  @Test
+  void withSpreadLeadersOnlyTheSoleLeaderOfManyRegionsCoordinates() {
+    lead(1, 2, 3, 1, 2, 3, 1, 2, 3, 1, 2, 3);
+
+    assertNull(chosen(1, 4));
+    assertNull(chosen(1, 1, 4, 4));
+    assertNull(chosen(1, 4, 7, 10, 2));
+    assertEquals(unit(1), chosen(1, 4, 7, 10));
+    assertNull(chosen(0, 3, 6, 9));
+  }
+
+  @Test
+  void theChoiceFollowsTheLeaders() {
+    lead(1, 1, 1, 1);
+    assertNull(chosen(0, 1));
+    lead(3, 3, 3, 3);
+    assertEquals(unit(0), chosen(0, 1));
+  }
+}
