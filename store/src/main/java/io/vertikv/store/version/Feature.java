@@ -120,7 +120,9 @@ public enum Feature {
   /** A cursor of a snapshot may have only the start of the name of a key, or of a stream's group. */
   SHORT_CURSORS(32),
   /** Stores report what they use, and placement may gather all leaders on one store, with settings for that. */
-  GATHERED_LEADERS(32);
+  GATHERED_LEADERS(32),
+  /** A handover to another store's coordinator may have several operations, and its answer may name their failures. */
+  PIPELINE_HANDOVERS(32);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

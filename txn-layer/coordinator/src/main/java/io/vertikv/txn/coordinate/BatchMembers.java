@@ -118,9 +118,7 @@ final class BatchMembers {
 
   /** Ends all members of all pipelines, also those that wait, since they must not overtake these. */
   void handBack(RegionFailure failure) {
-    for (MemberPipeline pipeline : fail(_ -> failure)) {
-      while (!pipeline.members.isEmpty()) pipeline.endFirst(home.loop(), failure);
-    }
+    for (MemberPipeline pipeline : fail(_ -> failure)) pipeline.failAll(home.loop(), failure);
   }
 
   private void end(Member member, RegionFailure failure, Consumer<MemberPipeline> goesOn) {

@@ -162,9 +162,8 @@ final class BatchScheduler {
   private void admit(MemberPipeline pipeline, Lineup lineup, Map<Bytes, Lineup> byLateUnit) {
     Member first = pipeline.first();
     if (home.handovers().takes(pipeline)) return;
-    if (first.foreign != null && (first.place != Member.Place.SHARED || first.locksAll())) {
-      // Its own node runs it alone. A request that was sent again meanwhile would lose here for ever.
-      pipeline.endFirst(home.loop(), Coordinator.MOVING);
+    if (first.mustBeHandedBack()) {
+      pipeline.failAll(home.loop(), ReceivedHandover.HANDED_BACK);
     } else if (shares(first)) {
       join(pipeline, lineup);
     } else {

@@ -1,6 +1,5 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
@@ -26,7 +25,6 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.direct.DirectReader;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.role.OperationTrait;
@@ -188,7 +186,7 @@ public final class Coordinator implements CrossRegionExecutor {
   public void run(RegionOperation operation, Consumer<RegionFailure> end) {
     MemberPipeline pipeline = collecting.get(operation.lane());
     if (pipeline == null) {
-      pipeline = new MemberPipeline(loop);
+      pipeline = new MemberPipeline(loop, null);
       if (arrived.isEmpty()) loop.execute(this::scheduleArrived);
       arrived.add(pipeline);
       if (operation.lane() != null) collecting.put(operation.lane(), pipeline);
@@ -197,17 +195,15 @@ public final class Coordinator implements CrossRegionExecutor {
   }
 
   @Override
-  public void takeOver(Handover handover, RequestId request, Consumer<RegionFailure> end) {
-    MemberPipeline pipeline = new MemberPipeline(loop);
-    Member member = new Member(handover.operation(), failure -> {
-      if (failure == null) handover.markDone();
-      end.accept(failure instanceof RegionFailure.Unknown ? failure : null);
-    }, pipeline, random.nextLong(), this);
-    member.foreign = new Member.Foreign(handover, request);
-    member.staysHere = true;
-    // Under other settings than its sender's it may name other units.
-    member.declared.add(Bytes.of(handover.unit()));
-    pipeline.members.add(member);
+  public void takeOver(Handover handover, Consumer<RegionFailure> end) {
+    MemberPipeline pipeline = new MemberPipeline(loop, new ReceivedHandover(handover, end));
+    for (RegionOperation operation : handover.members()) {
+      Member member = new Member(operation, null, pipeline, random.nextLong(), this);
+      member.handoverIndex = pipeline.members.size();
+      // Each batch that commits a member holds the anchor, which this member may not name.
+      if (!member.declared.contains(pipeline.received.anchor)) member.declared.add(pipeline.received.anchor);
+      pipeline.members.add(member);
+    }
     scheduler.submit(pipeline);
   }
 
@@ -215,7 +211,8 @@ public final class Coordinator implements CrossRegionExecutor {
   public boolean collects(Lane lane) { return collecting.containsKey(lane); }
 
   private void scheduleArrived() {
-    arrived.forEach(scheduler::submit);
+    // A handover waits for no batch of this node.
+    for (MemberPipeline pipeline : arrived) if (!handovers.takes(pipeline)) scheduler.submit(pipeline);
     arrived.clear();
     collecting.clear();
   }
@@ -255,6 +252,8 @@ public final class Coordinator implements CrossRegionExecutor {
       else loop.execute(() -> then.accept(new RegionFailure.DiskFull(lacking)));
     }, work.bytesAtOnceMax() / STEPS_AT_ONCE);
   }
+
+  RegionGateway regions() { return environment.regions; }
 
   StepBatcher steps() { return steps; }
 

@@ -41,12 +41,15 @@ final class CoordinatorChoice {
 
   boolean isLedHere(Bytes unit) { return leaderOf(routes.find(unit.array())) == ownStore; }
 
+  boolean isMainStoreHere() {
+    if (routes.map() != sampled) findMainStore(routes.map());
+    return mainStore == ownStore;
+  }
+
   /** Returns one of the units whose leader should coordinate; null: this store should. */
   Bytes unitOfCoordinator(List<Bytes> units) {
-    RouteMap map = routes.map();
-    if (map != sampled) findMainStore(map);
-    if (mainStore == ownStore || units.isEmpty()) return null;
-    return mainStore == 0 ? unitOfSoleLeader(map, units) : unitOfMainStore(map, units);
+    if (isMainStoreHere() || units.isEmpty()) return null;
+    return mainStore == 0 ? unitOfSoleLeader(sampled, units) : unitOfMainStore(sampled, units);
   }
 
   private Bytes unitOfMainStore(RouteMap map, List<Bytes> units) {

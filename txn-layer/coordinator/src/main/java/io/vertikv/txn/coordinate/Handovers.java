@@ -1,57 +1,92 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.PortableOperation;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends writers to the store that leads a contended unit of theirs, or else to the store of the {@link CoordinatorChoice}. There they share batches with
- * the writers of all other nodes. A pipeline stays: it fills a batch by itself, and takes its turn by locks. On the coordinator's loop.
+ * Decides which operations go to the coordinator of another store, where they share batches with those of all other nodes. That store is the leader of a
+ * contended unit, or else the {@link CoordinatorChoice}. On the coordinator's loop.
  */
 final class Handovers {
+  /** A larger member would leave the other store's batch, and be handed back. */
+  private static final long MEMBER_BYTES_MAX = RunPhase.MEMBER_BYTES_MAX;
+  /** The arguments of one handover fit into one batch. */
+  private static final long BYTES_MAX = RunPhase.BYTES_MAX;
+
   private final Coordinator home;
   /** Null: no operation goes to another node. */
   private CoordinatorChoice choice;
+  /** When readers last had to read their units twice; null: never. */
+  private Long secondReadingNanos;
 
   Handovers(Coordinator home) { this.home = home; }
 
   void chooseBy(CoordinatorChoice stores) { choice = stores; }
 
-  /** True if it has left; it comes back to the scheduler if it was not run there. */
+  /** Absent and recently written keys need a second reading. The next readers probably have such keys too. */
+  void noteSecondReading() { secondReadingNanos = home.loop().nanoTime(); }
+
+  /** True if the pipeline's first members have left. The pipeline comes back to the scheduler if it has further members then. */
   boolean takes(MemberPipeline pipeline) {
-    Member member = pipeline.first();
-    if (choice == null || pipeline.members.size() > 1 || !mayLeave(member)) return false;
-    Bytes unit = unitOfCoordinator(member);
-    if (unit == null) return false;
-    // Nothing loses here any more, which would let the units seem free.
-    member.declared.forEach(home.contention()::renew);
-    member.staysHere = true;
-    Handover[] sent = new Handover[1];
-    sent[0] = new Handover(unit.array(), (PortableOperation) member.operation, failure -> {
-      member.declared.forEach(home.contention()::renew);
-      // Without that leader it would wait as long again here.
-      boolean ends = failure instanceof RegionFailure.Unknown || failure instanceof RegionFailure.Unavailable;
-      if (ends || failure == null && sent[0].isDone()) pipeline.endFirst(home.loop(), failure);
-      else home.scheduler().resubmit(pipeline);
-    });
-    home.counters().handedOver.increment();
-    home.steps().send(sent[0]);
+    if (choice == null || pipeline.received != null) return false;
+    if (choice.isMainStoreHere() && home.contention().isQuiet()) return false;
+    List<Member> members = leavingMembers(pipeline);
+    Bytes anchor = members.isEmpty() ? null : anchorOf(members, pipeline.members.size() == 1);
+    if (anchor == null) return false;
+    new SentHandover(home, pipeline, members, anchor).send();
     return true;
   }
 
-  /** Null: this store coordinates. */
-  private Bytes unitOfCoordinator(Member member) {
-    List<Bytes> units = member.declared.stream().filter(each -> !home.units().isReadMostly(each.array())).toList();
-    Bytes contended = home.contention().isQuiet() ? null : home.contention().hottest(units, member.operation.lane());
-    if (contended == null) return choice.unitOfCoordinator(units);
-    return choice.isLedHere(contended) ? null : contended;
+  /** The first members of the pipeline that can travel together. */
+  private List<Member> leavingMembers(MemberPipeline pipeline) {
+    if (pipeline.members.size() > 1 && !home.supports(Feature.PIPELINE_HANDOVERS)) return List.of();
+    List<Member> members = new ArrayList<>(1);
+    long bytes = 0;
+    for (Member member : pipeline.members) {
+      if (members.size() == Handover.MEMBERS_MAX || bytes > BYTES_MAX || !mayLeave(member)) break;
+      members.add(member);
+      bytes += ((PortableOperation) member.operation).argumentBytes();
+    }
+    return members;
   }
 
-  private boolean mayLeave(Member member) {
-    return !member.staysHere && member.place == Member.Place.SHARED && !member.onlyReads()
-        && member.operation instanceof PortableOperation && !member.operation.is(OperationTrait.MAY_COMPUTE_MUCH);
+  private static boolean mayLeave(Member member) {
+    return !member.staysHere && member.place == Member.Place.SHARED
+        && member.operation instanceof PortableOperation portable && portable.argumentBytes() <= MEMBER_BYTES_MAX
+        && portable.asOf() == 0 && !portable.is(OperationTrait.MAY_COMPUTE_MUCH);
+  }
+
+  /**
+   * Returns a unit whose leader should coordinate the members; null: this store should.
+   *
+   * @param lone the client has sent one command. A pipeline fills a batch by itself, and takes its turn at a contended unit by locks.
+   */
+  private Bytes anchorOf(List<Member> members, boolean lone) {
+    List<Bytes> units = new ArrayList<>();
+    boolean writes = false;
+    for (Member member : members) {
+      writes |= !member.onlyReads();
+      for (Bytes unit : member.declared) if (!home.units().isReadMostly(unit.array())) units.add(unit);
+    }
+    if (writes && lone && !home.contention().isQuiet()) {
+      Bytes contended = home.contention().hottest(units, members.getFirst().operation.lane());
+      if (contended != null) return choice.isLedHere(contended) ? null : contended;
+    }
+    Bytes anchor = choice.unitOfCoordinator(units);
+    return anchor != null && (writes || needSeveralReadings(members, units)) ? anchor : null;
+  }
+
+  /** Quiet regions are read in one round trip from here too, and with less work for their leader. */
+  private boolean needSeveralReadings(List<Member> readers, List<Bytes> units) {
+    for (Member reader : readers) if (reader.operation.is(OperationTrait.MAY_NEED_OTHER_KEYS)) return true;
+    long sinceNanos = home.loop().nanoTime() - home.busyRegionNanos();
+    if (secondReadingNanos != null && secondReadingNanos - sinceNanos > 0) return true;
+    for (Bytes unit : units) if (home.marks().wasBusyAfter(home.regionOf(unit.array()), sinceNanos)) return true;
+    return false;
   }
 }

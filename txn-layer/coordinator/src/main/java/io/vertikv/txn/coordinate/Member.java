@@ -2,16 +2,12 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
-import io.vertikv.txn.Participant;
 import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.gather.RunFootprint;
 import io.vertikv.txn.region.Origin;
-import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.role.OperationTrait;
-import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertikv.txn.stage.Stages;
 import java.util.ArrayList;
@@ -30,18 +26,10 @@ final class Member {
     WORKER
   }
 
-  /** Of a member that another node has handed over. @param request null: it has no name */
-  record Foreign(Handover handover, RequestId request) {
-    /** As it is remembered if the last run commits. */
-    Participant.Request done() {
-      byte[] outcome = handover.outcomeIfDone();
-      return new Participant.Request(request.stream(), request.sequence(),
-          outcome.length > RegionConfig.OUTCOME_BYTES_MAX ? new byte[0] : outcome);
-    }
-  }
-
   /** After so many lost attempts it locks all its units before it reads them, so that it does not starve. */
   private static final int LOSSES_MAX = 2;
+  /** Enough for the halving of a large batch to end in one that can lock all its units. */
+  private static final int FOREIGN_LOSSES_MAX = 6;
   private static final int BREAKABLE_LOSSES_MAX = 8;
   /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
   private static final int SLOW_ATTEMPTS_MIN = 16;
@@ -51,6 +39,7 @@ final class Member {
   private static final int SHARED_UNITS_MAX = 256;
 
   final RegionOperation operation;
+  /** Null for a foreign member, whose end goes to its {@link ReceivedHandover}. */
   final Consumer<RegionFailure> end;
   final MemberPipeline pipeline;
   final long seed;
@@ -63,9 +52,9 @@ final class Member {
   /** The units that its last attempt has touched, or was about to read. */
   List<Bytes> needed = List.of();
   Place place;
-  /** Null: it is of this node. */
-  Foreign foreign;
-  /** It has come from another node, or back from one. */
+  /** Of a member of another node: its index in the handover. */
+  int handoverIndex;
+  /** Another node has handed the member back. */
   boolean staysHere;
   /** It joins no larger batch. */
   int batchMax = Integer.MAX_VALUE;
@@ -103,7 +92,20 @@ final class Member {
 
   boolean hasTurn() { return operation.is(OperationTrait.HAS_TURN); }
 
-  Origin origin() { return foreign == null ? operation.context().origin() : foreign.handover().origin(); }
+  Origin origin() {
+    return isForeign() ? pipeline.received.handover.originOf(operation) : operation.context().origin();
+  }
+
+  /** True if another node has handed the member over. */
+  boolean isForeign() { return pipeline.received != null; }
+
+  /**
+   * True if a foreign member must go back to its node. Only that node runs it alone. And if its request was sent again meanwhile, the anchor's region
+   * refuses each of its prewrites.
+   */
+  boolean mustBeHandedBack() {
+    return isForeign() && (place != Place.SHARED || losses >= FOREIGN_LOSSES_MAX || pipeline.received.isStopped());
+  }
 
   /** True if a client that has a turn may take its locks away. They matter too much once it has done much work, or has lost often. */
   boolean hasBreakableLocks() {

@@ -17,9 +17,14 @@ final class MemberPipeline {
   Bytes awaited;
   /** How many of its members are in a batch. */
   int running;
+  /** Null: the client is connected to this node. */
+  final ReceivedHandover received;
   private final Loop origin;
 
-  MemberPipeline(Loop origin) { this.origin = origin; }
+  MemberPipeline(Loop origin, ReceivedHandover received) {
+    this.origin = origin;
+    this.received = received;
+  }
 
   Member first() { return members.getFirst(); }
 
@@ -31,7 +36,21 @@ final class MemberPipeline {
   void endFirst(Loop here, RegionFailure failure) {
     Member ended = members.removeFirst();
     ended.stages.close();
-    if (here == origin) ended.end.accept(failure);
-    else origin.execute(() -> ended.end.accept(failure));
+    if (received == null) {
+      runAtOrigin(here, () -> ended.end.accept(failure));
+    } else {
+      received.ended(failure);
+      if (members.isEmpty()) runAtOrigin(here, received::answer);
+    }
+  }
+
+  /** Ends all members with this failure. None of them may be in a batch. */
+  void failAll(Loop here, RegionFailure failure) {
+    while (!members.isEmpty()) endFirst(here, failure);
+  }
+
+  private void runAtOrigin(Loop here, Runnable task) {
+    if (here == origin) task.run();
+    else origin.execute(task);
   }
 }

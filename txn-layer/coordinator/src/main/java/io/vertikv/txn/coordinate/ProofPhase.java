@@ -30,7 +30,9 @@ final class ProofPhase {
     List<ScannedKeyspace.Region> regions = tx.regions();
     if (regions.isEmpty()) {
       succeed(this::sawOneMoment);
-      if (!batch.members.isEmpty()) readAgain(tx.known().touched());
+      if (batch.members.isEmpty()) return;
+      if (!batch.members.any(member -> !member.onlyReads())) batch.home.handovers().noteSecondReading();
+      readAgain(tx.known().touched());
     } else if (regions.size() == 1 && tx.known().touched().isEmpty()) {
       batch.succeed(_ -> true);
     } else {

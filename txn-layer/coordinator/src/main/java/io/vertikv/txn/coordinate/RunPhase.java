@@ -16,8 +16,8 @@ import java.util.Map;
  */
 final class RunPhase {
   /** Of one member, and of all. */
-  private static final long MEMBER_BYTES_MAX = 256 << 10;
-  private static final long BYTES_MAX = 1 << 20;
+  static final long MEMBER_BYTES_MAX = 256 << 10;
+  static final long BYTES_MAX = 1 << 20;
   /** Of one pass over the members: some milliseconds. */
   private static final long ROWS_MAX = 16_384;
   private static final int READINGS_MAX = 8;
@@ -89,7 +89,7 @@ final class RunPhase {
     } catch (NotInMemory _) {
       return staysAfterMiss(at);
     } catch (RuntimeException _) {
-      // Alone it runs on no guess. If it fails there too, that is reported.
+      // Alone it runs on no guess. If it fails there too, that is reported. A member of another node is handed back instead.
       return leave(at, Member.Place.ALONE);
     }
     if (tx.writtenBytes() - footprint.writtenBytes > MEMBER_BYTES_MAX && members.size() > 1)

@@ -85,7 +85,7 @@ final class TransactionBatch {
   void start() {
     long deadlineNanos = home.loop().nanoTime() + home.patienceNanos();
     for (Member member : members.all()) if (member.deadlineNanos == 0) member.deadlineNanos = deadlineNanos;
-    if (members.any(member -> member.foreign != null || member.operation.is(OperationTrait.MAY_CLOSE_REGIONS)))
+    if (members.any(member -> member.isForeign() || member.operation.is(OperationTrait.MAY_CLOSE_REGIONS)))
       tx.overlook();
     if (home.work() != null) tx.stageIn(lone == null ? null : members.get(0).stages, home.work().bytesAtOnceMax());
     // Staging writes rows and leaves their unit's version.
@@ -284,8 +284,9 @@ final class TransactionBatch {
 
   /** All members have their outcomes. */
   void ran() {
+    Map<Bytes, List<Participant.Request>> requests = holdAnchors();
     if (tx.access().isBlind() && !(tx.regions().isEmpty() && tx.access().onlyWrotePlainValues(tx))) readFirst();
-    else if (needsPrewrite()) prewrite(plan(), false);
+    else if (needsPrewrite()) prewrite(plan(requests), false);
     else new ProofPhase(this).start();
   }
 
@@ -301,21 +302,30 @@ final class TransactionBatch {
 
   // ---- writing
 
-  /** The region of a {@link Handover}'s unit remembers its request. The unit is held alone, so that a repeated request waits for that. */
-  private List<Prewrite> plan() {
+  /**
+   * Returns the requests of foreign members that the commit must record, by the anchors of their {@link Handover}s. Those units are held exclusively, so
+   * a repeated request waits for the commit.
+   */
+  private Map<Bytes, List<Participant.Request>> holdAnchors() {
     Map<Bytes, List<Participant.Request>> requests = new HashMap<>();
+    for (Member member : members.all()) if (member.isForeign()) member.pipeline.received.forgetPlan();
     for (Member member : members.all()) {
-      if (member.foreign == null || member.foreign.request() == null) continue;
-      if (!member.footprint.wrote && !publishes(member)) continue;
-      requests.computeIfAbsent(Bytes.of(member.foreign.handover().unit()), _ -> new ArrayList<>())
-          .add(member.foreign.done());
+      ReceivedHandover received = member.pipeline.received;
+      if (received == null || !received.handover.isNamed() || !member.footprint.wrote && !publishes(member)) continue;
+      received.planRequests(member.handoverIndex, requests.computeIfAbsent(received.anchor, _ -> new ArrayList<>()));
     }
     requests.keySet().forEach(tx.known()::holdAlone);
+    return requests;
+  }
+
+  private List<Prewrite> plan(Map<Bytes, List<Participant.Request>> requests) {
     List<Prewrite> plan = PrewritePhase.plan(home, tx, id, home.random().nextLong(), this::holderOf);
     if (requests.isEmpty()) return plan;
-    for (Prewrite part : plan)
-      part.answering(part.held().stream()
-          .flatMap(held -> requests.getOrDefault(Bytes.of(held.key()), List.of()).stream()).toList());
+    for (Prewrite part : plan) {
+      List<Participant.Request> ofRegion = new ArrayList<>();
+      for (Participant.Held held : part.held()) ofRegion.addAll(requests.getOrDefault(Bytes.of(held.key()), List.of()));
+      if (!ofRegion.isEmpty()) part.answering(ofRegion);
+    }
     return plan;
   }
 
@@ -378,7 +388,10 @@ final class TransactionBatch {
       if (tx.isSmallAndLocal()) rounds.endAndMeasure();
       else rounds.end();
       int writers = 0;
-      for (Member member : members.all()) if (member.footprint.wrote) writers++;
+      for (Member member : members.all()) {
+        if (member.footprint.wrote) writers++;
+        if (member.isForeign()) member.pipeline.received.planCommitted();
+      }
       home.counters().committed.add(Math.max(0, writers - 1));
       members.reportChanges(tx);
       complete(_ -> true);

@@ -67,6 +67,14 @@ final class ChannelContext {
 
   long nextSequence() { return ++sequence; }
 
+  /** Gives the operation a new request id, and reserves one for each further member of a handover. */
+  void nameUnordered(PendingOperation pending) {
+    pending.name(unorderedStream, nextSequence());
+    if (!(pending.operation() instanceof Handover handover)) return;
+    handover.name(new RequestId(unorderedStream, sequence, false));
+    sequence += handover.members().size() - 1;
+  }
+
   long nextAttempt() { return ++attempt; }
 
   long lastAttempt() { return attempt; }

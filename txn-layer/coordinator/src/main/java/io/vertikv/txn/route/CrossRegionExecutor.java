@@ -4,7 +4,6 @@ import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
 import java.util.function.Consumer;
 
 /**
@@ -19,12 +18,11 @@ public interface CrossRegionExecutor {
   void run(RegionOperation operation, Consumer<RegionFailure> end);
 
   /**
-   * Runs an operation of another node, or leaves it {@linkplain Handover#isDone undone}.
+   * Runs the members of another node's handover, and {@linkplain Handover#noteEnd notes their ends}. It may leave the last ones, or all, to that node.
    *
-   * @param request null: it has no name
-   * @param end     as above; a failure means that the outcome is not known
+   * @param end as above; a failure means that an outcome is not known
    */
-  void takeOver(Handover handover, RequestId request, Consumer<RegionFailure> end);
+  void takeOver(Handover handover, Consumer<RegionFailure> end);
 
   /** True while a further operation of this lane would be run behind those that it has just been given. */
   boolean collects(Lane lane);

@@ -238,8 +238,7 @@ public final class LeaderChannel {
       return;
     }
     // A region forgets the names of a stream from its beginning on: one that was not done sets out under a new one.
-    if (context.config.requestIds() && !pending.reads() && !pending.uncertain)
-      pending.name(context.unorderedStream, context.nextSequence());
+    if (context.config.requestIds() && !pending.reads() && !pending.uncertain) context.nameUnordered(pending);
     pending.setsOut(context.nextAttempt());
     unorderedUnderWay++;
     if (leadsHere()) {

@@ -300,6 +300,14 @@ public final class RegionRouter implements RegionGateway {
     }
 
     @Override
+    public void submitAgain(RegionOperation step, RequestId name) {
+      adopt();
+      PendingOperation pending = context.intake.takeAgain(step, name);
+      pending.unordered = true;
+      place(pending);
+    }
+
+    @Override
     public void flush() { RegionRouter.this.flush(); }
   }
 

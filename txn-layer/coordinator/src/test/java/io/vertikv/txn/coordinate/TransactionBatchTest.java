@@ -339,7 +339,8 @@ class TransactionBatchTest {
     ByteReader form = new ByteReader(new ByteWriter().u8(0xA9).u8(1).sized(bytes("z")).toByteArray());
     Handover handover = Handover.read(form,
         _ -> new TestOperation(Mode.WRITE, null, tx -> increment(tx, "a") + "/" + increment(tx, "z")));
-    regions.coordinator.takeOver(handover, request, ends::add);
+    handover.name(request);
+    regions.coordinator.takeOver(handover, ends::add);
     return handover;
   }
 
@@ -376,7 +377,7 @@ class TransactionBatchTest {
     loop.until(() -> !ends.isEmpty());
 
     assertNull(ends.getFirst());
-    assertFalse(late.isDone());
+    assertEquals(0, late.endedCount());
     assertEquals("0", at("a", TestOperation.get("a")));
   }
 

@@ -7,7 +7,6 @@ import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
-import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteSource;
@@ -87,7 +86,7 @@ final class RegionsCluster implements Replicas, RouteSource {
       }
 
       @Override
-      public void takeOver(Handover handover, RequestId request, Consumer<RegionFailure> end) {
+      public void takeOver(Handover handover, Consumer<RegionFailure> end) {
         throw new UnsupportedOperationException();
       }
 

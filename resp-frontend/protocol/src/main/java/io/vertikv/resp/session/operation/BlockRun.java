@@ -186,6 +186,13 @@ final class BlockRun implements OperationRun {
     return bytes;
   }
 
+  @Override
+  public boolean repliesExceed(long bytes) {
+    if (touched) return false;
+    for (CommandRun command : commands) if (command.wasTooLong()) return true;
+    return replyBytes() > bytes;
+  }
+
   /** What is left for further replies. */
   static long left(long room, long replyBytes) {
     return Math.max(SMALL_REPLY_BYTES, room - replyBytes);

@@ -319,6 +319,9 @@ final class CommandRun implements OperationRun, ReplyMeter {
   /** It was refused because of the length of its reply. */
   boolean wasTooLong() { return isTooLong(reply); }
 
+  @Override
+  public boolean repliesExceed(long bytes) { return outcomeBytes() > bytes || wasTooLong(); }
+
   static boolean isTooLong(RespReply reply) {
     return reply instanceof RespReply.Failure failure && TOO_LONG.contains(failure.kind());
   }

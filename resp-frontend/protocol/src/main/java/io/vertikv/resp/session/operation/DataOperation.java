@@ -85,6 +85,9 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
   public long commandBytes() { return run.args().totalBytes() + COMMAND_BYTES + keptKeysBytes; }
 
   @Override
+  public long argumentBytes() { return run.args().totalBytes(); }
+
+  @Override
   public boolean isRepeatable() {
     return isPlainRead() && !parked && tracked == null && !session.frontEnd().events().tellsOfMisses();
   }

@@ -117,6 +117,9 @@ public final class ExecOperation extends DataReply {
   public Mode mode() { return run.mode(); }
 
   @Override
+  public long argumentBytes() { return bytes; }
+
+  @Override
   CachedReads reads(SessionTracking tracking) { return CachedReads.of(commands, tracking); }
 
   @Override

@@ -56,6 +56,11 @@ interface OperationRun {
   /** Receives the duration of the last run, for the statistics of commands. */
   default void took(long nanos) {}
 
+  /** After a run: whether its replies take more than so many bytes, or one was refused for its length. */
+  default boolean repliesExceed(long bytes) {
+    return false;
+  }
+
   void writeOutcome(ByteWriter out);
 
   void readOutcome(ByteReader in);

@@ -26,6 +26,7 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.TracedOperation;
 import java.util.List;
@@ -176,16 +177,18 @@ public final class SessionOperationReader implements OperationReader {
     @Override
     long replyBytesMax() { return frontEnd.config().limits().travellingReplyBytesMax(); }
 
-    /** A coordinator that takes it over reads its keys first. The client's node keeps what may compute much. */
+    /** The client's node keeps what may compute much. */
     @Override
     public boolean is(OperationTrait trait) {
-      return trait != OperationTrait.ONLY_OVERWRITES && trait != OperationTrait.MAY_COMPUTE_MUCH && run.is(trait);
+      return trait != OperationTrait.MAY_COMPUTE_MUCH && run.is(trait);
     }
 
     @Override
     public void run(Tx tx) {
       if (run.mayRemapDatabases()) frontEnd.databases().doubt();
       super.run(tx);
+      // The client's node allows longer replies, counts their memory, and can stream them.
+      if (tx.region().spansRegions() && run.repliesExceed(Handover.REPLY_BYTES_MAX)) throw Handover.Declined.INSTANCE;
     }
 
     @Override
@@ -263,6 +266,9 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     public void took(long nanos) { command.took(nanos); }
+
+    @Override
+    public boolean repliesExceed(long bytes) { return command.repliesExceed(bytes); }
 
     @Override
     public void writeOutcome(ByteWriter out) { OperationCodec.write(command, lastWords, out); }

@@ -38,7 +38,6 @@ import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
-import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.EngineBarrier;
 import io.vertikv.txn.region.execute.RegionExecutor;
@@ -394,9 +393,10 @@ final class SimProbe implements CoreProbe {
     }
 
     @Override
-    public void takeOver(Handover handover, RequestId request, Consumer<RegionFailure> end) {
-      coordinator.takeOver(handover, request, failure -> {
-        store.trace(handover.isDone() ? "has coordinated for another node" : "hands an operation back", 0, 0);
+    public void takeOver(Handover handover, Consumer<RegionFailure> end) {
+      coordinator.takeOver(handover, failure -> {
+        store.trace(handover.endedCount() > 0 ? "has coordinated for another node" : "hands an operation back",
+            handover.endedCount(), handover.members().size());
         end.accept(failure);
       });
     }

@@ -154,17 +154,17 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     RegionOperation operation = own != null ? own : reader.read(ask.operation());
     // One that was sent before may have been done: that is for the region to say.
     boolean again = ask.request() != null && ask.request().again();
-    RegionOperation ofClient = own instanceof Handover handover ? handover.operation() : own == null ? operation : null;
-    RegionFailure unwanted = again || ofClient == null ? null : reader.refusal(ofClient);
+    RegionFailure unwanted = again ? null : own == null ? reader.refusal(operation) : refusalOfMembers(own);
     if (unwanted != null) {
       refuse(ask, order, unwanted, answer);
       return;
     }
     ServedOperation served = new ServedOperation(operation, fromStore, ask, order, bytes, answer);
     served.begin();
-    if (own instanceof Handover handover && !again && replica.leads()) {
+    if (own instanceof Handover handover && !again && replica.leads() && !handover.members().isEmpty()) {
       handover.cameFrom(fromStore);
-      coordinator.takeOver(handover, ask.request(), failure -> {
+      handover.name(ask.request());
+      coordinator.takeOver(handover, failure -> {
         if (failure == null) served.completed();
         else served.failed(failure);
       });
@@ -172,6 +172,16 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     }
     replica.gateway().submit(served);
     replica.gateway().flush();
+  }
+
+  /** Null: the operation is no handover, or all its members may run. */
+  private RegionFailure refusalOfMembers(RegionOperation own) {
+    if (!(own instanceof Handover handover)) return null;
+    for (RegionOperation member : handover.members()) {
+      RegionFailure refusal = reader.refusal(member);
+      if (refusal != null) return refusal;
+    }
+    return null;
   }
 
   /** Null: it is one of a client's. */

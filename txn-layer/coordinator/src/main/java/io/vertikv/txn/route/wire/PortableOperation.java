@@ -20,6 +20,11 @@ public interface PortableOperation extends RegionOperation, OutcomeCodec {
     return null;
   }
 
+  /** About the length of the encoded operation, without encoding it; 0: it is short. */
+  default long argumentBytes() {
+    return 0;
+  }
+
   /**
    * Operations of one number and one channel run in the order of their submission: the number of their
    * {@link #lane}, since lanes do not travel.
