@@ -57,11 +57,11 @@ final class LoneRun {
   /** Its time does not count against the deadline. The other keys are locked afterwards, so that the work is not lost over them. */
   private void stage(RegionFailure notLocked) {
     if (notLocked != null) {
-      batch.refused(notLocked);
+      batch.retries.refused(notLocked);
       return;
     }
     long leftNanos = stages.hasWanted() ? home.patienceNanos() : member.deadlineNanos - home.loop().nanoTime();
-    stages.prepare(home.stageHost(batch.id, tx.settingsNumber()), failure -> batch.unless(failure, () -> {
+    stages.prepare(home.stageHost(batch.id, tx.settingsNumber()), failure -> batch.continueUnless(failure, () -> {
       member.deadlineNanos = home.loop().nanoTime() + leftNanos;
       if (member.place == Member.Place.WORKER) runOnWorker();
       else batch.lockAndRead();
@@ -83,29 +83,29 @@ final class LoneRun {
       missed();
       return;
     } catch (SpansUnits _) {
-      batch.fail(new RegionFailure.SeveralRegions());
+      batch.retries.failed(new RegionFailure.SeveralRegions());
       return;
     } catch (RuntimeException defect) {
       Coordinator.LOG.error("an operation over several regions failed: {}", member.operation, defect);
-      batch.fail(new RegionFailure.Defect(String.valueOf(defect.getMessage())));
+      batch.retries.failed(new RegionFailure.Defect(String.valueOf(defect.getMessage())));
       return;
     }
     tx.endMember();
-    batch.ran();
+    batch.finishRuns();
   }
 
   private void missed() {
     if (tx.place().awaited() != null) {
       batch.members.suspend(0, tx.place().awaited());
-      batch.resubmitAll();
+      batch.retries.retryAtOnce();
     } else if (tx.access().isBlind()) {
-      batch.readFirst();
+      batch.readAndRun();
     } else if (stages.hasWanted() || tx.leavesLoop()) {
       // It holds nothing while it waits for a worker: the scripts on the workers might wait for that.
       if (!stages.hasWanted()) member.place = Member.Place.WORKER;
-      batch.resubmitAll();
+      batch.retries.retryAtOnce();
     } else if (tx.missing() == null) {
-      batch.read(tx.access().wanted(), false, batch::runOn, batch::refused);
+      batch.read(tx.access().wanted(), false, batch::runAfterReading, batch.retries::refused);
     } else {
       scanMissing();
     }
@@ -113,8 +113,8 @@ final class LoneRun {
 
   private void scanMissing() {
     if (member.isLate(home.loop().nanoTime()))
-      batch.fail(new RegionFailure.Unavailable("scanning all keys takes too long"));
-    else batch.scans.bring(tx.missing(), failure -> batch.unless(failure, this::runOnLoop));
+      batch.retries.failed(new RegionFailure.Unavailable("scanning all keys takes too long"));
+    else batch.scans.bring(tx.missing(), failure -> batch.continueUnless(failure, this::runOnLoop));
   }
 
   // ---- on a worker
@@ -129,8 +129,8 @@ final class LoneRun {
       tx.endMember();
       if (batch.needsPrewrite()) plan.addAll(PrewritePhase.plan(home, tx, batch.id, unique, _ -> null));
     }, failure -> {
-      if (stages.hasWanted()) batch.resubmitAll();
-      else if (failure != null) batch.refused(failure);
+      if (stages.hasWanted()) batch.retries.retryAtOnce();
+      else if (failure != null) batch.retries.refused(failure);
       else if (!plan.isEmpty()) batch.prewrite(plan, batch.closures.isEmpty());
       else new ProofPhase(batch).start();
     });
@@ -139,7 +139,7 @@ final class LoneRun {
   private void fetch(Consumer<RegionFailure> then) {
     if (stages.hasWanted()) {
       // Any failure ends the run.
-      then.accept(TransactionBatch.CHANGED);
+      then.accept(BatchRetries.CHANGED);
     } else if (tx.missing() != null) {
       batch.scans.bring(tx.missing(), then);
     } else if (batch.closures.isEmpty() && (member.losses > 0 || !member.onlyReads())) {
@@ -165,9 +165,9 @@ final class LoneRun {
     List<ReadUnits.Wanted> wanted = member.readsInParts && all.size() > 1 ? all.subList(0, 1) : all;
     member.readsInParts = false;
     long changes = tx.known().changes();
-    batch.read(wanted, false, same -> then.accept(same ? null : TransactionBatch.CHANGED), failure -> {
+    batch.read(wanted, false, same -> then.accept(same ? null : BatchRetries.CHANGED), failure -> {
       tx.evictIfFull();
-      if (tx.known().changes() != changes) then.accept(TransactionBatch.CHANGED);
+      if (tx.known().changes() != changes) then.accept(BatchRetries.CHANGED);
       else if (failure instanceof RegionFailure.TooLarge && wanted.size() > 1) read(wanted.subList(0, 1), then);
       else then.accept(failure);
     });

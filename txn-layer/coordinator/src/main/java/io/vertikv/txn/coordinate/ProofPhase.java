@@ -36,7 +36,7 @@ final class ProofPhase {
     } else if (regions.size() == 1 && tx.known().touched().isEmpty()) {
       batch.succeed(_ -> true);
     } else {
-      batch.scans.confirm(regions, failure -> batch.unless(failure, () -> readAgain(tx.known().touched())));
+      batch.scans.confirm(regions, failure -> batch.continueUnless(failure, () -> readAgain(tx.known().touched())));
     }
   }
 
@@ -67,8 +67,8 @@ final class ProofPhase {
         return;
       }
       succeed(member -> same || !member.footprint.isOutdated());
-      if (!batch.members.isEmpty()) batch.runAgain();
-    }, batch::refused);
+      if (!batch.members.isEmpty()) batch.runAfterFailedProof();
+    }, batch.retries::refused);
   }
 
   private static int fitting(List<GatheredUnit> units) {

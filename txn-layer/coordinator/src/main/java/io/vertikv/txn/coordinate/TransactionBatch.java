@@ -1,7 +1,6 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.loop.Backoff;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.txn.Announcement;
 import io.vertikv.txn.Participant;
@@ -29,7 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One attempt of operations over several regions that take effect together, in their order. A lone operation is a batch of one.
+ * One attempt to run operations over several regions, the <em>members</em>, as one transaction in which they take effect in their order. A lone
+ * operation is a batch of one. On the coordinator's loop.
  *
  * <pre>
  *   lock what is contended ─► read ─► run ─┬─ nothing written ─► {@link ProofPhase} ─► done
@@ -37,17 +37,22 @@ import java.util.stream.Stream;
  *                              └ misses┘
  * </pre>
  *
- * Members that only overwrite may skip the read, and the prewrite checks what they have assumed. After a loss the members go back to the scheduler, for
- * batches of half the size. docs/internals/protocol.md says why this is strictly serializable.
+ * <ul>
+ * <li>A <em>unit</em> is all rows of one key. The batch reads units into its {@link GatheredTx}, and the prewrite checks that they have not changed.
+ * <li>A <em>blind</em> batch only overwrites, and skips the read. The prewrite checks what it has assumed.
+ * <li>A <em>predecessor</em> is a committed batch of this coordinator whose regions still hold its units. This batch may take units from it unread.
+ * <li>A <em>foreign</em> member has come from another node in a {@link Handover}.
+ * </ul>
+ *
+ * {@link RunPhase} runs the members of a shared batch, and {@link LoneRun} a member that needs a batch of its own. {@link BatchRetries} ends an attempt
+ * that does not commit. docs/internals/protocol.md says why a batch is strictly serializable.
  */
 final class TransactionBatch {
-  static final RegionFailure CHANGED = new RegionFailure.Unavailable("its keys keep changing");
   private static final RegionFailure CONTENDED = new RegionFailure.Unavailable(
       "other clients keep changing the same keys");
-  private static final int PAUSE_MILLIS_MAX = 64;
-  /** If a region with no more units of a batch reports a conflict, all of those count as contended. */
+  /** If a region reports a conflict and has at most so many units of the batch, all those units count as contended. */
   private static final int SUSPECTS_MAX = 2;
-  /** After a larger reading the loop serves its sockets before the run. */
+  /** After a reading of more units, the loop serves its sockets before the members run. */
   private static final int QUICK_UNITS_MAX = 100;
   /** Larger values are read by steps, which limit the bytes of a batch. */
   private static final int COPIED_BYTES_MAX = 512;
@@ -58,12 +63,14 @@ final class TransactionBatch {
   final TransactionId id;
   final RegionLocks closures;
   final ScanPhase scans;
+  final BatchRetries retries;
   private final AcquiredLocks locks;
   private final RoundTimer rounds;
-  /** Null: it is a shared batch. */
+  /** Null: the batch is shared, and {@link #runs} runs its members. */
   private final LoneRun lone;
-  /** Null: no batch waits for this one, and it takes nothing from another. */
+  /** Makes later transactions on the same units wait for this batch. Null: none waits, and the batch has no predecessors. */
   private Claim claim;
+  /** Null: the next run begins with the first member. */
   private RunPhase runs;
   /** Units that all members need, and for which the last lock or read was late. */
   private Set<Bytes> lateForAll = Set.of();
@@ -79,27 +86,32 @@ final class TransactionBatch {
     closures = new RegionLocks(home, id, tx.place()::busy, lineup.getFirst()::noteClosedRegions);
     scans = new ScanPhase(home, tx, id, closures, lineup.getFirst().mayGiveWay());
     rounds = new RoundTimer(home);
+    retries = new BatchRetries(this);
     lone = lineup.getFirst().place == Member.Place.SHARED ? null : new LoneRun(this, lineup.getFirst());
   }
 
   void start() {
     long deadlineNanos = home.loop().nanoTime() + home.patienceNanos();
     for (Member member : members.all()) if (member.deadlineNanos == 0) member.deadlineNanos = deadlineNanos;
+    // A foreign member that scans regions must be noticed too, so that it is handed back.
     if (members.any(member -> member.isForeign() || member.operation.is(OperationTrait.MAY_CLOSE_REGIONS)))
       tx.overlook();
     if (home.work() != null) tx.stageIn(lone == null ? null : members.get(0).stages, home.work().bytesAtOnceMax());
-    // Staging writes rows and leaves their unit's version.
+    // Staging writes rows without changing their unit's version, so rows of earlier batches may be outdated.
     tx.known().inherit(members.get(0).stages.isEmpty() ? home.recentRows() : new RecentRows(), home.uniqueIdsFrom());
     home.counters().batches.increment();
-    if (lone == null) share();
+    if (lone == null) allowUnitsWithoutReading();
     if (members.get(0).delegation != null) tx.delegateIf(members.get(0).delegation::allows);
     if (claim != null) claim.hurryPredecessors();
     if (lone == null || !lone.start()) lockAndRead();
   }
 
-  /** Members that only read copy nothing, because one reading often proves their moment, and a copy never does. */
-  private void share() {
-    tx.known().share(this::carried);
+  /**
+   * Lets the batch take units from its predecessors, and copy them from this store's leaders. A batch without writers copies nothing: one reading often
+   * proves that its values were of one moment, and copies never do.
+   */
+  private void allowUnitsWithoutReading() {
+    tx.known().share(this::unitOfPredecessor);
     DirectReader reader = home.localRows();
     if (reader != null && home.loop().timeTrust() != TimeTrust.UNKNOWN && members.any(member -> !member.onlyReads()))
       tx.known().copyFrom(start -> reader.copyRow(start, tx.settingsNumber(), COPIED_BYTES_MAX));
@@ -108,12 +120,13 @@ final class TransactionBatch {
   // ---- locking and reading
 
   void lockAndRead() {
-    List<Bytes> contended = contended();
-    if (contended.isEmpty() && runsBlind()) run();
-    else lock(contended, failure -> unless(failure, this::readFirst));
+    List<Bytes> contended = unitsToLock();
+    if (contended.isEmpty() && tryBlind()) run();
+    else lock(contended, failure -> continueUnless(failure, this::readAndRun));
   }
 
-  private List<Bytes> contended() {
+  /** The units on which the batch would probably lose a conflict. */
+  private List<Bytes> unitsToLock() {
     Member first = members.get(0);
     if (members.size() == 1 && (first.locksAll() || first.hasTurn() || !first.stages.isEmpty())) return first.units();
     if (home.contention().isQuiet() && home.answers().awaitsNothing()) return List.of();
@@ -121,21 +134,23 @@ final class TransactionBatch {
         .filter(unit -> home.contention().isLikely(unit) || home.answers().isAwaited(unit)).distinct().toList();
   }
 
+  /** @param then gets null when all units are locked */
   void lock(List<Bytes> units, Consumer<RegionFailure> then) {
     if (units.isEmpty()) {
       then.accept(null);
       return;
     }
-    rounds.begin(() -> late(locks.awaited(), units));
+    rounds.begin(() -> onLateRound(locks.awaited(), units));
     locks.take(units.stream().map(Bytes::array).filter(unit -> !home.units().isReadMostly(unit)).toList(), failure -> {
       rounds.end();
-      // The other nodes in that queue must choose the same coordinator.
+      // Other nodes wait for these units too. They count as contended, so that all nodes choose the same coordinator for them.
       if (failure == null) home.contention().lost(lateForAll);
       then.accept(failure);
     });
   }
 
-  private boolean runsBlind() {
+  /** Makes the batch blind, if all members and their regions allow that. */
+  private boolean tryBlind() {
     if (members.any(member -> member.losses > 0 || !member.operation.is(OperationTrait.ONLY_OVERWRITES)
         || !home.answers().admitsBlind(member.declared)))
       return false;
@@ -143,8 +158,8 @@ final class TransactionBatch {
     return true;
   }
 
-  /** Null: it has to be read. */
-  private GatheredUnit carried(Bytes start) {
+  /** Returns the unit as a predecessor has left it; null: the unit has to be copied or read. */
+  private GatheredUnit unitOfPredecessor(Bytes start) {
     Claim.Held held = claim == null ? null : claim.predecessorOf(start);
     if (held == null) return null;
     held.holder().hurry();
@@ -162,7 +177,8 @@ final class TransactionBatch {
     return unit.there() && comparable && !home.contention().isLikely(start) ? unit.carry() : null;
   }
 
-  void readFirst() {
+  /** Reads the units that the members are expected to need, and then runs all members from the start. */
+  void readAndRun() {
     tx.access().forgetAssumptions();
     runs = null;
     for (Member member : members.all()) member.units().forEach(tx.access()::wantBeforeRuns);
@@ -171,10 +187,13 @@ final class TransactionBatch {
     read(wanted, marked, _ -> {
       home.scheduler().read(tx.known().heldBytes(), wanted.size());
       run();
-    }, this::refused);
+    }, retries::refused);
   }
 
-  /** @param then once all of it is there: whether what was known before is still the same */
+  /**
+   * @param marked the first reading of a batch without writers; see {@link ReadPhase#ask}
+   * @param then   is called when all is read, with false if a unit that was read before has changed
+   */
   void read(List<ReadUnits.Wanted> wanted, boolean marked, Consumer<Boolean> then, Consumer<RegionFailure> refused) {
     if (wanted.isEmpty()) {
       then.accept(true);
@@ -184,7 +203,7 @@ final class TransactionBatch {
       @Override
       public void gathered(boolean same) {
         if (!rounds.end()) return;
-        // Where all regions are led here, run would follow run and no socket be read.
+        // If this store leads all regions, readings and runs would otherwise alternate without a read of any socket.
         if (wanted.size() > QUICK_UNITS_MAX) home.loop().executeAfterIo(() -> then.accept(same));
         else then.accept(same);
       }
@@ -195,18 +214,19 @@ final class TransactionBatch {
       }
     });
     lateForAll = Set.of();
-    rounds.begin(() -> late(phase.unanswered(), List.of()));
+    rounds.begin(() -> onLateRound(phase.unanswered(), List.of()));
     phase.ask(id, wanted, marked);
   }
 
   /**
-   * Those who do not need these units must not wait for them. Those who do stay together: one by one they would keep a hot key late for ever.
+   * Handles a lock or a read that takes unusually long. If all members need the unanswered units, the batch goes on waiting: one by one they would keep
+   * a hot key late for ever. Otherwise the attempt ends, so that the other members do not wait.
    *
-   * @param locking all that this round locks, also in later regions
+   * @param locking all units that this round locks, also in regions that were not asked yet; empty for a read
    */
-  private void late(List<byte[]> unanswered, List<Bytes> locking) {
-    boolean claims = claim != null;
-    giveWay();
+  private void onLateRound(List<byte[]> unanswered, List<Bytes> locking) {
+    boolean hadClaim = claim != null;
+    releaseClaim();
     for (byte[] unit : unanswered) home.answers().silent(home.regionOf(unit));
     Set<Bytes> units = unanswered.stream().map(Bytes::of).collect(Collectors.toCollection(LinkedHashSet::new));
     boolean allWait = members.size() == 1 || !units.isEmpty() && units.stream().allMatch(this::allNeed)
@@ -214,17 +234,17 @@ final class TransactionBatch {
     if (allWait) {
       lateForAll = units;
       rounds.awaits(units);
-      if (claims && units.size() == 1) claimOnly(units.iterator().next());
+      if (hadClaim && units.size() == 1) claimOnly(units.iterator().next());
       return;
     }
     rounds.abandon();
-    // A reading does not tell which unit it waits for. A lock on the common ones will.
-    List<Bytes> suspects = claims && locking.isEmpty()
+    // A reading does not tell which unit it waits for. The next attempt locks the units that all members need, and so finds out.
+    List<Bytes> suspects = hadClaim && locking.isEmpty()
         ? units.stream().filter(unit -> allNeed(unit) && couldLock(unit)).toList()
         : List.of();
     home.contention().lost(suspects);
-    if (suspects.isEmpty()) separate(member -> member.units().stream().anyMatch(units::contains));
-    resubmitAll();
+    if (suspects.isEmpty()) retries.isolate(member -> member.units().stream().anyMatch(units::contains));
+    retries.retryAtOnce();
   }
 
   private boolean allNeed(Bytes unit) { return !members.any(member -> !member.units().contains(unit)); }
@@ -233,21 +253,16 @@ final class TransactionBatch {
     return !home.contention().isLikely(unit) && !home.units().isReadMostly(unit.array());
   }
 
-  /** These go on by themselves; if there are none, all do. */
-  private void separate(Predicate<Member> suspect) {
-    boolean named = members.any(suspect);
-    for (Member member : members.all()) if (!named || suspect.test(member)) member.batchMax = 1;
-  }
-
   /** Later writers of the unit gather behind this batch, and not one by one in the region's queue. */
   private void claimOnly(Bytes unit) {
     claim = new Claim(home);
     claim.take(unit);
-    rounds.whenStuck(this::giveWay);
+    rounds.whenStuck(this::releaseClaim);
   }
 
   // ---- running
 
+  /** Runs the members that have to run, and then reads what they have missed, or finishes. */
   void run() {
     if (lone != null) {
       lone.runOnLoop();
@@ -260,32 +275,36 @@ final class TransactionBatch {
     }
     List<ReadUnits.Wanted> missed = runs.run();
     if (members.isEmpty()) end();
-    else if (missed.isEmpty() && runs.isComplete()) ran();
-    else if (tx.access().isBlind()) readFirst();
-    else read(missed, false, this::runOn, this::refused);
+    else if (missed.isEmpty() && runs.isComplete()) finishRuns();
+    else if (tx.access().isBlind()) readAndRun();
+    else read(missed, false, this::runAfterReading, retries::refused);
   }
 
-  /** A value that is read in pages and changes between them would be read for ever. */
-  void runOn(boolean same) {
+  /**
+   * Runs the members after a further reading. A change counts as a loss, or a value that changes between its pages would be read for ever.
+   *
+   * @param same no unit that was read before has changed
+   */
+  void runAfterReading(boolean same) {
     if (!same) {
       for (Member member : members.all()) member.losses++;
       if (members.any(member -> !member.onlyReads()))
         home.contention().lost(tx.known().outdated().stream().map(unit -> Bytes.of(unit.start)).toList());
     }
     if (same || !members.any(member -> member.locksAll() || member.place == Member.Place.WORKER)) run();
-    else again(CHANGED);
+    else retries.retryAfterBackoff(BatchRetries.CHANGED);
   }
 
-  /** For members that have written nothing, after their proof has failed. */
-  void runAgain() {
+  /** Runs all remaining members from the start, after the {@link ProofPhase} has found a change. */
+  void runAfterFailedProof() {
     runs = null;
-    runOn(false);
+    runAfterReading(false);
   }
 
-  /** All members have their outcomes. */
-  void ran() {
+  /** Commits or proves the runs, once all members have run to their ends. */
+  void finishRuns() {
     Map<Bytes, List<Participant.Request>> requests = holdAnchors();
-    if (tx.access().isBlind() && !(tx.regions().isEmpty() && tx.access().onlyWrotePlainValues(tx))) readFirst();
+    if (tx.access().isBlind() && !(tx.regions().isEmpty() && tx.access().onlyWrotePlainValues(tx))) readAndRun();
     else if (needsPrewrite()) prewrite(plan(requests), false);
     else new ProofPhase(this).start();
   }
@@ -329,6 +348,7 @@ final class TransactionBatch {
     return plan;
   }
 
+  /** Returns the part of a predecessor that still holds the unit, and makes that part commit now; null: none holds it. */
   private CommitPhase.Part holderOf(GatheredUnit unit) {
     Claim.Held held = claim == null ? null : claim.predecessorOf(Bytes.of(unit.start));
     if (held == null || !held.holder().holds()) return null;
@@ -340,12 +360,12 @@ final class TransactionBatch {
   void prewrite(List<Prewrite> plan, boolean locked) {
     home.learnFrom(tx);
     if (claim != null && !locks.isEmpty()) renewContention();
-    rounds.begin(this::giveWay);
+    rounds.begin(this::releaseClaim);
     closures.prewritesBegin();
-    PrewritePhase.of(home, tx, plan, locked, new Outcome());
+    PrewritePhase.of(home, tx, plan, locked, new PrewriteListener());
   }
 
-  /** If others still write a unit between two batches, the next one would lose without its lock. */
+  /** A locked unit stays contended if another client has written it since the predecessor: without a lock, the next batch would lose. */
   private void renewContention() {
     for (GatheredUnit unit : tx.known().touched()) {
       Claim.Held before = locks.has(unit.start) ? claim.predecessorOf(Bytes.of(unit.start)) : null;
@@ -353,9 +373,10 @@ final class TransactionBatch {
     }
   }
 
-  private final class Outcome implements PrewritePhase.Listener {
-    /** Null: no later batch starts from this one's units. */
-    private Claim committed;
+  /** Hears what becomes of the prewrite. */
+  private final class PrewriteListener implements PrewritePhase.Listener {
+    /** The batch's claim after the commit, through which later batches take its units; null: none does. */
+    private Claim committedClaim;
     private int refusals;
 
     @Override
@@ -369,10 +390,10 @@ final class TransactionBatch {
       tx.known().applyWrites(tx.written(), start -> held.get(start).holder());
       home.answers().available(held.keySet());
       if (claim == null) return;
-      committed = claim;
+      committedClaim = claim;
       claim = null;
-      committed.commit(held);
-      home.scheduler().passed(committed);
+      committedClaim.commit(held);
+      home.scheduler().passed(committedClaim);
     }
 
     @Override
@@ -392,16 +413,17 @@ final class TransactionBatch {
         if (member.footprint.wrote) writers++;
         if (member.isForeign()) member.pipeline.received.planCommitted();
       }
+      // The prewrite has counted the batch as one transaction.
       home.counters().committed.add(Math.max(0, writers - 1));
       members.reportChanges(tx);
-      complete(_ -> true);
+      endMembers(_ -> true);
     }
 
-    /** Which of its units it was is not known. In a large batch most are used once, and locking those would cost a round in each region. */
+    /** The region does not say which unit has the conflict. Most units of a large batch are used once, and locking those would cost a round in each region. */
     @Override
     public void conflictIn(Prewrite part) {
       boolean few = members.size() == 1 || part.held().size() <= SUSPECTS_MAX;
-      contend(tx.known().unitsOf(part).stream().filter(unit -> few || unit.reading == GatheredUnit.CARRIED));
+      markContended(tx.known().unitsOf(part).stream().filter(unit -> few || unit.reading == GatheredUnit.CARRIED));
     }
 
     @Override
@@ -419,36 +441,36 @@ final class TransactionBatch {
       if (member.delegation != null) member.delegation.notPrepared(part, failure, member.losses);
     }
 
-    private void contend(Stream<GatheredUnit> units) {
+    private void markContended(Stream<GatheredUnit> units) {
       home.contention().lost(units.map(unit -> Bytes.of(unit.start)).toList());
     }
 
     @Override
     public void lost(boolean conflict) {
       rounds.end();
-      // Other nodes' batches probably share these too, and must choose the same coordinator.
-      if (conflict) contend(tx.known().touched().stream().filter(unit -> unit.touchers > 1));
-      again(CONTENDED);
+      // Units that several members use are probably used at other nodes too, and all nodes must choose the same coordinator for them.
+      if (conflict) markContended(tx.known().touched().stream().filter(unit -> unit.touchers > 1));
+      retries.retryAfterBackoff(CONTENDED);
     }
 
     @Override
     public void failed(RegionFailure failure) {
       rounds.end();
-      if (failure instanceof RegionFailure.Unknown) unknown(failure);
-      else fail(failure);
+      if (failure instanceof RegionFailure.Unknown) retries.commitUnknown(failure);
+      else retries.failed(failure);
     }
 
     @Override
     public void released() {
-      if (committed != null) committed.release();
+      if (committedClaim != null) committedClaim.release();
     }
   }
 
   // ---- the end
 
-  /** Without a prewrite: ends those members that are done, after their tasks. */
+  /** For a batch without a prewrite: runs the tasks of the members that are done, and ends those members. */
   void succeed(Predicate<Member> done) {
-    complete(member -> {
+    endMembers(member -> {
       if (!done.test(member)) return false;
       // One member's defect must not keep the others from their replies.
       for (Runnable task : member.footprint.partOf(tx.following())) home.runApart(task);
@@ -457,7 +479,7 @@ final class TransactionBatch {
   }
 
   /** Ends those members that are done, and the batch with the last of them. */
-  private void complete(Predicate<Member> done) {
+  private void endMembers(Predicate<Member> done) {
     members.succeed(member -> {
       if (!done.test(member)) return false;
       member.footprint.withdraw();
@@ -466,100 +488,27 @@ final class TransactionBatch {
     if (members.isEmpty()) end();
   }
 
-  void unless(RegionFailure failure, Runnable next) {
+  /** Runs the next step, or handles the failure of the last one. */
+  void continueUnless(RegionFailure failure, Runnable next) {
     if (failure == null) next.run();
-    else refused(failure);
+    else retries.refused(failure);
   }
 
-  /** Nothing is under way, and nothing was done. */
-  void refused(RegionFailure failure) {
-    if (Coordinator.hasMoved(failure)) again(Coordinator.MOVING);
-    else if (failure instanceof RegionFailure.Deadlock || failure == CHANGED) again(failure);
-    else if (failure == ScanPhase.INTERFERENCE)
-      again(new RegionFailure.Unavailable("other transactions are scanning all keys too"));
-    else if (failure instanceof RegionFailure.TooLarge && members.size() == 1) tooLargeToRead(failure);
-    else fail(failure);
-  }
+  /** True if all members need the units for which the last lock or read was late. */
+  boolean haveAllWaitedForSameUnits() { return !lateForAll.isEmpty(); }
 
-  private void tooLargeToRead(RegionFailure failure) {
-    Member member = members.get(0);
-    if (member.place == Member.Place.WORKER || !home.mayLeaveLoop(member.operation)) {
-      fail(failure);
-      return;
-    }
-    member.readsInParts = true;
-    member.place = Member.Place.WORKER;
-    resubmitAll();
-  }
-
-  /** Nothing was done. In a larger batch the cause may be another member, so each tries by itself. */
-  void fail(RegionFailure failure) {
-    if (failure instanceof RegionFailure.OtherSettings) {
-      end();
-      members.handBack(failure);
-    } else if (members.size() == 1 || !lateForAll.isEmpty() && isTimeout(failure)) {
-      end();
-      members.fail(_ -> failure).forEach(home.scheduler()::resubmit);
-    } else {
-      if (failure instanceof RegionFailure.TooLarge) home.scheduler().read(ReadUnits.BYTES_MAX, members.size());
-      separate(_ -> true);
-      resubmitAll();
-    }
-  }
-
-  private static boolean isTimeout(RegionFailure failure) {
-    return failure instanceof RegionFailure.LockTimeout || failure instanceof RegionFailure.Unavailable;
-  }
-
-  /** A member that has written nothing is certainly without effect. It is tried again, unless it would follow a later one of its pipeline then. */
-  private void unknown(RegionFailure failure) {
-    members.reportChanges(tx);
-    end();
-    members.fail(member -> {
-      if (member.footprint.wrote) return failure;
-      return member.pipeline.running == 1 ? null : new RegionFailure.Unavailable("no leader has answered");
-    }).forEach(home.scheduler()::resubmit);
-  }
-
-  /** Others are in the way: the members begin anew after a pause that grows. */
-  private void again(RegionFailure reason) {
-    if (members.any(member -> member.place == Member.Place.WORKER))
-      Coordinator.LOG.debug("a slow script over several regions has lost an attempt: {}", reason);
-    long nowNanos = home.loop().nanoTime();
-    int size = members.size();
-    int losses = members.get(0).losses;
-    remember();
-    end();
-    List<MemberPipeline> left = members.fail(member -> {
-      if (member.isLate(nowNanos)) return reason;
-      member.losses++;
-      if (size > 1) member.batchMax = member.onlyReads() && member.locksAll() ? 1 : size / 2;
-      return null;
-    });
-    Runnable resubmit = () -> left.forEach(home.scheduler()::resubmit);
-    // A blind attempt needs no pause: the read that follows waits for what was in its way.
-    if (tx.access().isBlind()) resubmit.run();
-    else
-      home.loop().schedule(home.random().nextInt(1 + (int) Backoff.millisAfter(losses, 1, PAUSE_MILLIS_MAX)), resubmit);
-  }
-
-  /** The members begin anew at once, and hold nothing until then. */
-  void resubmitAll() {
-    remember();
-    end();
-    members.fail(_ -> null).forEach(home.scheduler()::resubmit);
-  }
-
-  /** What an attempt has read the next one will read again, though its operation may not name it. */
-  private void remember() {
+  /** Ends the batch. Each member keeps the units that it has touched, so its next attempt reads them at once although it may not name them. */
+  void endBeforeRetry() {
     for (Member member : members.all()) {
       member.clockMillis = tx.nowMillis();
       member.rememberNeeds(lone == null ? List.of() : lone.awaited(), home.units());
     }
+    end();
   }
 
-  private void end() {
-    giveWay();
+  /** Releases the batch's claim, locks and closed regions. The units of a prewrite stay held until {@link CommitPhase} has ended. */
+  void end() {
+    releaseClaim();
     locks.release();
     closures.open();
     home.learnFrom(tx);
@@ -568,7 +517,8 @@ final class TransactionBatch {
     tx.forgetWrites();
   }
 
-  private void giveWay() {
+  /** Lets the transactions start that wait for this batch. */
+  private void releaseClaim() {
     if (claim == null) return;
     claim.release();
     home.scheduler().passed(claim);

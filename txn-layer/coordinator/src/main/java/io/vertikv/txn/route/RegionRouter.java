@@ -33,64 +33,58 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * A front-end loop's gateway to all regions: each operation goes to the {@link LeaderChannel} of the one that its keys lie in. Regions split
- * and move meanwhile, and nobody who submits is bothered with it.
+ * A front-end loop's gateway to all regions. Each operation goes to the {@link LeaderChannel} of the region that has its keys. Splits, merges and
+ * changes of leaders are hidden from the caller.
  *
- * <p><b>When a region is not what was thought</b>, because a store said so or another loop of this process learned it, its
- * line leaves: what is under way comes back, and what has no outcome then is placed again by its keys, in its
- * order. As long as that takes, operations on any key of the <em>old</em> range join the leaving line. So at any time
- * there is one line for each key, and operations on one key set out in the order in which they were submitted. What may have
- * been done under a name keeps it: a region that was split off knows the requests of the one that it was part of.
+ * <p><b>One line for each key.</b> A channel keeps its operations in order, in its {@link OrderedLine}. When the region's range changes, the line
+ * <em>leaves</em>: it waits for the operations that are under way, and the router places all without an outcome again, in their order. Until then, new
+ * operations on any key of the <em>old</em> range join the leaving line. So operations on one key are sent in the order of their submission. A write that
+ * may have been done keeps its request id, since a region that was split off knows the requests of its parent.
  *
- * <p><b>The order of a lane</b>, which is one connection's: every operation is done as if all before it had been done and nothing behind it had
- * begun, as far as the connection itself can tell. For that,
+ * <p><b>The order of a lane.</b> A lane is the operations of one connection. To that connection they seem to run one after the other:
  * <ul>
- * <li>those on one region set out for it, and run there, in the order of their submission, however often they are sent back;
- * <li>those on different regions have no key in common, and are under way at the same time. So others may see the second before the first;
- * <li>one over several regions, and one that may need keys it does not name, stands alone: see {@link LaneOrder}.
+ * <li>Operations on one region run there in the order of their submission, however often they are sent back.
+ * <li>Operations on different regions share no key, and are under way at the same time. So other clients may see the second before the first.
+ * <li>An operation over several regions, or one that may need keys which it does not name, <em>stands alone</em>; see {@link LaneOrder}.
  * </ul>
- * One that is refused was not done, and keeps nobody waiting.
  *
- * <p>Operations on keys of which nobody has told wait here while a {@link RouteSource} is asked, as long as they would for a
- * leader. Those with keys in several regions are run by {@link CrossRegionExecutor}, or go through them by themselves
- * ({@link WalkingOperation}). Those that cannot be are refused with {@link RegionFailure.SeveralRegions}.
+ * <p><b>Keys in several regions.</b> The {@link CrossRegionExecutor} runs such an operation, unless the operation visits the regions itself
+ * ({@link WalkingOperation}). If neither is possible, it fails with {@link RegionFailure.SeveralRegions}.
  *
- * <p>While one region is all there is, its channel gets everything and no key is looked at.
+ * <p><b>Keys without a known region.</b> The operation waits here while the {@link RouteLoader} asks, as long as it would wait for a leader.
+ *
+ * <p>If there is only one region, its channel gets every operation, and no key is looked up.
  */
 public final class RegionRouter implements RegionGateway {
-  /** After so long an unanswered question for routes is asked again. */
-  private static final long LOAD_NANOS_MAX = 1_000_000_000;
-
   private final Loop loop;
   private final Transport transport;
   private final ChannelContext context;
   private final RouteCache cache;
-  private final RouteSource source;
+  private final RouteLoader loader;
   private final Events events = new Events();
   private final Placement placement = new Placement();
   private final OpenChannels channels;
-  /** The channels whose lines still have what was placed by an old range. */
+  /** The channels whose lines still have operations that were placed by an old range. */
   private final List<LeaderChannel> leaving = new ArrayList<>();
-  /** The channels that got something since the last flush. */
-  private final List<LeaderChannel> touched = new ArrayList<>();
-  /** Of keys that no known region has, in the order of submission. */
-  private ArrayDeque<PendingOperation> homeless = new ArrayDeque<>();
+  /** The channels that have got an operation since the last flush. */
+  private final List<LeaderChannel> unflushed = new ArrayList<>();
+  /** The operations with a key in no known region, in the order of their submission. */
+  private ArrayDeque<PendingOperation> unrouted = new ArrayDeque<>();
   private final LaneOrder order = new LaneOrder(new LaneSink());
   private final RegionGateway steps = new Steps();
   private final DirectReader directReader;
-  /** Null: there is nobody who could. */
-  private CrossRegionExecutor wide;
-  /** Null: no store is asked for its disk. */
+  /** Null: operations over several regions are refused. */
+  private CrossRegionExecutor coordinator;
+  /** Null: waits for disks cannot ask the stores. */
   private StoreSyncs syncs;
   /** Null: no operation is sent in a batch. */
   private OperationBatchSender batches;
+  /** The routes by which operations are placed. The cache may have newer ones, until {@link #adoptRoutes}. */
   private RouteMap map = RouteMap.EMPTY;
   private long channelsUpdated;
-  /** The channel of the region that is all there is; null: look at the keys. */
-  private LeaderChannel sole;
-  private long loadedNanos;
-  private boolean loading;
-  private Loop.Cancellable timer;
+  /** The channel of the only region; null: each operation is placed by its keys. */
+  private LeaderChannel soleChannel;
+  private Loop.Cancellable retryTimer;
 
   /**
    * @param transport of the same loop
@@ -100,7 +94,7 @@ public final class RegionRouter implements RegionGateway {
       RouteConfig config, RandomGenerator random) {
     this.loop = loop;
     this.cache = cache;
-    this.source = source;
+    this.loader = new RouteLoader(loop, source, this::routesLoaded);
     this.transport = transport;
     this.context = new ChannelContext(loop, replicas, config, new InFlightOperations(loop, config, this::ended),
         new RemoteSender(transport, config.limits().windowBytes()), events, random);
@@ -108,17 +102,17 @@ public final class RegionRouter implements RegionGateway {
     this.directReader = new DirectReader(loop, this::sharedRows, random);
   }
 
-  /** Before anything is submitted: who runs operations whose keys lie in several regions. */
+  /** Sets the executor of operations over several regions. Call it before the first operation. */
   public void runWide(CrossRegionExecutor by) {
-    wide = by;
+    coordinator = by;
   }
 
-  /** Before anything is submitted: who knows what is on the disks of all stores. */
+  /** Sets the way to ask all stores what they have synced. Call it before the first operation. */
   public void askDisks(StoreSyncs of) {
     syncs = of;
   }
 
-  /** Sets the sender for {@link #runInBatch}. Before anything is submitted. */
+  /** Sets the sender for {@link #runInBatch}. Call it before the first operation. */
   public void sendBatches(OperationBatchSender sender) {
     batches = sender;
   }
@@ -137,17 +131,17 @@ public final class RegionRouter implements RegionGateway {
 
   @Override
   public void submit(RegionOperation operation) {
-    adopt();
+    adoptRoutes();
     PendingOperation pending = context.intake.take(operation);
     if (pending == null) return;
-    if (sole != null && sole.isClosed()) settle();
-    if (sole == null) place(pending);
-    else sole.line().take(pending);
+    if (soleChannel != null && soleChannel.isClosed()) updateSoleChannel();
+    if (soleChannel == null) place(pending);
+    else soleChannel.line().take(pending);
   }
 
   @Override
   public void submitWalk(RegionOperation operation) {
-    adopt();
+    adoptRoutes();
     PendingOperation pending = context.intake.take(operation);
     if (pending == null) return;
     pending.spreads = true;
@@ -173,7 +167,7 @@ public final class RegionRouter implements RegionGateway {
 
   /** Null: the key's region is not led in this process, as far as is known. A direct read opens no channel. */
   private SharedRows sharedRows(byte[] key) {
-    RegionRoute route = sole != null ? sole.route() : owner(key);
+    RegionRoute route = soleChannel != null ? soleChannel.route() : routeOfLine(key);
     if (route == null || !leaving.isEmpty() && leaving.contains(channels.find(route.region()))) return null;
     return rowsIfLed(route);
   }
@@ -186,13 +180,13 @@ public final class RegionRouter implements RegionGateway {
 
   @Override
   public void submitAgain(RegionOperation operation, RequestId name) {
-    adopt();
+    adoptRoutes();
     place(context.intake.takeAgain(operation, name));
   }
 
   @Override
   public WaitHandle await(WaitingOperation operation) {
-    adopt();
+    adoptRoutes();
     placement.lookAtKeys(operation);
     if (placement.several) return RefusedWait.of(loop, operation, new RegionFailure.SeveralRegions());
     if (placement.owner == null) return RefusedWait.of(loop, operation, new RegionFailure.NotLeader(0));
@@ -237,13 +231,13 @@ public final class RegionRouter implements RegionGateway {
   }
 
   @Override
-  public OpenTransaction begin() { return wide.begin(); }
+  public OpenTransaction begin() { return coordinator.begin(); }
 
   @Override
   public void flush() {
-    flushTouched();
-    if (sole != null) {
-      LeaderChannel only = sole;
+    flushChannels();
+    if (soleChannel != null) {
+      LeaderChannel only = soleChannel;
       only.line().pump();
       only.flushLocal();
     }
@@ -251,26 +245,26 @@ public final class RegionRouter implements RegionGateway {
     context.intake.turnEnds();
   }
 
-  private void flushTouched() {
-    if (touched.isEmpty()) return;
-    // All first, so that each other loop gets one task.
-    for (int i = 0; i < touched.size(); i++) touched.get(i).line().pump();
-    // Whoever is answered at once may submit more.
-    for (int i = 0; i < touched.size(); i++) {
-      LeaderChannel channel = touched.get(i);
+  private void flushChannels() {
+    if (unflushed.isEmpty()) return;
+    // All lines are pumped before the first flush, so that each other loop gets one task.
+    for (int i = 0; i < unflushed.size(); i++) unflushed.get(i).line().pump();
+    // An operation that is answered within the flush may submit more, so the list can grow.
+    for (int i = 0; i < unflushed.size(); i++) {
+      LeaderChannel channel = unflushed.get(i);
       channel.line().pump();
       channel.flushLocal();
     }
-    touched.clear();
+    unflushed.clear();
     transport.flush();
   }
 
-  /** For what is only done where this region is led: elsewhere it is refused with {@link RegionFailure.NotLeader}. */
+  /** A gateway for work that only this store should do, while it leads the region. Otherwise operations fail with {@link RegionFailure.NotLeader}. */
   public RegionGateway whereLed(long region) {
     return new RegionGateway() {
       @Override
       public void submit(RegionOperation operation) {
-        adopt();
+        adoptRoutes();
         RegionRoute route = map.region(region);
         LeaderChannel channel = route == null ? channels.find(region) : channels.of(route);
         if (channel == null) loop.execute(() -> operation.failed(new RegionFailure.NotLeader(0)));
@@ -284,7 +278,7 @@ public final class RegionRouter implements RegionGateway {
 
   private void submitWhereLed(LeaderChannel channel, RegionOperation operation) {
     channel.line().submitWhereLed(operation);
-    touch(channel);
+    markForFlush(channel);
   }
 
   // ---- steps of transactions, which need no order
@@ -292,7 +286,7 @@ public final class RegionRouter implements RegionGateway {
   private final class Steps implements RegionGateway {
     @Override
     public void submit(RegionOperation step) {
-      adopt();
+      adoptRoutes();
       PendingOperation pending = context.intake.take(step);
       if (pending == null) return;
       pending.unordered = true;
@@ -301,7 +295,7 @@ public final class RegionRouter implements RegionGateway {
 
     @Override
     public void submitAgain(RegionOperation step, RequestId name) {
-      adopt();
+      adoptRoutes();
       PendingOperation pending = context.intake.takeAgain(step, name);
       pending.unordered = true;
       place(pending);
@@ -329,36 +323,37 @@ public final class RegionRouter implements RegionGateway {
     } else {
       LeaderChannel channel = channels.of(last[0]);
       channel.sendUnordered(pending);
-      touch(channel);
+      markForFlush(channel);
     }
   }
 
   // ---- one line for each key
 
+  /** Sends an operation that is new or has come back, unless earlier operations of its lane must end first. */
   private void place(PendingOperation pending) {
     if (pending.unordered) {
       placeUnordered(pending);
       return;
     }
     placement.look(pending);
-    if (!order.keeps(pending, placement.alone)) open(pending);
-    if (order.isEmpty() || sole == null) return;
-    // What follows in its lane must not take the short way past it. What has taken it in this turn still needs a flush.
-    touch(sole);
-    sole = null;
+    if (!order.keeps(pending, placement.alone)) dispatch(pending);
+    if (order.isEmpty() || soleChannel == null) return;
+    // Later operations of the lane must not overtake this one through the only channel, which may still need a flush.
+    markForFlush(soleChannel);
+    soleChannel = null;
   }
 
-  /** By what {@link Placement#look} has just found. */
-  private void open(PendingOperation pending) {
+  /** Sends the operation to where {@link Placement#look} has just placed it. */
+  private void dispatch(PendingOperation pending) {
     if (pending.lane() != null) pending.lane().goesBy(pending.settings);
     if (placement.several) {
-      spread(pending);
+      runOverSeveralRegions(pending);
     } else if (placement.owner == null) {
       awaitRoutes(pending);
     } else {
       LeaderChannel channel = channels.of(placement.owner);
       channel.line().take(pending);
-      touch(channel);
+      markForFlush(channel);
     }
   }
 
@@ -371,7 +366,7 @@ public final class RegionRouter implements RegionGateway {
 
     @Override
     public boolean joins(PendingOperation pending) {
-      if (wide == null || !wide.collects(pending.lane())) return false;
+      if (coordinator == null || !coordinator.collects(pending.lane())) return false;
       placement.look(pending);
       return placement.several && pending.settings == pending.lane().settings() && isCoordinated(pending);
     }
@@ -379,34 +374,34 @@ public final class RegionRouter implements RegionGateway {
     @Override
     public void open(PendingOperation pending) {
       context.intake.beginsLate(pending);
-      RegionRouter.this.open(pending);
+      dispatch(pending);
     }
   }
 
-  /** It was told its outcome. */
+  /** Called when an operation has its outcome. The next ones of its lane may then be sent. */
   private void ended(PendingOperation pending) {
     if (order.isEmpty()) return;
     if (order.ended(pending)) {
       loop.execute(() -> {
         order.advance(pending.lane());
-        settle();
+        updateSoleChannel();
         flush();
       });
     }
-    if (order.isEmpty()) settle();
+    if (order.isEmpty()) updateSoleChannel();
   }
 
-  private void spread(PendingOperation pending) {
+  private void runOverSeveralRegions(PendingOperation pending) {
     if (!pending.reads() && pending.lane() != null) pending.lane().written().anywhere();
-    if (isDoneOnce(pending) && pending.operation() instanceof WalkingOperation walking && walking.walks()) {
+    if (mayRunAnew(pending) && pending.operation() instanceof WalkingOperation walking && walking.walks()) {
       walking.walk(() -> {
         if (walking.walks()) pending.succeed();
-        else spread(pending);
+        else runOverSeveralRegions(pending);
       });
     } else if (isCoordinated(pending)) {
-      wide.run(pending.operation(), failure -> {
+      coordinator.run(pending.operation(), failure -> {
         if (failure == null) pending.succeed();
-        else if (failure instanceof RegionFailure.OtherSettings) placeAnew(pending);
+        else if (failure instanceof RegionFailure.OtherSettings) placeByNewSettings(pending);
         else pending.fail(failure);
       });
     } else {
@@ -414,41 +409,42 @@ public final class RegionRouter implements RegionGateway {
     }
   }
 
-  /** One that may have been done, when its keys lay in one region, cannot be done again without its name. */
-  private static boolean isDoneOnce(PendingOperation pending) {
+  /** False for a write that may have been done while its keys lay in one region. A run over several regions would ignore its request id. */
+  private static boolean mayRunAnew(PendingOperation pending) {
     return pending.reads() || !pending.uncertain;
   }
 
   private boolean isCoordinated(PendingOperation pending) {
     boolean walks = pending.operation() instanceof WalkingOperation walking && walking.walks();
-    return wide != null && isDoneOnce(pending) && !walks && !pending.ofOneLeader && mayBeWide(pending.operation());
+    return coordinator != null && mayRunAnew(pending) && !walks && !pending.ofOneLeader && maySpanRegions(pending.operation());
   }
 
-  /** By other settings its keys may lie elsewhere, and even in one region. */
-  private void placeAnew(PendingOperation pending) {
+  /** Places an operation after a change of the shared settings. Its keys may lie elsewhere under the new ones, and even in one region. */
+  private void placeByNewSettings(PendingOperation pending) {
     pending.spreads = false;
     context.intake.beginsLate(pending);
     place(pending);
     flush();
   }
 
-  private static boolean mayBeWide(RegionOperation operation) {
+  private static boolean maySpanRegions(RegionOperation operation) {
     return operation.mode() != RegionOperation.Mode.EXCLUSIVE || operation.is(OperationTrait.MAY_CLOSE_REGIONS);
   }
 
-  /** Looks whose line the keys of one operation belong to. */
+  /** Finds the line to which the keys of one operation belong. The router reuses one instance, so the fields are of the last operation. */
   private final class Placement implements Consumer<byte[]> {
-    private boolean none;
-    private boolean many;
+    private boolean hasNoKey;
+    private boolean hasSeveralKeys;
+    /** The operation needs several regions. */
     boolean several;
-    /** Nothing else of its lane may be under way. */
+    /** No other operation of its lane may be under way at the same time. */
     boolean alone;
-    /** The route by which the last key belongs to a line; null: its region is not known. */
+    /** The route of the line that has the operation's last key; null: that key's region is not known. */
     RegionRoute owner;
 
     void lookAtKeys(RegionOperation operation) {
-      none = true;
-      many = false;
+      hasNoKey = true;
+      hasSeveralKeys = false;
       several = false;
       owner = null;
       operation.routingKeys(this);
@@ -457,30 +453,30 @@ public final class RegionRouter implements RegionGateway {
     void look(PendingOperation pending) {
       pending.settings = cache.settings().number();
       lookAtKeys(pending);
-      if (none) owner = map.only();
-      several |= pending.spreads || none && owner == null;
-      // A key that lies elsewhere since has a line of its own there: what is before it in its lane may still be in the old one.
+      if (hasNoKey) owner = map.only();
+      several |= pending.spreads || hasNoKey && owner == null;
+      // Under new settings a key may belong to another line, while earlier operations of the lane on that key are still in the old line.
       Lane lane = pending.lane();
-      boolean resettled = lane != null && lane.underWay() > 1 && lane.settings() != pending.settings;
-      // Who names the first and the last key means all between them, those that are known too.
-      boolean lost = many && owner == null;
-      // After a merge, keys between those that it names may still stand in the line of the region that they were in.
-      boolean spansOldLine = (none || many) && !leaving.isEmpty();
-      alone = several || lost || resettled || spansOldLine || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS);
+      boolean settingsChanged = lane != null && lane.underWay() > 1 && lane.settings() != pending.settings;
+      // An operation on a range names only its ends. If their regions are unknown, known regions may still lie between them.
+      boolean hasUnknownEnd = hasSeveralKeys && owner == null;
+      // After a merge, operations on keys within the range may still be in the line of a former region.
+      boolean spansOldLine = (hasNoKey || hasSeveralKeys) && !leaving.isEmpty();
+      alone = several || hasUnknownEnd || settingsChanged || spansOldLine || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS);
     }
 
     @Override
     public void accept(byte[] key) {
-      RegionRoute its = owner(key);
-      several |= !none && !isSameRegion(its, owner);
-      many |= !none;
-      none = false;
-      owner = its;
+      RegionRoute ofKey = routeOfLine(key);
+      several |= !hasNoKey && !isSameRegion(ofKey, owner);
+      hasSeveralKeys |= !hasNoKey;
+      hasNoKey = false;
+      owner = ofKey;
     }
   }
 
   /** The route of the region whose line has the key: a leaving line keeps the keys of its old range. Null: none is known. */
-  private RegionRoute owner(byte[] key) {
+  private RegionRoute routeOfLine(byte[] key) {
     for (int i = 0; i < leaving.size(); i++) {
       if (leaving.get(i).route().range().contains(key)) return leaving.get(i).route();
     }
@@ -493,18 +489,18 @@ public final class RegionRouter implements RegionGateway {
   }
 
   /** Call it after the channel has its operation: an outcome that is reported meanwhile may lead to a flush. */
-  private void touch(LeaderChannel channel) {
-    if (touched.isEmpty() || touched.getLast() != channel) touched.add(channel);
+  private void markForFlush(LeaderChannel channel) {
+    if (unflushed.isEmpty() || unflushed.getLast() != channel) unflushed.add(channel);
   }
 
-  // ---- what changes
+  // ---- changes of routes
 
-  /** Takes up what this process has learned. */
-  private void adopt() {
-    if (cache.map() != map) adopt(cache.map());
+  /** Switches to the newest routes of the process, and places the operations that were waiting for routes. */
+  private void adoptRoutes() {
+    if (cache.map() != map) adoptRoutes(cache.map());
   }
 
-  private void adopt(RouteMap now) {
+  private void adoptRoutes(RouteMap now) {
     List<LeaderChannel> changed = new ArrayList<>();
     for (RegionRoute old : now.changesSince(map).removed()) {
       LeaderChannel channel = channels.find(old.region());
@@ -513,16 +509,16 @@ public final class RegionRouter implements RegionGateway {
     map = now;
     changed.sort(Comparator.comparingLong(LeaderChannel::serial));
     for (LeaderChannel channel : changed) {
-      if (!channel.line().isLeaving()) update(channel);
+      if (!channel.line().isLeaving()) updateChannel(channel);
     }
-    ArrayDeque<PendingOperation> waiting = homeless;
-    homeless = new ArrayDeque<>();
+    ArrayDeque<PendingOperation> waiting = unrouted;
+    unrouted = new ArrayDeque<>();
     waiting.forEach(this::place);
-    settle();
+    updateSoleChannel();
   }
 
   /** The route of the channel's region was replaced or removed. */
-  private void update(LeaderChannel channel) {
+  private void updateChannel(LeaderChannel channel) {
     channelsUpdated++;
     RegionRoute now = map.region(channel.route().region());
     boolean keepsRange = now != null && now.range().equals(channel.route().range());
@@ -537,7 +533,7 @@ public final class RegionRouter implements RegionGateway {
     channel.leave();
   }
 
-  /** Of this router's loop. */
+  /** The direct reader of this router's loop. */
   public DirectReader directReader() { return directReader; }
 
   /** How often a channel was visited because routes had changed. */
@@ -545,18 +541,18 @@ public final class RegionRouter implements RegionGateway {
 
   int channelsOpen() { return channels.count(); }
 
-  private void settle() {
-    boolean nobodyWaits = leaving.isEmpty() && homeless.isEmpty() && order.isEmpty();
-    sole = map.only() != null && nobodyWaits ? channels.of(map.only()) : null;
+  private void updateSoleChannel() {
+    boolean noOperationWaits = leaving.isEmpty() && unrouted.isEmpty() && order.isEmpty();
+    soleChannel = map.only() != null && noOperationWaits ? channels.of(map.only()) : null;
   }
 
-  /** What the channels report. */
+  /** Handles what the channels report. */
   private final class Events implements ChannelEvents {
     @Override
     public void learned(List<RegionRoute> routes) {
       cache.put(routes);
-      adopt();
-      flushTouched();
+      adoptRoutes();
+      flushChannels();
     }
 
     @Override
@@ -566,7 +562,7 @@ public final class RegionRouter implements RegionGateway {
     }
 
     @Override
-    public void doubted(RegionRoute route) { ask(route.range()); }
+    public void doubted(RegionRoute route) { loader.reload(route.range()); }
 
     @Override
     public void spreads(PendingOperation pending) {
@@ -581,13 +577,13 @@ public final class RegionRouter implements RegionGateway {
       if (now == null) channels.close(channel);
       else channel.arrive(now);
       operations.forEach(RegionRouter.this::place);
-      settle();
-      flushTouched();
+      updateSoleChannel();
+      flushChannels();
     }
 
     @Override
     public void returned(List<PendingOperation> operations) {
-      adopt();
+      adoptRoutes();
       long nowNanos = loop.nanoTime();
       for (PendingOperation each : operations) {
         if (each.deadlineNanos - nowNanos <= 0)
@@ -601,48 +597,31 @@ public final class RegionRouter implements RegionGateway {
     public void released(LeaderChannel channel) { channels.release(channel); }
   }
 
-  // ---- what nobody has told of
+  // ---- keys without a known region
 
   private void awaitRoutes(PendingOperation pending) {
-    homeless.add(pending);
-    load();
+    unrouted.add(pending);
+    loadMissingRoutes();
   }
 
-  private void load() {
-    if (timer == null) timer = loop.schedule(context.config.retryMillis(), this::tick);
-    if (asksStill()) return;
-    homeless.getFirst().routingKeys(key -> {
-      if (map.find(key) == null) source.load(map.gap(key), routes -> loop.execute(() -> loaded(routes)));
-    });
+  private void loadMissingRoutes() {
+    if (retryTimer == null) retryTimer = loop.schedule(context.config.retryMillis(), this::retryUnrouted);
+    loader.loadMissing(unrouted.getFirst(), map);
   }
 
-  private void ask(KeyRange range) {
-    if (!asksStill()) source.load(range, routes -> loop.execute(() -> loaded(routes)));
-  }
-
-  /** False: it is said that a question is asked now. */
-  private boolean asksStill() {
-    long nowNanos = loop.nanoTime();
-    if (loading && nowNanos - loadedNanos < LOAD_NANOS_MAX) return true;
-    loading = true;
-    loadedNanos = nowNanos;
-    return false;
-  }
-
-  private void loaded(List<RegionRoute> routes) {
-    loading = false;
+  private void routesLoaded(List<RegionRoute> routes) {
     events.learned(routes);
     flush();
   }
 
-  private void tick() {
-    timer = null;
-    adopt();
+  private void retryUnrouted() {
+    retryTimer = null;
+    adoptRoutes();
     long nowNanos = loop.nanoTime();
-    while (!homeless.isEmpty() && homeless.getFirst().deadlineNanos - nowNanos <= 0) {
-      homeless.removeFirst().fail(new RegionFailure.Unavailable("the region of the data is not known yet"));
+    while (!unrouted.isEmpty() && unrouted.getFirst().deadlineNanos - nowNanos <= 0) {
+      unrouted.removeFirst().fail(new RegionFailure.Unavailable("the region of the data is not known yet"));
     }
-    if (!homeless.isEmpty()) load();
+    if (!unrouted.isEmpty()) loadMissingRoutes();
     flush();
   }
 }
