@@ -170,7 +170,7 @@ public final class ServerMetrics implements MultiCollector {
           "Commits over several regions of a single node that were one append to its log.",
           now -> now.store().transactions().joint.sum()),
       counter("vertikv_transactions_handed_over",
-          "Commands on contended keys that were sent to another node's coordinator.",
+          "Commands over several regions that were sent to another node's coordinator.",
           now -> now.store().transactions().handedOver.sum()),
       counter("vertikv_transactions_rolled_back",
           "Commit attempts that were rolled back; a command over several regions is retried.",

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.QuietCluster.Pipeline;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.txn.route.Handover;
+import io.vertikv.txn.route.RouteConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,13 +33,18 @@ class HandoverRunTest {
   private static final String INCREMENT_BOTH = "EVAL redis.call('INCR',KEYS[1])return(redis.call('INCR',KEYS[2])) 2 a b";
   private static final WireReply OK = new WireReply.Text("OK");
 
-  private final QuietCluster quiet = new QuietCluster(REGIONS);
-  private final SimCluster cluster = quiet.cluster();
+  private QuietCluster quiet;
+  private SimCluster cluster;
   private long main;
   private long other;
 
   @BeforeEach
-  void gatherLeaders() {
+  void start() { start(Mutation.NONE); }
+
+  private void start(Mutation mutation) {
+    if (quiet != null) quiet.close();
+    quiet = new QuietCluster(REGIONS, RouteConfig.defaults(), mutation);
+    cluster = quiet.cluster();
     main = cluster.nodes().stream().filter(SimNode::leadsPlacement).findFirst().orElseThrow().id();
     other = main % QuietCluster.STORES + 1;
     for (List<SimReplica> away = leadersAway(); !away.isEmpty(); away = leadersAway()) {
@@ -76,9 +83,10 @@ class HandoverRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {INCREMENT_BOTH, "MULTI;INCR a;INCR b;EXEC", "MSET a 1 b 2 c 3 d 4"})
+  @ValueSource(strings = {INCREMENT_BOTH, "MULTI;INCR a;INCR b;EXEC", "MSET a 1 b 2 c 3 d 4", "DEL a b c"})
   void aLoneWriterTakesOneRoundTripAtTheMainStoreAndTwoElsewhere(String commands) {
     assertEquals(1, roundTrips(main, List.of(commands.split(";"))));
+    quiet.ask(main, "SET a 0");
     assertEquals(2, roundTrips(other, List.of(commands.split(";"))));
     assertEquals(1, handedOver());
     assertEquals(0, cluster.store(other).transactions().batches.sum());
@@ -131,6 +139,40 @@ class HandoverRunTest {
   }
 
   @Test
+  void readersStayAfterOneWasHandedBack() {
+    String longReply = "EVAL_RO return(string.rep('x',ARGV[1])) 2 a b " + 2 * Handover.REPLY_BYTES_MAX;
+    assertEquals(quiet.ask(other, longReply), quiet.ask(other, longReply));
+    assertEquals(1, handedOver());
+  }
+
+  @Test
+  void theClientsNodeLogsWhatAScriptWasDenied() {
+    quiet.ask(other, "ACL SETUSER limited on nopass ~a ~b +@all -incr");
+    WireReply denied = quiet.send(other, List.of("AUTH limited any", INCREMENT_BOTH)).await().getLast();
+    assertTrue(denied instanceof WireReply.Failure(String text) && text.contains("incr"), denied::toString);
+    assertEquals(1, WireReply.items(quiet.ask(other, "ACL LOG")).size());
+    assertEquals(1, handedOver());
+  }
+
+  @Test
+  void scriptsAreKnownByTheirHashesAtTheClientsNode() {
+    WireReply unknown = quiet.send(other, List.of("EVALSHA " + "0".repeat(40) + " 2 a b")).await().getFirst();
+    assertTrue(unknown instanceof WireReply.Failure(String text) && text.startsWith("NOSCRIPT"), unknown::toString);
+    String hash = WireReply.text(quiet.ask(other, "SCRIPT LOAD return(redis.call('INCR',KEYS[2]))"));
+    assertEquals(new WireReply.Number(1), quiet.ask(other, "EVALSHA " + hash + " 2 a b"));
+    assertEquals(2, handedOver());
+  }
+
+  @Test
+  void aHandedOverPushServesABlockedClient() {
+    Pipeline blocked = quiet.send(other, List.of("BLPOP {a}list {b}list 0"));
+    rest();
+    quiet.send(other, List.of("MULTI", "RPUSH {b}list x", "INCR a", "EXEC")).await();
+    assertEquals(List.of(new WireReply.Items(List.of(new WireReply.Text("{b}list"), new WireReply.Text("x")))),
+        blocked.await());
+  }
+
+  @Test
   void readsStayUntilOneNeedsASecondReading() {
     quiet.pass(1_000);
     assertEquals(1, roundTrips(other, List.of("MGET a b c")));
@@ -155,15 +197,21 @@ class HandoverRunTest {
     assertTrue(cluster.time().nowNanos() - beganNanos < localNanos * 3 / 2);
   }
 
-  /** The first command writes nothing, but would if it ran again behind the others. */
+  /** Returns when a handover of 32 commands leaves. Its first command writes nothing, but would if it ran again behind the others. */
   private Pipeline sendIncrementsBehindANoOp() {
     List<String> commands = new ArrayList<>(List.of("DEL {a}new {b}new", "MSET {a}new 1 {b}new 1"));
     commands.addAll(Collections.nCopies(30, INCREMENT_BOTH));
-    return quiet.send(other, commands);
+    // The commands may arrive in pieces. They gather behind an earlier one.
+    Pipeline pipeline = quiet.send(other, List.of("MSET {a}0 0 {b}0 0"));
+    quiet.runUntil(() -> handedOver() == 1);
+    pipeline.append(commands);
+    quiet.runUntil(() -> handedOver() > 1);
+    assertEquals(1 + commands.size(), handedOver());
+    return pipeline;
   }
 
   private void assertRanOnceAndInOrder(Pipeline pipeline) {
-    List<WireReply> expected = new ArrayList<>(List.of(new WireReply.Number(0), OK));
+    List<WireReply> expected = new ArrayList<>(List.of(OK, new WireReply.Number(0), OK));
     expected.addAll(numbers(1, 30));
     assertEquals(expected, pipeline.await());
     WireReply count = new WireReply.Text("30");
@@ -179,9 +227,9 @@ class HandoverRunTest {
     }
   }
 
-  /** The times lie before the arrival, during the prewrite, after the commit, and in the handover of the pipeline's next part. */
+  /** The times lie before the arrival, before and after the prewrite has reached the followers, after the commit, and after the answer. */
   @ParameterizedTest
-  @ValueSource(ints = {10, 30, 50, 70, 110, 150})
+  @ValueSource(ints = {10, 30, 50, 70, 110})
   void aPipelineRunsOnceAndInOrderIfItsCoordinatorDies(int afterMillis) {
     Pipeline pipeline = sendIncrementsBehindANoOp();
     quiet.pass(afterMillis);
@@ -191,7 +239,7 @@ class HandoverRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {10, 50, 70, 130})
+  @ValueSource(ints = {10, 30, 50, 70})
   void aPipelineRunsOnceAndInOrderIfItsCoordinatorHangs(int afterMillis) {
     Pipeline pipeline = sendIncrementsBehindANoOp();
     quiet.pass(afterMillis);
@@ -204,11 +252,30 @@ class HandoverRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {30, 50, 70, 130})
+  @ValueSource(ints = {10, 30, 70})
   void aPipelineRunsOnceAndInOrderIfItsAnswerIsLost(int afterMillis) {
     Pipeline pipeline = sendIncrementsBehindANoOp();
     quiet.pass(afterMillis);
     cluster.store(other).connectionsBroke(main);
     assertRanOnceAndInOrder(pipeline);
+  }
+
+  /** Returns the count after one increment, whose handover was repeated while its first copy waited for a lock. */
+  private WireReply countAfterRepeatedHandover() {
+    Pipeline holder = quiet.send(main, List.of("BEGIN PESSIMISTIC", "SET b 7"));
+    holder.await();
+    Pipeline increment = quiet.send(other, List.of(INCREMENT_BOTH));
+    quiet.pass(ROUND_TRIP_MILLIS);
+    cluster.store(other).connectionsBroke(main);
+    quiet.pass(1_000);
+    holder.append(List.of("ROLLBACK"));
+    increment.await();
+    quiet.pass(2_000);
+    return quiet.ask(other, "GET b");
+  }
+
+  @Test
+  void aHandoverThatWasAnsweredAsNotRunNeverCommits() {
+    assertEquals(new WireReply.Text("1"), countAfterRepeatedHandover());
   }
 }

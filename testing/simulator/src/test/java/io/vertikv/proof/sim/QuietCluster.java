@@ -40,14 +40,16 @@ public final class QuietCluster implements AutoCloseable {
 
   public QuietCluster(int regions) { this(regions, RouteConfig.defaults()); }
 
-  public QuietCluster(int regions, RouteConfig route) {
+  public QuietCluster(int regions, RouteConfig route) { this(regions, route, Mutation.NONE); }
+
+  public QuietCluster(int regions, RouteConfig route, Mutation mutation) {
     SimPlan plan = LongStream.iterate(1, seed -> seed + 1)
         .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(), Set.of(),
             Optional.of(new ClusterSize(STORES, regions))))
         .filter(each -> each.profile().requestIds).findFirst().orElseThrow();
     SimRandom random = new SimRandom(plan.seed());
     time = new SimScheduler(random.of("ties"));
-    cluster = new SimCluster(random, time, new SimTrace(time, false), Mutation.NONE,
+    cluster = new SimCluster(random, time, new SimTrace(time, false), mutation,
         new SizedProfile(new SimRandom(plan.seed()), plan.size().orElseThrow(), route));
     cluster.network().keepOrder();
     pass(SETTLING_MILLIS);
@@ -101,12 +103,18 @@ public final class QuietCluster implements AutoCloseable {
   public final class Pipeline implements SimConnection.Peer {
     private final ReplyParser parser = new ReplyParser();
     private final List<WireReply> replies = new ArrayList<>();
-    private final int length;
+    private final SimConnection connection;
+    private int length;
 
     private Pipeline(long store, List<String> commands) {
-      length = commands.size();
-      cluster.store(store).front().connect(this)
-          .ask(RespClients.encode(commands.stream().map(command -> List.of(command.split(" ", -1))).toList()));
+      connection = cluster.store(store).front().connect(this);
+      append(commands);
+    }
+
+    /** Sends further commands on the same connection. */
+    public void append(List<String> commands) {
+      length += commands.size();
+      connection.ask(RespClients.encode(commands.stream().map(command -> List.of(command.split(" ", -1))).toList()));
     }
 
     public boolean isAnswered() { return replies.size() == length; }

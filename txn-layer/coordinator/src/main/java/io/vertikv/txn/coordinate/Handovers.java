@@ -23,6 +23,8 @@ final class Handovers {
   private CoordinatorChoice choice;
   /** When readers last had to read their units twice; null: never. */
   private Long secondReadingNanos;
+  /** When another store last handed a reader back; null: never. */
+  private Long declinedReaderNanos;
 
   Handovers(Coordinator home) { this.home = home; }
 
@@ -30,6 +32,9 @@ final class Handovers {
 
   /** Absent and recently written keys need a second reading. The next readers probably have such keys too. */
   void noteSecondReading() { secondReadingNanos = home.loop().nanoTime(); }
+
+  /** The reader was slow or had a long reply. The next ones probably are alike, and would be run twice. */
+  void noteDeclinedReader() { declinedReaderNanos = home.loop().nanoTime(); }
 
   /** True if the pipeline's first members have left. The pipeline comes back to the scheduler if it has further members then. */
   boolean takes(MemberPipeline pipeline) {
@@ -55,10 +60,12 @@ final class Handovers {
     return members;
   }
 
-  private static boolean mayLeave(Member member) {
+  /** The coordinator of an earlier release would run a long computation on its loop, and not hand it back. */
+  private boolean mayLeave(Member member) {
     return !member.staysHere && member.place == Member.Place.SHARED
         && member.operation instanceof PortableOperation portable && portable.argumentBytes() <= MEMBER_BYTES_MAX
-        && portable.asOf() == 0 && !portable.is(OperationTrait.MAY_COMPUTE_MUCH);
+        && portable.asOf() == 0
+        && (home.supports(Feature.PIPELINE_HANDOVERS) || !portable.is(OperationTrait.MAY_COMPUTE_MUCH));
   }
 
   /**
@@ -78,13 +85,14 @@ final class Handovers {
       if (contended != null) return choice.isLedHere(contended) ? null : contended;
     }
     Bytes anchor = choice.unitOfCoordinator(units);
-    return anchor != null && (writes || needSeveralReadings(members, units)) ? anchor : null;
+    return anchor != null && (writes || readersGain(members, units)) ? anchor : null;
   }
 
-  /** Quiet regions are read in one round trip from here too, and with less work for their leader. */
-  private boolean needSeveralReadings(List<Member> readers, List<Bytes> units) {
-    for (Member reader : readers) if (reader.operation.is(OperationTrait.MAY_NEED_OTHER_KEYS)) return true;
+  /** True if the readers would probably take several round trips here. Quiet regions are read in one round trip from here too. */
+  private boolean readersGain(List<Member> readers, List<Bytes> units) {
     long sinceNanos = home.loop().nanoTime() - home.busyRegionNanos();
+    if (declinedReaderNanos != null && declinedReaderNanos - sinceNanos > 0) return false;
+    for (Member reader : readers) if (reader.operation.is(OperationTrait.MAY_NEED_OTHER_KEYS)) return true;
     if (secondReadingNanos != null && secondReadingNanos - sinceNanos > 0) return true;
     for (Bytes unit : units) if (home.marks().wasBusyAfter(home.regionOf(unit.array()), sinceNanos)) return true;
     return false;

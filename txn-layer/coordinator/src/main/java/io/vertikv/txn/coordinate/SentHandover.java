@@ -87,6 +87,7 @@ final class SentHandover {
     // After a failure the other store hands all further members back, through no fault of theirs.
     boolean declined = endedCount < members.size() && (endedCount == 0 || failures[endedCount - 1] == null);
     if (declined) pipeline.first().staysHere = true;
+    if (declined && pipeline.first().onlyReads()) home.handovers().noteDeclinedReader();
     if (!home.handovers().takes(pipeline)) home.scheduler().resubmit(pipeline);
   }
 }

@@ -416,7 +416,8 @@ public final class RegionRouter implements RegionGateway {
 
   private boolean isCoordinated(PendingOperation pending) {
     boolean walks = pending.operation() instanceof WalkingOperation walking && walking.walks();
-    return coordinator != null && mayRunAnew(pending) && !walks && !pending.ofOneLeader && maySpanRegions(pending.operation());
+    return coordinator != null && mayRunAnew(pending) && !walks && !pending.ofOneLeader
+        && maySpanRegions(pending.operation());
   }
 
   /** Places an operation after a change of the shared settings. Its keys may lie elsewhere under the new ones, and even in one region. */
@@ -462,7 +463,8 @@ public final class RegionRouter implements RegionGateway {
       boolean hasUnknownEnd = hasSeveralKeys && owner == null;
       // After a merge, operations on keys within the range may still be in the line of a former region.
       boolean spansOldLine = (hasNoKey || hasSeveralKeys) && !leaving.isEmpty();
-      alone = several || hasUnknownEnd || settingsChanged || spansOldLine || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS);
+      alone = several || hasUnknownEnd || settingsChanged || spansOldLine
+          || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS);
     }
 
     @Override

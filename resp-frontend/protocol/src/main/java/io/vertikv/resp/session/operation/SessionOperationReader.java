@@ -25,7 +25,6 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.WaitingOperation;
-import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.TracedOperation;
@@ -176,12 +175,6 @@ public final class SessionOperationReader implements OperationReader {
 
     @Override
     long replyBytesMax() { return frontEnd.config().limits().travellingReplyBytesMax(); }
-
-    /** The client's node keeps what may compute much. */
-    @Override
-    public boolean is(OperationTrait trait) {
-      return trait != OperationTrait.MAY_COMPUTE_MUCH && run.is(trait);
-    }
 
     @Override
     public void run(Tx tx) {
