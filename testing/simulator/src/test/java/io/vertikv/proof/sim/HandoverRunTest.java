@@ -2,6 +2,7 @@ package io.vertikv.proof.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.QuietCluster.Pipeline;
@@ -260,6 +261,16 @@ class HandoverRunTest {
     assertRanOnceAndInOrder(pipeline);
   }
 
+  @Test
+  void withoutInquiriesAPipelineWouldRunTwice() {
+    start(Mutation.HANDOVER_INQUIRIES_IGNORED);
+    Pipeline pipeline = sendIncrementsBehindANoOp();
+    quiet.pass(50);
+    cluster.store(other).connectionsBroke(main);
+    pipeline.await();
+    assertNotEquals(new WireReply.Text("30"), quiet.ask(other, "GET b"));
+  }
+
   /** Returns the count after one increment, whose handover was repeated while its first copy waited for a lock. */
   private WireReply countAfterRepeatedHandover() {
     Pipeline holder = quiet.send(main, List.of("BEGIN PESSIMISTIC", "SET b 7"));
@@ -275,7 +286,9 @@ class HandoverRunTest {
   }
 
   @Test
-  void aHandoverThatWasAnsweredAsNotRunNeverCommits() {
+  void aHandoverThatWasAnsweredAsNotRunCommitsOnlyWithoutTheFence() {
     assertEquals(new WireReply.Text("1"), countAfterRepeatedHandover());
+    start(Mutation.HANDOVERS_NOT_FENCED);
+    assertEquals(new WireReply.Text("2"), countAfterRepeatedHandover());
   }
 }

@@ -345,6 +345,10 @@ public enum Mutation {
   TURNS_NOT_RESERVED(REGIONS, QUEUES),
   /** The entries of a single node's transaction are appended one by one. */
   JOINT_APPENDS_DIVIDED(SimFeature.SINGLE_NODE, BANK, POWER_CUTS, AIMED_FAULTS),
+  /** After a lost answer, a region tells a node that the later commands of its pipeline were not run. */
+  HANDOVER_INQUIRIES_IGNORED(SimFeature.PLACEMENT, SimFeature.JOBS, MESSAGE_LOSS),
+  /** A prewrite commits a handed-over command although the region has told its node that it was not run. */
+  HANDOVERS_NOT_FENCED(REGIONS, SimFeature.JOBS, MESSAGE_LOSS),
   /** A unit that a batch has taken from its predecessor counts as unchanged. */
   PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS),
   /** A new leader does not know what transactions over several regions hold (R4). */
@@ -750,6 +754,10 @@ public enum Mutation {
       case READ_MARKS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_STABLE);
       case WAKE_UP_LOST -> new BatchSabotage(operation, BatchSabotage.Fault.NEVER_WAKES);
       case TURNS_NOT_RESERVED -> new BatchSabotage(operation, BatchSabotage.Fault.RESERVES_NOTHING);
+      case HANDOVER_INQUIRIES_IGNORED -> operation.toString().equals("Inquiry")
+          ? HastyOperation.of(operation, replica, HastyOperation.Haste.WITHOUT_ID)
+          : operation;
+      case HANDOVERS_NOT_FENCED -> StepSabotage.of(operation, StepSabotage.Fault.REQUESTS_ALWAYS_NEW);
       case PREDECESSORS_BELIEVED -> StepSabotage.of(operation, StepSabotage.Fault.PREDECESSOR_BELIEVED);
       case RANGES_NOT_CHECKED -> RangeSabotage.without(operation, Prewrite.class, "isUnchanged", true);
       case READERS_RANGES_NOT_CHECKED -> RangeSabotage.without(operation, CheckRanges.class, "isUnchanged", true);

@@ -34,6 +34,8 @@ final class StepSabotage extends ForwardingOperation {
     NOT_BACKDATED(Decision.class, "writeAsOf", null),
     /** The record of a committed predecessor has whatever version was asked for before it. */
     PREDECESSOR_BELIEVED(Prewrite.class, "version", null),
+    /** No request that the prewrite commits was answered before. */
+    REQUESTS_ALWAYS_NEW(Prewrite.class, "isNew", true),
     /** Others may write in a region that is said to be closed. */
     NEVER_CLOSED(RegionScan.class, "close", 1L),
     /** What was said to be closed is said to have been so all the time. */
