@@ -6,6 +6,7 @@ import io.vertikv.proof.benchmark.BenchmarkTable.Row;
 import io.vertikv.proof.benchmark.Competitor.Kind;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.ScratchFolder;
+import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.server.node.ProductVersion;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Parts with one node: plain, latency, pipelined, sync, import, large, idle.",
         "  Only if named: pubsub, queues, scripts, lua, types, users, hotkey, observed, tests, keys,",
         "    collections, splitting, production.",
-        "Parts with three nodes: set, regions.", "  Only if named: get, pubsub, queues, exec, production.", "",
+        "Parts with three nodes: set, regions.", "  Only if named: get, pubsub, queues, exec, production, writes.", "",
         "The pieces of production can be named alone:",
         "  commands      one node: GET, SET and transactions, and with a backup's lease",
         "  percentile    one node: p99 of SET at half of the peak",
@@ -41,6 +42,10 @@ import picocli.CommandLine.Parameters;
         "  warming       three new nodes: the time until ready, and the rate in steps",
         "  transactions  three nodes: beside one peer, and a peer with two replicas",
         "  rolling       three nodes: a rolling restart under half of the peak", "",
+        "So can those of writes, each on new nodes in the production shape:",
+        "  sixteen       SET and three transactions, and the CPU of the busiest node",
+        "  spread        the same with leaders that are made to spread",
+        "  thousand      the same with 1,000 regions", "",
         "Exit codes: 0 all was measured; 1 a part failed; 2 command line refused."})
 public final class BenchmarkCommand extends TrialCommand {
   private static final String WORDS = "[ ,]+";
@@ -72,22 +77,24 @@ public final class BenchmarkCommand extends TrialCommand {
   @Option(names = "--json", paramLabel = "FILE", description = "Write every turn to this file.")
   private Path json;
   @Option(names = "--rounds", paramLabel = "N",
-      description = "Turns of each server in a case. Default: 3; with OTHER 9, unless production is measured.")
+      description = "Turns of each server in a case. Default: 3; with OTHER 9, unless production or writes is measured.")
   private Integer rounds;
   @Option(names = "--seconds", paramLabel = "S",
-      description = "Average length of a turn. Default: 1; 1.5 if production is measured.")
+      description = "Average length of a turn. Default: 1; 1.5 if production or writes is measured.")
   private Double seconds;
   @Option(names = "--warm-up", paramLabel = "S",
       description = "Seconds of a case's load before its turns; in production, a peer's whole warm-up. Default: 3.")
   private Double warmUp;
   @Option(names = "--prepare", paramLabel = "S",
       description = "Seconds of load on a new cluster; a single node gets a sixth. "
-          + "In production, a build's whole warm-up is twice as long. Default: 30.")
+          + "In production and writes, a build's whole warm-up is twice as long. Default: 30.")
   private Double prepare;
   @Option(names = "--steps", paramLabel = "N", defaultValue = "7",
       description = "Steps of the piece warming, each a third of the warm-up. The last gives the final rate. "
           + "Default: ${DEFAULT-VALUE}.")
   private int steps;
+  @Option(names = "--without-lease", description = "The clusters of writes have no backup's lease.")
+  private boolean withoutLease;
   @Option(names = "--keys", paramLabel = "N", description = "Size of the key space. Default: 1000000.")
   private Integer keys;
   @Option(names = "--large-keys", paramLabel = "N", description = "Keys in the part large. Default: 2000000.")
@@ -120,9 +127,9 @@ public final class BenchmarkCommand extends TrialCommand {
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     List<Part> parts = parts();
-    List<Part> production = parts.stream().filter(part -> part.name().equals(BenchmarkParts.PRODUCTION)).toList();
-    BenchmarkSettings settings = settings(!production.isEmpty());
-    List<Competitor> competitors = competitors(production.stream().anyMatch(part -> part.nodes() == 1));
+    List<Part> sustained = parts.stream().filter(Part::isSustained).toList();
+    BenchmarkSettings settings = settings(!sustained.isEmpty());
+    List<Competitor> competitors = competitors(sustained.stream().anyMatch(part -> part.nodes() == 1));
     Optional<Path> client = redisBenchmark(competitors);
     if (docs != null) checkWriting(competitors, client);
     BenchmarkTurns turns = new BenchmarkTurns(settings, client);
@@ -164,7 +171,7 @@ public final class BenchmarkCommand extends TrialCommand {
     return measured;
   }
 
-  private BenchmarkSettings settings(boolean hasProduction) {
+  private BenchmarkSettings settings(boolean isSustained) {
     checkAtLeast("--rounds", rounds, 1);
     check(seconds == null || seconds > 0, "--seconds = " + seconds + ": must be above 0");
     check(warmUp == null || warmUp >= 0, "--warm-up = " + warmUp + ": must be at least 0");
@@ -178,11 +185,12 @@ public final class BenchmarkCommand extends TrialCommand {
     for (int depth : pipelines) checkAtLeast("--pipelines", depth, 1);
     checkRange("--port", port, 0, FIRST_PORT_MAX);
     checkSync(sync);
-    return new BenchmarkSettings(choose(rounds, other == null || hasProduction ? 3 : 9, 1),
-        choose(seconds, hasProduction ? 1.5 : 1.0, 0.1),
+    return new BenchmarkSettings(choose(rounds, other == null || isSustained ? 3 : 9, 1),
+        choose(seconds, isSustained ? 1.5 : 1.0, 0.1),
         choose(warmUp, 3.0, 0.1),
         choose(prepare, 30.0, 0.5), choose(keys, 1_000_000, 10_000), choose(largeKeys, 2_000_000, 50_000),
-        choose(importKeys, 10_000_000, 50_000), connections, clients, tests, pipelines, sync, steps, only);
+        choose(importKeys, 10_000_000, 50_000), connections, clients, tests, pipelines, sync, steps, only,
+        withoutLease ? Shape.PRODUCTION.withoutLease() : Shape.PRODUCTION);
   }
 
   private <T> T choose(T given, T usual, T small) { return Objects.requireNonNullElse(given, quick ? small : usual); }

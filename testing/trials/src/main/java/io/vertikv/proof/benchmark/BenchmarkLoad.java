@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** What clients send, and the program that sends it: redis-benchmark where it can, otherwise {@code vertikv bench}. */
 final class BenchmarkLoad {
@@ -41,6 +43,8 @@ final class BenchmarkLoad {
   private boolean atAllNodes;
   private String partner;
   private String growingKey;
+  /** Of each node, in the last turn at all nodes. */
+  private List<Speed> lastSpeeds = List.of();
 
   /** @param request as for {@code vertikv bench --command}; empty if an option names the test */
   BenchmarkLoad(String request, int keys) {
@@ -102,22 +106,42 @@ final class BenchmarkLoad {
     return speed;
   }
 
-  /** The rate is that of all requests until the slowest node has ended. */
+  /**
+   * The rate is that of all requests until the slowest node has ended. The nodes share the requests in the ratio of their last rates,
+   * so that the clients of a leading node, which are faster, do not end early.
+   */
   private Speed sendToAll(Contender to, long requests, Optional<Path> redisBenchmark) throws InterruptedException {
     int nodes = to.allPorts().size();
-    List<Callable<Speed>> shares = IntStream.range(0, nodes)
+    long[] shares = shares(requests, lastSpeeds.isEmpty() ? Collections.nCopies(nodes, new Speed(1, 0)) : lastSpeeds);
+    List<Callable<Speed>> senders = IntStream.range(0, nodes)
         .<Callable<Speed>>mapToObj(i -> () -> new BenchmarkLoad(request, keys).clients((clients + i) / nodes)
-            .pipeline(pipeline).send(to.as(to.name(), to.allPorts().get(i)), requests / nodes, redisBenchmark))
+            .pipeline(pipeline).send(to.as(to.name(), to.allPorts().get(i)), shares[i], redisBenchmark))
         .toList();
     try (ExecutorService threads = Executors.newFixedThreadPool(nodes)) {
-      Speed all = new Speed(Double.MAX_VALUE, 0);
-      for (Future<Speed> each : threads.invokeAll(shares))
-        all = new Speed(Math.min(all.perSecond, nodes * each.get().perSecond),
-            Math.max(all.p99Millis, each.get().p99Millis));
-      return all;
+      List<Speed> speeds = new ArrayList<>();
+      for (Future<Speed> each : threads.invokeAll(senders)) speeds.add(each.get());
+      // redis-benchmark reports an infinite rate for a run of under a millisecond.
+      if (speeds.stream().allMatch(speed -> Double.isFinite(speed.perSecond))) lastSpeeds = speeds;
+      return together(shares, speeds);
     } catch (ExecutionException failed) {
       throw new TrialFailed("the load on " + to.name() + " failed: " + failed.getCause().getMessage(), failed);
     }
+  }
+
+  /** Divides the requests in the ratio of these rates. Each node gets enough to use all its clients. */
+  long[] shares(long requests, List<Speed> speeds) {
+    double total = speeds.stream().mapToDouble(Speed::perSecond).sum();
+    return speeds.stream().mapToLong(
+        speed -> Math.max(Math.ceilDiv(window(), speeds.size()), Math.round(requests * speed.perSecond / total)))
+        .toArray();
+  }
+
+  /** The speed of loads that began together, each with its share of the requests. */
+  static Speed together(long[] shares, List<Speed> speeds) {
+    double seconds = IntStream.range(0, shares.length).mapToDouble(i -> shares[i] / speeds.get(i).perSecond).max()
+        .orElseThrow();
+    return new Speed(LongStream.of(shares).sum() / seconds,
+        speeds.stream().mapToDouble(Speed::p99Millis).max().orElseThrow());
   }
 
   private Speed redisBenchmark(Path program, Contender to, long requests) throws IOException, InterruptedException {

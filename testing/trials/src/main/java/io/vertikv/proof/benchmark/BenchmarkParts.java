@@ -2,6 +2,7 @@ package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.benchmark.BenchmarkTable.Unit;
 import io.vertikv.proof.benchmark.BenchmarkTurns.Side;
+import io.vertikv.proof.benchmark.ClusterWrites.Layout;
 import io.vertikv.proof.run.Executables;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
@@ -27,7 +28,7 @@ final class BenchmarkParts {
 
   /**
    * @param nodes of VertiKV in it
-   * @param pieces further names, each of which selects some of the part's cases
+   * @param pieces further names, each of which selects the part, or some of its cases
    */
   record Part(String name, int nodes, boolean byDefault, List<String> pieces, Cases cases) {
     Part(String name, int nodes, boolean byDefault, Cases cases) {
@@ -35,12 +36,17 @@ final class BenchmarkParts {
     }
 
     Stream<String> names() { return Stream.concat(Stream.of(name), pieces.stream()); }
+
+    /** Whether its competitors run one after the other, in a {@link ProductionRun}. */
+    boolean isSustained() { return name.equals(PRODUCTION) || pieces.contains(WRITES); }
   }
 
   /** The part that has a table of its own, and the chart. */
   static final String PRODUCTION = "production";
   /** The part that may share that table. */
   static final String COLLECTIONS = "collections";
+  /** Selects all parts that measure the write path of a cluster. */
+  static final String WRITES = "writes";
 
   /** In the order in which they run. */
   static final List<Part> ALL = List.of(
@@ -70,6 +76,9 @@ final class BenchmarkParts {
           parts -> parts.queues(parts.replicated().stream().filter(each -> !each.isPeer()).toList())),
       new Part("regions", 3, true, BenchmarkParts::regions),
       new Part("exec", 3, false, BenchmarkParts::exec),
+      writes("sixteen", parts -> new ClusterWrites(parts.production(), Layout.SIXTEEN).measure()),
+      writes("spread", parts -> new ClusterWrites(parts.production(), Layout.SPREAD).measure()),
+      writes("thousand", parts -> new ClusterWrites(parts.production(), Layout.THOUSAND).measure()),
       new Part("import", 1, true, BenchmarkParts::importFile),
       new Part("large", 1, true, BenchmarkParts::large),
       new Part("idle", 1, true, BenchmarkParts::idle));
@@ -114,6 +123,8 @@ final class BenchmarkParts {
     this.out = out;
     production = new ProductionRun(settings, competitors, servers, turns, table, out);
   }
+
+  private static Part writes(String name, Cases cases) { return new Part(name, 3, false, List.of(WRITES), cases); }
 
   // ---- one node
 

@@ -1,5 +1,6 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.proof.run.Shape;
 import java.util.List;
 
 /**
@@ -7,10 +8,11 @@ import java.util.List;
  *
  * @param connections 0: none
  * @param only the names that select parts
+ * @param clusterShape of the parts that {@value BenchmarkParts#WRITES} selects
  */
 record BenchmarkSettings(int rounds, double turnSeconds, double warmUpSeconds, double prepareSeconds, int keys,
     int largeKeys, int importKeys, int connections, List<Integer> clients, List<String> tests, List<Integer> pipelines,
-    String sync, int steps, List<String> only) {
+    String sync, int steps, List<String> only, Shape clusterShape) {
   static final int KEY_BYTES = 16;
   static final int VALUE_BYTES = 128;
 

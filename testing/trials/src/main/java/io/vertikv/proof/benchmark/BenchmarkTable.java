@@ -35,6 +35,7 @@ final class BenchmarkTable {
 
   enum Unit {
     PER_SECOND("%,.0f"),
+    MICROS("%.1f µs"),
     MILLIS("%.2f ms"),
     SECONDS("%.1f s"),
     MEBIBYTES("%.0f MiB"),

@@ -8,6 +8,7 @@ import io.vertikv.proof.wire.WireReply;
 import io.vertikv.tools.bench.ProcessUsage;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * A running server or cluster of a {@link Competitor}. All methods block.
@@ -52,7 +53,9 @@ record Contender(String name, boolean isPeer, int port, int otherPort, List<Long
 
   String info(String section) throws IOException { return ((WireReply.Text) ask("INFO", section)).value(); }
 
-  long cpuNanos() { return pids.stream().mapToLong(pid -> ProcessUsage.of(pid).cpuNanos()).sum(); }
+  long cpuNanos() { return LongStream.of(cpuNanosByProcess()).sum(); }
+
+  long[] cpuNanosByProcess() { return pids.stream().mapToLong(pid -> ProcessUsage.of(pid).cpuNanos()).toArray(); }
 
   /** Waits for background work such as compactions, but no longer than this. */
   void awaitIdle(int secondsMax) throws InterruptedException {

@@ -172,6 +172,12 @@ final class Contenders {
     }
   }
 
+  /** The admin port of this node, counted from 0. The caller closes it. */
+  AdminPort admin(Contender launched, int node) {
+    return new AdminPort(clusters.get(launched.pids()).get(node).admin(),
+        launched.login().isNeeded() ? Credentials.DEFAULT : Credentials.NONE);
+  }
+
   synchronized NodeProcess process(Contender launched, int node) {
     return nodes.stream().filter(each -> each.pid() == launched.pids().get(node)).toList().getLast();
   }

@@ -4,7 +4,6 @@ import io.vertikv.proof.benchmark.BenchmarkTable.Unit;
 import io.vertikv.proof.benchmark.Competitor.Kind;
 import io.vertikv.proof.benchmark.ProductionRun.Case;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,8 +60,7 @@ final class ProductionCluster {
         peers.stream().filter(each -> !run.has(besideOnePeer(MeasuredTransaction.MSET.title()), each)).toList(),
         each -> peer(run.servers().withPassword(each, ProductionRun.SHAPE), run::load,
             ProductionCluster::besideOnePeer));
-    run.measureEach(
-        peers.stream().max(Comparator.comparing(each -> each.name().startsWith("Valkey"))).stream().toList(),
+    run.measureEach(run.replicatedPeer(),
         each -> peer(Contenders.requireLogin(run.servers().replicated(each)),
             request -> run.load(request + " ; WAIT 1 0").bench(), ProductionCluster::besideReplicas));
   }

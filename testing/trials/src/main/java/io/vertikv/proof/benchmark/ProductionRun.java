@@ -7,6 +7,7 @@ import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Runs the competitors of the part production one after the other, and joins their figures into rows. Only one competitor runs at a
+ * Runs the competitors of the parts in the production shape one after the other, and joins their figures into rows. Only one competitor runs at a
  * time, so its background work can neither slow down another one nor go unmeasured while another one has its turn.
  */
 final class ProductionRun {
@@ -66,6 +67,12 @@ final class ProductionRun {
   /** In the order of these kinds. */
   List<Competitor> competitors(Kind... kinds) {
     return Stream.of(kinds).flatMap(kind -> competitors.stream().filter(each -> each.kind() == kind)).toList();
+  }
+
+  /** The one peer that runs with two replicas: Valkey if there is one. Empty without Redis and Valkey. */
+  List<Competitor> replicatedPeer() {
+    return competitors(Kind.REDIS).stream().max(Comparator.comparing(each -> each.name().startsWith("Valkey"))).stream()
+        .toList();
   }
 
   /** Stops the servers after each competitor. A failure keeps the figures so far, and is reported by {@link #report}. */
