@@ -25,8 +25,6 @@ final class BalancedSets implements AutoCloseable {
   private static final int PIPELINE_MAX = 100;
   private static final int NO_NODE = -1;
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-  /** Without its first digit, this number plus a key's number has the twelve digits of redis-benchmark's keys. */
-  private static final long KEY_PADDING = 1_000_000_000_000L;
 
   private final Contender cluster;
   private final int keys;
@@ -114,8 +112,7 @@ final class BalancedSets implements AutoCloseable {
       }
       int due = (int) Math.min(PIPELINE_MAX, 1 + lateSeconds / periodSeconds);
       for (int i = 0; i < due; i++)
-        wire.write(List.of("SET", "key:" + Long.toString(KEY_PADDING + random.nextInt(keys)).substring(1),
-            BenchmarkLoad.VALUE));
+        wire.write(List.of("SET", BenchmarkLoad.key(random.nextInt(keys)), BenchmarkLoad.VALUE));
       wire.flush();
       long servedBefore = served;
       for (int i = 0; i < due; i++) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Parts with one node: plain, latency, pipelined, sync, import, large, idle.",
         "  Only if named: pubsub, queues, scripts, lua, types, users, hotkey, observed, tests, keys,",
         "    collections, splitting, production.",
-        "Parts with three nodes: set, regions.", "  Only if named: get, pubsub, queues, exec, production, writes.", "",
+        "Parts with three nodes: set, regions.", "  Only if named: get, pubsub, queues, exec, production, writes, leaders.", "",
         "The pieces of production can be named alone:",
         "  commands      one node: GET, SET and transactions, and with a backup's lease",
         "  percentile    one node: p99 of SET at half of the peak",
@@ -45,7 +45,14 @@ import picocli.CommandLine.Parameters;
         "So can those of writes, each on new nodes in the production shape:",
         "  sixteen       SET and three transactions, and the CPU of the busiest node",
         "  spread        the same with leaders that are made to spread",
-        "  thousand      the same with 1,000 regions", "",
+        "  thousand      the same with 1,000 regions",
+        "  trips         the round trips of a lone client's writes over delayed links",
+        "  failover      the gap after kill -9 of the leading node", "",
+        "And those of leaders, which fail unless this build's leaders:",
+        "  busy          spread while the loops are busy, and gather afterwards",
+        "  cache         spread while the data outgrows the row cache",
+        "  steady        do not move back and forth under steady loads",
+        "  fourth        are shared with a fourth node", "",
         "Exit codes: 0 all was measured; 1 a part failed; 2 command line refused."})
 public final class BenchmarkCommand extends TrialCommand {
   private static final String WORDS = "[ ,]+";
@@ -87,13 +94,14 @@ public final class BenchmarkCommand extends TrialCommand {
   private Double warmUp;
   @Option(names = "--prepare", paramLabel = "S",
       description = "Seconds of load on a new cluster; a single node gets a sixth. "
-          + "In production and writes, a build's whole warm-up is twice as long. Default: 30.")
+          + "In production and writes, a build's whole warm-up is twice as long. "
+          + "In leaders, spread-after-millis is a third. Default: 30.")
   private Double prepare;
   @Option(names = "--steps", paramLabel = "N", defaultValue = "7",
       description = "Steps of the piece warming, each a third of the warm-up. The last gives the final rate. "
           + "Default: ${DEFAULT-VALUE}.")
   private int steps;
-  @Option(names = "--without-lease", description = "The clusters of writes have no backup's lease.")
+  @Option(names = "--without-lease", description = "The clusters of writes and leaders have no backup's lease.")
   private boolean withoutLease;
   @Option(names = "--keys", paramLabel = "N", description = "Size of the key space. Default: 1000000.")
   private Integer keys;

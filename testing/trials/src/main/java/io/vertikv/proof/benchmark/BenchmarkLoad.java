@@ -33,6 +33,8 @@ final class BenchmarkLoad {
   /** Columns of redis-benchmark's CSV, counted from the end because the first one is the command. */
   private static final int RATE_FROM_END = 7;
   private static final int P99_FROM_END = 2;
+  /** Without its first digit, this number plus a key's number has the twelve digits of redis-benchmark's keys. */
+  private static final long KEY_PADDING = 1_000_000_000_000L;
 
   private final String request;
   private final List<String> options = new ArrayList<>();
@@ -51,6 +53,9 @@ final class BenchmarkLoad {
     this.request = request;
     this.keys = keys;
   }
+
+  /** The key of this number, as both load generators write it. */
+  static String key(int number) { return "key:" + Long.toString(KEY_PADDING + number).substring(1); }
 
   BenchmarkLoad clients(int count) {
     clients = count;

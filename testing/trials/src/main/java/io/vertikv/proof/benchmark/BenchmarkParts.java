@@ -38,7 +38,7 @@ final class BenchmarkParts {
     Stream<String> names() { return Stream.concat(Stream.of(name), pieces.stream()); }
 
     /** Whether its competitors run one after the other, in a {@link ProductionRun}. */
-    boolean isSustained() { return name.equals(PRODUCTION) || pieces.contains(WRITES); }
+    boolean isSustained() { return name.equals(PRODUCTION) || pieces.contains(WRITES) || pieces.contains(LEADERS); }
   }
 
   /** The part that has a table of its own, and the chart. */
@@ -47,6 +47,8 @@ final class BenchmarkParts {
   static final String COLLECTIONS = "collections";
   /** Selects all parts that measure the write path of a cluster. */
   static final String WRITES = "writes";
+  /** Selects all parts that check where placement puts the leaders. */
+  static final String LEADERS = "leaders";
 
   /** In the order in which they run. */
   static final List<Part> ALL = List.of(
@@ -79,6 +81,12 @@ final class BenchmarkParts {
       writes("sixteen", parts -> new ClusterWrites(parts.production(), Layout.SIXTEEN).measure()),
       writes("spread", parts -> new ClusterWrites(parts.production(), Layout.SPREAD).measure()),
       writes("thousand", parts -> new ClusterWrites(parts.production(), Layout.THOUSAND).measure()),
+      writes("trips", parts -> new ClusterRoundTrips(parts.production()).measure()),
+      writes("failover", parts -> new LeaderFailover(parts.production()).measure()),
+      leaders("busy", parts -> LeaderTrial.busyLoops(parts.production())),
+      leaders("cache", parts -> LeaderTrial.smallCache(parts.production())),
+      leaders("steady", parts -> LeaderTrial.steadyLoads(parts.production())),
+      leaders("fourth", parts -> LeaderTrial.fourthNode(parts.production())),
       new Part("import", 1, true, BenchmarkParts::importFile),
       new Part("large", 1, true, BenchmarkParts::large),
       new Part("idle", 1, true, BenchmarkParts::idle));
@@ -125,6 +133,8 @@ final class BenchmarkParts {
   }
 
   private static Part writes(String name, Cases cases) { return new Part(name, 3, false, List.of(WRITES), cases); }
+
+  private static Part leaders(String name, Cases cases) { return new Part(name, 3, false, List.of(LEADERS), cases); }
 
   // ---- one node
 

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param connections 0: none
  * @param only the names that select parts
- * @param clusterShape of the parts that {@value BenchmarkParts#WRITES} selects
+ * @param clusterShape of the parts that {@value BenchmarkParts#WRITES} and {@value BenchmarkParts#LEADERS} select
  */
 record BenchmarkSettings(int rounds, double turnSeconds, double warmUpSeconds, double prepareSeconds, int keys,
     int largeKeys, int importKeys, int connections, List<Integer> clients, List<String> tests, List<Integer> pipelines,

@@ -39,6 +39,7 @@ final class BenchmarkTable {
     MILLIS("%.2f ms"),
     SECONDS("%.1f s"),
     MEBIBYTES("%.0f MiB"),
+    ROUND_TRIPS("%.1f"),
     SHARE("%.2f"),
     COUNT("%,.0f");
 

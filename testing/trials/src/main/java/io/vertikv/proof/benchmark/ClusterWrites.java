@@ -63,9 +63,8 @@ final class ClusterWrites {
   }
 
   private void cluster(Competitor build) throws IOException, InterruptedException {
-    Shape shape = settings.clusterShape().withRegions(layout.regions);
-    Contender cluster = run.servers().launch(build, NODES, shape, _ -> List.of());
-    run.servers().establish(build, cluster, shape);
+    Contender cluster = run.servers().established(build, settings.clusterShape().withRegions(layout.regions),
+        List.of());
     try (LeaderWatch leaders = new LeaderWatch(run.servers().admin(cluster, 0))) {
       // The default of an earlier build that never gathers its leaders is also its spread layout.
       boolean isAlsoSpread = build.kind() == Kind.OTHER_BUILD && layout == Layout.SIXTEEN && !leaders.gathers();

@@ -53,6 +53,14 @@ record Contender(String name, boolean isPeer, int port, int otherPort, List<Long
 
   String info(String section) throws IOException { return ((WireReply.Text) ask("INFO", section)).value(); }
 
+  /** The node, counted from 0, that has this store. All nodes before it must run. */
+  int nodeOfStore(long store) throws IOException {
+    for (int node = 0; node < allPorts.size(); node++)
+      if (as(name, allPorts.get(node)).info("replication").lines().anyMatch(("raft_store:" + store)::equals))
+        return node;
+    throw new TrialFailed("no node of " + name + " has store " + store);
+  }
+
   long cpuNanos() { return LongStream.of(cpuNanosByProcess()).sum(); }
 
   long[] cpuNanosByProcess() { return pids.stream().mapToLong(pid -> ProcessUsage.of(pid).cpuNanos()).toArray(); }

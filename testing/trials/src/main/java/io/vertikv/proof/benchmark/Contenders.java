@@ -165,6 +165,19 @@ final class Contenders {
     shape.establish(launched.allPorts(), clusters.get(launched.pids()).getFirst().admin(), competitor.clusterVersion());
   }
 
+  /** Three nodes in this shape that sync every write, each with these further flags. */
+  Contender established(Competitor competitor, Shape shape, List<String> further)
+      throws IOException, InterruptedException {
+    Contender cluster = launch(competitor, NODES, shape, _ -> further);
+    establish(competitor, cluster, shape);
+    return cluster;
+  }
+
+  /** Starts a further node that joins the cluster, and waits until it listens. The contender does not include that node. */
+  void addNode(Competitor competitor, Contender cluster, Shape shape) throws IOException, InterruptedException {
+    startMember(competitor, clusters.get(cluster.pids()), ports(PORTS_PER_NODE), shape.flags(List.of())).awaitPort();
+  }
+
   /** Waits until this node, counted from 0, passes /readyz. */
   void awaitReady(Contender launched, int node) throws IOException, InterruptedException {
     try (AdminPort admin = new AdminPort(clusters.get(launched.pids()).get(node).admin())) {
@@ -232,19 +245,22 @@ final class Contenders {
   /** Returns the process ids. */
   private List<Long> startCluster(Competitor competitor, List<ChaosPorts> ports, IntFunction<List<String>> flags)
       throws IOException, InterruptedException {
-    String join = ports.stream().map(each -> "127.0.0.1:" + each.node()).collect(Collectors.joining(","));
     List<NodeProcess> started = new ArrayList<>();
-    for (ChaosPorts own : ports) {
-      List<String> options = new ArrayList<>(List.of("--cluster=compare-" + ports.getFirst().node(), "--join=" + join,
-          "--port=" + own.redis(), "--node-port=" + own.node(), "--admin-port=" + own.admin(), "--sync=always"));
-      options.addAll(flags.apply(started.size()));
-      if (firstPort != 0)
-        options.addAll(List.of("--discovery-port=" + (own.node() + 1), "--discovery-bus-port=" + (own.node() + 2),
-            "--server-cluster-client-offset=" + (PORTS_PER_NODE - 1)));
-      started.add(startNode(competitor, newFolder(), options));
-    }
+    for (ChaosPorts own : ports) started.add(startMember(competitor, ports, own, flags.apply(started.size())));
     for (NodeProcess node : started) node.awaitPort();
     return started.stream().map(NodeProcess::pid).toList();
+  }
+
+  private NodeProcess startMember(Competitor competitor, List<ChaosPorts> founders, ChaosPorts own, List<String> flags)
+      throws IOException {
+    String join = founders.stream().map(each -> "127.0.0.1:" + each.node()).collect(Collectors.joining(","));
+    List<String> options = new ArrayList<>(List.of("--cluster=compare-" + founders.getFirst().node(), "--join=" + join,
+        "--port=" + own.redis(), "--node-port=" + own.node(), "--admin-port=" + own.admin(), "--sync=always"));
+    options.addAll(flags);
+    if (firstPort != 0)
+      options.addAll(List.of("--discovery-port=" + (own.node() + 1), "--discovery-bus-port=" + (own.node() + 2),
+          "--server-cluster-client-offset=" + (PORTS_PER_NODE - 1)));
+    return startNode(competitor, newFolder(), options);
   }
 
   /** Three members of etcd, which sync every write. They may have no leader yet. */

@@ -2,7 +2,6 @@ package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.run.Median;
 import io.vertikv.proof.run.RespWire;
 import io.vertikv.proof.run.ScratchFolder;
 import io.vertikv.proof.run.Shape;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -38,7 +36,6 @@ public final class DistanceCommand extends TrialCommand {
   private static final int CLIENTS = 24;
   private static final int PIPELINE = 8;
   private static final int SAMPLES = 15;
-  private static final String TWO_KEYS = "redis.call('INCR',KEYS[2]) return redis.call('INCR',KEYS[1])";
 
   @Option(names = "--round-trip", paramLabel = "MS", defaultValue = "50",
       description = "Between two nodes. Default: ${DEFAULT-VALUE}.")
@@ -107,7 +104,7 @@ public final class DistanceCommand extends TrialCommand {
     try (RespWire wire = node.connect()) {
       long commits = 0;
       for (; System.nanoTime() - untilNanos < 0; commits++)
-        send(wire, List.of("EVAL\t" + TWO_KEYS + "\t2\t" + hot + "\t" + own));
+        LoneClient.send(wire, LoneClient.script(hot, own));
       return commits;
     }
   }
@@ -120,26 +117,13 @@ public final class DistanceCommand extends TrialCommand {
         .of(Stream.of("BEGIN"), IntStream.range(0, PIPELINE).mapToObj(i -> "SET\tc" + n + ":" + i + "\tv"),
             Stream.of("COMMIT"))
         .flatMap(part -> part).toList());
-    measure(wire, out, "a script on two new keys", n -> List.of("EVAL\t" + TWO_KEYS + "\t2\td" + n + "\te" + n));
-    measure(wire, out, "a script on the keys of the previous one", _ -> List.of("EVAL\t" + TWO_KEYS + "\t2\ta\tb"));
+    measure(wire, out, "a script on two new keys", n -> LoneClient.script("d" + n, "e" + n));
+    measure(wire, out, "a script on the keys of the previous one", _ -> LoneClient.script("a", "b"));
   }
 
   private void measure(RespWire wire, PrintWriter out, String title, IntFunction<List<String>> pipeline)
       throws IOException {
-    double[] millis = new double[SAMPLES];
-    for (int n = 0; n < SAMPLES; n++) {
-      long startNanos = System.nanoTime();
-      send(wire, pipeline.apply(n));
-      millis[n] = (System.nanoTime() - startNanos) / 1e6;
-    }
-    out.printf(Locale.ROOT, "%s: %.1f round trips%n", title, Median.of(Arrays.stream(millis)) / roundTripMillis);
-  }
-
-  /** @param commands with tabs between their arguments */
-  private static void send(RespWire wire, List<String> commands) throws IOException {
-    for (String command : commands) wire.write(List.of(command.split("\t", -1)));
-    wire.flush();
-    for (String command : commands)
-      if (wire.read() instanceof WireReply.Failure(String message)) throw new TrialFailed(command + ": " + message);
+    out.printf(Locale.ROOT, "%s: %.1f round trips%n", title,
+        new LoneClient(roundTripMillis, SAMPLES).roundTrips(n -> LoneClient.send(wire, pipeline.apply(n))));
   }
 }

@@ -29,13 +29,24 @@ record LeaderCounts(SortedMap<Long, Long> byStore, long oracleStore) {
 
   long regions() { return byStore.values().stream().mapToLong(count -> count).sum(); }
 
-  /** The store that leads most regions. */
-  long leadingStore() { return Collections.max(byStore.entrySet(), Map.Entry.comparingByValue()).getKey(); }
+  /** The store that most requests need: the one that leads all regions, and otherwise the one that issues timestamps. */
+  long centralStore() {
+    return isGathered() ? Collections.max(byStore.entrySet(), Map.Entry.comparingByValue()).getKey() : oracleStore;
+  }
 
-  boolean isGathered() { return byStore.get(leadingStore()) == regions(); }
+  boolean isGathered() { return byStore.containsValue(regions()); }
 
   /** Each store leads at least half of an equal share. */
   boolean isSpread() { return 2 * Collections.min(byStore.values()) * byStore.size() >= regions(); }
+
+  /** Each store leads at least three quarters of an equal share. */
+  boolean isEven() { return 4 * Collections.min(byStore.values()) * byStore.size() >= 3 * regions(); }
+
+  /** The fewest moves of leaders that turn those counts into these. */
+  long movesFrom(LeaderCounts earlier) {
+    return byStore.entrySet().stream()
+        .mapToLong(store -> Math.max(0, store.getValue() - earlier.byStore.getOrDefault(store.getKey(), 0L))).sum();
+  }
 
   @Override
   public String toString() {

@@ -4,11 +4,12 @@ import io.vertikv.proof.chaos.cluster.AdminPort;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.server.admin.NodeQuestions;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -35,17 +36,17 @@ final class LeaderWatch implements AutoCloseable {
 
   /** False for a build that always spreads its leaders, and after {@link #forceSpread}. */
   boolean gathers() throws IOException, InterruptedException {
-    return setting(GATHER).orElse(0L) != 0;
+    return NodeQuestions.objects(page("config", "settings"), "settings").stream()
+        .anyMatch(each -> each.getString("setting").equals(GATHER) && each.getLong("value") != 0);
   }
 
   void forceSpread() throws IOException, InterruptedException {
-    if (gathers()) admin.change("config?" + GATHER + "=0");
+    if (gathers()) configure(GATHER, 0);
   }
 
-  /** A setting of placement; empty if this build has none of that name. */
-  Optional<Long> setting(String name) throws IOException, InterruptedException {
-    return NodeQuestions.objects(page("config", "settings"), "settings").stream()
-        .filter(each -> each.getString("setting").equals(name)).findFirst().map(each -> each.getLong("value"));
+  /** Changes a setting of placement. */
+  void configure(String setting, long value) throws IOException, InterruptedException {
+    admin.change("config?" + setting + "=" + value);
   }
 
   /** Waits until the leaders are where the settings put those of an idle cluster, and have stopped moving. */
@@ -64,10 +65,23 @@ final class LeaderWatch implements AutoCloseable {
       throws IOException, InterruptedException {
     movedNanos = System.nanoTime();
     if (Poll.until(timeout, LOOK_MILLIS,
-        () -> isReached.test(counts()) && SustainedTurns.secondsSince(movedNanos) >= STILL_SECONDS
-            && page("operators?limit=1", "running").getJsonArray("running", new JsonArray()).isEmpty()))
+        () -> isReached.test(counts()) && stillSeconds() >= STILL_SECONDS
+            && page("operators?limit=1", "running").getJsonArray("running").isEmpty()))
       return last;
     throw new TrialFailed("the leaders are not " + goal + " and still after " + timeout.toSeconds() + " s: " + last);
+  }
+
+  /** The time since this watch saw a move, or began to wait. */
+  double stillSeconds() { return SustainedTurns.secondsSince(movedNanos); }
+
+  /** Returns after this time. */
+  LeaderMoves follow(Duration time) throws IOException, InterruptedException {
+    List<LeaderCounts> readings = new ArrayList<>(List.of(counts()));
+    for (long startNanos = System.nanoTime(); System.nanoTime() - startNanos < time.toNanos();) {
+      Thread.sleep(LOOK_MILLIS);
+      if (!counts().equals(readings.getLast())) readings.add(last);
+    }
+    return new LeaderMoves(readings);
   }
 
   /** Where the leaders are at this moment. */

@@ -32,6 +32,8 @@ public final class ChaosNode {
   private final FaultProxy proxy;
   private NodeLauncher launcher;
   private Program program;
+  /** Replaces the program and the flags for Java, unless it is empty. */
+  private List<String> ownCommand = List.of();
   private List<String> javaFlags = NodeLauncher.JAVA_FLAGS;
   private NodeProcess process;
   private boolean expected;
@@ -112,6 +114,9 @@ public final class ChaosNode {
   /** From its next start on it runs this. */
   public void run(Program next) { program = next; }
 
+  /** From its next start on, these words precede {@code start}, such as the path of a bin/vertikv. */
+  public void runCommand(List<String> words) { ownCommand = words; }
+
   /** From its next start on it has these settings too. */
   public void configure(String... settings) {
     launcher = launcher.with(List.of(settings));
@@ -124,11 +129,12 @@ public final class ChaosNode {
 
   public void start() throws IOException {
     List<String> arguments = launcher.arguments(ports, proxy.port(), data);
-    if (switches.isEmpty() && disk.isEmpty() && POOL.takes(program, javaFlags, arguments)) {
+    if (ownCommand.isEmpty() && switches.isEmpty() && disk.isEmpty() && POOL.takes(program, javaFlags, arguments)) {
       process = process == null ? POOL.launch(arguments, output) : POOL.launchInNewProcess(arguments, output);
     } else {
       List<String> command = new ArrayList<>(switches.map(FaultSwitches::commandPrefix).orElse(List.of()));
-      command.addAll(program.command(javaFlags, arguments));
+      command.addAll(ownCommand.isEmpty() ? program.command(javaFlags, List.of()) : ownCommand);
+      command.addAll(arguments);
       process = NodeProcess.launch(command, output);
     }
     expected = true;
