@@ -24,6 +24,8 @@ final class LeaderTrial {
   }
 
   private static final String SECTION = "Where placement puts the leaders of three nodes";
+  /** The lowest value that placement accepts. */
+  private static final long SPREAD_AFTER_MILLIS_MIN = 1_000;
   /** Beyond placement's own wait: for the stores' reports, the moves, and a slow machine. */
   private static final Duration MOVES_MAX = Duration.ofSeconds(90);
   private static final Duration REPLICA_MOVES_MAX = Duration.ofMinutes(5);
@@ -56,7 +58,7 @@ final class LeaderTrial {
     this.cluster = cluster;
     this.leaders = leaders;
     spreadAfter = Duration
-        .ofMillis(Math.max(StoreReporter.STORE_MILLIS, (long) (1_000 * run.settings().prepareSeconds() / 3)));
+        .ofMillis(Math.max(SPREAD_AFTER_MILLIS_MIN, (long) (1_000 * run.settings().prepareSeconds() / 3)));
     gatherAfter = spreadAfter.multipliedBy(2);
   }
 
