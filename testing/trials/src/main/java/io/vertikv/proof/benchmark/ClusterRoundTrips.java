@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /** The round trips between nodes that a lone client's writes take, on three nodes with delayed links. */
 final class ClusterRoundTrips {
-  private static final int ROUND_TRIP_MILLIS = 50;
+  private static final int ROUND_TRIP_MILLIS = 100;
   private static final String SECTION = "Round trips of a lone client; three nodes with " + ROUND_TRIP_MILLIS
       + " ms between them";
   private static final int SAMPLES_PER_ROUND = 5;
@@ -38,7 +38,7 @@ final class ClusterRoundTrips {
 
   ClusterRoundTrips(ProductionRun run) {
     this.run = run;
-    shape = run.settings().clusterShape().withDelay(ROUND_TRIP_MILLIS / 2);
+    shape = run.settings().clusterShape();
     client = new LoneClient(ROUND_TRIP_MILLIS, SAMPLES_PER_ROUND * run.settings().rounds());
   }
 
@@ -50,6 +50,7 @@ final class ClusterRoundTrips {
   private void cluster(Competitor build) throws IOException, InterruptedException {
     try (ChaosCluster cluster = ChaosCluster.of(shape, ClusterWrites.NODES, Main.class, run.servers().newFolder(),
         List.of("--sync", "always"))) {
+      cluster.links().latencyOfAll(ROUND_TRIP_MILLIS / 2);
       List<Integer> sqlPorts = cluster.serveSql();
       for (ChaosNode node : cluster.nodes()) node.runCommand(build.program());
       cluster.startFounders(build.clusterVersion());

@@ -50,11 +50,12 @@ public final class DistanceCommand extends TrialCommand {
     checkAtLeast("--round-trip", roundTripMillis, 2);
     check(roundTripMillis % 2 == 0, "--round-trip = " + roundTripMillis + ": must be even");
     checkAtLeast("--seconds", seconds, 1);
-    Shape shape = Shape.PRODUCTION.withDelay(roundTripMillis / 2);
+    Shape shape = Shape.PRODUCTION;
     return ScratchFolder.use("vertikv-distance", out, folder -> {
       try (ChaosCluster cluster = ChaosCluster.of(shape, NODES, Main.class, folder, List.of("--sync", "always"))) {
+        cluster.links().latencyOfAll(roundTripMillis / 2);
         cluster.start();
-        out.println(NODES + " nodes serve " + shape);
+        out.println(NODES + " nodes serve " + shape + ", " + roundTripMillis / 2 + " ms between nodes");
         commitsPerSecond(cluster, "warm", keysApartFrom("warm"));
         out.printf(Locale.ROOT, "%d clients, a hot key and a key of another region: %.1f commits a second%n", CLIENTS,
             commitsPerSecond(cluster, "hot", keysApartFrom("hot")));

@@ -58,6 +58,11 @@ public final class Links {
     });
   }
 
+  /** The same for all nodes. Round trips are counted with this, because under {@link #usualDelay} a piece also waits for earlier ones. */
+  public void latencyOfAll(int oneWayMillis) {
+    for (int node = 0; node < nodes; node++) latency(node, oneWayMillis);
+  }
+
   /** Delays connections that no store has dialed, such as those through a proxy in front of a Redis port. */
   public void strangerLatency(int oneWayMillis) {
     strangerLatencyMillis = oneWayMillis;
