@@ -36,6 +36,9 @@ record LeaderCounts(SortedMap<Long, Long> byStore, long oracleStore) {
 
   boolean isGathered() { return byStore.containsValue(regions()); }
 
+  /** Placement follows the regions' leaders some seconds later. Until then each timestamp takes a round trip. */
+  boolean isGatheredWithOracle() { return byStore.getOrDefault(oracleStore, 0L) == regions(); }
+
   /** Each store leads at least half of an equal share. */
   boolean isSpread() { return 2 * Collections.min(byStore.values()) * byStore.size() >= regions(); }
 

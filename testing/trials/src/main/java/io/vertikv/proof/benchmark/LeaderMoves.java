@@ -1,5 +1,6 @@
 package io.vertikv.proof.benchmark;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -10,14 +11,21 @@ import java.util.stream.IntStream;
  * @param readings at least one; each differs from the one before
  */
 record LeaderMoves(List<LeaderCounts> readings) {
+  /** The scheduler of hot regions keeps exchanging a few of the spread leaders. */
+  private static final int EXCHANGED_MAX = 3;
+
   LeaderCounts last() { return readings.getLast(); }
 
   long total() {
     return IntStream.range(1, readings.size()).mapToLong(i -> readings.get(i).movesFrom(readings.get(i - 1))).sum();
   }
 
-  /** The moves beyond those that lead straight from the first reading to the last. */
-  long undone() { return total() - last().movesFrom(readings.getFirst()); }
+  /** Whether more than a few leaders have moved, and as many have returned. */
+  boolean goBackAndForth() {
+    List<LeaderCounts> distinct = new ArrayList<>(List.of(readings.getFirst()));
+    for (LeaderCounts reading : readings) if (reading.movesFrom(distinct.getLast()) > EXCHANGED_MAX) distinct.add(reading);
+    return new LeaderMoves(distinct).total() - distinct.getLast().movesFrom(distinct.getFirst()) > 2 * EXCHANGED_MAX;
+  }
 
   @Override
   public String toString() { return readings.stream().map(LeaderCounts::toString).collect(Collectors.joining(", then ")); }

@@ -29,8 +29,6 @@ final class LeaderTrial {
   /** Beyond placement's own wait: for the stores' reports, the moves, and a slow machine. */
   private static final Duration MOVES_MAX = Duration.ofSeconds(90);
   private static final Duration REPLICA_MOVES_MAX = Duration.ofMinutes(5);
-  /** The scheduler of hot regions may exchange a few leaders. A round of spreading and gathering undoes 20 moves. */
-  private static final int UNDONE_MOVES_MAX = 4;
   private static final int PIPELINE = 16;
   /** The client shares the processors, and with GETs it would take so much of them that the loops could not be busy. */
   private static final String COSTLY_SCRIPT = "local s=0 for i=1,2000 do s=s+i end return redis.call('GET',KEYS[1])";
@@ -170,8 +168,7 @@ final class LeaderTrial {
     LeaderMoves moves = leaders.follow(spreadAfter.plus(gatherAfter).multipliedBy(2));
     run.put(new Case(SECTION, title + ": moves under the steady load", Unit.COUNT), cluster, moves.total());
     run.note(title + ", leaders under the steady load: " + moves);
-    if (moves.undone() > UNDONE_MOVES_MAX)
-      throw new TrialFailed(title + ": the leaders move back and forth: " + moves);
+    if (moves.goBackAndForth()) throw new TrialFailed(title + ": the leaders move back and forth: " + moves);
     return moves;
   }
 

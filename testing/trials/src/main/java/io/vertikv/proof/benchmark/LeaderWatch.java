@@ -52,7 +52,7 @@ final class LeaderWatch implements AutoCloseable {
   /** Waits until the leaders are where the settings put those of an idle cluster, and have stopped moving. */
   LeaderCounts awaitSettled() throws IOException, InterruptedException {
     return gathers()
-        ? awaitStill("gathered", LeaderCounts::isGathered, SETTLE_MAX)
+        ? awaitStill("gathered with the oracle", LeaderCounts::isGatheredWithOracle, SETTLE_MAX)
         : awaitStill("spread", LeaderCounts::isSpread, SETTLE_MAX);
   }
 

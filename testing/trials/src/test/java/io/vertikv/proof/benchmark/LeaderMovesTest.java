@@ -49,15 +49,21 @@ class LeaderMovesTest {
   }
 
   @Test
-  void leadersThatSpreadOnceUndoNoMove() {
+  void leadersThatSpreadOnceDoNotGoBackAndForth() {
     LeaderMoves moves = new LeaderMoves(List.of(counts(16, 0, 0), counts(10, 3, 3), counts(6, 5, 5)));
     assertEquals(10, moves.total());
-    assertEquals(0, moves.undone());
+    assertFalse(moves.goBackAndForth());
   }
 
   @Test
-  void leadersThatReturnUndoTheirMovesEvenIfTheyTurnHalfWay() {
-    assertEquals(20, new LeaderMoves(List.of(counts(16, 0, 0), counts(6, 5, 5), counts(16, 0, 0))).undone());
-    assertEquals(8, new LeaderMoves(List.of(counts(6, 5, 5), counts(10, 3, 3), counts(6, 5, 5))).undone());
+  void aFewSpreadLeadersMayBeExchangedAgainAndAgain() {
+    assertFalse(new LeaderMoves(List.of(counts(6, 5, 5), counts(4, 6, 6), counts(7, 5, 4), counts(4, 6, 6),
+        counts(6, 6, 4), counts(6, 5, 5))).goBackAndForth());
+  }
+
+  @Test
+  void leadersThatReturnGoBackAndForthEvenIfTheyTurnHalfWay() {
+    assertTrue(new LeaderMoves(List.of(counts(16, 0, 0), counts(6, 5, 5), counts(16, 0, 0))).goBackAndForth());
+    assertTrue(new LeaderMoves(List.of(counts(6, 5, 5), counts(10, 3, 3), counts(6, 5, 5))).goBackAndForth());
   }
 }
