@@ -7,14 +7,10 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.store.bytes.ByteReader;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
-import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.raftlog.GroupLog;
-import io.vertikv.txn.region.apply.CheckEntry;
-import io.vertikv.txn.region.apply.RegionWrite;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.merge.MergeEntry;
-import io.vertikv.txn.region.split.RegionSplit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,11 +23,6 @@ import java.util.TreeMap;
  * from them, the {@link ReferenceStore} says. A region that has split off another one begins where that one was.
  */
 public final class RegionLedger {
-  /** As {@code RegionSplit}, {@code DueDivision} and {@code RegionWrite} have them. */
-  private static final int DIVISION = 0x41;
-  private static final int WEIGHED_DIVISION = 0x42;
-  private static final int WITH_REGION_VERSION = 3;
-
   private record Commitment(long term, long knownInTerm) {}
 
   private final List<Commitment> committed = new ArrayList<>();
@@ -64,8 +55,9 @@ public final class RegionLedger {
 
   /** A frozen region may still get leaders, and refuse to take over its own right neighbour. */
   static boolean leavesFrozen(LogEntry entry) {
-    return entry.kind() == EntryKind.NO_OP
-        || entry.kind() == EntryKind.COMMAND && bytes(entry).array()[0] == MergeEntry.CANCEL;
+    RegionLogEntry kind = RegionLogEntry.of(entry);
+    return kind instanceof RegionLogEntry.NoOp || kind instanceof RegionLogEntry.Merge merge
+        && MergeEntry.decode(merge.bytes().array()) instanceof MergeEntry.Cancel;
   }
 
   public long region() { return region; }
@@ -123,7 +115,7 @@ public final class RegionLedger {
       return false;
     }
     entries.add(entry);
-    if (entry.kind() == EntryKind.COMMAND) mustBeLater(entry, timeFell);
+    if (RegionLogEntry.of(entry) instanceof RegionLogEntry.Write write) mustBeLater(entry, write.isTable(), timeFell);
     if (entry.kind() == EntryKind.MEMBERSHIP) {
       memberships.put(index, ((MembershipPayload) entry.payload()).membership());
     }
@@ -132,27 +124,23 @@ public final class RegionLedger {
 
   private static boolean same(LogEntry one, LogEntry other) {
     boolean alike = one.term() == other.term() && one.kind() == other.kind();
-    return alike && (one.kind() != EntryKind.COMMAND || bytes(one).equals(bytes(other)));
+    return alike && (one.kind() != EntryKind.COMMAND || one.payload().equals(other.payload()));
   }
-
-  private static Bytes bytes(LogEntry entry) { return ((EntryBytes) entry.payload()).bytes(); }
 
   /**
    * R1: log order is timestamp order; and the region's clock, by which keys expire, stands still rather than going back.
    * Every write of a region begins with its version, its commit timestamp and that clock; splits and merges have none.
    */
-  private void mustBeLater(LogEntry entry, boolean timeFell) {
-    ByteReader in = new ByteReader(bytes(entry).array());
+  private void mustBeLater(LogEntry entry, boolean isTable, boolean timeFell) {
+    ByteReader in = new ByteReader(RegionLogEntry.bytesOf(entry).array());
     int version = in.u8();
-    if (RegionSplit.isSplit(bytes(entry).array()) || version == DIVISION || version == WEIGHED_DIVISION) return;
-    if (MergeEntry.isOne(bytes(entry).array()) || CheckEntry.isOne(entry)) return;
-    if (RegionWrite.isTableEntry(entry)) {
+    if (isTable) {
       // The bounds of the gap come before the write.
       in.sized();
       in.sized();
       version = in.u8();
     }
-    if (version == WITH_REGION_VERSION) in.varint();
+    if (version == RegionLogEntry.WRITE_V3) in.varint();
     long commitTs = in.u64();
     check(commitTs > lastCommitTs, "entry %s has timestamp %s, an earlier one %s", entry.index(), commitTs,
         lastCommitTs);

@@ -15,8 +15,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.GroupLog;
-import io.vertikv.txn.region.apply.CheckEntry;
-import io.vertikv.txn.region.apply.RegionApplier;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -134,7 +133,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public void apply(List<LogEntry> entries, EngineBatch batch) {
     store.touch(region);
     for (LogEntry entry : entries) {
-      if (CheckEntry.isOne(entry)) store.acts(SimFeature.CONSISTENCY_CHECKS);
+      if (RegionLogEntry.of(entry) instanceof RegionLogEntry.Check) store.acts(SimFeature.CONSISTENCY_CHECKS);
       if (store.keepsLedger()) store.ledger().applied(region, store.id(), entry, store.trueTime().hasFallen());
     }
     if (store.mutation() == Mutation.SPLIT_WITHOUT_REQUESTS) applyWithoutRequests(entries, batch);
@@ -162,7 +161,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   }
 
   private static LogEntry withoutRows(LogEntry entry) {
-    return RegionApplier.isWrite(entry)
+    return RegionLogEntry.of(entry) instanceof RegionLogEntry.Write
         ? new LogEntry(entry.index(), entry.term(), EntryKind.NO_OP, Payload.NONE)
         : entry;
   }

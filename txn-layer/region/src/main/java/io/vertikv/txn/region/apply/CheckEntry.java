@@ -1,8 +1,8 @@
 package io.vertikv.txn.region.apply;
 
-import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.entry.EntryBytes;
+import io.vertikv.txn.region.RegionLogEntry;
 
 /**
  * The entry that marks where the replicas of a region are compared. It changes nothing.
@@ -12,14 +12,7 @@ import io.vertikv.store.group.entry.EntryBytes;
  * </pre>
  */
 public final class CheckEntry {
-  private static final byte KIND = 0x47;
-
   private CheckEntry() {}
 
-  public static EntryBytes payload() { return new EntryBytes(Bytes.of(new byte[]{KIND})); }
-
-  public static boolean isOne(LogEntry entry) {
-    return entry.payload() instanceof EntryBytes command && command.sizeBytes() == 1
-        && command.bytes().array()[0] == KIND;
-  }
+  public static EntryBytes payload() { return new EntryBytes(Bytes.of(new byte[]{RegionLogEntry.CHECK})); }
 }

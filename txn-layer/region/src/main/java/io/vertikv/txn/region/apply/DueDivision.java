@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.region.RegionLogEntry;
 import java.util.NavigableSet;
 
 /**
@@ -19,9 +20,6 @@ import java.util.NavigableSet;
  * @param at   where partitions shall begin, the region's own start apart
  */
 public record DueDivision(long regionVersion, Portion most, NavigableSet<Bytes> at) {
-  private static final int COUNTED = 0x41;
-  private static final int WEIGHED = 0x42;
-
   /** So many reminders and so many bytes of them, but always one. */
   public record Portion(int reminders, long bytes) {
     static final Portion ALL = counted(Integer.MAX_VALUE);
@@ -34,12 +32,9 @@ public record DueDivision(long regionVersion, Portion most, NavigableSet<Bytes> 
     boolean isWeighed() { return bytes != Long.MAX_VALUE; }
   }
 
-  static boolean isDivision(byte[] command) {
-    return command.length > 0 && (command[0] == COUNTED || command[0] == WEIGHED);
-  }
-
   public byte[] encode() {
-    ByteWriter out = new ByteWriter(64).u8(most.isWeighed() ? WEIGHED : COUNTED).u64(regionVersion);
+    int code = most.isWeighed() ? RegionLogEntry.WEIGHED_DIVISION : RegionLogEntry.COUNTED_DIVISION;
+    ByteWriter out = new ByteWriter(64).u8(code).u64(regionVersion);
     out.varint(most.reminders());
     if (most.isWeighed()) out.varint(most.bytes());
     DuePartitions.encode(at, out);
@@ -49,10 +44,11 @@ public record DueDivision(long regionVersion, Portion most, NavigableSet<Bytes> 
   static DueDivision decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version != COUNTED && version != WEIGHED)
+    boolean weighed = version == RegionLogEntry.WEIGHED_DIVISION;
+    if (!weighed && version != RegionLogEntry.COUNTED_DIVISION)
       throw new MalformedBytes("division of reminders of version " + version);
     DueDivision read = new DueDivision(in.u64(),
-        new Portion((int) in.varint(), version == WEIGHED ? in.varint() : Long.MAX_VALUE), DuePartitions.firstKeys(in));
+        new Portion((int) in.varint(), weighed ? in.varint() : Long.MAX_VALUE), DuePartitions.firstKeys(in));
     in.expectEnd();
     return read;
   }

@@ -2,19 +2,18 @@ package io.vertikv.txn.region.apply;
 
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
-import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.SharedSettings;
@@ -26,6 +25,7 @@ import io.vertikv.txn.mvcc.HistoryKeys;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.batch.RequestGroup;
 import io.vertikv.txn.region.lock.EndedTransactions;
@@ -230,13 +230,7 @@ public final class RegionApplier implements RegionWrite.Visitor {
       index = entry.index();
       state.index = entry.index();
       state.term = entry.term();
-      switch (entry.kind()) {
-        case COMMAND -> {
-          if (!CheckEntry.isOne(entry)) command(((EntryBytes) entry.payload()).bytes().array());
-        }
-        case MEMBERSHIP -> become(record.reconfigured(), List.of());
-        case NO_OP -> {}
-      }
+      apply(entry);
     }
     observed.report(batch);
     if (floorsChanged) batch.put(Family.META, RegionKeys.floors(region), RequestCodec.floors(requests));
@@ -251,18 +245,17 @@ public final class RegionApplier implements RegionWrite.Visitor {
     out = null;
   }
 
-  /** False for splits and all else that others wait to see applied. */
-  public static boolean isWrite(LogEntry entry) {
-    if (entry.kind() != EntryKind.COMMAND || CheckEntry.isOne(entry)) return false;
-    byte[] command = ((EntryBytes) entry.payload()).bytes().array();
-    return !RegionSplit.isSplit(command) && !DueDivision.isDivision(command) && !MergeEntry.isOne(command);
-  }
-
-  private void command(byte[] command) {
-    if (RegionSplit.isSplit(command)) split(RegionSplit.decode(command));
-    else if (DueDivision.isDivision(command)) divide(DueDivision.decode(command));
-    else if (MergeEntry.isOne(command)) merge(MergeEntry.decode(command));
-    else write(command);
+  private void apply(LogEntry entry) {
+    switch (RegionLogEntry.of(entry)) {
+      case RegionLogEntry.Write _ -> write(RegionLogEntry.bytesOf(entry).array());
+      case RegionLogEntry.Split split -> split(RegionSplit.decode(split.bytes().array()));
+      case RegionLogEntry.Division moves -> divide(DueDivision.decode(moves.bytes().array()));
+      case RegionLogEntry.Merge step -> merge(MergeEntry.decode(step.bytes().array()));
+      case RegionLogEntry.PeerChange _ -> become(record.reconfigured(), List.of());
+      case RegionLogEntry.Check _, RegionLogEntry.NoOp _ -> {}
+      case RegionLogEntry.Unknown unknown ->
+        throw new MalformedBytes("entry " + entry.index() + " of region " + region + " is " + unknown.describe());
+    }
   }
 
   private void write(byte[] entry) {

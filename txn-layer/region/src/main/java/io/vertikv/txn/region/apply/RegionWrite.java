@@ -1,19 +1,17 @@
 package io.vertikv.txn.region.apply;
 
 import io.vertikv.placement.lease.LeaseNotice;
-import io.vertikv.raft.log.EntryKind;
-import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
-import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.PackedRows;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.RequestGroup;
@@ -50,12 +48,7 @@ import java.util.List;
 public final class RegionWrite {
   /** The notice of an entry that seals the region's own leases. Any greater generation is one of the record, and ends them. */
   public static final LeaseNotice SEAL = new LeaseNotice(1, 0);
-  private static final int VERSION = 3;
   private static final int HAS_NOTICE = 0x80;
-  /** Written for as long as the region was never split, so that older builds can read it. */
-  private static final int OF_FIRST_EPOCH = 2;
-  private static final int WITHOUT_REQUESTS = 1;
-  private static final int TABLE_ENTRY = 0x4D;
   private static final int ROWS = 11;
   private static final int PUT = 1;
   private static final int DELETE = 2;
@@ -107,8 +100,8 @@ public final class RegionWrite {
   public static void encode(Batch batch, long regionVersion, long clockMillis, KeptHistory kept, ByteWriter out) {
     PackedRows gapRows = batch.bulk.gapRows();
     if (gapRows != null && batch.states.isEmpty() && batch.deletedRanges.isEmpty()) encodeGap(gapRows.range(), out);
-    if (regionVersion == RegionEpoch.FIRST.version()) out.u8(OF_FIRST_EPOCH);
-    else out.u8(VERSION).varint(regionVersion);
+    if (regionVersion == RegionEpoch.FIRST.version()) out.u8(RegionLogEntry.WRITE_V2);
+    else out.u8(RegionLogEntry.WRITE_V3).varint(regionVersion);
     out.u64(batch.commitTs).u64(clockMillis).u8(kept.ordinal() | (batch.leased.isNone() ? 0 : HAS_NOTICE));
     if (!batch.leased.isNone()) batch.leased.writeTo(out);
     RequestCodec.encode(batch.requests, out);
@@ -138,12 +131,7 @@ public final class RegionWrite {
   }
 
   private static void encodeGap(KeyRange gap, ByteWriter out) {
-    out.u8(TABLE_ENTRY).sized(gap.start()).sized(gap.end());
-  }
-
-  public static boolean isTableEntry(LogEntry entry) {
-    return entry.kind() == EntryKind.COMMAND && entry.payload() instanceof EntryBytes command && command.sizeBytes() > 0
-        && command.bytes().array()[0] == TABLE_ENTRY;
+    out.u8(RegionLogEntry.TABLE).sized(gap.start()).sized(gap.end());
   }
 
   private static void encodeCounters(long[] deltas, ByteWriter out) {
@@ -156,8 +144,8 @@ public final class RegionWrite {
   /** Reads only the head of the entry. */
   static LeaseNotice noticeOf(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    if (in.peek() == TABLE_ENTRY) readGap(in);
-    if (version(in) == VERSION) in.varint();
+    if (in.peek() == RegionLogEntry.TABLE) readGap(in);
+    if (version(in) == RegionLogEntry.WRITE_V3) in.varint();
     in.skip(2 * Long.BYTES);
     return (in.u8() & HAS_NOTICE) == 0 ? LeaseNotice.NONE : LeaseNotice.readFrom(in);
   }
@@ -169,19 +157,19 @@ public final class RegionWrite {
 
   private static int version(ByteReader in) {
     int version = in.u8();
-    if (version > VERSION || version < WITHOUT_REQUESTS)
-      throw new MalformedBytes("region write of version " + version + ", this build knows " + VERSION);
+    if (version > RegionLogEntry.WRITE_V3 || version < RegionLogEntry.WRITE_V1)
+      throw new MalformedBytes("region write of unknown version " + version);
     return version;
   }
 
   static void decode(byte[] bytes, Visitor to) {
     ByteReader in = new ByteReader(bytes);
-    if (in.peek() == TABLE_ENTRY) to.fills(readGap(in));
+    if (in.peek() == RegionLogEntry.TABLE) to.fills(readGap(in));
     int version = version(in);
-    to.regionVersion(version == VERSION ? in.varint() : RegionEpoch.FIRST.version());
+    to.regionVersion(version == RegionLogEntry.WRITE_V3 ? in.varint() : RegionEpoch.FIRST.version());
     to.begin(in.u64(), in.u64(), KeptHistory.decode(in.peek() & ~HAS_NOTICE));
     if ((in.u8() & HAS_NOTICE) != 0) LeaseNotice.readFrom(in);
-    to.requests(version == WITHOUT_REQUESTS ? List.of() : RequestCodec.decode(in));
+    to.requests(version == RegionLogEntry.WRITE_V1 ? List.of() : RequestCodec.decode(in));
     for (long n = in.varint(); n > 0; n--) to.count((int) in.varint(), in.u64());
     Span key = new Span();
     Span value = new Span();

@@ -1,14 +1,13 @@
 package io.vertikv.txn.region.apply;
 
-import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
-import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.Versioned;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.batch.RequestGroup;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -28,9 +27,11 @@ public final class WrittenVersions implements RegionWrite.Visitor {
    * @return false: the entry may change other rows too, as a deleted range, a table, a split or a merge does
    */
   public static boolean read(LogEntry entry, BiConsumer<byte[], Versioned> each) {
-    if (entry.kind() != EntryKind.COMMAND || CheckEntry.isOne(entry)) return true;
-    if (!RegionApplier.isWrite(entry) || RegionWrite.isTableEntry(entry)) return false;
-    return read(((EntryBytes) entry.payload()).bytes(), each);
+    return switch (RegionLogEntry.of(entry)) {
+      case RegionLogEntry.Write write -> !write.isTable() && read(RegionLogEntry.bytesOf(entry), each);
+      case RegionLogEntry.Check _, RegionLogEntry.PeerChange _, RegionLogEntry.NoOp _ -> true;
+      case RegionLogEntry.Split _, RegionLogEntry.Division _, RegionLogEntry.Merge _, RegionLogEntry.Unknown _ -> false;
+    };
   }
 
   /** Reads the payload of an entry that is a {@link RegionWrite}. */

@@ -8,6 +8,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
 import io.vertikv.txn.region.apply.UncomparedKeys;
@@ -76,8 +77,11 @@ public final class AppliedReplica {
   }
 
   void apply(List<LogEntry> entries) {
-    for (int i = 0; i < entries.size(); i++)
-      if (!RegionApplier.isWrite(entries.get(i))) neededIndex = entries.get(i).index();
+    for (int i = 0; i < entries.size(); i++) {
+      LogEntry entry = entries.get(i);
+      // Only writes may be applied late: something waits for the effect of every other entry.
+      if (!(RegionLogEntry.of(entry) instanceof RegionLogEntry.Write)) neededIndex = entry.index();
+    }
     applies.accept(machine, entries);
   }
 

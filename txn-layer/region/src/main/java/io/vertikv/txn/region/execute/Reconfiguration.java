@@ -10,11 +10,12 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.apply.CheckEntry;
 import io.vertikv.txn.region.apply.DueDivision;
 import io.vertikv.txn.region.apply.RegionChange;
-import io.vertikv.txn.region.apply.RegionWrite;
+import io.vertikv.txn.region.merge.MergeEntry;
 import io.vertikv.txn.region.once.RequestMemory;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.region.split.SplitListener;
@@ -183,19 +184,21 @@ public final class Reconfiguration implements ApplyGate {
 
   @Override
   public boolean stopsAt(LogEntry entry) {
-    return CheckEntry.isOne(entry) || RegionWrite.isTableEntry(entry) || merges.stopsAt(entry);
+    return switch (RegionLogEntry.of(entry)) {
+      case RegionLogEntry.Write write -> write.isTable();
+      case RegionLogEntry.Merge merge -> merge.isTakeOver();
+      case RegionLogEntry.Check _ -> true;
+      case RegionLogEntry.Split _, RegionLogEntry.Division _, RegionLogEntry.PeerChange _, RegionLogEntry.NoOp _,
+          RegionLogEntry.Unknown _ -> false;
+    };
   }
 
   @Override
   public void prepare(LogEntry entry, Runnable ready) {
-    if (CheckEntry.isOne(entry)) {
-      beforeCheck.accept(entry.index());
-      ready.run();
-    } else if (RegionWrite.isTableEntry(entry)) {
-      ready.run();
-    } else {
-      merges.prepare(entry, ready);
-    }
+    if (RegionLogEntry.of(entry) instanceof RegionLogEntry.Check) beforeCheck.accept(entry.index());
+    MergeEntry.TakeOver takeOver = MergeEntry.takeOverIn(entry);
+    if (takeOver == null) ready.run();
+    else merges.prepare(takeOver, ready);
   }
 
   /** One after the other: both stop the intake. */

@@ -1,8 +1,6 @@
 package io.vertikv.txn.region.execute;
 
-import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.group.ApplyGate;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
@@ -31,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A replica's part in merges, as the left region or the right one, and where its keys went once it is merged. On the region's loop. */
-public final class ReplicaMerges implements MergingReplica, ApplyGate {
+public final class ReplicaMerges implements MergingReplica {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaMerges.class);
 
   private final RegionExecutor.Parts parts;
@@ -147,12 +145,8 @@ public final class ReplicaMerges implements MergingReplica, ApplyGate {
   @Override
   public void serveGrown(Runnable then) { role.serveGrown(then); }
 
-  @Override
-  public boolean stopsAt(LogEntry entry) { return MergeEntry.takeOverIn(entry) != null; }
-
-  @Override
-  public void prepare(LogEntry entry, Runnable ready) {
-    MergeEntry.TakeOver over = MergeEntry.takeOverIn(entry);
+  /** Closes the right replica before the entry is applied, unless the entry will have no effect. */
+  void prepare(MergeEntry.TakeOver over, Runnable ready) {
     if (!over.fits(region().epoch(), mergeState)) {
       ready.run();
       return;

@@ -12,6 +12,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
+import io.vertikv.txn.region.RegionLogEntry;
 
 /**
  * The log entries of a merge. The right region logs {@link Freeze}. The left one then logs {@link TakeOver} or {@link Cancel}; both change its
@@ -26,11 +27,6 @@ import io.vertikv.store.region.RegionRecord;
  * </pre>
  */
 public sealed interface MergeEntry {
-  int FREEZE = 0x43;
-  int THAW = 0x44;
-  int TAKE_OVER = 0x45;
-  int CANCEL = 0x46;
-
   /** The region neither changes nor answers until it is thawed. It has no effect in another epoch. */
   record Freeze(RegionEpoch epoch, long left, RegionEpoch leftEpoch) implements MergeEntry {}
 
@@ -51,23 +47,23 @@ public sealed interface MergeEntry {
   /** Ends this epoch. It raises the conf version, which writes do not carry, so they need not stop. */
   record Cancel(RegionEpoch epoch) implements MergeEntry {}
 
-  static boolean isOne(byte[] command) { return command.length > 0 && command[0] >= FREEZE && command[0] <= CANCEL; }
-
   /** Null if the entry is of another kind. */
   static TakeOver takeOverIn(LogEntry entry) {
-    if (!(entry.payload() instanceof EntryBytes command)) return null;
-    byte[] bytes = command.bytes().array();
-    return bytes.length > 0 && bytes[0] == TAKE_OVER ? (TakeOver) decode(bytes) : null;
+    return RegionLogEntry.of(entry) instanceof RegionLogEntry.Merge merge && merge.isTakeOver()
+        ? (TakeOver) decode(merge.bytes().array())
+        : null;
   }
 
   default byte[] encode() {
     ByteWriter out = new ByteWriter(48);
     switch (this) {
-      case Freeze freeze -> write(freeze.leftEpoch, write(freeze.epoch, out.u8(FREEZE)).u64(freeze.left));
-      case Thaw thaw -> out.u8(THAW).u64(thaw.freezeIndex);
+      case Freeze freeze ->
+        write(freeze.leftEpoch, write(freeze.epoch, out.u8(RegionLogEntry.FREEZE)).u64(freeze.left));
+      case Thaw thaw -> out.u8(RegionLogEntry.THAW).u64(thaw.freezeIndex);
       case TakeOver over ->
-        write(over.epoch, out.u8(TAKE_OVER)).u64(over.right).u64(over.freeze.index()).u64(over.freeze.term());
-      case Cancel cancel -> write(cancel.epoch, out.u8(CANCEL));
+        write(over.epoch, out.u8(RegionLogEntry.TAKE_OVER)).u64(over.right).u64(over.freeze.index())
+            .u64(over.freeze.term());
+      case Cancel cancel -> write(cancel.epoch, out.u8(RegionLogEntry.CANCEL));
     }
     return out.toByteArray();
   }
@@ -76,10 +72,10 @@ public sealed interface MergeEntry {
     ByteReader in = new ByteReader(bytes);
     int kind = in.u8();
     MergeEntry entry = switch (kind) {
-      case FREEZE -> new Freeze(epoch(in), in.u64(), epoch(in));
-      case THAW -> new Thaw(in.u64());
-      case TAKE_OVER -> new TakeOver(epoch(in), in.u64(), new LogMark(in.u64(), in.u64()));
-      case CANCEL -> new Cancel(epoch(in));
+      case RegionLogEntry.FREEZE -> new Freeze(epoch(in), in.u64(), epoch(in));
+      case RegionLogEntry.THAW -> new Thaw(in.u64());
+      case RegionLogEntry.TAKE_OVER -> new TakeOver(epoch(in), in.u64(), new LogMark(in.u64(), in.u64()));
+      case RegionLogEntry.CANCEL -> new Cancel(epoch(in));
       default -> throw new MalformedBytes("a merge entry of kind " + kind);
     };
     in.expectEnd();

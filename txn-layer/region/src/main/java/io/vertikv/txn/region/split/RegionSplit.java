@@ -13,6 +13,7 @@ import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
+import io.vertikv.txn.region.RegionLogEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -30,15 +31,11 @@ import java.util.TreeSet;
  *
  * <pre>
  * version u8 = 0x40 | parent's version u64 | parent's conf version u64 | children varint, (region u64 | start sized | members sized)*
- * version u8 = 0x4C: the same, and behind each child's members: counters varint, (counter varint | value i64)*
+ * version u8 = 0x4C, only if a child has counters: the same, and behind each child's members: counters varint, (counter varint | value i64)*
  * members: membership with addresses ({@link MembershipCodec})
  * </pre>
  */
 public record RegionSplit(RegionEpoch epoch, List<Child> children) {
-  private static final int VERSION = 0x40;
-  /** Written only if a child has counters. */
-  private static final int WITH_COUNTERS = 0x4C;
-
   /** A child as it begins. @param counters it takes these from its parent's */
   public record Child(long region, byte[] start, Membership members, PeerAddresses homes,
       SortedMap<Integer, Long> counters) {
@@ -132,14 +129,10 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
 
   // ---- bytes
 
-  public static boolean isSplit(byte[] command) {
-    return command.length > 0 && (command[0] == VERSION || command[0] == WITH_COUNTERS);
-  }
-
   public byte[] encode() {
     boolean withCounters = children.stream().anyMatch(child -> !child.counters.isEmpty());
-    ByteWriter out = new ByteWriter().u8(withCounters ? WITH_COUNTERS : VERSION).u64(epoch.version())
-        .u64(epoch.confVersion());
+    int code = withCounters ? RegionLogEntry.SPLIT_WITH_COUNTERS : RegionLogEntry.SPLIT;
+    ByteWriter out = new ByteWriter().u8(code).u64(epoch.version()).u64(epoch.confVersion());
     out.varint(children.size());
     for (Child child : children) {
       MembershipPayload members = new MembershipPayload(child.members(), child.homes().attachment());
@@ -153,7 +146,9 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
   public static RegionSplit decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
-    if (version != VERSION && version != WITH_COUNTERS) throw new MalformedBytes("region split of version " + version);
+    boolean withCounters = version == RegionLogEntry.SPLIT_WITH_COUNTERS;
+    if (!withCounters && version != RegionLogEntry.SPLIT)
+      throw new MalformedBytes("region split of version " + version);
     RegionEpoch epoch = new RegionEpoch(in.u64(), in.u64());
     List<Child> children = new ArrayList<>();
     for (long n = in.varint(); n > 0; n--) {
@@ -162,7 +157,7 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
       MembershipPayload members = MembershipCodec.decode(in.sized());
       PeerAddresses homes = PeerAddresses.decode(members.attachment().toByteArray());
       SortedMap<Integer, Long> counters = new TreeMap<>();
-      for (int left = version == WITH_COUNTERS ? in.count() : 0; left > 0; left--)
+      for (int left = withCounters ? in.count() : 0; left > 0; left--)
         counters.put((int) in.varint(), in.u64());
       children.add(new Child(region, start, members.membership(), homes, counters));
     }

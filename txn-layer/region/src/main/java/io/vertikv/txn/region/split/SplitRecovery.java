@@ -1,9 +1,7 @@
 package io.vertikv.txn.region.split;
 
-import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.engine.Engine;
-import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.group.entry.EntryCodec;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.LogOperation;
@@ -11,6 +9,7 @@ import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.StoredMark;
 import io.vertikv.store.raftlog.StoredState;
 import io.vertikv.store.region.RegionRecord;
+import io.vertikv.txn.region.RegionLogEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -79,9 +78,8 @@ public final class SplitRecovery {
 
   private static boolean made(GroupLog parent, long index, Set<Long> children) {
     LogEntry entry = EntryCodec.entry(parent.entries(index, index + 1, Long.MAX_VALUE).getFirst());
-    if (entry.kind() != EntryKind.COMMAND) return false;
-    byte[] command = ((EntryBytes) entry.payload()).bytes().array();
-    return RegionSplit.isSplit(command)
-        && RegionSplit.decode(command).children().stream().anyMatch(each -> children.contains(each.region()));
+    if (!(RegionLogEntry.of(entry) instanceof RegionLogEntry.Split split)) return false;
+    return RegionSplit.decode(split.bytes().array()).children().stream()
+        .anyMatch(each -> children.contains(each.region()));
   }
 }
