@@ -162,7 +162,10 @@ public final class RegionWrite {
     return version;
   }
 
-  static void decode(byte[] bytes, Visitor to) {
+  static void decode(byte[] bytes, Visitor to) { decode(bytes, to, new Span(), new Span()); }
+
+  /** The same with the caller's spans, which point into the entry afterwards. */
+  static void decode(byte[] bytes, Visitor to, Span key, Span value) {
     ByteReader in = new ByteReader(bytes);
     if (in.peek() == RegionLogEntry.TABLE) to.fills(readGap(in));
     int version = version(in);
@@ -171,8 +174,6 @@ public final class RegionWrite {
     if ((in.u8() & HAS_NOTICE) != 0) LeaseNotice.readFrom(in);
     to.requests(version == RegionLogEntry.WRITE_V1 ? List.of() : RequestCodec.decode(in));
     for (long n = in.varint(); n > 0; n--) to.count((int) in.varint(), in.u64());
-    Span key = new Span();
-    Span value = new Span();
     while (in.remaining() > 0) {
       int effect = in.u8();
       switch (effect) {

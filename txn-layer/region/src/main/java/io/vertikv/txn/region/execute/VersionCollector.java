@@ -35,7 +35,7 @@ public final class VersionCollector {
   /** Of the versions that the applier remembers; {@link #collected} follows. Versions that must stay cost the apply thread nothing. */
   void collect(ApplyTarget machine) {
     if (suspended || !applier.get().hasCollectable(nowTs(), parts.loop().wallMillis())) return;
-    applier.get().clock(nowTs());
+    applier.get().setCollectionTime(nowTs());
     collecting++;
     applyThread.accept(machine);
   }
@@ -133,7 +133,9 @@ public final class VersionCollector {
     }
 
     @Override
-    public void apply(List<LogEntry> none, EngineBatch batch) { applier.get().drop(range, safePoint, found, batch); }
+    public void apply(List<LogEntry> none, EngineBatch batch) {
+      applier.get().deleteScanned(range, safePoint, found, batch);
+    }
 
     @Override
     public void applied(List<LogEntry> none) { step(); }

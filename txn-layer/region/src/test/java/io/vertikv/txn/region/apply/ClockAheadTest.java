@@ -99,7 +99,7 @@ class ClockAheadTest {
   }
 
   private void collectAt(long clockTs) {
-    applier.clock(clockTs);
+    applier.setCollectionTime(clockTs);
     apply(List.of());
   }
 

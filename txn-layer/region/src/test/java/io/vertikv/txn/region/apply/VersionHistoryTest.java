@@ -80,7 +80,7 @@ class VersionHistoryTest {
     Random random = new Random(1);
     EngineBatch batch = new EngineBatch();
     for (int i = 0; i < BATCHES; i++) write(applier, randomEntries(random), batch);
-    applier.clock(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
+    applier.setCollectionTime(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
     assertTrue(historyEntries() > 0, "otherwise there is nothing to drop");
     applier.apply(List.of(), batch);
     engine.write(batch);
@@ -95,13 +95,13 @@ class VersionHistoryTest {
     long wanted = state.commitTs;
     write(applier, List.of(entry(Map.of("a", "2"), false)), batch);
     holds.put(HistoryHold.ofPlacement(wanted));
-    applier.clock(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
+    applier.setCollectionTime(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
     write(applier, List.of(), batch);
     assertEquals("1", text(MvccReader.at(engine, bytes("a"), wanted, ReadTier.DISK).value()));
     assertTrue(state.historyFloor <= wanted);
 
     holds.put(HistoryHold.ofPlacement(Long.MAX_VALUE));
-    applier.clock(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
+    applier.setCollectionTime(Timestamps.of(millis + RETENTION_MILLIS + 1, 0));
     write(applier, List.of(), batch);
     assertEquals(0, historyEntries());
     assertTrue(state.historyFloor > wanted);
