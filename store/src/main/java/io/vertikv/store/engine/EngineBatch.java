@@ -101,6 +101,14 @@ public final class EngineBatch {
     return this;
   }
 
+  /** The value is copied from the codec's buffer. */
+  public EngineBatch put(Family family, Span key, ByteWriter value) {
+    ByteWriter out = begin(Tag.PUT, family);
+    out.varint(key.length()).raw(key.bytes(), key.at(), key.length());
+    out.varint(value.length()).raw(value.buffer(), 0, value.length());
+    return this;
+  }
+
   /** The value in two parts, copied from where they lie: a codec's head, and what it stands before. */
   public EngineBatch put(Family family, Span key, ByteWriter head, Span rest) {
     ByteWriter out = begin(Tag.PUT, family);

@@ -1,6 +1,8 @@
 package io.vertikv.txn.region.apply;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.txn.region.RegionKeys;
@@ -27,6 +29,7 @@ final class AppliedRequests {
   private final RequestWindow window;
   /** Applied, and not yet taken by the region's loop. Entries without requests are included, because their clock ages the loop's window. */
   private final Queue<RequestWindow.Entry> untaken = new ConcurrentLinkedQueue<>();
+  private final ByteWriter recordHead = new ByteWriter(16);
   private boolean floorsChanged;
 
   AppliedRequests(long region, RequestWindow window) {
@@ -36,9 +39,9 @@ final class AppliedRequests {
 
   RequestWindow window() { return window; }
 
-  /** Call it for every write, also for one without requests. */
-  void add(long index, long clockMillis, List<RequestGroup> groups, EngineBatch out) {
-    int bytes = groups.isEmpty() ? 0 : putRecord(index, clockMillis, groups, out);
+  /** Call it for every write, also for one without requests. @param encoded the groups as the entry has them */
+  void add(long index, long clockMillis, List<RequestGroup> groups, Span encoded, EngineBatch out) {
+    int bytes = groups.isEmpty() ? 0 : putRecord(index, clockMillis, encoded, out);
     RequestWindow.Entry entry = new RequestWindow.Entry(index, clockMillis, groups, bytes);
     untaken.add(entry);
     List<RequestWindow.Entry> forgotten = window.next(entry);
@@ -48,11 +51,12 @@ final class AppliedRequests {
   }
 
   /** Returns the size of the key and the record. */
-  private int putRecord(long index, long clockMillis, List<RequestGroup> groups, EngineBatch out) {
+  private int putRecord(long index, long clockMillis, Span encoded, EngineBatch out) {
     byte[] key = RegionKeys.requests(region, index);
-    byte[] record = RequestCodec.record(clockMillis, groups);
-    out.put(Family.META, key, record);
-    return key.length + record.length;
+    recordHead.clear();
+    RequestCodec.recordHead(clockMillis, recordHead);
+    out.put(Family.META, Span.whole(key), recordHead, encoded);
+    return key.length + recordHead.length() + encoded.length();
   }
 
   private void deleteRecords(List<RequestWindow.Entry> entries, EngineBatch out) {

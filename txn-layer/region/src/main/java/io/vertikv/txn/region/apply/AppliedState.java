@@ -100,6 +100,11 @@ public final class AppliedState {
 
   public byte[] encode() {
     ByteWriter out = new ByteWriter(64 + 8 * counters.length);
+    writeTo(out);
+    return out.toByteArray();
+  }
+
+  void writeTo(ByteWriter out) {
     boolean ofRecord = leaseGeneration != 0 || storesVersionsFloor;
     if (ofRecord) out.u8(LEASE_RECORD).u64(leaseGeneration).u64(versionsFloor);
     if (safePoint != 0) out.u8(SAFE_POINT).u64(safePoint);
@@ -118,7 +123,6 @@ public final class AppliedState {
     if (ids) out.u64(lastUniqueId);
     out.varint(counters.length);
     for (long counter : counters) out.u64(counter);
-    return out.toByteArray();
   }
 
   /** Null: a replica that has applied nothing. */

@@ -176,7 +176,7 @@ final class ChangeRecorder {
     public void regionVersion(long version) {}
 
     @Override
-    public void requests(List<RequestGroup> done) {}
+    public void requests(List<RequestGroup> done, Span encoded) {}
 
     @Override
     public void count(int counter, long delta) {}

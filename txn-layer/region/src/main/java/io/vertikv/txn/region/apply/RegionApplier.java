@@ -1,8 +1,10 @@
 package io.vertikv.txn.region.apply;
 
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
@@ -29,7 +31,9 @@ import java.util.function.Consumer;
 public final class RegionApplier {
   private final ApplyParts parts;
   private final AppliedState state;
-  private final byte[] stateKey;
+  private final Span stateKey;
+  /** Reused, because every run of entries stores the state. */
+  private final ByteWriter encodedState = new ByteWriter();
   private final WriteApplier writes;
   private final ShapeApplier shapes;
   private volatile AppliedSummary summary;
@@ -38,7 +42,7 @@ public final class RegionApplier {
       ChangeFormat format) {
     this.parts = new ApplyParts(region, engine, loaded, config, holds, format);
     this.state = parts.state;
-    this.stateKey = RegionKeys.appliedState(region);
+    this.stateKey = Span.whole(RegionKeys.appliedState(region));
     this.writes = new WriteApplier(parts, format);
     this.shapes = new ShapeApplier(parts, engine, config.requests());
     publishSummary();
@@ -88,7 +92,11 @@ public final class RegionApplier {
     putState(batch.append(deletions));
   }
 
-  private void putState(EngineBatch batch) { batch.put(Family.META, stateKey, state.encode()); }
+  private void putState(EngineBatch batch) {
+    encodedState.clear();
+    state.writeTo(encodedState);
+    batch.put(Family.META, stateKey, encodedState);
+  }
 
   private void publishSummary() {
     summary = new AppliedSummary(state.commitTs, parts.listeners.lastWriteTs(), state.leases, state.leaseGeneration,

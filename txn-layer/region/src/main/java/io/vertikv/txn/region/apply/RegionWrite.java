@@ -72,8 +72,8 @@ public final class RegionWrite {
 
     void begin(long commitTs, long clockMillis, KeptHistory kept);
 
-    /** Also when there are none. */
-    void requests(List<RequestGroup> done);
+    /** Also when there are none. @param encoded the same requests as {@link RequestCodec#encode} wrote them */
+    void requests(List<RequestGroup> done, Span encoded);
 
     void count(int counter, long delta);
 
@@ -172,7 +172,9 @@ public final class RegionWrite {
     to.regionVersion(version == RegionLogEntry.WRITE_V3 ? in.varint() : RegionEpoch.FIRST.version());
     to.begin(in.u64(), in.u64(), KeptHistory.decode(in.peek() & ~HAS_NOTICE));
     if ((in.u8() & HAS_NOTICE) != 0) LeaseNotice.readFrom(in);
-    to.requests(version == RegionLogEntry.WRITE_V1 ? List.of() : RequestCodec.decode(in));
+    int requestsAt = in.position();
+    List<RequestGroup> requests = version == RegionLogEntry.WRITE_V1 ? List.of() : RequestCodec.decode(in);
+    to.requests(requests, value.of(bytes, requestsAt, in.position() - requestsAt));
     for (long n = in.varint(); n > 0; n--) to.count((int) in.varint(), in.u64());
     while (in.remaining() > 0) {
       int effect = in.u8();

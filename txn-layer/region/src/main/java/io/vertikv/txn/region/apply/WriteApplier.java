@@ -117,7 +117,9 @@ final class WriteApplier implements RegionWrite.Visitor {
   }
 
   @Override
-  public void requests(List<RequestGroup> groups) { parts.requests.add(state.index, state.clockMillis, groups, out); }
+  public void requests(List<RequestGroup> groups, Span encoded) {
+    parts.requests.add(state.index, state.clockMillis, groups, encoded, out);
+  }
 
   @Override
   public void count(int counter, long delta) { state.count(counter, delta); }

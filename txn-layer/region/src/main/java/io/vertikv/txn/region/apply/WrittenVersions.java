@@ -65,7 +65,7 @@ public final class WrittenVersions implements RegionWrite.Visitor {
   public void regionVersion(long version) {}
 
   @Override
-  public void requests(List<RequestGroup> done) {}
+  public void requests(List<RequestGroup> done, Span encoded) {}
 
   @Override
   public void count(int counter, long delta) {}

@@ -71,10 +71,14 @@ public final class RequestCodec {
   }
 
   public static byte[] record(long clockMillis, List<RequestGroup> groups) {
-    ByteWriter out = new ByteWriter().u8(RECORD_VERSION).varint(clockMillis);
+    ByteWriter out = new ByteWriter();
+    recordHead(clockMillis, out);
     encode(groups, out);
     return out.toByteArray();
   }
+
+  /** Writes the part of a record that precedes its {@linkplain #encode encoded} requests. */
+  public static void recordHead(long clockMillis, ByteWriter out) { out.u8(RECORD_VERSION).varint(clockMillis); }
 
   /** @param key of the record */
   public static RequestWindow.Entry entry(byte[] key, byte[] record) {

@@ -290,7 +290,7 @@ class RegionWriteTest {
       }
 
       @Override
-      public void requests(List<RequestGroup> done) {
+      public void requests(List<RequestGroup> done, Span encoded) {
         if (!done.isEmpty()) told.add("requests " + RegionWriteTest.told(done));
       }
 

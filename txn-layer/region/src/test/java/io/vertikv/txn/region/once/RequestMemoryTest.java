@@ -2,6 +2,7 @@ package io.vertikv.txn.region.once;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.text;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -29,6 +30,7 @@ import io.vertikv.txn.region.apply.RegionApplier;
 import io.vertikv.txn.region.apply.RegionWrite;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.RequestGroup;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +151,31 @@ class RequestMemoryTest {
   }
 
   /** Its clock is an earlier one. */
+  @Test
+  void theRecordThatIsCopiedFromAnEntryIsThatOfTheCodec() {
+    Batch batch = new Batch(1);
+    for (long stream : List.of(STREAM, -1L)) {
+      RequestGroup group = new RequestGroup(stream);
+      group.add(1L << 40, new byte[300]);
+      group.add(7, null);
+      group.add(8, new byte[0]);
+      batch.requests.add(group);
+    }
+    batch.safePoint = 5;
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(batch, 1, 1_000, KeptHistory.NOTHING, out);
+    EngineBatch to = new EngineBatch();
+    applier.apply(List.of(new LogEntry(1, 1, EntryKind.COMMAND, new EntryBytes(out.toBytes()))), to);
+    engine.write(to);
+
+    byte[] key = RegionKeys.requests(REGION, 1);
+    byte[] expected = RequestCodec.record(1_000, batch.requests);
+    assertArrayEquals(expected, engine.get(Family.META, key, ReadTier.DISK));
+    List<Integer> sizes = new ArrayList<>();
+    applier.takeRequests(1, entry -> sizes.add(entry.bytes()));
+    assertEquals(List.of(key.length + expected.length), sizes);
+  }
+
   @Test
   void aRecordOfAnOlderBuildIsRead() {
     RequestGroup group = new RequestGroup(STREAM);
