@@ -31,6 +31,8 @@ import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.ColdReader;
 import io.vertikv.txn.region.execute.ColdReads;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.execute.RoundOrder;
+import io.vertikv.txn.region.execute.Rounds;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.merge.MergeState;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -82,7 +84,7 @@ public final class ReferenceStore {
       Region begun = new Region(region, record.range(), record.epoch(), Membership.UNINITIALISED);
       executor = new RegionExecutor(
           new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, Runnable::run,
-              new ColdReader(new ColdReads(engine, Runnable::run, 1, idle::nanoTime), idle), Runnable::run,
+              new ColdReader(new ColdReads(engine, Runnable::run, 1, idle::nanoTime), idle), new Rounds(idle, new RoundOrder()), Runnable::run,
               Runnable::run,
               RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),

@@ -94,6 +94,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private final Engine engine;
   private final RegionBounds bounds;
   private final OperationRunner runner;
+  private final RoundMember round;
   private final AppliedReads appliedReads;
   private final AppliedReplica replica;
   private final LeaderRole role;
@@ -114,7 +115,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
    * @param version to be asked before anything is written that older programs do not know
    */
   public record Parts(Region region, Loop loop, Engine engine, TimestampSource timestamps, Executor workers,
-      Executor splitWorkers, ColdReader coldReader, Executor commandWorkers,
+      Executor splitWorkers, ColdReader coldReader, Rounds rounds, Executor commandWorkers,
       Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers,
       WorkBudget work,
       HistoryHolds holds,
@@ -133,7 +134,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     this.config = config;
     this.engine = parts.engine();
     this.bounds = new RegionBounds(parts.region());
-    this.runner = new OperationRunner(parts, bounds, config, this::flush, this::loseLeadership);
+    this.runner = new OperationRunner(parts, bounds, config, this::scheduleTurn, this::loseLeadership);
+    this.round = new RoundMember(parts.rounds(), this::scheduleTurn);
     this.appliedReads = runner.appliedReads();
     this.replica = new AppliedReplica(parts, config, bounds, appliedReads, applies, this);
     this.role = new LeaderRole(parts, runner, replica, this::activate);
@@ -251,11 +253,18 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
    * otherwise it waits for a leader that serves, but not for long.
    */
   @Override
-  public void submit(RegionOperation operation) { runner.submit(operation); }
+  public void submit(RegionOperation operation) {
+    round.submitted(operation);
+    runner.submit(operation);
+  }
 
-  /** Runs what was submitted, once everything else that this turn of the loop brings has been submitted too. */
+  /** Runs what was submitted, once everything else that this turn of the loop brings has been submitted too, or with the next of the {@link Rounds}. */
   @Override
   public void flush() {
+    if (!drainScheduled && !(role.serving() && round.waitsForRound())) scheduleTurn();
+  }
+
+  private void scheduleTurn() {
     if (drainScheduled) return;
     drainScheduled = true;
     if (runner.turnWasLong()) loop.executeAfterIo(this::drain);
@@ -275,6 +284,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     } else if (!role.leading() && group.leader() != 0) {
       runner.refuseAll(new RegionFailure.NotLeader(group.leaderStore()));
     }
+    round.ran(group.membership().voters().size() > 1, runner.batches().youngestUncommitted() != null);
     if (runner.hasWork() || role.serving() && runner.isHeld()) group.stir();
     noteCache();
   }
@@ -313,7 +323,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
 
   private void reopen() {
     runner.openRows();
-    if (runner.hasWork() || reconfiguration.busy()) flush();
+    if (runner.hasWork() || reconfiguration.busy()) scheduleTurn();
   }
 
   // ---- what the group tells
@@ -322,6 +332,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public void committed(long commitIndex) {
     runner.committed(commitIndex);
     reconfiguration.committed(commitIndex);
+    if (runner.batches().youngestUncommitted() == null) round.settled();
   }
 
   @Override
@@ -356,7 +367,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     if (!role.leading() && !appliedReads.isSuspended() && group.isSuccessor())
       runner.followerCache().keep(entries.size());
     runner.openRows();
-    if (runner.hasWork()) flush();
+    if (runner.hasWork()) scheduleTurn();
     if (afterApply != null) afterApply.forEach(loop::execute);
     afterApply = null;
   }
@@ -372,7 +383,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     boolean leads = state.role() == RoleName.LEADER;
     if (role.leading() && !(leads && state.term() == role.term())) loseLeadership();
     role.become(leads, state.term());
-    if (!leads && state.leader() != 0) flush();
+    if (!leads && state.leader() != 0) scheduleTurn();
     watcher.leader(group.addresses().storeOf(state.leader()));
   }
 
@@ -380,13 +391,14 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     if (!role.leading() || role.serving() || merges.mergeState().isFrozen() || merges.successor().isPresent()) return;
     if (!role.tryBegin(group.term())) return;
     LOG.debug("region leader of term {} serves, applied index {}", group.term(), replica.appliedIndex());
-    flush();
+    scheduleTurn();
   }
 
   /** R3. */
   private void loseLeadership() {
     role.lost();
     runner.drop(reconfiguration.drop());
+    round.settled();
   }
 
   // ---- a snapshot in place of the state
@@ -447,7 +459,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       runner.refuseStuck();
       if (merges.isMerging() && runner.waitedNanos() >= config.leaderWaitNanos())
         runner.refuseAll(new RegionFailure.Unavailable("the region is being merged"));
-      if (runner.hasWork()) flush();
+      if (runner.hasWork()) scheduleTurn();
       return;
     }
     activate();

@@ -36,6 +36,8 @@ import io.vertikv.txn.region.cache.CacheBudget;
 import io.vertikv.txn.region.cache.RowHandovers;
 import io.vertikv.txn.region.execute.ColdReader;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.execute.RoundOrder;
+import io.vertikv.txn.region.execute.Rounds;
 import io.vertikv.txn.region.execute.SplitHandler;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.merge.MergeCounters;
@@ -111,6 +113,8 @@ public final class RegionHost {
   private final CacheBudget cache;
   private final Map<Loop, CacheBudget> cacheByLoop = new ConcurrentHashMap<>();
   private final Map<Loop, ColdReader> coldReaders = new ConcurrentHashMap<>();
+  private final Map<Loop, Rounds> rounds = new ConcurrentHashMap<>();
+  private final RoundOrder roundOrder = new RoundOrder();
   private final RowHandovers handovers = new RowHandovers();
   private final WorkBudget work;
   private final HistoryHolds holds;
@@ -248,7 +252,7 @@ public final class RegionHost {
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
         place.timestamps(), workers, guard.workers(shared.splitWorkers()), coldReader(place.loop()),
-        guard.workers(shared.clients().commands()),
+        rounds.computeIfAbsent(place.loop(), own -> new Rounds(own, roundOrder)),        guard.workers(shared.clients().commands()),
         guard.workers(shared.clients().scripts()), timings, random, cache(place.loop()),
         handovers, work, holds, shared.version(), changes, observers, format, counting),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
