@@ -163,7 +163,9 @@ public final class RaftNode {
   public void campaign() { transitions.role().campaign(); }
 
   /** Sets this replica's place among those that campaign if the present leader is lost. */
-  public void takeTurn(ElectionTurn turn) { replica.timer.turn(turn); }
+  public void takeTurn(ElectionTurn turn) {
+    replica.timer.turn(turn);
+  }
 
   /**
    * For a new node whose predecessor led in that term and was retired by the same process. Voters need not keep their promise to it, since

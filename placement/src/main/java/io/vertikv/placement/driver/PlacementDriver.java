@@ -146,7 +146,9 @@ public final class PlacementDriver {
   }
 
   /** See {@link LeaderLayout#distant}. */
-  public void distant(Set<Long> distantStores) { layout.distant(distantStores); }
+  public void distant(Set<Long> distantStores) {
+    layout.distant(distantStores);
+  }
 
   public RegionAnswer heard(RegionReport report, long now) {
     return switch (regions.admit(report, record.config().get(PlacementSetting.QUERY_COST_BYTES), now)) {

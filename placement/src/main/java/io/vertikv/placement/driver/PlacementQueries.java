@@ -68,10 +68,14 @@ public final class PlacementQueries {
   public long nowMillis() { return view.now(); }
 
   /** Whether the leaders are gathered, and if not, why. */
-  public LayoutStatus layout() { return view.layout().status(view); }
+  public LayoutStatus layout() {
+    return view.layout().status(view);
+  }
 
   /** The store to which leaders are to move at this time; 0: none. */
-  public long gathersOn() { return view.layout().gathersOn(view); }
+  public long gathersOn() {
+    return view.layout().gathersOn(view);
+  }
 
   public int regionCount() { return view.regions().size(); }
 

@@ -32,7 +32,8 @@ public final class LeaderEvacuation {
   private Map<Long, Long> began = Map.of();
 
   /** @param led gives the groups that are led at present */
-  public LeaderEvacuation(Loop loop, Supplier<List<LeaderHandOver.Led>> led, LongSupplier heir, Consumer<RaftGroup> resign) {
+  public LeaderEvacuation(Loop loop, Supplier<List<LeaderHandOver.Led>> led, LongSupplier heir,
+      Consumer<RaftGroup> resign) {
     this.heir = heir;
     this.loop = loop;
     this.led = led;
@@ -66,7 +67,8 @@ public final class LeaderEvacuation {
     }
     if (handOver == null) {
       LOG.warn("this store is sick, and gives up the leadership of {} groups", leaving.size());
-      handOver = new LeaderHandOver(store -> healthy.contains(store), List.of(), heir, new HandOverPace(loop.nanoTime()));
+      handOver = new LeaderHandOver(store -> healthy.contains(store), List.of(), heir,
+          new HandOverPace(loop.nanoTime()));
     }
     handOver.advance(leaving, loop.nanoTime());
   }

@@ -116,7 +116,9 @@ public final class PlacementHost implements ClusterWatcher {
   public boolean leads() { return driver != null; }
 
   /** Only while the group is led here; see {@link PlacementLeadership#distantStores}. */
-  public void distant(Set<Long> stores) { driver.distant(stores); }
+  public void distant(Set<Long> stores) {
+    driver.distant(stores);
+  }
 
   /** What came of it, or empty: ask elsewhere. */
   Optional<PlacementAnswer> heard(PlacementRequest.OfStore request) {

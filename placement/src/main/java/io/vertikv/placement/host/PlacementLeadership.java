@@ -70,7 +70,9 @@ public final class PlacementLeadership {
   }
 
   /** The voters' stores from which a majority is clearly further away than from another one. */
-  public Set<Long> distantStores() { return LeaderChoice.distant(voters(), probed()); }
+  public Set<Long> distantStores() {
+    return LeaderChoice.distant(voters(), probed());
+  }
 
   private Set<Long> voters() {
     PeerSet peers = group.membership().voters();

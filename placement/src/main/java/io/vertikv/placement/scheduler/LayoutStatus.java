@@ -16,7 +16,9 @@ public record LayoutStatus(Succession.Plan plan, long ledElsewhere, Optional<Spr
     OptionalLong leftMillis, long waitMillis) {
 
   /** For programs. A new placement leader is {@code undecided} until the regions have reported. */
-  public String label() { return plan.isGathered() ? "gathered" : cause.isPresent() ? "spread" : "undecided"; }
+  public String label() {
+    return plan.isGathered() ? "gathered" : cause.isPresent() ? "spread" : "undecided";
+  }
 
   /** For people. */
   public String text() {

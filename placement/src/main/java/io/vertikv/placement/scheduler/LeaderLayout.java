@@ -48,12 +48,16 @@ public final class LeaderLayout {
   public Succession.Plan plan() { return plan; }
 
   /** An operator sends one region's leadership to this store. Gathering leaves it there. */
-  public void transferred(long region, long store) { choice.transferred(region, store); }
+  public void transferred(long region, long store) {
+    choice.transferred(region, store);
+  }
 
   boolean isTransferred(RegionEntry region) { return choice.isTransferred(region); }
 
   /** The stores whose commits would take clearly longer than those of another store. */
-  public void distant(Set<Long> stores) { choice.distant(stores); }
+  public void distant(Set<Long> stores) {
+    choice.distant(stores);
+  }
 
   /** The store to which leaders, and the placement leader, are to move at this time; 0: none. */
   public long gathersOn(ClusterView view) {

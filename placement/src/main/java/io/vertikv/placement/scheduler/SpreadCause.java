@@ -24,5 +24,7 @@ public enum SpreadCause {
   public String label() { return name().toLowerCase(Locale.ROOT); }
 
   /** Whether the leaders gather again once the load is low. */
-  public boolean endsWithLoad() { return this != SETTING && this != UPGRADE && this != STORES; }
+  public boolean endsWithLoad() {
+    return this != SETTING && this != UPGRADE && this != STORES;
+  }
 }

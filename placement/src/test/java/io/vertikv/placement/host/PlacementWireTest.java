@@ -87,9 +87,12 @@ class PlacementWireTest {
 
   @Test
   void theAnswersBytesArePinned() {
-    pinned("01 01 0000000000000009 01 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "", Succession.Plan.SPREAD));
-    pinned("01 01 0000000000000009 02 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.UNKNOWN, 7, "", Succession.Plan.SPREAD));
-    pinned("01 01 0000000000000009 03 0000000000000007", new PlacementAnswer.OfStore(9, StoreAnswer.REMOVED, 7, "", Succession.Plan.SPREAD));
+    pinned("01 01 0000000000000009 01 0000000000000007",
+        new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "", Succession.Plan.SPREAD));
+    pinned("01 01 0000000000000009 02 0000000000000007",
+        new PlacementAnswer.OfStore(9, StoreAnswer.UNKNOWN, 7, "", Succession.Plan.SPREAD));
+    pinned("01 01 0000000000000009 03 0000000000000007",
+        new PlacementAnswer.OfStore(9, StoreAnswer.REMOVED, 7, "", Succession.Plan.SPREAD));
     pinned("01 08 0000000000000009 01 0000000000000007 02 6e6f",
         new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "no", Succession.Plan.SPREAD));
     pinned("01 0c 0000000000000009 01 0000000000000007 00 0000000000000002 0000000000000003",

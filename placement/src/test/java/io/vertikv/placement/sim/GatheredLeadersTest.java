@@ -98,7 +98,8 @@ class GatheredLeadersTest {
   }
 
   private void expectGatheredOn(long store) {
-    expect(LongStream.rangeClosed(1, 3).mapToObj(each -> each == store ? (long) cluster.regions().size() : 0L).toList());
+    expect(
+        LongStream.rangeClosed(1, 3).mapToObj(each -> each == store ? (long) cluster.regions().size() : 0L).toList());
     assertEquals(store, layout().plan().leading());
     assertEquals(store, cluster.overview().gathersOn());
   }

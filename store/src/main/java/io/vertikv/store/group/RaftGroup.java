@@ -261,7 +261,9 @@ public final class RaftGroup implements AckTarget {
   }
 
   /** Whether this replica follows, and is meant to take over when its leader stops or fails. */
-  public boolean isSuccessor() { return electionTurn() == ElectionTurn.FIRST; }
+  public boolean isSuccessor() {
+    return electionTurn() == ElectionTurn.FIRST;
+  }
 
   /**
    * False while it is idle: nothing is under way, and its leader's store is watched instead of its leader. A retired replica wants

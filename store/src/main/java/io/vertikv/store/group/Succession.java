@@ -17,7 +17,9 @@ public final class Succession {
     public boolean isGathered() { return leading != 0; }
 
     /** The store that should get the leaders which that store gives up; 0: the other stores share them. */
-    public long heirOf(long store) { return store == leading ? successor : leading; }
+    public long heirOf(long store) {
+      return store == leading ? successor : leading;
+    }
   }
 
   private final long self;

@@ -31,7 +31,8 @@ class StoreHeartbeatsTest {
   private final StoreSupport support = supports.of(OTHER);
   private boolean asks = true;
   private final StoreHeartbeats heartbeats = new StoreHeartbeats(new StoreHeartbeats.Environment(1, INCARNATION,
-      List.of(home, second), new GroupWire(home, new Wire(), new OtherStores(_ -> true, new StoreSupports(0), new Succession(0))),
+      List.of(home, second),
+      new GroupWire(home, new Wire(), new OtherStores(_ -> true, new StoreSupports(0), new Succession(0))),
       RaftConfig.defaults(),
       () -> List.of(OTHER), () -> asks, lost::add), supports);
 

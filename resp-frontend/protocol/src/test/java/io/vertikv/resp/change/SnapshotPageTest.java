@@ -110,7 +110,8 @@ class SnapshotPageTest {
     long pending = 0;
     for (List<RespReply> part : scanWithShortCursors()) {
       RdbValue value = RdbPayload.decode(text(part.getLast()).getBytes(StandardCharsets.ISO_8859_1), 1 << 24);
-      pending += ((RdbValue.StreamOf) value).stream().groups().stream().mapToLong(group -> group.pending().size()).sum();
+      pending += ((RdbValue.StreamOf) value).stream().groups().stream().mapToLong(group -> group.pending().size())
+          .sum();
     }
     assertEquals(18_000, pending);
   }

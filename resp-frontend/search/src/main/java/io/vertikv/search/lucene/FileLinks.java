@@ -15,7 +15,9 @@ final class FileLinks {
   private final AtomicLong count = new AtomicLong();
 
   /** @param folder empty or missing, and on the file system of the indexes */
-  FileLinks(Path folder) { this.folder = folder; }
+  FileLinks(Path folder) {
+    this.folder = folder;
+  }
 
   /** A new name of the file, or a copy where there are no links. The caller deletes it. */
   Path to(Path file) throws IOException {

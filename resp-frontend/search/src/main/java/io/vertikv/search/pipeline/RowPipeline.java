@@ -70,7 +70,9 @@ public final class RowPipeline {
   }
 
   /** The slots of the rows that a store sends. */
-  SentSlots slotsToSend() { return new SentSlots(inputsOf(List.of(splitStep())), slotsFrom(split)); }
+  SentSlots slotsToSend() {
+    return new SentSlots(inputsOf(List.of(splitStep())), slotsFrom(split));
+  }
 
   /** The slots that are read from the keys' rows, and that only the rows behind the first SORTBY or LIMIT need. */
   BitSet slotsOfPage() {

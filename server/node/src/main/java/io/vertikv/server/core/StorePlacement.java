@@ -99,7 +99,8 @@ public final class StorePlacement {
     repair = new PlacementRepair(peer.group(), store.groups()::placementPeerOn);
     leadership = new PlacementLeadership(ports.store(), peer.group(), probes, store.conditions());
     host = new PlacementHost(loop, oracle.commands(), repair, ports.version(),
-        region -> SlotSpan.of(region.range()).mainSlot().orElse(RegionSlots.NO_SLOT), succession, ports.secureRandom().get());
+        region -> SlotSpan.of(region.range()).mainSlot().orElse(RegionSlots.NO_SLOT), succession,
+        ports.secureRandom().get());
     oracle.watch(host);
     version = new StoreVersion(ports.version(), storage.folderFormat(), storage.versions(),
         storage.workers(), loop, transport);
@@ -208,7 +209,8 @@ public final class StorePlacement {
 
   private void handOver(Loop at, Supplier<List<LeaderHandOver.Led>> led, List<Long> stores, HandOverPace pace,
       Runnable done) {
-    LeaderHandOver handOver = new LeaderHandOver(store -> ports.links().reaches(at, store), stores, succession::heir, pace);
+    LeaderHandOver handOver = new LeaderHandOver(store -> ports.links().reaches(at, store), stores, succession::heir,
+        pace);
     advance(at, () -> handOver.advance(led.get(), at.nanoTime()), done);
   }
 

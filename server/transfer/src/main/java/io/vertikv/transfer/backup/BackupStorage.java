@@ -23,7 +23,9 @@ public interface BackupStorage extends Closeable {
   }
 
   /** This storage without its encryption, for the files that belong to no set. */
-  default BackupStorage plain() { return this; }
+  default BackupStorage plain() {
+    return this;
+  }
 
   /** All files, with their bytes. */
   NavigableMap<String, Long> list() throws IOException;

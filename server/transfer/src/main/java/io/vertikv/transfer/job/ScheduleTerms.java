@@ -23,7 +23,9 @@ public record ScheduleTerms(long fullSeconds, long incrementalSeconds, int keep,
   long shortestSeconds() { return hasIncrements() ? incrementalSeconds : fullSeconds; }
 
   /** A cluster that has restarted waits for two heartbeats, which must not delay frequent backups for long. */
-  long heartbeatSeconds() { return Math.min(shortestSeconds() / 2, HEARTBEAT_SECONDS_MAX); }
+  long heartbeatSeconds() {
+    return Math.min(shortestSeconds() / 2, HEARTBEAT_SECONDS_MAX);
+  }
 
   /** The age at which a full backup is replaced. */
   long retentionSeconds() { return keep * fullSeconds; }

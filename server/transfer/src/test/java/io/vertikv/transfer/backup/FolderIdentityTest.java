@@ -24,7 +24,8 @@ class FolderIdentityTest {
     Files.writeString(root.resolve("original"), "1");
     FolderIdentity first = of("original");
     // The file system's clock is coarse.
-    do Files.copy(root.resolve("original"), root.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
+    do
+      Files.copy(root.resolve("original"), root.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
     while (Files.getLastModifiedTime(root.resolve("copy")).equals(Files.getLastModifiedTime(root.resolve("original"))));
     assertFalse(of("copy").isSameAs(first.text()));
     Files.writeString(Files.move(root.resolve("original"), root.resolve("renamed")), "2");

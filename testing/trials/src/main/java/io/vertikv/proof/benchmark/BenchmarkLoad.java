@@ -55,7 +55,9 @@ final class BenchmarkLoad {
   }
 
   /** The key of this number, as both load generators write it. */
-  static String key(int number) { return "key:" + Long.toString(KEY_PADDING + number).substring(1); }
+  static String key(int number) {
+    return "key:" + Long.toString(KEY_PADDING + number).substring(1);
+  }
 
   BenchmarkLoad clients(int count) {
     clients = count;

@@ -38,7 +38,9 @@ final class BenchmarkParts {
     Stream<String> names() { return Stream.concat(Stream.of(name), pieces.stream()); }
 
     /** Whether its competitors run one after the other, in a {@link ProductionRun}. */
-    boolean isSustained() { return name.equals(PRODUCTION) || pieces.contains(WRITES) || pieces.contains(LEADERS); }
+    boolean isSustained() {
+      return name.equals(PRODUCTION) || pieces.contains(WRITES) || pieces.contains(LEADERS);
+    }
   }
 
   /** The part that has a table of its own, and the chart. */

@@ -37,13 +37,19 @@ record LeaderCounts(SortedMap<Long, Long> byStore, long oracleStore) {
   boolean isGathered() { return byStore.containsValue(regions()); }
 
   /** Placement follows the regions' leaders some seconds later. Until then each timestamp takes a round trip. */
-  boolean isGatheredWithOracle() { return byStore.getOrDefault(oracleStore, 0L) == regions(); }
+  boolean isGatheredWithOracle() {
+    return byStore.getOrDefault(oracleStore, 0L) == regions();
+  }
 
   /** Each store leads at least half of an equal share. */
-  boolean isSpread() { return 2 * Collections.min(byStore.values()) * byStore.size() >= regions(); }
+  boolean isSpread() {
+    return 2 * Collections.min(byStore.values()) * byStore.size() >= regions();
+  }
 
   /** Each store leads at least three quarters of an equal share. */
-  boolean isEven() { return 4 * Collections.min(byStore.values()) * byStore.size() >= 3 * regions(); }
+  boolean isEven() {
+    return 4 * Collections.min(byStore.values()) * byStore.size() >= 3 * regions();
+  }
 
   /** The fewest moves of leaders that turn those counts into these. */
   long movesFrom(LeaderCounts earlier) {

@@ -23,10 +23,13 @@ record LeaderMoves(List<LeaderCounts> readings) {
   /** Whether more than a few leaders have moved, and as many have returned. */
   boolean goBackAndForth() {
     List<LeaderCounts> distinct = new ArrayList<>(List.of(readings.getFirst()));
-    for (LeaderCounts reading : readings) if (reading.movesFrom(distinct.getLast()) > EXCHANGED_MAX) distinct.add(reading);
+    for (LeaderCounts reading : readings)
+      if (reading.movesFrom(distinct.getLast()) > EXCHANGED_MAX) distinct.add(reading);
     return new LeaderMoves(distinct).total() - distinct.getLast().movesFrom(distinct.getFirst()) > 2 * EXCHANGED_MAX;
   }
 
   @Override
-  public String toString() { return readings.stream().map(LeaderCounts::toString).collect(Collectors.joining(", then ")); }
+  public String toString() {
+    return readings.stream().map(LeaderCounts::toString).collect(Collectors.joining(", then "));
+  }
 }

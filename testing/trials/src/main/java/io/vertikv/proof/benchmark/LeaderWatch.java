@@ -72,7 +72,9 @@ final class LeaderWatch implements AutoCloseable {
   }
 
   /** The time since this watch saw a move, or began to wait. */
-  double stillSeconds() { return SustainedTurns.secondsSince(movedNanos); }
+  double stillSeconds() {
+    return SustainedTurns.secondsSince(movedNanos);
+  }
 
   /** Returns after this time. */
   LeaderMoves follow(Duration time) throws IOException, InterruptedException {

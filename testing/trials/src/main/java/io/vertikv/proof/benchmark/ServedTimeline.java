@@ -29,7 +29,8 @@ final class ServedTimeline {
     int start = 0;
     for (Reading end : readings) {
       while (start + 1 < readings.size() && end.seconds - readings.get(start + 1).seconds >= WINDOW_SECONDS) start++;
-      if (end.seconds >= WINDOW_SECONDS && share(readings.get(start), end) >= 0.5) return OptionalDouble.of(end.seconds);
+      if (end.seconds >= WINDOW_SECONDS && share(readings.get(start), end) >= 0.5)
+        return OptionalDouble.of(end.seconds);
     }
     return OptionalDouble.empty();
   }

@@ -90,7 +90,8 @@ final class VectorBench {
     long indexedNanos = System.nanoTime() - beganNanos;
     long lateNanos = TimedTurns.awaitLateWork(server);
     long cpuNanos = server.cpuNanos() - cpuBefore;
-    return new Inserted(TimedTurns.figure(server, to - from, indexedNanos, cpuNanos), indexedNanos + lateNanos, cpuNanos);
+    return new Inserted(TimedTurns.figure(server, to - from, indexedNanos, cpuNanos), indexedNanos + lateNanos,
+        cpuNanos);
   }
 
   private void queries(List<VectorCollection> all) throws IOException, InterruptedException {

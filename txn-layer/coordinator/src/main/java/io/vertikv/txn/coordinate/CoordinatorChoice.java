@@ -89,5 +89,7 @@ final class CoordinatorChoice {
   }
 
   /** 0: the region or its leader is not known. */
-  private long leaderOf(RegionRoute route) { return route == null ? 0 : replicas.leaderStore(route); }
+  private long leaderOf(RegionRoute route) {
+    return route == null ? 0 : replicas.leaderStore(route);
+  }
 }

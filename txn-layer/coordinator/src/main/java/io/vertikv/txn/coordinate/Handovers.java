@@ -31,10 +31,14 @@ final class Handovers {
   void chooseBy(CoordinatorChoice stores) { choice = stores; }
 
   /** Absent and recently written keys need a second reading. The next readers probably have such keys too. */
-  void noteSecondReading() { secondReadingNanos = home.loop().nanoTime(); }
+  void noteSecondReading() {
+    secondReadingNanos = home.loop().nanoTime();
+  }
 
   /** The reader was slow or had a long reply. The next ones probably are alike, and would be run twice. */
-  void noteDeclinedReader() { declinedReaderNanos = home.loop().nanoTime(); }
+  void noteDeclinedReader() {
+    declinedReaderNanos = home.loop().nanoTime();
+  }
 
   /** True if the pipeline's first members have left. The pipeline comes back to the scheduler if it has further members then. */
   boolean takes(MemberPipeline pipeline) {

@@ -41,7 +41,9 @@ final class ReceivedHandover {
   }
 
   /** Begins an attempt, whose prewrite has no request of this handover yet. */
-  void forgetPlan() { planned = remembered; }
+  void forgetPlan() {
+    planned = remembered;
+  }
 
   /** Adds the requests that the present batch must commit because this member has an effect. */
   void planRequests(int member, List<Participant.Request> requests) {
@@ -73,5 +75,7 @@ final class ReceivedHandover {
   }
 
   /** Answers the sender, once all members have ended. On the loop that has received the handover. */
-  void answer() { answer.accept(unknown); }
+  void answer() {
+    answer.accept(unknown);
+  }
 }

@@ -495,7 +495,9 @@ final class TransactionBatch {
   }
 
   /** True if all members need the units for which the last lock or read was late. */
-  boolean haveAllWaitedForSameUnits() { return !lateForAll.isEmpty(); }
+  boolean haveAllWaitedForSameUnits() {
+    return !lateForAll.isEmpty();
+  }
 
   /** Ends the batch. Each member keeps the units that it has touched, so its next attempt reads them at once although it may not name them. */
   void endBeforeRetry() {

@@ -123,12 +123,16 @@ public final class Handover implements PortableOperation, TracedOperation {
   public void cameFrom(long store) { fromStore = store; }
 
   /** The client of a received member. */
-  public Origin originOf(RegionOperation member) { return Origin.ofReceived(fromStore, member); }
+  public Origin originOf(RegionOperation member) {
+    return Origin.ofReceived(fromStore, member);
+  }
 
   // ---- request ids
 
   /** @param first the id of the first member; null: the members have no ids */
-  public void name(RequestId first) { firstRequest = first; }
+  public void name(RequestId first) {
+    firstRequest = first;
+  }
 
   public boolean isNamed() { return firstRequest != null; }
 
@@ -145,13 +149,19 @@ public final class Handover implements PortableOperation, TracedOperation {
   }
 
   /** So many members have ended. The others were not run and never will be, unless {@link #needsInquiries}. */
-  public int endedCount() { return ends.size(); }
+  public int endedCount() {
+    return ends.size();
+  }
 
   /** Null: this member, which has ended, is done. */
-  public RegionFailure failureOf(int member) { return ends.get(member); }
+  public RegionFailure failureOf(int member) {
+    return ends.get(member);
+  }
 
   /** True if the answer came from the region's memory, which tells only of the first member. */
-  public boolean needsInquiries() { return onlyFirstKnown && members.size() > 1; }
+  public boolean needsInquiries() {
+    return onlyFirstKnown && members.size() > 1;
+  }
 
   /** The outcome that the anchor's region remembers if the member's last run commits. */
   public byte[] rememberedOutcomeOf(int member) {

@@ -90,5 +90,7 @@ public sealed interface RegionLogEntry {
   }
 
   /** The content of a command, with its code. */
-  static Bytes bytesOf(LogEntry command) { return ((EntryBytes) command.payload()).bytes(); }
+  static Bytes bytesOf(LogEntry command) {
+    return ((EntryBytes) command.payload()).bytes();
+  }
 }

@@ -192,7 +192,9 @@ final class Site {
   }
 
   /** From its next start on, each node finds its files changed, as after a move to another machine. */
-  void moveFolders() { volumes += " moved"; }
+  void moveFolders() {
+    volumes += " moved";
+  }
 
   /** At a node's start. */
   FolderOrigin folderOf(long store) {

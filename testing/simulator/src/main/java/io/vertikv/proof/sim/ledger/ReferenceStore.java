@@ -84,7 +84,8 @@ public final class ReferenceStore {
       Region begun = new Region(region, record.range(), record.epoch(), Membership.UNINITIALISED);
       executor = new RegionExecutor(
           new RegionExecutor.Parts(begun, idle, engine, timestamps, Runnable::run, Runnable::run,
-              new ColdReader(new ColdReads(engine, Runnable::run, 1, idle::nanoTime), idle), new Rounds(idle, new RoundOrder()), Runnable::run,
+              new ColdReader(new ColdReads(engine, Runnable::run, 1, idle::nanoTime), idle),
+              new Rounds(idle, new RoundOrder()), Runnable::run,
               Runnable::run,
               RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),

@@ -12,7 +12,9 @@ public final class SimUsage {
   SimUsage(SimCluster cluster) { this.cluster = cluster; }
 
   /** From here on the only load is one that keeps the loops of a store that leads all regions busy for this share of the time. */
-  public void fix(int permille) { fixedPermille = OptionalInt.of(permille); }
+  public void fix(int permille) {
+    fixedPermille = OptionalInt.of(permille);
+  }
 
   StoreUsage of(SimStore store, StoreUsage measured) {
     if (fixedPermille.isPresent()) return new StoreUsage(share(store, fixedPermille.getAsInt()), 0, 0, Traffic.NONE);

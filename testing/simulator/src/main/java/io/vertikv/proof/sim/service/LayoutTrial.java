@@ -59,7 +59,8 @@ public final class LayoutTrial {
             && record.replicas() == ReplicaCount.REPLICAS)
         .isPresent());
     await("the layout is not the one that the setting and the stores call for", () -> placement()
-        .filter(overview -> overview.layout().plan().isGathered() == mayGather(cluster, overview.record())).isPresent());
+        .filter(overview -> overview.layout().plan().isGathered() == mayGather(cluster, overview.record()))
+        .isPresent());
     if (!placement().orElseThrow().layout().plan().isGathered()) return;
     // ReplicaCount has checked that rules win.
     if (cluster.rule().filter(rule -> rule.leader() != null).isPresent()) {

@@ -51,7 +51,9 @@ class CopiedIndexTest {
   }
 
   /** Returns the last reply. */
-  private RespReply ask(Site site, String... commands) throws IOException { return ask(tool.to(site), commands); }
+  private RespReply ask(Site site, String... commands) throws IOException {
+    return ask(tool.to(site), commands);
+  }
 
   private RespReply ask(RespLink.Opener opener, String... commands) throws IOException {
     try (RespLink link = opener.open()) {

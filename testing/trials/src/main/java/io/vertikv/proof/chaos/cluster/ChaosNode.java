@@ -115,7 +115,9 @@ public final class ChaosNode {
   public void run(Program next) { program = next; }
 
   /** From its next start on, these words precede {@code start}, such as the path of a bin/vertikv. */
-  public void runCommand(List<String> words) { ownCommand = words; }
+  public void runCommand(List<String> words) {
+    ownCommand = words;
+  }
 
   /** From its next start on it has these settings too. */
   public void configure(String... settings) {

@@ -48,7 +48,9 @@ final class AppliedShape {
   long rangeSinceTs() { return rangeSinceTs; }
 
   /** Call it before the range changes: a reader that sees the new range must not see the earlier {@link #rangeSinceTs}. */
-  void noteNewRange() { rangeSinceTs = Math.max(state.commitTs, state.lastChangeTs); }
+  void noteNewRange() {
+    rangeSinceTs = Math.max(state.commitTs, state.lastChangeTs);
+  }
 
   void putRecord(RegionRecord next, EngineBatch out) {
     record = next;

@@ -56,7 +56,9 @@ final class HistoryTrimmer {
   }
 
   /** After a split: the versions of the children are left to their scans. */
-  void confineToRange() { garbage.confine(HistoryKeys.of(shape.range())); }
+  void confineToRange() {
+    garbage.confine(HistoryKeys.of(shape.range()));
+  }
 
   long safePoint(AppliedSummary applied, long nowTs) {
     return safePoint(applied.leases(), applied.leaseGeneration(), applied.commitTs(), nowTs);

@@ -49,7 +49,9 @@ public final class RegionApplier {
   }
 
   /** Call it before the first entry. */
-  public void reportRowsTo(RowObservers observers) { parts.listeners.setObservers(observers); }
+  public void reportRowsTo(RowObservers observers) {
+    parts.listeners.setObservers(observers);
+  }
 
   // ---- on the apply thread
 
@@ -106,65 +108,91 @@ public final class RegionApplier {
   // ---- on the region's loop
 
   /** The state belongs to the apply thread, so the loop may read it only while nothing is being applied. */
-  public AppliedState state() { return state; }
+  public AppliedState state() {
+    return state;
+  }
 
   /** Hands over the requests of the writes up to this index, each write once. */
-  public void takeRequests(long upToIndex, Consumer<RequestWindow.Entry> each) { parts.requests.take(upToIndex, each); }
+  public void takeRequests(long upToIndex, Consumer<RequestWindow.Entry> each) {
+    parts.requests.take(upToIndex, each);
+  }
 
   /** Hands over the outcomes of the splits, merges and changes of peers up to this index, each once. */
-  public void takeChanges(long upToIndex, Consumer<RegionChange> each) { shapes.takeChanges(upToIndex, each); }
+  public void takeChanges(long upToIndex, Consumer<RegionChange> each) {
+    shapes.takeChanges(upToIndex, each);
+  }
 
   // ---- on any thread: the region and its rows
 
   public KeyRange range() { return parts.shape.range(); }
 
   /** True if the region or an ancestor has taken part in a merge. */
-  public boolean tracksMerges() { return parts.shape.tracksMerges(); }
+  public boolean tracksMerges() {
+    return parts.shape.tracksMerges();
+  }
 
   /** The timestamp of the last applied write. */
   public long appliedTs() { return summary.commitTs(); }
 
   /** No later entry has changed a row. The renewal of a lease does not raise it, but opening the replica after a renewal does. */
-  public long rowsTs() { return summary.rowsTs(); }
+  public long rowsTs() {
+    return summary.rowsTs();
+  }
 
   public SharedSettings settings() { return summary.settings(); }
 
   public UncomparedKeys uncompared() { return parts.uncompared; }
 
   /** The division is told the writes of all entries that are handed to the apply thread after this call. @param division null: none */
-  public void reportWritesTo(CounterDivision division) { parts.listeners.setDivision(division); }
+  public void reportWritesTo(CounterDivision division) {
+    parts.listeners.setDivision(division);
+  }
 
   /** Where the reminders lie once the last applied entry is in the engine. */
-  public DuePartitions partitions() { return parts.reminders.index().partitions(); }
+  public DuePartitions partitions() {
+    return parts.reminders.index().partitions();
+  }
 
   /** True if transactions over several regions are under way in this one. */
-  public boolean hasTransactions() { return parts.reminders.hasTransactions(); }
+  public boolean hasTransactions() {
+    return parts.reminders.hasTransactions();
+  }
 
   public EndedTransactions ended() { return parts.reminders.ended(); }
 
   // ---- on any thread: the change log
 
   /** True if the change log has entries, which a renewal or the end of a lease may release. */
-  public boolean hasChanges() { return summary.hasChanges(); }
+  public boolean hasChanges() {
+    return summary.hasChanges();
+  }
 
   /** See {@link AppliedState#changesFloor}. It rises before the engine drops any change. */
-  public long changesFloor() { return summary.changesFloor(); }
+  public long changesFloor() {
+    return summary.changesFloor();
+  }
 
   /** See {@link AppliedState#lastChangeTs}. */
   public long lastChangeTs() { return summary.lastChangeTs(); }
 
   /** All later changes were logged under the present range. The time of a split is not stored, so opening the replica counts as one. */
-  public long rangeSinceTs() { return parts.shape.rangeSinceTs(); }
+  public long rangeSinceTs() {
+    return parts.shape.rangeSinceTs();
+  }
 
   public InheritedLogs inheritedLogs() { return parts.recorder.inherited(); }
 
   /** The region's own leases, including those that have lapsed since the last applied write. */
-  public RetentionLeases leases() { return summary.leases(); }
+  public RetentionLeases leases() {
+    return summary.leases();
+  }
 
   // ---- on any thread: garbage
 
   /** Versions that were replaced up to this timestamp may be deleted. */
-  public long safePoint(long nowTs) { return parts.trimmer.safePoint(summary, nowTs); }
+  public long safePoint(long nowTs) {
+    return parts.trimmer.safePoint(summary, nowTs);
+  }
 
   /** True if replaced versions wait for the safe point, or the change log has entries that no lease needs. */
   public boolean hasGarbage(long nowMillis) {
@@ -177,11 +205,17 @@ public final class RegionApplier {
   }
 
   /** True if the last collection stopped at its limit. */
-  public boolean hasDueGarbage() { return parts.garbage.hasMoreDue(); }
+  public boolean hasDueGarbage() {
+    return parts.garbage.hasMoreDue();
+  }
 
   /** The number of replaced versions that did not fit into the list in memory. Only a scan finds them. */
-  public long garbageForgotten() { return summary.garbageForgotten(); }
+  public long garbageForgotten() {
+    return summary.garbageForgotten();
+  }
 
   /** Sets the time that collections use until the next {@link #apply} without entries, so that a region without writes loses its garbage too. */
-  public void setCollectionTime(long ts) { parts.trimmer.setClock(ts); }
+  public void setCollectionTime(long ts) {
+    parts.trimmer.setClock(ts);
+  }
 }

@@ -63,5 +63,7 @@ final class RowListeners {
   }
 
   /** After a run of entries: hands the collected keys to the observers, which may add to the batch. */
-  void finish(EngineBatch out) { observed.report(out); }
+  void finish(EngineBatch out) {
+    observed.report(out);
+  }
 }

@@ -89,7 +89,9 @@ final class VersionKeeper {
   }
 
   /** Ends the snapshots from before settings that place keys elsewhere, because the earlier settings are not kept. */
-  void loseLayout(long changedTs) { endSnapshots(changedTs, !keepsDeletedRanges); }
+  void loseLayout(long changedTs) {
+    endSnapshots(changedTs, !keepsDeletedRanges);
+  }
 
   private void loseVersionsOfEntry(boolean alsoOfRawKeys) {
     endSnapshots(state.commitTs, alsoOfRawKeys);

@@ -189,7 +189,8 @@ public final class Reconfiguration implements ApplyGate {
       case RegionLogEntry.Merge merge -> merge.isTakeOver();
       case RegionLogEntry.Check _ -> true;
       case RegionLogEntry.Split _, RegionLogEntry.Division _, RegionLogEntry.PeerChange _, RegionLogEntry.NoOp _,
-          RegionLogEntry.Unknown _ -> false;
+          RegionLogEntry.Unknown _ ->
+        false;
     };
   }
 

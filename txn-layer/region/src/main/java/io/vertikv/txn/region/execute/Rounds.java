@@ -33,7 +33,9 @@ public final class Rounds {
   RoundOrder order() { return order; }
 
   /** Whether a region that has got writes should {@link #join} the next round, instead of running at once. */
-  boolean delays() { return order.isCrowded() || !next.isEmpty(); }
+  boolean delays() {
+    return order.isCrowded() || !next.isEmpty();
+  }
 
   /** @param scheduleTurn runs once, when the next round begins */
   void join(Runnable scheduleTurn) {

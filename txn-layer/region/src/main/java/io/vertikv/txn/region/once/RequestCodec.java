@@ -78,7 +78,9 @@ public final class RequestCodec {
   }
 
   /** Writes the part of a record that precedes its {@linkplain #encode encoded} requests. */
-  public static void recordHead(long clockMillis, ByteWriter out) { out.u8(RECORD_VERSION).varint(clockMillis); }
+  public static void recordHead(long clockMillis, ByteWriter out) {
+    out.u8(RECORD_VERSION).varint(clockMillis);
+  }
 
   /** @param key of the record */
   public static RequestWindow.Entry entry(byte[] key, byte[] record) {

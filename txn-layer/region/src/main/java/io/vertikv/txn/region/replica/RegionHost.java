@@ -252,7 +252,8 @@ public final class RegionHost {
     Executor workers = guard.workers(shared.workers());
     RegionExecutor executor = new RegionExecutor(new RegionExecutor.Parts(founded, loop, shared.engine(),
         place.timestamps(), workers, guard.workers(shared.splitWorkers()), coldReader(place.loop()),
-        rounds.computeIfAbsent(place.loop(), own -> new Rounds(own, roundOrder)),        guard.workers(shared.clients().commands()),
+        rounds.computeIfAbsent(place.loop(), own -> new Rounds(own, roundOrder)),
+        guard.workers(shared.clients().commands()),
         guard.workers(shared.clients().scripts()), timings, random, cache(place.loop()),
         handovers, work, holds, shared.version(), changes, observers, format, counting),
         shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));

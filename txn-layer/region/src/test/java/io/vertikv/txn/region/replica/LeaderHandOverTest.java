@@ -30,7 +30,8 @@ class LeaderHandOverTest {
     TestReplica stopping = replicas.all().stream().filter(each -> each.group.leads()).findFirst().orElseThrow();
     List<LeaderHandOver.Led> led = List
         .of(new LeaderHandOver.Led(stopping.group, stopping.region.reconfiguration()::transferLeader));
-    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), () -> 0, new HandOverPace(replicas.loop.nanoTime()));
+    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), () -> 0,
+        new HandOverPace(replicas.loop.nanoTime()));
     assertTrue(handOver.advance(led, replicas.loop.nanoTime()), "no peer has answered yet");
 
     replicas.release();
