@@ -128,6 +128,18 @@ public final class RawTransaction extends RawReader {
     return write(Command.words("SQL.LOGIN", "DEADLINE", Long.toString(millis)));
   }
 
+  /**
+   * Internal: a form of SQL.LOGIN, as the first call of a serializable transaction that writes. The commit fails with a conflict unless all
+   * expectations hold. The caller must not read their keys.
+   */
+  public Future<Void> expect(List<Expectation> expectations) {
+    List<Buffer> command = new ArrayList<>(Command.words("SQL.LOGIN", "EXPECT"));
+    for (Expectation each : expectations)
+      command.addAll(List.of(each.key(), Buffer.buffer(each.state().name()),
+          each.value() == null ? Buffer.buffer() : each.value(), Command.number(each.lockName())));
+    return write(command);
+  }
+
   /** Discards the transaction, and releases its locks. It never fails, and does nothing once the transaction has ended. */
   public Future<Void> rollback() {
     return conversation.rollBack();

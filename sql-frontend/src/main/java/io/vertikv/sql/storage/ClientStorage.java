@@ -1,5 +1,6 @@
 package io.vertikv.sql.storage;
 
+import io.vertikv.client.Expectation;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawClient;
 import io.vertikv.client.RawMode;
@@ -81,6 +82,9 @@ public final class ClientStorage extends ClientReader implements Storage {
 
     @Override
     public Future<Void> start() { return open.timestamp().mapEmpty(); }
+
+    @Override
+    public Future<Void> expect(List<Expectation> expectations) { return open.expect(expectations); }
 
     @Override
     public Future<Void> commitBefore(long millis) { return open.commitBefore(millis); }

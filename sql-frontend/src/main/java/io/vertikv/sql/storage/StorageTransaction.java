@@ -1,5 +1,6 @@
 package io.vertikv.sql.storage;
 
+import io.vertikv.client.Expectation;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -31,6 +32,12 @@ public interface StorageTransaction extends StorageReader {
 
   /** Takes the snapshot of a read-only transaction, unless a read has done that. */
   Future<Void> start();
+
+  /**
+   * The first call of a serializable transaction that writes. The commit fails with a conflict unless all expectations hold, and the nodes
+   * do not read their keys before it. The caller must not read those keys either. Needs cluster version 32.
+   */
+  Future<Void> expect(List<Expectation> expectations);
 
   /** Before the commit of writes, which then fails with a conflict from this time of the cluster on. Needs cluster version 28. */
   Future<Void> commitBefore(long millis);

@@ -463,8 +463,14 @@ sealed class BufferedTransaction extends StoreTransaction permits SnapshotTransa
 
   @Override
   public void commit() {
-    if (pending.hasWrites()) pending.apply(versions, catalog, this::expect, this::readsHold);
-    else locks.confirm();
+    if (!pending.hasWrites()) locks.confirm();
+    else if (!readsAreExpected() || !pending.applyExpecting(versions, catalog, _ -> 0))
+      pending.apply(versions, catalog, this::expect, this::readsHold);
+  }
+
+  /** Whether all reads that the level protects are of keys whose values the commit requires anyway. */
+  boolean readsAreExpected() {
+    return true;
   }
 
   /** Whether the commit may go on, as far as the level protects reads. */

@@ -1,5 +1,7 @@
 package io.vertikv.sql.store;
 
+import io.vertikv.client.Expectation;
+import io.vertikv.client.Expectation.State;
 import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
@@ -20,16 +22,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The writes of a {@link BufferedTransaction}, and the stored data on which they rest. It is applied by a short serializable transaction that
- * reads this data again. So a lost lock, or a writer that takes none, fails the commit and never loses an update.
+ * carries this data as expectations, or else reads it again. So a lost lock, or a writer that takes none, fails the commit and never loses an update.
  */
 final class PendingCommit {
   private static final int BATCH_KEYS = 1_000;
   private static final int BATCH_BYTES = 1 << 20;
+  /** The limits of a commit with expectations. For a larger commit, one more request means little. */
+  private static final int EXPECTED_KEYS_MAX = 128;
+  private static final int EXPECTED_BYTES_MAX = 256 << 10;
 
   /** @param keys the range may lose some of them, and gets no other; null: it stays as it is, with this digest */
   private record ReadRange(RawRange range, Set<Buffer> keys, long digest) {}
@@ -136,6 +142,51 @@ final class PendingCommit {
         .map(KeyValue::key).filter(writes::containsKey).toList();
   }
 
+  /**
+   * Commits without a read: the regions compare the keys with what is expected of them. False, and nothing is done, if the commit is not
+   * suited to that, or has met a conflict.
+   *
+   * @param lockNames gives for each key the name of a lock that must be free, or 0
+   */
+  boolean applyExpecting(CatalogVersion versions, StoredCatalog catalog, ToLongFunction<Buffer> lockNames) {
+    if (!isExpectable() || !versions.isLeased(catalog) || locks.clusterVersion() < SqlVersions.EXPECTATIONS)
+      return false;
+    locks.confirm();
+    StorageTransaction transaction = locks.raw().begin(RawMode.SERIALIZABLE);
+    try {
+      waits.await(transaction
+          .expect(allKeys().keySet().stream().map(key -> expectation(key, lockNames.applyAsLong(key))).toList()));
+      for (KeyValue write : writes.values()) waits.await(SqlKeys.write(transaction, write.key(), write.value()));
+      return versions.commitUnderLease(transaction, catalog);
+    } catch (SqlError failure) {
+      if (failure.isWorthRepeating()) return false;
+      throw failure;
+    } finally {
+      transaction.rollback();
+    }
+  }
+
+  /** A time to live is counted from the regions' time, which only a read tells the node. */
+  private boolean isExpectable() {
+    return heldBytes <= EXPECTED_BYTES_MAX && writes.size() + values.size() + present.size() <= EXPECTED_KEYS_MAX
+        && ranges.isEmpty() && !writes.containsKey(SqlKeys.VERSION)
+        && writes.keySet().stream().noneMatch(SqlKeys::expires)
+        && present.keySet().stream().map(values::get).allMatch(same -> same == null || same.value() != null);
+  }
+
+  private Expectation expectation(Buffer key, long lockName) {
+    if (values.get(key) instanceof KeyValue(_, Buffer value))
+      return new Expectation(key, value == null ? State.ABSENT : State.IS, value, lockName);
+    return new Expectation(key, present.containsKey(key) ? State.PRESENT : State.ANY, null, lockName);
+  }
+
+  private NavigableMap<Buffer, KeyValue> allKeys() {
+    NavigableMap<Buffer, KeyValue> all = new TreeMap<>(writes);
+    all.putAll(present);
+    all.putAll(values);
+    return all;
+  }
+
   /** @param version checks the stored version, unless the catalog is leased @param readsHold checks what else was read */
   void apply(CatalogVersion versions, StoredCatalog catalog, Consumer<Buffer> version,
       Predicate<StorageReader> readsHold) {
@@ -169,9 +220,7 @@ final class PendingCommit {
 
   /** @param locking at the regions, in the order of the keys. A parent that is often updated would fail every try otherwise */
   private boolean keysHold(StorageTransaction transaction, boolean locking) {
-    NavigableMap<Buffer, KeyValue> rest = new TreeMap<>(writes);
-    rest.putAll(present);
-    rest.putAll(values);
+    NavigableMap<Buffer, KeyValue> rest = allKeys();
     while (!rest.isEmpty()) {
       List<Buffer> keys = new ArrayList<>();
       for (long bytes = 0; !rest.isEmpty() && keys.size() < BATCH_KEYS

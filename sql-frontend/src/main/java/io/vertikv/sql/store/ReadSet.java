@@ -100,6 +100,12 @@ final class ReadSet {
     }
   }
 
+  /** Whether each read was of a key, and has given the value that the function gives. @param checked null for other keys */
+  boolean areAll(Function<Buffer, KeyValue> checked) {
+    return reads.stream().allMatch(read -> read instanceof KeyRead key
+        && checked.apply(key.key) instanceof KeyValue known && digestOf(known.value()) == key.digest);
+  }
+
   /**
    * Whether the first reads give the same data again.
    *

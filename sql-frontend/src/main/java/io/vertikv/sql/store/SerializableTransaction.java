@@ -107,6 +107,9 @@ sealed class SerializableTransaction extends SnapshotTransaction permits Optimis
     super.commit();
   }
 
+  @Override
+  boolean readsAreExpected() { return reads.areAll(pending::expected); }
+
   /** The commit checks the rows on which the writes rest, so those are not read twice. */
   @Override
   boolean readsHold(StorageReader committing) { return reads.holds(committing, reads.size(), pending::expected); }

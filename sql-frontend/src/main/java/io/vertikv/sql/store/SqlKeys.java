@@ -55,9 +55,10 @@ final class SqlKeys {
   /** Writes any of these keys. @param value null deletes the key */
   static Future<Void> write(StorageTransaction transaction, Buffer key, Buffer value) {
     if (value == null) return transaction.delete(key);
-    boolean expires = compare(key, MOVES.from()) >= 0 && compare(key, MOVES.to()) < 0;
-    return expires ? transaction.put(key, value, MOVE_KEPT_MILLIS) : transaction.put(key, value);
+    return expires(key) ? transaction.put(key, value, MOVE_KEPT_MILLIS) : transaction.put(key, value);
   }
+
+  static boolean expires(Buffer key) { return compare(key, MOVES.from()) >= 0 && compare(key, MOVES.to()) < 0; }
 
   private static int compare(Buffer a, Buffer b) {
     for (int i = 0, common = Math.min(a.length(), b.length()); i < common; i++)

@@ -9,7 +9,9 @@ public final class SqlVersions {
   static final int LEASES = 28;
   public static final int ENUM_TYPES = LEASES;
   public static final int NOTIFICATIONS = LEASES;
-  static final int NEWEST = LEASES;
+  /** A commit may state what its keys must hold, instead of reading them. */
+  static final int EXPECTATIONS = 32;
+  static final int NEWEST = EXPECTATIONS;
 
   private SqlVersions() {}
 }

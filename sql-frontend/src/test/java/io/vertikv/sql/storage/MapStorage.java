@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * Keys do not expire, because no test lasts as long as the shortest time to live of SQL.
  */
 public final class MapStorage extends MapReader implements Storage {
-  private static final int CLUSTER_VERSION = 28;
+  private static final int CLUSTER_VERSION = 32;
 
   private final MapLocks locks;
   private volatile NavigableMap<Buffer, Buffer> stored = new TreeMap<>(ORDER);

@@ -1,5 +1,6 @@
 package io.vertikv.sql.storage;
 
+import io.vertikv.client.Expectation;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.VertikvException;
 import io.vertx.core.Future;
@@ -33,6 +34,7 @@ final class MapTransaction extends MapReader implements StorageTransaction {
   private final List<Write> writes = new ArrayList<>();
   /** Null until a read-only transaction has started. */
   private NavigableMap<Buffer, Buffer> snapshot;
+  private List<Expectation> expectations = List.of();
   private long deadlineMillis = Long.MAX_VALUE;
   /** Null while the transaction is open. */
   private VertikvException end;
@@ -113,6 +115,18 @@ final class MapTransaction extends MapReader implements StorageTransaction {
   }
 
   @Override
+  public Future<Void> expect(List<Expectation> expected) { return step(true, () -> expectations = expected); }
+
+  private static boolean holds(Expectation expected, Buffer stored) {
+    return switch (expected.state()) {
+      case ABSENT -> stored == null;
+      case IS -> expected.value().equals(stored);
+      case PRESENT -> stored != null;
+      case ANY -> true;
+    };
+  }
+
+  @Override
   public Future<Void> commitBefore(long millis) { return step(true, () -> deadlineMillis = millis); }
 
   @Override
@@ -120,6 +134,7 @@ final class MapTransaction extends MapReader implements StorageTransaction {
     if (end != null) return Future.failedFuture(end);
     boolean committed = readOnly || storage.change(next -> {
       if (System.currentTimeMillis() >= deadlineMillis) return false;
+      for (Expectation each : expectations) if (!holds(each, next.get(each.key()))) return false;
       for (Read each : reads) if (!Objects.equals(each.read.apply(with(next, each.writes)), each.result)) return false;
       for (Write write : writes) write.applyTo(next);
       return true;

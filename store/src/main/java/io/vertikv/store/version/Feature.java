@@ -122,7 +122,9 @@ public enum Feature {
   /** Stores report what they use, and placement may gather all leaders on one store, with settings for that. */
   GATHERED_LEADERS(32),
   /** A handover to another store's coordinator may have several operations, and its answer may name their failures. */
-  PIPELINE_HANDOVERS(32);
+  PIPELINE_HANDOVERS(32),
+  /** The prewrite of an open transaction may carry conditions on units that were not read, and on SQL's locks of their rows. */
+  COMMIT_CONDITIONS(32);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

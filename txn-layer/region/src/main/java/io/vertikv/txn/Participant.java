@@ -141,6 +141,12 @@ public interface Participant {
   /** Takes effect at once. The operation may have to wait, and then runs again. @param ofRows the names stand for keys of this region */
   NamedLockRequest.Response lockNames(NamedLockRequest request, boolean ofRows, LongSupplier random);
 
+  /**
+   * Takes one of SQL's locks on rows in the strongest mode, and releases it at once. False: a session holds the lock, waits for it, or may
+   * still reclaim it.
+   */
+  boolean passRowLock(long name);
+
   /** Rises with each split and merge. */
   long rangeVersion();
 

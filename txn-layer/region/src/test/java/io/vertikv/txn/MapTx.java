@@ -164,6 +164,11 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
       }
 
       @Override
+      public boolean passRowLock(long name) {
+        throw new UnsupportedOperationException("only a region has named locks");
+      }
+
+      @Override
       public long rangeVersion() { return 1; }
 
       @Override

@@ -46,6 +46,9 @@ final class InteractiveCommit implements PrewritePhase.Listener {
       else write();
     } else if (tx.wrote()) {
       write();
+    } else if (tx.known().hasConditions()) {
+      // Only a prewrite checks conditions, and a client that may only read must not cause one.
+      told.accept(new RegionFailure.Conflict());
     } else {
       proveReads();
     }

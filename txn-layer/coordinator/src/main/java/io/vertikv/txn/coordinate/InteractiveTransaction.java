@@ -7,6 +7,7 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
@@ -288,6 +289,13 @@ final class InteractiveTransaction implements OpenTransaction {
 
   @Override
   public void commitBefore(long millis) { tx.clock().commitBefore(millis); }
+
+  @Override
+  public boolean assume(List<UnitCondition> conditions) {
+    if (submitted > 0 || asOf() != 0 || tx.known().hasConditions()) return false;
+    conditions.forEach(tx.known()::assume);
+    return true;
+  }
 
   @Override
   public void attributeTo(Origin client) { tx.attributeTo(client); }

@@ -7,6 +7,7 @@ import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.Effects;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -72,6 +74,10 @@ final class PrewritePlan {
     boolean writes() {
       for (GatheredUnit unit : units) if (unit.written) return true;
       return false;
+    }
+
+    List<UnitCondition> conditions() {
+      return units.stream().map(unit -> unit.condition).filter(Objects::nonNull).toList();
     }
 
     void count(int counter, long delta) { counts.merge(counter, delta, Long::sum); }
@@ -203,7 +209,8 @@ final class PrewritePlan {
       if (tx.ranges() != null) {
         // A commit at once would free the units before the announcements are delivered, and its region does not know the client.
         boolean atOnce = parts.size() == 1 && Announcement.lastOf(tx.following()) == null && tx.origin() == null;
-        Prewrite.Open open = new Prewrite.Open(atOnce, tx.clock().asOf(), part.ranges, tx.clock().deadlineMillis());
+        Prewrite.Open open = new Prewrite.Open(atOnce, tx.clock().asOf(), part.ranges, tx.clock().deadlineMillis(),
+            part.conditions());
         prewrites.add(Prewrite.of(open, locker, part.key, record, expected));
         continue;
       }
@@ -221,7 +228,7 @@ final class PrewritePlan {
   private Prewrite.Expected expected(GatheredUnit unit, List<byte[]> predecessors) {
     CommitPhase.Part holder = holderOf.apply(unit);
     if (holder != null) indexIn(predecessors, holder);
-    if (unit.assumed) return Prewrite.Expected.NOT_READ;
+    if (unit.assumed || (unit.condition != null && unit.reading == 0)) return Prewrite.Expected.NOT_READ;
     if (unit.commitTs() != Version.UNDECIDED) return new Prewrite.Expected(unit.there(), unit.commitTs());
     return Prewrite.Expected.writtenBy(indexIn(predecessors, unit.writer()));
   }

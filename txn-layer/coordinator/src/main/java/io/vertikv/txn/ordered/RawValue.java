@@ -32,7 +32,7 @@ public record RawValue(byte[] array, int offset, int length, long expireAtMillis
     return new RawValue(stored, offset, stored.length - offset, expires ? (long) U64.get(stored, FIXED) : 0);
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     int at = expireAtMillis == 0 ? FIXED : FIXED + Long.BYTES;
     byte[] stored = new byte[at + length];
     stored[0] = VERSION;

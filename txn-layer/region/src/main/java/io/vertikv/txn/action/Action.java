@@ -4,7 +4,9 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.split.KeyUnits;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -49,6 +51,8 @@ public abstract sealed class Action
   static final int NAMED_LOCKS_AT = 20;
   /** A prewrite of an open transaction that has a deadline. */
   static final int PREWRITE_BEFORE = 21;
+  /** A prewrite of an open transaction that has conditions on units which were not read. */
+  static final int PREWRITE_IF = 22;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -88,8 +92,9 @@ public abstract sealed class Action
       case PREWRITE_BLIND -> Prewrite.readBlindFrom(in, units);
       case PREWRITE_AFTER -> Prewrite.readAfterFrom(in, units);
       case PREWRITE_SHARE -> Prewrite.readWithShareFrom(in, units);
-      case PREWRITE_OPEN -> Prewrite.readOpenFrom(in, 0);
-      case PREWRITE_BEFORE -> Prewrite.readOpenFrom(in, in.u64());
+      case PREWRITE_OPEN -> Prewrite.readOpenFrom(in, List.of(), 0);
+      case PREWRITE_BEFORE -> Prewrite.readOpenFrom(in, List.of(), in.u64());
+      case PREWRITE_IF -> Prewrite.readOpenFrom(in, ActionCodec.list(in, UnitCondition::readFrom), in.u64());
       case READ_RANGE -> ReadRange.readFrom(in, units);
       case CHECK_RANGES -> CheckRanges.readFrom(in);
       case DECISION -> Decision.readFrom(in);

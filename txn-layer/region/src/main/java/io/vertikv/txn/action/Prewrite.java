@@ -11,6 +11,7 @@ import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.TransactionRecord.State;
@@ -38,10 +39,10 @@ import java.util.function.Consumer;
  *
  * <pre>
  * body:    locker, 16 bytes | closed since u64, 0: it was not | record key sized | record ({@link TransactionRecord}) | (per held unit: there u8 | commit_ts u64)*
- * of an open transaction, before the body: [deadline u64] | at once u8 | snapshot u64 | count varint | watched range*
+ * of an open transaction, before the body: [count varint | condition*] | [deadline u64] | at once u8 | snapshot u64 | count varint | watched range*
  * with a share, before the body: the share
  * with predecessors or requests, before the kind: kind u8 | count varint | record key sized* | requests, as in the record
- * there:   0 absent, 1 present; only in a blind prewrite: 2 not read; 3 as written by the predecessor whose index stands for commit_ts
+ * there:   0 absent, 1 present; only in a blind prewrite, or with conditions: 2 not read; 3 as written by the predecessor whose index stands for commit_ts
  * outcome: verdict u8 | [timestamp u64, if the verdict has the bit 0x80]
  * </pre>
  */
@@ -69,8 +70,10 @@ public final class Prewrite extends Action {
    * @param snapshotTs at which its units were read; 0: they were read as of now
    * @param ranges     that it has read here
    * @param deadlineMillis the region refuses the prewrite from this time on; 0: never
+   * @param conditions on units of the record; they need {@link Feature#COMMIT_CONDITIONS}
    */
-  public record Open(boolean atOnce, long snapshotTs, List<WatchedRange> ranges, long deadlineMillis) {}
+  public record Open(boolean atOnce, long snapshotTs, List<WatchedRange> ranges, long deadlineMillis,
+      List<UnitCondition> conditions) {}
 
   /** How a held unit was when the transaction read it. @param commitTs 0: it was never there, as far as is known */
   public record Expected(Kind kind, long commitTs) {
@@ -143,7 +146,7 @@ public final class Prewrite extends Action {
     return prewrite;
   }
 
-  /** One of an open transaction; it has closed no region, and has read all its units. */
+  /** One of an open transaction; it has closed no region, and has read all units on which it has no condition. */
   public static Prewrite of(Open open, TransactionId locker, byte[] key, TransactionRecord record,
       List<Expected> expected) {
     Prewrite prewrite = new Prewrite(locker, key, record, expected);
@@ -191,6 +194,8 @@ public final class Prewrite extends Action {
   public byte[] key() { return key; }
 
   public List<Held> held() { return record.held(); }
+
+  public List<UnitCondition> conditions() { return open == null ? List.of() : open.conditions(); }
 
   /** If so, {@link Verdict#PREPARED} means committed, and no verdict leaves anything to roll back. */
   public boolean commitsAtOnce() {
@@ -306,6 +311,7 @@ public final class Prewrite extends Action {
     if (!isClosed(region) || !region.isFree(record.held()) || !region.isFree(delegated())) return Verdict.CONFLICT;
     if (!areNew(tx, record.effects().requests())) return Verdict.CONFLICT;
     if (!isAsExpected(tx)) return open == null ? Verdict.CONFLICT : Verdict.CHANGED;
+    if (!conditions().stream().allMatch(condition -> condition.holds(tx, region))) return Verdict.CHANGED;
     return open == null || open.ranges().stream().allMatch(region::isUnchanged) ? Verdict.PREPARED : Verdict.CONFLICT;
   }
 
@@ -392,7 +398,10 @@ public final class Prewrite extends Action {
   }
 
   private void writeOpen(ByteWriter out) {
-    if (open.deadlineMillis() == 0) out.u8(PREWRITE_OPEN);
+    if (!open.conditions().isEmpty()) {
+      ActionCodec.list(open.conditions(), out.u8(PREWRITE_IF), UnitCondition::writeTo);
+      out.u64(open.deadlineMillis());
+    } else if (open.deadlineMillis() == 0) out.u8(PREWRITE_OPEN);
     else out.u8(PREWRITE_BEFORE).u64(open.deadlineMillis());
     ActionCodec.watched(open.ranges(), out.u8(open.atOnce() ? 1 : 0).u64(open.snapshotTs()));
   }
@@ -417,14 +426,18 @@ public final class Prewrite extends Action {
     return prewrite;
   }
 
-  static Prewrite readOpenFrom(ByteReader in, long deadlineMillis) {
-    Open open = new Open(in.u8() != 0, in.u64(), ActionCodec.watched(in), deadlineMillis);
-    Prewrite prewrite = readFrom(in, false);
+  static Prewrite readOpenFrom(ByteReader in, List<UnitCondition> conditions, long deadlineMillis) {
+    Open open = new Open(in.u8() != 0, in.u64(), ActionCodec.watched(in), deadlineMillis, conditions);
+    Prewrite prewrite = readFrom(in, false, null, !conditions.isEmpty(), 0);
     prewrite.open = open;
     return prewrite;
   }
 
   private static Prewrite readFrom(ByteReader in, boolean clears, KeyUnits blind, int predecessors) {
+    return readFrom(in, clears, blind, blind != null, predecessors);
+  }
+
+  private static Prewrite readFrom(ByteReader in, boolean clears, KeyUnits blind, boolean hasUnread, int predecessors) {
     TransactionId locker = TransactionId.read(in);
     long closedSince = in.u64();
     byte[] key = in.sized();
@@ -433,16 +446,16 @@ public final class Prewrite extends Action {
       throw new MalformedBytes("a prewrite that prepares nothing");
     }
     List<Expected> expected = new ArrayList<>(record.held().size());
-    for (int i = 0; i < record.held().size(); i++) expected.add(readExpected(in, blind != null, predecessors));
+    for (int i = 0; i < record.held().size(); i++) expected.add(readExpected(in, hasUnread, predecessors));
     return blind == null
         ? new Prewrite(locker, closedSince, key, record, expected)
         : blind(locker, key, record, expected, blind);
   }
 
-  private static Expected readExpected(ByteReader in, boolean blind, int predecessors) {
+  private static Expected readExpected(ByteReader in, boolean hasUnread, int predecessors) {
     int code = in.u8();
     long commitTs = in.u64();
-    if (blind && code == Expected.Kind.NOT_READ.ordinal()) return Expected.NOT_READ;
+    if (hasUnread && code == Expected.Kind.NOT_READ.ordinal()) return Expected.NOT_READ;
     if (code != Expected.Kind.WRITTEN_BY_PREDECESSOR.ordinal()) return new Expected(code != 0, commitTs);
     if (commitTs < 0 || commitTs >= predecessors) throw new MalformedBytes("a prewrite has no predecessor " + commitTs);
     return Expected.writtenBy((int) commitTs);

@@ -159,6 +159,13 @@ public final class NamedLocks<P> {
         : take(owner, request, nowNanos);
   }
 
+  /** Grants the name in the strongest mode for one moment, to a writer that is no owner. False: the writer would have to wait. */
+  public boolean pass(long name, long nowNanos) {
+    if (isYoungerThan(GRACE_NANOS, nowNanos) || grants.containsKey(name) || queues.containsKey(name)) return false;
+    hasGranted = true;
+    return true;
+  }
+
   private boolean isYoungerThan(long nanos, long nowNanos) { return !isFirst && nowNanos - beganNanos < nanos; }
 
   public void park(P request) { lastAsker.parked = request; }

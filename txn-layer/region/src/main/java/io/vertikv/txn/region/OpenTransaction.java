@@ -1,7 +1,9 @@
 package io.vertikv.txn.region;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.mvcc.HistoryScope;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -78,6 +80,14 @@ public interface OpenTransaction extends RegionGateway {
    * commit of its holder is still on its way. Needs {@link io.vertikv.store.version.Feature#SQL_LEASES}.
    */
   void commitBefore(long millis);
+
+  /**
+   * The transaction does not read these units. Its operations see what the conditions assume, and its commit fails as after a conflict
+   * unless it has written and all conditions hold. Needs {@link io.vertikv.store.version.Feature#COMMIT_CONDITIONS}.
+   *
+   * @return false if the transaction has a snapshot, operations or conditions already; then nothing is done
+   */
+  boolean assume(List<UnitCondition> conditions);
 
   /** Before {@link #commit}, if the client tracks keys: the transaction's changes are reported as that client's. */
   void attributeTo(Origin client);

@@ -16,6 +16,7 @@ import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.region.SingleKeys;
 import java.util.HexFormat;
@@ -115,15 +116,27 @@ class ActionCodecTest {
     byte[] prewrite = hex("0e 01 0000000000000003" + watchedHex + ID_HEX + "0000000000000000 11 6b" + ID_HEX
         + "02 01 70 00 01 01 6b 01 00 0000000000000000 00 00 00 01 0000000000000005");
     assertArrayEquals(prewrite, written(
-        Prewrite.of(new Prewrite.Open(true, 3, watched, 0), ID, key, PREPARED,
+        Prewrite.of(new Prewrite.Open(true, 3, watched, 0, List.of()), ID, key, PREPARED,
             List.of(new Prewrite.Expected(true, 5)))));
     byte[] withDeadline = hex("15 0000000000000009" + HexFormat.of().formatHex(prewrite, 1, prewrite.length));
     assertArrayEquals(withDeadline, written(
-        Prewrite.of(new Prewrite.Open(true, 3, watched, 9), ID, key, PREPARED,
+        Prewrite.of(new Prewrite.Open(true, 3, watched, 9, List.of()), ID, key, PREPARED,
             List.of(new Prewrite.Expected(true, 5)))));
     for (byte[] each : List.of(check, prewrite, withDeadline)) assertArrayEquals(each, written(read(each)));
     assertThrows(MalformedBytes.class, () -> read(hex("0d 00")));
     assertThrows(MalformedBytes.class, () -> read(hex("0c 0000000000000005 01 61 01 7a 01 00 01 6d")));
+  }
+
+  @Test
+  void aPrewriteWithConditionsIsWrittenLikeThis() {
+    byte[] key = new ByteWriter().u8('k').raw(ID.toByteArray()).toByteArray();
+    UnitCondition condition = new UnitCondition(new byte[]{'k'}, UnitCondition.Kind.EQUAL, new byte[]{'v'}, 6);
+    byte[] bytes = hex("16 01 01 6b 01 01 76 0000000000000006 0000000000000009 01 0000000000000000 00" + ID_HEX
+        + "0000000000000000 11 6b" + ID_HEX + "02 01 70 00 01 01 6b 01 00 0000000000000000 00 00 00 02 0000000000000000");
+    assertArrayEquals(bytes, written(Prewrite.of(new Prewrite.Open(true, 0, List.of(), 9, List.of(condition)), ID, key,
+        PREPARED, List.of(Prewrite.Expected.NOT_READ))));
+    assertArrayEquals(bytes, written(read(bytes)));
+    assertThrows(MalformedBytes.class, () -> read(hex("16 01 01 6b 04")));
   }
 
   @Test

@@ -66,6 +66,7 @@ public final class ConnectionHandlers {
   private static RespReply sqlLogin(Session session, Args args) {
     if (args.count() > 2 && args.is(1, "LOCKS")) return SqlLockRequests.ask(session, args);
     if (args.count() == 3 && args.is(1, "DEADLINE")) return SqlLockRequests.setDeadline(session, args);
+    if (args.count() > 2 && args.is(1, "EXPECT")) return SqlExpectations.expect(session, args);
     if (args.count() == 2 && args.is(1, "VERSION")) {
       return RespReply.integer(Arrays.stream(Feature.values()).filter(session.frontEnd()::supports)
           .mapToInt(Feature::since).max().orElse(Feature.FLOOR));

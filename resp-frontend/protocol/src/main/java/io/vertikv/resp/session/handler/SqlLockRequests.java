@@ -106,7 +106,8 @@ final class SqlLockRequests {
     return RespReply.OK;
   }
 
-  private static void require(Session session, String command) {
+  /** @throws CommandError unless the user may run the command on the keys of SQL */
+  static void require(Session session, String command) {
     Args lock = Args.of(0, command.getBytes(StandardCharsets.US_ASCII), SqlRange.KEYS.start());
     CommandError refusal = session.login().refusal(session.frontEnd().routes().find(lock), lock, false);
     if (refusal != null) throw refusal;

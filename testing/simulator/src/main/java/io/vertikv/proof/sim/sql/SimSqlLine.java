@@ -18,15 +18,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** The way of a {@link SqlProcess} to the nodes. Each transaction and each other command gets a connection to any node that is up. */
 final class SimSqlLine implements RawLine {
   private final SqlProcess process;
+  private final Supplier<List<SimNode>> nodes;
   private final Set<Connection> open = new LinkedHashSet<>();
   private final List<Runnable> withheld = new ArrayList<>();
   private Predicate<List<String>> isCutOff = _ -> false;
 
-  SimSqlLine(SqlProcess process) { this.process = process; }
+  SimSqlLine(SqlProcess process, Supplier<List<SimNode>> nodes) {
+    this.process = process;
+    this.nodes = nodes;
+  }
 
   /** Such commands do not leave until {@link #reconnect}. */
   void cutOff(Predicate<List<String>> commands) {
@@ -86,7 +91,7 @@ final class SimSqlLine implements RawLine {
     }
 
     private void send(List<List<String>> commands) {
-      List<SimNode> up = process.cluster.living().stream().filter(SimNode::up).toList();
+      List<SimNode> up = nodes.get().stream().filter(SimNode::up).toList();
       if (isClosed || (wire == null && up.isEmpty())) {
         answer.tryFail(VertikvException.of("TRYAGAIN There is no connection. Nothing was done."));
         return;

@@ -2,12 +2,14 @@ package io.vertikv.proof.sim.sql;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.sql.memory.SqlMemory;
 import io.vertikv.sql.store.ProcessTransactions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** A process like {@code sql-server}. All that it does passes {@link #run}, so it can be stopped for a while, or killed. */
@@ -28,12 +30,13 @@ final class SqlProcess {
   /** The process is paused for so long when its next commit under a lease is about to leave; 0: it is not. */
   private long commitPauseNanos;
 
-  SqlProcess(SimCluster cluster, RandomGenerator random, boolean readsCommitted) {
+  /** @param nodes those to which the process connects */
+  SqlProcess(SimCluster cluster, RandomGenerator random, boolean readsCommitted, Supplier<List<SimNode>> nodes) {
     this.cluster = cluster;
     this.random = random;
     this.readsCommitted = readsCommitted;
     transactions = new ProcessTransactions(readsCommitted, memory, cluster.time()::nowNanos);
-    line = new SimSqlLine(this);
+    line = new SimSqlLine(this, nodes);
   }
 
   void add(SessionThread thread) { threads.add(thread); }

@@ -78,7 +78,7 @@ public final class SqlTrial {
   }
 
   private SqlProcess newProcess(boolean readsCommitted) {
-    processes.add(new SqlProcess(cluster, random, readsCommitted));
+    processes.add(new SqlProcess(cluster, random, readsCommitted, cluster::living));
     return processes.getLast();
   }
 

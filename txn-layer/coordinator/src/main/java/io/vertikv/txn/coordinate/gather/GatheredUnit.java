@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate.gather;
 
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.step.CommitPhase;
@@ -28,6 +29,8 @@ public final class GatheredUnit {
   public boolean written;
   /** It is not read, and counts as absent. The prewrite checks that. */
   public boolean assumed;
+  /** What the prewrite checks beside the version, or in its place while no reading has brought the unit; null: nothing. */
+  public UnitCondition condition;
   /** Until the next reading it counts as absent, or as it was last seen. */
   boolean guessed;
   /** It was guessed once: a script has computed its name, and another one may do so again. */

@@ -6,6 +6,7 @@ import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.step.CommitPhase;
@@ -35,6 +36,7 @@ public final class KnownUnits {
   private long largestBytes;
   private long readings;
   private long changes;
+  private boolean hasConditions;
   /** The units read since the last eviction, and their bytes. */
   private final List<GatheredUnit> cached = new ArrayList<>();
   private long cachedBytes;
@@ -149,6 +151,20 @@ public final class KnownUnits {
   void assumeAbsent(Bytes unit) {
     known.computeIfAbsent(unit, start -> new GatheredUnit(start.array())).assumed = true;
   }
+
+  /** Before the first run of an open transaction. The commit rests on the unit, even if no operation touches it. */
+  public void assume(UnitCondition condition) {
+    GatheredUnit unit = new GatheredUnit(condition.unit());
+    unit.setValue(condition.assumedValue());
+    unit.condition = condition;
+    unit.touched = true;
+    known.put(Bytes.of(unit.start), unit);
+    readBytes += UNIT_BYTES + unit.start.length + condition.value().length;
+    cachedBytes += condition.value().length;
+    hasConditions = true;
+  }
+
+  public boolean hasConditions() { return hasConditions; }
 
   void forgetAssumptions() {
     known.clear();

@@ -502,6 +502,9 @@ public final class LockTable implements Participant {
   }
 
   @Override
+  public boolean passRowLock(long name) { return sqlRows.pass(name, nowNanos); }
+
+  @Override
   public long rangeVersion() { return version.getAsLong(); }
 
   /** Returns the requests for named locks that may run now. */
