@@ -111,6 +111,12 @@ public final class RawClient extends RawReader {
     }, 1);
   }
 
+  /** Internal: as {@link #getAll}, for the SQL layer's guesses. The values may be outdated. */
+  public Future<List<Buffer>> guessAll(List<Buffer> keys) {
+    return line.ask(Command.of("RAW.MGET", keys.toArray(Buffer[]::new)), RawLine.Effect.STALE_READ)
+        .map(RawReader::values);
+  }
+
   /** Internal: a form of SQL.LOGIN, by which the SQL layer takes its locks. It may wait. */
   public Future<Reply> sqlLogin(List<String> arguments) {
     return line.ask(Command.of("SQL.LOGIN", arguments.stream().map(Buffer::buffer).toArray(Buffer[]::new)),

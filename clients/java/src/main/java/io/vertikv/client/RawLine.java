@@ -13,6 +13,8 @@ public interface RawLine {
   enum Effect {
     /** Reads some keys. */
     READ,
+    /** As {@link #READ}, but the values may be outdated. A line may ignore the difference. */
+    STALE_READ,
     /** Reads a page of a range of raw keys, whose start is the first argument. */
     SCAN,
     /** Reads a page from the end of a range. */

@@ -84,7 +84,8 @@ final class TcpLine implements Line {
       return link().exchange(List.of(command), true, false).compose(replies -> Line.outcome(replies.get(0)));
     List<Buffer> own = Command.copy(command);
     if (effect == Effect.SCAN) return onLoop(() -> scans.sendScan(own, bytes).map(TcpLine::reply));
-    SharedConnections shared = effect == Effect.READ ? reads : effect == Effect.WRITE ? writes : scans;
+    boolean readsKeys = effect == Effect.READ || effect == Effect.STALE_READ;
+    SharedConnections shared = readsKeys ? reads : effect == Effect.WRITE ? writes : scans;
     return onLoop(() -> shared.send(own, bytes).map(TcpLine::reply));
   }
 

@@ -33,6 +33,9 @@ final class StatementPlan {
   /** @param engine null if the block only passes on the rows of one query, or of a look-up @param lookUp else null */
   record Planned(JoinedRows input, H2Block engine, AccessPath lookUp) {}
 
+  /** With their index entries, more rows would probably exceed the limits of a commit that carries expectations. */
+  private static final int GUESSED_ROWS_MAX = 16;
+
   final StatementAnalyzer.Analyzed analyzed;
   final Description description;
 
@@ -68,6 +71,15 @@ final class StatementPlan {
               : relation));
     }
     return all;
+  }
+
+  /** Whether the statement only inserts a short list of values, or changes one row that its primary key selects. */
+  boolean changesRowsByKey() {
+    if (!(analyzed.rows() instanceof ChangePlan change) || !analyzed.changes().isEmpty() || analyzed.sources() > 1)
+      return false;
+    return change.input() instanceof SelectBlock block
+        ? planned(block).lookUp != null
+        : change.input() instanceof RowSource.Values values && values.rows().size() <= GUESSED_ROWS_MAX;
   }
 
   Planned planned(SelectBlock block) {

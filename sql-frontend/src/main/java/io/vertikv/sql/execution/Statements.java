@@ -10,6 +10,8 @@ import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.ColumnDefinition;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.TableDefinition;
+import io.vertikv.sql.store.Restart;
+import io.vertikv.sql.store.StoreTransaction;
 import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
@@ -30,7 +32,7 @@ import java.util.function.Supplier;
 
 /** Plans and runs the queries and changes of one connection, on its thread, and keeps their plans. */
 public final class Statements {
-  private static final int KEPT_TEXT_LENGTH_MAX = 4_096;
+  public static final int KEPT_TEXT_LENGTH_MAX = 4_096;
   private static final int KEPT_SLOTS_MAX = 1_000;
 
   /**
@@ -121,8 +123,19 @@ public final class Statements {
 
   public Outcome run(StatementScope scope, SqlStatement.Data statement, BoundParameters parameters) {
     Taken taken = take(scope, statement, parameters.preparation());
-    PlanKey key = taken.key;
-    StatementPlan plan = taken.plan;
+    try {
+      return run(scope, statement, parameters, taken.key, taken.plan);
+    } catch (Restart restart) {
+      // A try that guesses starts no block of H2, so its plan is as it was.
+      if (restart.why() == Restart.Cause.NEEDS_LOCKS) keep(taken.key, taken.plan);
+      throw restart;
+    }
+  }
+
+  private Outcome run(StatementScope scope, SqlStatement.Data statement, BoundParameters parameters, PlanKey key,
+      StatementPlan plan) {
+    if (scope.transaction().isolation() == StoreTransaction.Isolation.GUESSING && !plan.changesRowsByKey())
+      scope.transaction().stopGuessing();
     List<ResultColumn> columns = plan.description.columns();
     if (statement.changes() || statement.locks())
       for (StatementAnalyzer.Right right : plan.analyzed.rights())

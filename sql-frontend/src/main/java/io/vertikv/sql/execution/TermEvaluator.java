@@ -6,6 +6,7 @@ import io.vertikv.sql.plan.Inputs;
 import io.vertikv.sql.plan.RowSource;
 import io.vertikv.sql.plan.Term;
 import io.vertikv.sql.runtime.CallArguments;
+import io.vertikv.sql.runtime.SqlFunction;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.type.SqlValues;
 import java.util.ArrayList;
@@ -121,6 +122,7 @@ final class TermEvaluator {
     Object[] arguments = values(call.arguments());
     if (call.function().strict()) for (Object argument : arguments) if (argument == null) return null;
     scope.check();
+    if (call.function().volatility() == SqlFunction.Volatility.VOLATILE) scope.transaction().stopGuessing();
     results.before(arguments);
     Object result = call.function().body().apply(new CallArguments(scope, call.argumentTypes(), arguments));
     results.after(call, result);

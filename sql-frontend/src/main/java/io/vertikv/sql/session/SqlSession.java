@@ -5,6 +5,7 @@ import io.vertikv.sql.ddl.SchemaStatements;
 import io.vertikv.sql.ddl.TemporaryStatements;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import io.vertikv.sql.execution.Statements;
 import io.vertikv.sql.notify.SessionChannels;
 import io.vertikv.sql.runtime.SqlContext;
 import io.vertikv.sql.runtime.StatementScope;
@@ -141,15 +142,24 @@ public final class SqlSession {
   }
 
   private StatementResult data(SqlStatement.Data statement, BoundParameters parameters, boolean alone) {
-    boolean writes = statement.changes() || statement.locks();
-    return attempt(alone, alone && !writes ? StoreTransaction.Isolation.ONE_READ : isolation(alone), transaction -> {
+    return attempt(alone, alone ? firstTry(statement) : isolation(false), transaction -> {
       StatementResult result = transaction.run(statement, parameters, alone);
       if (!result.isComplete() && transaction.store().isolation() == StoreTransaction.Isolation.ONE_READ)
         throw new Restart(Restart.Cause.NEEDS_SNAPSHOT);
 
-      if (alone && result.isComplete()) commit();
+      if (!result.isComplete()) transaction.store().stopGuessing();
+      else if (alone) commit();
       return result;
     });
+  }
+
+  /** For a statement that is alone in its transaction. A long text has no kept plan, so a second try would analyse it again. */
+  private StoreTransaction.Isolation firstTry(SqlStatement.Data statement) {
+    if (statement.locks()) return isolation(true);
+    if (!statement.changes()) return StoreTransaction.Isolation.ONE_READ;
+    return statement.text().length() <= Statements.KEPT_TEXT_LENGTH_MAX
+        ? StoreTransaction.Isolation.GUESSING
+        : isolation(true);
   }
 
   private StoreTransaction.Isolation isolation(boolean alone) {
@@ -190,6 +200,7 @@ public final class SqlSession {
       } catch (Restart restart) {
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
         else if (restart.why() == Restart.Cause.MUST_WAIT) isolation = isolation(false);
+        else if (restart.why() == Restart.Cause.NEEDS_LOCKS) isolation = isolation(true);
         else isolation = StoreTransaction.Isolation.SNAPSHOT;
         closeTransaction();
         context.waits().check();

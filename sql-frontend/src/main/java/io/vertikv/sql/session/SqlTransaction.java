@@ -111,7 +111,10 @@ final class SqlTransaction {
         scope.listInSystemTables(() -> TemporaryObjects.of(catalog).over(ofSnapshot));
       result = work.apply(scope);
     } catch (SqlError failure) {
-      if (failure.state() != SqlState.CONNECTION_FAILURE) store.confirm();
+      if (failure.state() != SqlState.CONNECTION_FAILURE) {
+        store.stopGuessing();
+        store.confirm();
+      }
       if (failure.state() == SqlState.UNDEFINED_TABLE) store.doubtLease();
       throw failure;
     }
@@ -294,10 +297,12 @@ final class SqlTransaction {
     for (int follows = 0; follows < FOLLOWS_MAX; follows++) {
       try {
         store.commit();
+        store.rememberRows();
         context.channels().submit();
         temporary.commit(catalog);
         return changed;
-      } catch (Restart outdated) {
+      } catch (Restart restart) {
+        if (restart.why() == Restart.Cause.NEEDS_LOCKS) throw restart;
         followCatalog();
       }
     }

@@ -21,6 +21,9 @@ public final class ClientStorage extends ClientReader implements Storage {
   }
 
   @Override
+  public Future<List<Buffer>> guessAll(List<Buffer> keys) { return raw.guessAll(keys); }
+
+  @Override
   public Future<Void> put(Buffer key, Buffer value) { return raw.put(key, value); }
 
   @Override

@@ -15,6 +15,9 @@ import java.util.List;
  * Futures fail with a {@link io.vertikv.client.VertikvException}, whose code says whether anything was done.
  */
 public interface Storage extends StorageReader {
+  /** As {@link #getAll}, but a replica at the connection's node may answer. So each value may be outdated, by any time. */
+  Future<List<Buffer>> guessAll(List<Buffer> keys);
+
   Future<Void> put(Buffer key, Buffer value);
 
   Future<Void> put(Buffer key, Buffer value, long ttlMillis);

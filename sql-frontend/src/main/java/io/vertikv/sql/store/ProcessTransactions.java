@@ -17,6 +17,7 @@ public final class ProcessTransactions {
   private final LongSupplier nanos;
   private final SqlMemory memory;
   private final SchemaLease lease;
+  private final RecentWrites recentWrites;
   private final LockRegions lockRegions = new LockRegions();
   private final AtomicInteger version = new AtomicInteger();
   private volatile long askedNanos;
@@ -27,11 +28,14 @@ public final class ProcessTransactions {
     this.nanos = nanos;
     this.memory = memory;
     lease = new SchemaLease(nanos);
+    recentWrites = new RecentWrites(nanos);
   }
 
   boolean readCommitted() { return readCommitted; }
 
   SchemaLease lease() { return lease; }
+
+  RecentWrites recentWrites() { return recentWrites; }
 
   LockRegions lockRegions() { return lockRegions; }
 

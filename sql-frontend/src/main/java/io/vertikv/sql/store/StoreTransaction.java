@@ -29,12 +29,14 @@ import java.util.function.UnaryOperator;
  *
  * <p>The calls that lock return the newest values, with the transaction's own writes, and null where a key is absent.
  */
-public abstract sealed class StoreTransaction permits NodeTransaction, BufferedTransaction, TemporaryTransaction {
+public abstract sealed class StoreTransaction
+    permits NodeTransaction, BufferedTransaction, GuessingTransaction, TemporaryTransaction {
   /** What a session has been building without progress for so long may be removed. */
   static final long LEASE_MILLIS = 60_000;
   private static final int FIRST_BATCH_KEYS = 3;
   private static final int BATCH_KEYS_MAX = 512;
   private static final int BATCH_BYTES = 512 << 10;
+  private static final int REMEMBERED_ROWS_MAX = 16;
 
   public enum Isolation {
     /** One request for the version and the keys, which is atomic without a transaction. It becomes a snapshot if it begins with a scan. */
@@ -42,6 +44,8 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
     SNAPSHOT,
     /** Serializable, and bound to its catalog from its first read, which saves a round trip. */
     ONE_STATEMENT,
+    /** The first try of a single statement that changes rows; see {@link GuessingTransaction}. */
+    GUESSING,
     SERIALIZABLE,
     REPEATABLE_READ,
     READ_COMMITTED
@@ -66,6 +70,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** The transaction may hold FOR UPDATE on a row that it has not changed. */
   boolean hasLockedForUpdate;
   private final Set<Long> usedCounters = new HashSet<>();
+  private final List<KeyValue> firstRows = new ArrayList<>(0);
   private DeferredChecks deferred = DeferredChecks.NONE;
   private Buffer seenVersion;
   private TemporaryRows temporaryRows;
@@ -85,6 +90,7 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** The caller ends the transaction's locks. */
   public static StoreTransaction begin(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
+    if (isolation == Isolation.GUESSING) return new GuessingTransaction(locks, catalog);
     if (isolation == Isolation.READ_COMMITTED) return new BufferedTransaction(locks, catalog);
     if (isolation == Isolation.REPEATABLE_READ) return new SnapshotTransaction(locks, catalog);
     // Before a cluster has named locks, only a transaction at a node can lock rows.
@@ -165,6 +171,13 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** After the statement has taken an advisory lock or a lock on a table. */
   public void afterExplicitLock() {}
+
+  /**
+   * Before the statement does something that must not rest on a guess, or must not be done twice.
+   *
+   * @throws Restart if the transaction guesses
+   */
+  public void stopGuessing() {}
 
   /** The statement will need more than one read. */
   public abstract void open();
@@ -369,6 +382,11 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
   /** For keys that will be changed. With KEY_SHARE, for those that must stay: then only their presence counts. */
   abstract List<Buffer> lockForWrite(List<Buffer> keys, RowLock.Strength strength);
 
+  /** See {@link KeyLocks#markWritten}. */
+  void markWritten(List<Buffer> rowKeys, RowLock.Strength strength) {
+    keyLocks.markWritten(rowKeys, strength);
+  }
+
   /** For unique keys that will be written where they are absent. The result may end after the first that is present. */
   abstract List<Buffer> lockNew(List<Buffer> keys);
 
@@ -387,6 +405,13 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** @param value null deletes the key */
   abstract void put(Buffer key, Buffer value);
+
+  /** As {@link #put}, for a key that a later statement may have to guess. */
+  final void putRow(Buffer key, Buffer value) {
+    put(key, value);
+    if (firstRows.size() < REMEMBERED_ROWS_MAX && RecentWrites.fits(key, value))
+      firstRows.add(new KeyValue(key, value));
+  }
 
   /** Takes keys that belong to no table, and writes them with the commit. Null if they must be written after it. */
   public BiConsumer<Buffer, Buffer> otherWrites() {
@@ -412,6 +437,11 @@ public abstract sealed class StoreTransaction permits NodeTransaction, BufferedT
 
   /** @throws Restart if the catalog is outdated; nothing has been done then */
   public abstract void commit();
+
+  /** After {@link #commit}. A row whose write was undone at a savepoint only causes a wrong guess. */
+  public final void rememberRows() {
+    firstRows.forEach(locks.shared().recentWrites()::committed);
+  }
 
   /**
    * Any thread. A node drops a transaction on its event bus that is silent for 30 s. If the read that prevents this fails, the

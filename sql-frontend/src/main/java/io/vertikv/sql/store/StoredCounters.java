@@ -94,6 +94,8 @@ public final class StoredCounters {
 
     /** @param wanted the size of a new block @param transaction that takes the number; a later restore makes it fail */
     public long next(Counter counter, long wanted, StoreTransaction transaction) {
+      // A second try would leave a gap, also among row ids, which a primary key that is added later may take over.
+      transaction.stopGuessing();
       if (counter.isTemporary()) return temporary.next(counter);
       if (blocks.size() > BLOCKS_MAX) blocks.clear();
       Block block = blocks.computeIfAbsent(counter.id, _ -> new Block());

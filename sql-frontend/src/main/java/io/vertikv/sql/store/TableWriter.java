@@ -102,7 +102,7 @@ public final class TableWriter {
     lockUnchanged(keepingKeys, RowLock.Strength.NO_KEY_UPDATE);
     lockUnchanged(losingKeys, RowLock.Strength.UPDATE);
     if (!unique.isEmpty()) transaction.lockForWrite(unique, RowLock.Strength.UPDATE);
-    for (Buffer key : removed) transaction.put(key, null);
+    for (Buffer key : removed) put(key, null);
   }
 
   /** Null if the row keeps its key in the index, or has none. */
@@ -125,7 +125,7 @@ public final class TableWriter {
     List<Buffer> newest = transaction.lockForWrite(keys, strength);
     for (int i = 0; i < rows.size(); i++)
       if (!layout.isSame(newest.get(i), rows.get(i).value())) throw transaction.changed();
-    if (!layout.isTemporary()) transaction.keyLocks.markWritten(keys, strength);
+    if (!layout.isTemporary()) transaction.markWritten(keys, strength);
   }
 
   private void addSome(Iterator<RowChange> rest) {
@@ -150,8 +150,13 @@ public final class TableWriter {
     for (KeyValue entry : entries) {
       if (entry.value().length() > ReadGate.FREE_BYTES)
         transaction.gate().saw(SqlKeys.idOf(entry.key()), entry.value().length());
-      transaction.put(entry.key(), entry.value());
+      put(entry.key(), entry.value());
     }
+  }
+
+  private void put(Buffer key, Buffer value) {
+    if (SqlKeys.idOf(key) == layout.rows().id()) transaction.putRow(key, value);
+    else transaction.put(key, value);
   }
 
   private void requireFree(List<NewKey> keys, UnaryOperator<List<Buffer>> claim) {

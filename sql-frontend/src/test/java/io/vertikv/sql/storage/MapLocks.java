@@ -49,6 +49,11 @@ final class MapLocks {
     return reply.future();
   }
 
+  /** The caller holds the monitor of the storage, so a session that gets the lock later also reads later. */
+  synchronized boolean passRowLock(long name) {
+    return ofRows.pass(name, System.nanoTime());
+  }
+
   private static List<NamedLock> locks(String text) {
     List<NamedLock> locks = new ArrayList<>();
     for (int at = 0; at < text.length(); at += NAME_DIGITS + 1)
@@ -62,8 +67,12 @@ final class MapLocks {
         new Reply.Int(RANGE_VERSION), new Reply.Text(Buffer.buffer()), new Reply.Text(Buffer.buffer(new byte[]{-1}))));
   }
 
+  private synchronized NamedLockRequest.Response respond(NamedLocks<Runnable> table, NamedLockRequest request) {
+    return table.ask(request, System.nanoTime(), random::nextLong);
+  }
+
   private void answer(NamedLocks<Runnable> table, NamedLockRequest request, Promise<Reply> reply) {
-    NamedLockRequest.Response response = table.ask(request, System.nanoTime(), random::nextLong);
+    NamedLockRequest.Response response = respond(table, request);
     if (response == null) {
       table.park(() -> answer(table, request, reply));
       return;
@@ -75,6 +84,11 @@ final class MapLocks {
         .map(Reply.Int::new);
     reply.complete(new Reply.Items(
         Stream.concat(Stream.of(new Reply.Text(Buffer.buffer(response.status().name()))), numbers).toList()));
+  }
+
+  private synchronized void tick() {
+    ofCluster.tick(System.nanoTime());
+    ofRows.tick(System.nanoTime());
   }
 
   private void runWoken() {
@@ -89,8 +103,7 @@ final class MapLocks {
     ticks = true;
     loop.owner().setTimer(TICK_MILLIS, _ -> {
       ticks = false;
-      ofCluster.tick(System.nanoTime());
-      ofRows.tick(System.nanoTime());
+      tick();
       runWoken();
     });
   }

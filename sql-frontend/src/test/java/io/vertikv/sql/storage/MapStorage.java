@@ -24,20 +24,24 @@ public final class MapStorage extends MapReader implements Storage {
 
   private final MapLocks locks;
   private volatile NavigableMap<Buffer, Buffer> stored = new TreeMap<>(ORDER);
+  private volatile NavigableMap<Buffer, Buffer> previous = stored;
 
   public MapStorage(Vertx vertx) { locks = new MapLocks(vertx.getOrCreateContext()); }
 
   @Override
-  <T> T read(Function<NavigableMap<Buffer, Buffer>, T> read) { return read.apply(stored); }
+  synchronized <T> T read(Function<NavigableMap<Buffer, Buffer>, T> read) { return read.apply(stored); }
 
-  NavigableMap<Buffer, Buffer> snapshot() { return stored; }
+  MapLocks locks() { return locks; }
+
+  synchronized NavigableMap<Buffer, Buffer> snapshot() { return stored; }
 
   /** Makes the change at one moment. It is dropped if it returns false. */
   synchronized boolean change(Predicate<NavigableMap<Buffer, Buffer>> change) {
     NavigableMap<Buffer, Buffer> next = new TreeMap<>(stored);
-    boolean applies = change.test(next);
-    if (applies) stored = next;
-    return applies;
+    if (!change.test(next)) return false;
+    previous = stored;
+    stored = next;
+    return true;
   }
 
   private Future<Void> write(Consumer<NavigableMap<Buffer, Buffer>> write) {
@@ -46,6 +50,12 @@ public final class MapStorage extends MapReader implements Storage {
       return true;
     });
     return Future.succeededFuture();
+  }
+
+  /** Misses the last change, so that guesses are often wrong. */
+  @Override
+  public Future<List<Buffer>> guessAll(List<Buffer> keys) {
+    return Future.succeededFuture(keys.stream().map(previous::get).toList());
   }
 
   @Override

@@ -134,7 +134,10 @@ final class MapTransaction extends MapReader implements StorageTransaction {
     if (end != null) return Future.failedFuture(end);
     boolean committed = readOnly || storage.change(next -> {
       if (System.currentTimeMillis() >= deadlineMillis) return false;
-      for (Expectation each : expectations) if (!holds(each, next.get(each.key()))) return false;
+      for (Expectation each : expectations) {
+        if (!holds(each, next.get(each.key()))) return false;
+        if (each.lockName() != 0 && !storage.locks().passRowLock(each.lockName())) return false;
+      }
       for (Read each : reads) if (!Objects.equals(each.read.apply(with(next, each.writes)), each.result)) return false;
       for (Write write : writes) write.applyTo(next);
       return true;

@@ -48,6 +48,7 @@ final class SqlConversation implements RawLine.Link, Connection {
 
   private final FrontLoop frontLoop;
   private final ClientOptions login;
+  private final boolean readsStale;
   /** Null before the first exchange, and if the loop has refused it. */
   private Session session;
   /** Null: nobody waits for an answer. */
@@ -56,7 +57,9 @@ final class SqlConversation implements RawLine.Link, Connection {
   private boolean ended;
   private Loop.Cancellable timer = () -> {};
 
-  SqlConversation(FrontLoop frontLoop, ClientOptions login) {
+  /** @param readsStale as after CLIENT STALE-READS ON */
+  SqlConversation(FrontLoop frontLoop, ClientOptions login, boolean readsStale) {
+    this.readsStale = readsStale;
     this.frontLoop = frontLoop;
     this.login = login;
   }
@@ -97,6 +100,7 @@ final class SqlConversation implements RawLine.Link, Connection {
   private String open() {
     session = frontLoop.open(this);
     if (session == null) return NO_SESSION;
+    if (readsStale) session.state().readsStale(Long.MAX_VALUE);
     try {
       session.login().authenticate(Bytes.utf8(login.user()).array(), Bytes.utf8(login.password()).array());
       return null;

@@ -41,16 +41,17 @@ public final class SqlLine implements RawLine {
 
   @Override
   public Future<Reply> ask(List<Buffer> command, Effect effect) {
-    boolean mayReadHere = effect == Effect.READ && Thread.currentThread() == thread
+    boolean mayBeStale = effect == Effect.STALE_READ;
+    boolean mayReadHere = (effect == Effect.READ || mayBeStale) && Thread.currentThread() == thread
         && ClientForms.bytes(command) <= ReplyMemory.SHORT_BYTES;
     RespReply direct = mayReadHere ? reads.answer(ClientForms.args(command)) : null;
     if (direct != null) return Future.succeededFuture(ClientForms.reply(direct));
-    return link().exchange(List.of(command), true, false)
+    return new SqlConversation(frontLoop, login, mayBeStale).exchange(List.of(command), true, false)
         .compose(replies -> replies.getFirst() instanceof Reply.Failure failure
             ? Future.failedFuture(failure.cause())
             : Future.succeededFuture(replies.getFirst()));
   }
 
   @Override
-  public Link link() { return new SqlConversation(frontLoop, login); }
+  public Link link() { return new SqlConversation(frontLoop, login, false); }
 }

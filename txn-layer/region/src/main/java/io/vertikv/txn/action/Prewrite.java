@@ -35,7 +35,7 @@ import java.util.function.Consumer;
  * its record.
  *
  * <p>It does wait for its <em>predecessors</em>: transactions of its coordinator that are prepared in all their regions, and so wait for nobody.
- * For a unit that was not read it also waits for an <em>older</em> prepared transaction, whose write cannot invalidate it. Such waits form no cycle.
+ * For a unit that was not read it also waits for an <em>older</em> prepared transaction, whose write cannot invalidate it, or may be what its condition expects. Such waits form no cycle.
  *
  * <pre>
  * body:    locker, 16 bytes | closed since u64, 0: it was not | record key sized | record ({@link TransactionRecord}) | (per held unit: there u8 | commit_ts u64)*
@@ -250,13 +250,19 @@ public final class Prewrite extends Action {
       verdict = Verdict.CLOSED;
     } else {
       predecessors.forEach(region::awaitRelease);
-      for (int i = 0; blind != null && i < expected.size(); i++)
-        if (!expected.get(i).read()) region.awaitOlder(record.held().get(i).key(), id, HOLDER_AGE_MILLIS_MAX);
+      awaitHoldersOfUnread(region);
       awaitHoldersOfShare(region);
       Verdict found = check(tx, region);
       if (found == Verdict.PREPARED) prepare(tx, region);
       else refuse(tx, region, found);
     }
+  }
+
+  private void awaitHoldersOfUnread(Participant region) {
+    if (blind == null && conditions().isEmpty()) return;
+    TransactionId id = TransactionRecord.idOf(key);
+    for (int i = 0; i < expected.size(); i++)
+      if (!expected.get(i).read()) region.awaitOlder(record.held().get(i).key(), id, HOLDER_AGE_MILLIS_MAX);
   }
 
   private void awaitHoldersOfShare(Participant region) {
@@ -317,6 +323,7 @@ public final class Prewrite extends Action {
 
   /** Like any write in one region, it runs only once because of its request id. */
   private void commit(Tx tx, Participant region) {
+    awaitHoldersOfUnread(region);
     verdict = region.admits() ? check(tx, region) : Verdict.CLOSED;
     if (verdict != Verdict.PREPARED) return;
     record.effects().applyTo(tx, region);

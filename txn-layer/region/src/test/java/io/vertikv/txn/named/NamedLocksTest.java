@@ -1,6 +1,8 @@
 package io.vertikv.txn.named;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.action.NamedLockStep;
@@ -174,6 +176,20 @@ class NamedLocksTest {
     assertEquals(Status.FULL, ask(1, Verb.WAIT, IntStream.range(0, LockQuota.ENTRIES_MAX)
         .mapToObj(number -> new NamedLock(2L * number + 1, 6)).toArray(NamedLock[]::new)));
     assertEquals(Status.GRANTED, ask(2, Verb.LEASE, NamedLock.SCHEMA_LEASE));
+  }
+
+  @Test
+  void aWriterWithoutLocksPassesOnlyANameThatNobodyHoldsOrMayReclaim() {
+    locks = begun(NamedLocks.ofRows(new LockQuota()), 2);
+    assertFalse(locks.pass(OTHER.name(), nanos));
+    assertEquals(Status.GRANTED, ask(1, Verb.RECLAIM, SHARED));
+    nanos = NamedLocks.GRACE_NANOS;
+    assertFalse(locks.pass(SHARED.name(), nanos));
+    assertTrue(locks.pass(OTHER.name(), nanos));
+    assertEquals(Status.LOST, ask(2, Verb.RECLAIM, OTHER));
+    assertEquals(Status.AGAIN, ask(3, Verb.WAIT, ALONE));
+    ask(1, Verb.KEEP);
+    assertFalse(locks.pass(ALONE.name(), nanos), "the waiter comes first");
   }
 
   @Test

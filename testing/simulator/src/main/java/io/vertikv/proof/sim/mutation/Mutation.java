@@ -315,6 +315,10 @@ public enum Mutation {
   LOCKS_NOT_AWAITED(REGIONS, BANK),
   /** The leader grants a named lock that another owner holds. */
   NAMED_LOCKS_IGNORED(REGIONS, SimFeature.NAMED_LOCKS),
+  /** A commit of SQL that has taken no locks passes the locks that other sessions hold on its rows. */
+  ROW_LOCKS_PASSED(SimFeature.SQL),
+  /** A region finds each unit as the commit's condition assumes it. */
+  CONDITIONS_BELIEVED(SimFeature.SQL),
   /** Who has gone through all keys does not mind whether others have written since. */
   CLOSURES_IGNORED(REGIONS, PREDICATES),
   /** A read over several regions takes one round, however new its versions are. */
@@ -749,6 +753,8 @@ public enum Mutation {
       case UNITS_NOT_HELD -> StepSabotage.of(operation, StepSabotage.Fault.NOTHING_HELD);
       case LOCKS_NOT_AWAITED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_AWAITED);
       case NAMED_LOCKS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NAMES_GRANTED);
+      case ROW_LOCKS_PASSED -> StepSabotage.of(operation, StepSabotage.Fault.ROW_LOCKS_PASSED);
+      case CONDITIONS_BELIEVED -> StepSabotage.of(operation, StepSabotage.Fault.CONDITIONS_BELIEVED);
       case CLOSURES_IGNORED -> StepSabotage.of(StepSabotage.of(operation, StepSabotage.Fault.NEVER_CLOSED),
           StepSabotage.Fault.CLOSURE_BELIEVED);
       case READ_MARKS_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.ALWAYS_STABLE);

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.mutation;
 
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Lock;
@@ -13,6 +14,7 @@ import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.named.NamedLockRequest;
 import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.route.ActionOperation;
 import java.util.Arrays;
 import java.util.List;
 
@@ -28,6 +30,10 @@ final class StepSabotage extends ForwardingOperation {
     /** Every request for named locks is granted. */
     NAMES_GRANTED(NamedLockStep.class, "lockNames",
         new NamedLockRequest.Response(NamedLockRequest.Status.GRANTED, 1, 1, List.of())),
+    /** No lock on a row stops a prewrite. */
+    ROW_LOCKS_PASSED(Prewrite.class, "passRowLock", true),
+    /** A unit with a condition has the value that the condition assumes. */
+    CONDITIONS_BELIEVED(Prewrite.class, "get", null),
     /** Every version counts as committed before the read was sent, so no unit is read a second time. */
     ALWAYS_STABLE(ReadUnits.class, "isCommittedBefore", true),
     /** A commit takes the timestamp of its batch, and does not say so. */
@@ -71,6 +77,8 @@ final class StepSabotage extends ForwardingOperation {
   public void run(Tx tx) { operation.run(fault.dropped.isEmpty() ? tx : sabotaged(tx)); }
 
   private Tx sabotaged(Tx tx) {
+    if (fault == Fault.CONDITIONS_BELIEVED)
+      return InterceptedTx.of(tx, fault.dropped, arguments -> assumed(tx, (byte[]) arguments[0]));
     if (fault != Fault.PREDECESSOR_BELIEVED) return InterceptedTx.of(tx, fault.dropped, _ -> fault.answer);
     Version[] last = new Version[1];
     return InterceptedTx.of(tx, fault.dropped, arguments -> {
@@ -80,6 +88,15 @@ final class StepSabotage extends ForwardingOperation {
         last[0] = tx.version(key);
       return last[0];
     });
+  }
+
+  private byte[] assumed(Tx tx, byte[] key) {
+    byte[] stored = tx.get(key);
+    if (!(operation.codec() instanceof ActionOperation step && step.action() instanceof Prewrite prewrite))
+      return stored;
+    for (UnitCondition condition : prewrite.conditions())
+      if (Arrays.equals(condition.unit(), key)) return condition.assumedValue();
+    return stored;
   }
 
   @Override

@@ -19,9 +19,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The way of a {@link SqlProcess} to the nodes. Each transaction and each other command gets a connection to any node that is up. */
 final class SimSqlLine implements RawLine {
+  private static final List<Buffer> STALE_READS = Stream.of("CLIENT", "STALE-READS", "ON").map(Buffer::buffer).toList();
+
   private final SqlProcess process;
   private final Supplier<List<SimNode>> nodes;
   private final Set<Connection> open = new LinkedHashSet<>();
@@ -48,10 +51,11 @@ final class SimSqlLine implements RawLine {
 
   @Override
   public Future<Reply> ask(List<Buffer> command, Effect effect) {
-    return link().exchange(List.of(command), true, false)
-        .compose(replies -> replies.getFirst() instanceof Reply.Failure(VertikvException cause)
+    List<List<Buffer>> commands = effect == Effect.STALE_READ ? List.of(STALE_READS, command) : List.of(command);
+    return link().exchange(commands, true, false)
+        .compose(replies -> replies.getLast() instanceof Reply.Failure(VertikvException cause)
             ? Future.failedFuture(cause)
-            : Future.succeededFuture(replies.getFirst()));
+            : Future.succeededFuture(replies.getLast()));
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * What the SQL sessions do, and what must hold: transfers keep the sum, each index equals its table, an acknowledged row stays and a
+ * What the SQL sessions do, and what must hold: transfers keep the sum, no update is lost, each index equals its table, an acknowledged row stays and a
  * refused one never comes, and nobody gets a row or a table while another session is confirmed to have locked it.
  */
 final class SqlBank {
@@ -39,6 +39,8 @@ final class SqlBank {
   private final Set<Integer> acknowledged = new TreeSet<>();
   /** The notes that may or may not be there. */
   private final Set<Integer> open = new HashSet<>();
+  /** The account and the number of each acknowledged visit. */
+  private final Set<String> visits = new HashSet<>();
   private int lastNote;
   private boolean isCatalogOld;
 
@@ -52,9 +54,10 @@ final class SqlBank {
   }
 
   void create(SimSqlSession sql) {
-    for (String statement : List.of("create table if not exists accounts (id int primary key, balance int not null)",
+    for (String statement : List.of("create table if not exists accounts (id int primary key, balance int not null,"
+        + " visits int not null default 0)",
         "create table if not exists notes (id int primary key, v int, n serial)",
-        "insert into accounts select g, %d from generate_series(1, %d) g on conflict do nothing".formatted(BALANCE,
+        "insert into accounts (id, balance) select g, %d from generate_series(1, %d) g on conflict do nothing".formatted(BALANCE,
             ACCOUNTS)))
       while (!attempt(() -> sql.run(statement))) sql.sleep(100);
   }
@@ -78,7 +81,8 @@ final class SqlBank {
   void act(SimSqlSession sql) {
     int choice = random.nextInt(100);
     attempt(() -> {
-      if (choice < 40) note(sql);
+      if (choice < 25) note(sql);
+      else if (choice < 45) visit(sql);
       else if (choice < 75) transfer(sql);
       else if (choice < 90) audit(sql);
       else if (choice < 99) holdRows(sql);
@@ -117,6 +121,18 @@ final class SqlBank {
       sql.run("update accounts set balance = balance %s 7 where id = %d".formatted(sign, anyAccount()));
     sql.run(insert(id));
     commit(id, () -> sql.run("commit"));
+  }
+
+  /** A single statement, which first runs on a guess of its row. The second one has the guess from the first. */
+  private void visit(SimSqlSession sql) {
+    int id = anyAccount();
+    for (int left = 1 + random.nextInt(2); left > 0; left--) {
+      long asked = sql.nowNanos();
+      List<String> rows = sql.run("update accounts set visits = visits + 1 where id = %d returning visits".formatted(id));
+      uses.add(new Use("account " + id, asked, sql.nowNanos()));
+      SimViolation.check(rows.size() == 1 && visits.add(id + "|" + rows.getFirst()),
+          "a visit of account %s has got the number %s, which is none or that of an earlier visit", id, rows);
+    }
   }
 
   private int anyAccount() { return 1 + random.nextInt(ACCOUNTS); }

@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.sql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.client.RawLine;
@@ -10,6 +11,7 @@ import io.vertikv.client.tuple.Tuple;
 import io.vertikv.proof.sim.QuietCluster;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.sql.error.SqlError;
 import io.vertikv.txn.ordered.OrderedKeys;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -20,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -77,12 +80,16 @@ class SqlRoundTripsTest {
     return processes.getLast();
   }
 
-  private void run(SqlProcess process, Consumer<SimSqlSession> work) {
+  private static void start(SqlProcess process, Consumer<SimSqlSession> work) {
     new SessionThread(process, scheduler -> {
       SimSqlSession sql = new SimSqlSession(process, scheduler);
       work.accept(sql);
       sql.close();
     });
+  }
+
+  private void run(SqlProcess process, Consumer<SimSqlSession> work) {
+    start(process, work);
     quiet.runUntil(() -> !process.isBusy());
   }
 
@@ -104,12 +111,63 @@ class SqlRoundTripsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, false, 0 1 1 1 1 1", "1, true, 0 1 1 1 1 1", "2, false, 1 5 5 3 5 7", "2, true, 1 5 5 5 5 5"})
+  @CsvSource({"1, false, 0 1 1 1 1 1", "1, true, 0 1 1 1 1 1", "2, false, 1 2 2 2 2 2", "2, true, 1 2 2 2 2 2"})
   void aStatementOnOneRow(long store, boolean readsCommitted, String expected) {
     assertEquals(expected,
         roundTrips(store, readsCommitted, "select n from plain where id = 1", "update plain set n = n + 1 where id = 1",
             "update plain set n = n + 1 where id = 1", "insert into plain values (10, 0)",
             "delete from plain where id = 2", "update indexed set n = n + 1 where id = 1"));
+  }
+
+  /** The second commit waits for the later phases of the first, which hold the row and its entry. */
+  @Test
+  void aStatementOverTwoRegionsDoesNotConflictWithItsPredecessor() {
+    String update = "update indexed set n = n + 1 where id = 1";
+    assertEquals("2 4", roundTrips(2, true, update, update));
+  }
+
+  @Test
+  void aNumberOfASequenceIsNotDrawnOnAGuess() {
+    run(process(2, true), sql -> {
+      sql.run("create table numbered (id serial primary key, code int unique)");
+      sql.run("create sequence numbers");
+      sql.sleep(QuietCluster.SETTLING_MILLIS);
+      WARM_UP.forEach(sql::run);
+      sql.run("insert into numbered (code) values (1)");
+      assertThrows(SqlError.class, () -> sql.run("insert into numbered (code) values (1)"));
+      assertEquals(List.of("3"), sql.run("insert into numbered (code) values (2) returning id"));
+      assertThrows(SqlError.class, () -> sql.run("insert into plain values (1, nextval('numbers'))"));
+      assertEquals(List.of("2"), sql.run("select nextval('numbers')"));
+    });
+  }
+
+  /** The process remembers that it has written 0, while the row has 5. */
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      update plain set n = n + 1 where id = 9 returning n;           6;    6
+      update plain set n = 10 / n where id = 9 returning n;          2;    5
+      update plain set n = 7 where id = 9 and n = 5 returning n;     7;    5
+      delete from plain where id = 9 and n = 0 returning n;          none; 4
+      delete from plain where id = 9 returning n;                    5;    6
+      insert into plain values (9, 1) on conflict (id) do update set n = plain.n + 1 returning n; 6; 7
+      """)
+  void aWrongGuessIsNeverShown(String statement, String result, long roundTrips) {
+    boolean[] hasWritten = {false, false};
+    start(process(LEADING, true), sql -> {
+      WARM_UP.forEach(sql::run);
+      while (!hasWritten[0]) sql.sleep(10);
+      sql.run("update plain set n = 5 where id = 9");
+      hasWritten[1] = true;
+    });
+    run(process(2, true), sql -> {
+      sql.sleep(QuietCluster.SETTLING_MILLIS);
+      WARM_UP.forEach(sql::run);
+      sql.run("update plain set n = 0 where id = 9");
+      hasWritten[0] = true;
+      while (!hasWritten[1]) sql.sleep(10);
+      assertEquals(roundTrips,
+          roundTrips(() -> assertEquals(result, sql.run(statement).stream().findFirst().orElse("none"))));
+    });
   }
 
   @ParameterizedTest
