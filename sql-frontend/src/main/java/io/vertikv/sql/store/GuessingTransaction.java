@@ -54,7 +54,7 @@ final class GuessingTransaction extends StoreTransaction {
   /** Under the lease, no session holds a strong lock on a table, and the locks on rows lie in the rows' regions. */
   @Override
   public void beginStatement(boolean changesSchema) {
-    if (changesSchema || !versions.isLeased(catalog) || clusterVersion() < SqlVersions.EXPECTATIONS) throw needsLocks();
+    if (changesSchema || !versions.isLeased(catalog) || !locks.expectationsExist()) throw needsLocks();
   }
 
   @Override

@@ -8,9 +8,12 @@ import io.vertikv.sql.storage.Storage;
 import io.vertx.core.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the transactions of one process share. Any thread. */
 public final class ProcessTransactions {
+  private static final Logger LOG = LoggerFactory.getLogger(ProcessTransactions.class);
   private static final long VERSION_AGE_NANOS_MAX = 1_000_000_000;
 
   private final boolean readCommitted;
@@ -41,12 +44,23 @@ public final class ProcessTransactions {
 
   LongSupplier nanos() { return nanos; }
 
-  /** A version before {@link SqlVersions#NAMED_LOCKS} may be given as 19, and one after {@link SqlVersions#NEWEST} as that version. */
+  /** A version before {@link SqlVersions#NAMED_LOCKS} may be given as 19, and one after {@link SqlVersions#NEWEST_NEEDED} as that version. */
   int clusterVersion(Storage raw, Waits waits) {
     int known = version.get();
-    if (known >= SqlVersions.NEWEST || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX))
+    if (known >= SqlVersions.NEWEST_NEEDED || (known > 0 && nanos.getAsLong() - askedNanos < VERSION_AGE_NANOS_MAX))
       return known;
     return askClusterVersion(raw, waits);
+  }
+
+  /** While the answer is no, the cluster is asked again each second, and no statement waits for that. */
+  boolean expectationsExist(Storage raw) {
+    if (version.get() >= SqlVersions.EXPECTATIONS) return true;
+    if (nanos.getAsLong() - askedNanos >= VERSION_AGE_NANOS_MAX) {
+      askedNanos = nanos.getAsLong();
+      raw.clusterVersion().onComplete(told -> version.accumulateAndGet(told, Math::max),
+          failure -> LOG.debug("the cluster's version is not known: {}", failure.getMessage()));
+    }
+    return false;
   }
 
   int askClusterVersion(Storage raw, Waits waits) {

@@ -79,6 +79,8 @@ public final class SessionLocks {
     return leasesExist() || shared.askClusterVersion(raw, waits) >= SqlVersions.LEASES;
   }
 
+  boolean expectationsExist() { return shared.expectationsExist(raw); }
+
   /** True if requested isolation levels count. Then all writes and changes of the schema take locks. */
   public boolean levelsCount() {
     return shared.readCommitted() && exist();

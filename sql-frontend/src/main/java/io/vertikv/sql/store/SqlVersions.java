@@ -9,9 +9,10 @@ public final class SqlVersions {
   static final int LEASES = 28;
   public static final int ENUM_TYPES = LEASES;
   public static final int NOTIFICATIONS = LEASES;
+  /** The newest version for whose confirmation a statement waits. Later ones only make statements faster. */
+  static final int NEWEST_NEEDED = LEASES;
   /** A commit may state what its keys must hold, instead of reading them. */
   static final int EXPECTATIONS = 32;
-  static final int NEWEST = EXPECTATIONS;
 
   private SqlVersions() {}
 }

@@ -146,7 +146,8 @@ class SqlGuessesTest {
     Expectation absent = new Expectation(KEY, State.ABSENT, null, 0);
     for (List<Expectation> wrong : List.of(List.of(absent, absent), List.of(new Expectation(KEY, State.ANY, VALUE, 0)),
         List.of(new Expectation(VALUE, State.ABSENT, null, 0)),
-        IntStream.range(0, 257).mapToObj(i -> new Expectation(KEY.copy().appendInt(i), State.ABSENT, null, 0)).toList()))
+        IntStream.range(0, 257).mapToObj(i -> new Expectation(KEY.copy().appendInt(i), State.ABSENT, null, 0))
+            .toList()))
       assertEquals(FailureCode.ERROR, commit(raw.begin(), wrong));
     assertEquals(FailureCode.ERROR, commit(raw.begin(RawMode.SNAPSHOT), List.of(absent)));
     RawTransaction late = raw.begin();

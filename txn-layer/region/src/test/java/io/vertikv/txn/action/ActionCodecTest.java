@@ -132,7 +132,8 @@ class ActionCodecTest {
     byte[] key = new ByteWriter().u8('k').raw(ID.toByteArray()).toByteArray();
     UnitCondition condition = new UnitCondition(new byte[]{'k'}, UnitCondition.Kind.EQUAL, new byte[]{'v'}, 6);
     byte[] bytes = hex("16 01 01 6b 01 01 76 0000000000000006 0000000000000009 01 0000000000000000 00" + ID_HEX
-        + "0000000000000000 11 6b" + ID_HEX + "02 01 70 00 01 01 6b 01 00 0000000000000000 00 00 00 02 0000000000000000");
+        + "0000000000000000 11 6b" + ID_HEX
+        + "02 01 70 00 01 01 6b 01 00 0000000000000000 00 00 00 02 0000000000000000");
     assertArrayEquals(bytes, written(Prewrite.of(new Prewrite.Open(true, 0, List.of(), 9, List.of(condition)), ID, key,
         PREPARED, List.of(Prewrite.Expected.NOT_READ))));
     assertArrayEquals(bytes, written(read(bytes)));

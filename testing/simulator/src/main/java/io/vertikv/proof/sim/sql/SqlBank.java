@@ -54,8 +54,8 @@ final class SqlBank {
   }
 
   void create(SimSqlSession sql) {
-    for (String statement : List.of("create table if not exists accounts (id int primary key, balance int not null,"
-        + " visits int not null default 0)",
+    for (String statement : List.of(
+        "create table if not exists accounts (id int primary key, balance int not null, visits int default 0)",
         "create table if not exists notes (id int primary key, v int, n serial)",
         "insert into accounts (id, balance) select g, %d from generate_series(1, %d) g on conflict do nothing".formatted(BALANCE,
             ACCOUNTS)))
@@ -128,7 +128,7 @@ final class SqlBank {
     int id = anyAccount();
     for (int left = 1 + random.nextInt(2); left > 0; left--) {
       long asked = sql.nowNanos();
-      List<String> rows = sql.run("update accounts set visits = visits + 1 where id = %d returning visits".formatted(id));
+      List<String> rows = sql.run("update accounts set visits = visits + 1 where id = " + id + " returning visits");
       uses.add(new Use("account " + id, asked, sql.nowNanos()));
       SimViolation.check(rows.size() == 1 && visits.add(id + "|" + rows.getFirst()),
           "a visit of account %s has got the number %s, which is none or that of an earlier visit", id, rows);
