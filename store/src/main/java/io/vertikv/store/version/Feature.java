@@ -124,7 +124,9 @@ public enum Feature {
   /** A handover to another store's coordinator may have several operations, and its answer may name their failures. */
   PIPELINE_HANDOVERS(32),
   /** The prewrite of an open transaction may carry conditions on units that were not read, and on SQL's locks of their rows. */
-  COMMIT_CONDITIONS(32);
+  COMMIT_CONDITIONS(32),
+  /** A store marks the rows of an aggregation as with or without their fields, and a further round loads the page. */
+  MARKED_ROWS(32);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -98,7 +98,10 @@ public final class IndexQueries {
   }
 
   private SearchRound firstRound() {
-    return node.version().supports(Feature.SEARCH_ROUNDS) ? SearchRound.FIRST : SearchRound.ONLY;
+    if (!node.version().supports(Feature.SEARCH_ROUNDS)) return SearchRound.ONLY;
+    return SearchRound.first(node.version().supports(Feature.MARKED_ROWS)
+        ? SearchRound.Protocol.MARKED_ROWS
+        : SearchRound.Protocol.UNMARKED_ROWS);
   }
 
   /** A command, which begins again whenever the node's copy of the catalog turns out to be old. */

@@ -13,7 +13,7 @@ import java.util.List;
  *
  * <pre>
  * kind u8 = SEARCH | version u8 | database u16 | index u64 | is all u8 | millis varint | ranges | count varint | word sized*
- *     | in version 2, {@link SearchRound}
+ *     | from version 2 on, {@link SearchRound}
  * </pre>
  *
  * @param db     as stored
@@ -23,28 +23,26 @@ import java.util.List;
  */
 record SearchRequest(int db, long index, boolean isAll, long millis, List<KeyRange> wanted, Args args,
     SearchRound round) {
-  private static final int VERSION = 1;
-  private static final int VERSION_OF_ROUNDS = 2;
-
   byte[] encode() {
-    ByteWriter out = new ByteWriter().u8(RequestKind.SEARCH.code()).u8(round.mayRepeat() ? VERSION_OF_ROUNDS : VERSION)
+    ByteWriter out = new ByteWriter().u8(RequestKind.SEARCH.code()).u8(round.protocol().ordinal() + 1)
         .u16(db).u64(index).u8(isAll ? 1 : 0).varint(millis);
     KeyRange.writeList(wanted, out);
     out.varint(args.count());
     for (int i = 0; i < args.count(); i++)
       out.varint(args.length(i)).raw(args.buffer(), args.offset(i), args.length(i));
-    if (round.mayRepeat()) round.writeTo(out);
+    round.writeTo(out);
     return out.finish();
   }
 
   static SearchRequest decode(byte[] payload) {
     ByteReader in = new ByteReader(payload);
     in.u8();
-    boolean hasRound = in.peek() == VERSION_OF_ROUNDS;
-    in.expectVersion(hasRound ? VERSION_OF_ROUNDS : VERSION, "query of an index");
+    SearchRound.Protocol[] protocols = SearchRound.Protocol.values();
+    int version = Math.clamp(in.peek(), 1, protocols.length);
+    in.expectVersion(version, "query of an index");
     SearchRequest request = new SearchRequest(in.u16(), in.u64(), in.u8() == 1, in.varint(), KeyRange.readList(in),
         Args.of(0, in.list(in.count(), ByteReader::sized).toArray(byte[][]::new)),
-        hasRound ? SearchRound.readFrom(in) : SearchRound.ONLY);
+        SearchRound.readFrom(protocols[version - 1], in));
     in.expectEnd();
     return request;
   }

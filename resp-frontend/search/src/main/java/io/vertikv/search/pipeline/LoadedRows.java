@@ -10,6 +10,7 @@ import java.util.function.Predicate;
  */
 record LoadedRows(Predicate<PipelineRow> wanted, long partBytesMax) {
   static final LoadedRows ALL = of(_ -> true);
+  static final LoadedRows NONE = of(_ -> false);
 
   static LoadedRows of(Predicate<PipelineRow> wanted) { return new LoadedRows(wanted, Long.MAX_VALUE); }
 

@@ -12,10 +12,18 @@ final class PartWriter {
   enum Form {
     /** Groups, or the rows from the first one on. */
     ALL,
-    /** The same rows, each behind a byte that says whether the row has its fields. */
+    /** The same rows, with only what decides their order. */
+    ORDER,
+    /** The rows behind the offset. */
+    PAGE,
+    /** The rows from the first one on, each behind a byte that says whether the row has its fields. */
     MARKED,
     /** The rows behind the offset, marked in the same way. */
-    PAGE
+    MARKED_PAGE;
+
+    boolean hasMarks() { return this == MARKED || this == MARKED_PAGE; }
+
+    boolean startsAtPage() { return this == PAGE || this == MARKED_PAGE; }
   }
 
   /** A buffer that doubles, and its copy at the end. */
@@ -59,7 +67,7 @@ final class PartWriter {
    * Drops each row once it is written.
    *
    * @param missing gives a row the fields that it still lacks
-   * @param loaded  all rows, if the form has no marks
+   * @param loaded  no row for {@link Form#ORDER}, and all rows for the other forms without marks
    */
   void writeRows(List<PipelineRow> rows, SentSlots slots, ColumnLoader missing, LoadedRows loaded) {
     out.varint(rows.size());
@@ -67,7 +75,7 @@ final class PartWriter {
       PipelineRow row = rows.set(i, null);
       long rowBytes = row.heapBytes();
       boolean hasFields = hasRoomForFields && loaded.wanted().test(row) && load(row, missing, loaded);
-      if (form != Form.ALL) out.u8(hasFields ? 1 : 0);
+      if (form.hasMarks()) out.u8(hasFields ? 1 : 0);
       row.write(hasFields ? slots.all() : slots.deciding(), out);
       charge();
       missing.release();
@@ -83,9 +91,11 @@ final class PartWriter {
   }
 
   static void readRows(ByteReader in, Form form, int width, SentSlots slots, BestRows best) {
-    for (int left = in.count(); left > 0; left--)
-      best.add(form == Form.ALL || in.u8() != 0
+    for (int left = in.count(); left > 0; left--) {
+      boolean hasFields = form.hasMarks() ? in.u8() != 0 : form != Form.ORDER;
+      best.add(hasFields
           ? PipelineRow.read(width, slots.all(), in)
           : PipelineRow.read(width, slots.deciding(), in).withoutFields());
+    }
   }
 }

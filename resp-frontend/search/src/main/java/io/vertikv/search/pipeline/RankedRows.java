@@ -36,7 +36,7 @@ public final class RankedRows {
   public byte[] partOf(List<BestRows> rankings, QueryScope scope) {
     List<List<PipelineRow>> ranked = rankings.stream().map(BestRows::sorted).toList();
     BitSet ofPage = pipeline.slotsOfPage();
-    if (!scope.round().mayRepeat() || ofPage.isEmpty() || !(pipeline.splitStep() instanceof PipelineStep.Arrange step))
+    if (!scope.round().marksRows() || ofPage.isEmpty() || !(pipeline.splitStep() instanceof PipelineStep.Arrange step))
       return write(PartWriter.Form.ALL, rankings, ranked, pipeline.slotsFrom(0), LoadedRows.ALL, scope);
     ColumnLoader selecting = pipeline.loaderOf(pipeline.slotsToSelect(), scope);
     for (List<PipelineRow> rows : ranked) rows.forEach(row -> loadAndKeep(row, selecting, scope.budget()));

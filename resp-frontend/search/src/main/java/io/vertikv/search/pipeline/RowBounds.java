@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Where an earlier round has found the page of a {@link StoreScan}. The page consists of the first rows behind {@code after}.
@@ -12,6 +13,8 @@ import java.util.Arrays;
  * <pre>
  * (has row u8 | the row's place and the values that decide its order?) twice
  * </pre>
+ *
+ * Unless the round {@linkplain SearchRound#marksRows marks rows}, the bytes are only those of the row before the page.
  *
  * @param after the row before the page; null: the page is the first
  * @param last  the rows behind it come without their fields; null: none does
@@ -21,19 +24,26 @@ record RowBounds(PipelineRow after, PipelineRow last) {
   static RowBounds of(SearchRound round, RowPipeline pipeline) {
     if (round.page() == null) return null;
     ByteReader in = new ByteReader(round.page().array());
-    RowBounds bounds = new RowBounds(read(in, pipeline), read(in, pipeline));
+    RowBounds bounds = round.marksRows()
+        ? new RowBounds(readIfPresent(in, pipeline), readIfPresent(in, pipeline))
+        : new RowBounds(read(in, pipeline), null);
     in.expectEnd();
     return bounds;
   }
 
-  private static PipelineRow read(ByteReader in, RowPipeline pipeline) {
-    return in.u8() == 0 ? null : PipelineRow.read(pipeline.width(), pipeline.slotsToSend().deciding(), in);
+  private static PipelineRow readIfPresent(ByteReader in, RowPipeline pipeline) {
+    return in.u8() == 0 ? null : read(in, pipeline);
   }
 
-  Bytes encode(RowPipeline pipeline) {
+  private static PipelineRow read(ByteReader in, RowPipeline pipeline) {
+    return PipelineRow.read(pipeline.width(), pipeline.slotsToSend().deciding(), in);
+  }
+
+  /** For the round after this one. */
+  Bytes encode(SearchRound round, RowPipeline pipeline) {
     ByteWriter out = new ByteWriter();
-    for (PipelineRow row : Arrays.asList(after, last)) {
-      out.u8(row == null ? 0 : 1);
+    for (PipelineRow row : round.marksRows() ? Arrays.asList(after, last) : List.of(after)) {
+      if (round.marksRows()) out.u8(row == null ? 0 : 1);
       if (row != null) row.write(pipeline.slotsToSend().deciding(), out);
     }
     return out.toBytes();

@@ -121,7 +121,7 @@ public final class RowPipeline {
 
   /** Beside the part of a whole scope there may be one of another form, which has no rows. */
   private static boolean startAtPage(List<byte[]> parts) {
-    return parts.stream().anyMatch(part -> PartWriter.formOf(part) == PartWriter.Form.PAGE);
+    return parts.stream().anyMatch(part -> PartWriter.formOf(part).startsAtPage());
   }
 
   /** Returns the sum of the parts' totals. */
@@ -163,7 +163,7 @@ public final class RowPipeline {
     long total = readRows(parts, best);
     List<PipelineRow> rows = best.sorted();
     if (rows.stream().skip(step.offset() - absent).anyMatch(row -> !row.hasFields()))
-      return PipelineResult.afterLoading(boundsOf(step, rows, round).encode(this));
+      return PipelineResult.afterLoading(boundsOf(step, rows, round).encode(round, this));
     PipelineResult result = cut(step, total, rows, absent);
     // The stores have not run the filters for rows that their places ruled out.
     boolean isEstimate = step.isUnsortedLimit() && leadingSteps().stream().anyMatch(PipelineStep.Compute::filters);

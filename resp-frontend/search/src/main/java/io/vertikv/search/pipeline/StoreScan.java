@@ -1,6 +1,7 @@
 package io.vertikv.search.pipeline;
 
 import io.vertikv.search.index.QueryScope;
+import io.vertikv.search.index.SearchRound;
 import java.util.BitSet;
 import java.util.List;
 
@@ -72,16 +73,19 @@ public final class StoreScan {
 
   private byte[] partOfRows(PipelineStep.Arrange step) {
     List<PipelineRow> rows = best.sorted();
+    SearchRound round = scope.round();
     if (bounds != null)
-      return partOf(PartWriter.Form.PAGE, rows, LoadedRows.of(row -> !bounds.isBehindPage(row, step.order())));
-    if (scope.round().mayRepeat() && scope.isWhole() && step.offset() > 0) {
+      return partOf(round.marksRows() ? PartWriter.Form.MARKED_PAGE : PartWriter.Form.PAGE, rows,
+          LoadedRows.of(row -> !bounds.isBehindPage(row, step.order())));
+    if (round.mayRepeat() && scope.isWhole() && step.offset() > 0) {
       List<PipelineRow> page = rows.subList((int) Math.min(step.offset(), rows.size()), rows.size());
       return partOf(PartWriter.Form.PAGE, page, LoadedRows.ALL);
     }
-    boolean mayMissPage = scope.round().mayRepeat() && !scope.isWhole() && !step.equals(PipelineStep.Arrange.ALL);
-    return mayMissPage && pipeline.sendsMoreThanIndexed()
-        ? partOf(PartWriter.Form.MARKED, rows, LoadedRows.early(scope.round(), step))
-        : partOf(PartWriter.Form.ALL, rows, LoadedRows.ALL);
+    if (!scope.isWhole() && !step.equals(PipelineStep.Arrange.ALL) && pipeline.sendsMoreThanIndexed()) {
+      if (round.marksRows()) return partOf(PartWriter.Form.MARKED, rows, LoadedRows.early(round, step));
+      if (round.seeksPage(step.offset(), step.count())) return partOf(PartWriter.Form.ORDER, rows, LoadedRows.NONE);
+    }
+    return partOf(PartWriter.Form.ALL, rows, LoadedRows.ALL);
   }
 
   private byte[] partOf(PartWriter.Form form, List<PipelineRow> rows, LoadedRows loaded) {

@@ -55,9 +55,16 @@ class DividedAggregationTest {
       assertTrue(whole.startsWith("["), command + ": " + whole);
       assertEquals(whole, index.ask(AggregateRead.COMMAND, 2 + random.nextInt(6), command), command);
       assertEquals(whole, ofOneRound(AggregateRead.COMMAND, command), command);
+      assertEquals(whole, ofUnmarkedRows(AggregateRead.COMMAND, 1 + i % 4, command), command);
       if (whole.contains("{")) withRows++;
     }
     assertTrue(withRows > PIPELINES * 2 / 3, "pipelines with rows: " + withRows);
+  }
+
+  private String ofUnmarkedRows(ReadCommand command, int stores, String words) {
+    String reply = index.with(SearchRound.Protocol.UNMARKED_ROWS).ask(command, stores, words);
+    index.with(SearchRound.Protocol.MARKED_ROWS);
+    return reply;
   }
 
   /** A store then sends the rows before the offset too. */
@@ -77,6 +84,7 @@ class DividedAggregationTest {
       assertTrue(whole.startsWith("{"), command + ": " + whole);
       assertEquals(whole, index.ask(HybridSearch.COMMAND, 2 + random.nextInt(6), command), command);
       assertEquals(whole, ofOneRound(HybridSearch.COMMAND, command), command);
+      assertEquals(whole, ofUnmarkedRows(HybridSearch.COMMAND, 1 + i % 4, command), command);
     }
   }
 

@@ -62,7 +62,8 @@ public final class DividedIndex {
   private final IndexSpec definition;
   private final SearchIndex index;
   private final List<Integer> partBytes = new ArrayList<>();
-  private SearchRound first = SearchRound.FIRST;
+  private final List<byte[]> sent = new ArrayList<>();
+  private SearchRound first = SearchRound.first(SearchRound.Protocol.MARKED_ROWS);
   private Runnable betweenRounds = () -> {};
   /** A query's clock advances by a nanosecond at each reading. */
   long nanosMax = Long.MAX_VALUE;
@@ -117,11 +118,14 @@ public final class DividedIndex {
     }
   }
 
-  /** As in a cluster whose version has no further rounds. */
-  public DividedIndex withOneRound() {
-    first = SearchRound.ONLY;
+  /** As in a cluster whose version allows only this protocol. */
+  public DividedIndex with(SearchRound.Protocol protocol) {
+    first = SearchRound.first(protocol);
     return this;
   }
+
+  /** For each round of the last command but that of the counts: its page, if it has one, and then its parts. */
+  List<byte[]> sent() { return sent; }
 
   /** @param change runs before each round but the first */
   public DividedIndex betweenRounds(Runnable change) {
@@ -136,6 +140,7 @@ public final class DividedIndex {
 
   public RespReply run(ReadCommand command, int stores, Args args, int protocol) {
     partBytes.clear();
+    sent.clear();
     for (SearchRound round = first; partBytes.size() < ROUNDS_MAX;) {
       if (!partBytes.isEmpty()) betweenRounds.run();
       List<WordCounts> counts = atStores(command, stores, args, round, IndexRead::countsFirst);
@@ -145,6 +150,8 @@ public final class DividedIndex {
         continue;
       }
       List<byte[]> parts = atStores(command, stores, args, round, IndexRead::runAtStore).reversed();
+      if (round.page() != null) sent.add(round.page().array());
+      sent.addAll(parts);
       partBytes.add(parts.stream().mapToInt(part -> part.length).max().orElseThrow());
       try (QueryBudget budget = budget()) {
         parts.forEach(part -> budget.keep(part.length));

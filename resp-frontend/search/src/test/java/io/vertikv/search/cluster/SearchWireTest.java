@@ -30,10 +30,17 @@ class SearchWireTest {
 
   @Test
   void aRequestOfALaterRound() {
-    SearchRound round = SearchRound.FIRST.with(new WordCounts(7, 8, List.of(2L))).at(Bytes.of(new byte[]{6}));
+    assertLaterRound("02", SearchRound.Protocol.UNMARKED_ROWS);
+    assertLaterRound("03", SearchRound.Protocol.MARKED_ROWS);
+  }
+
+  private static void assertLaterRound(String version, SearchRound.Protocol protocol) {
+    SearchRound round = SearchRound.first(protocol).with(new WordCounts(7, 8, List.of(2L))).at(Bytes.of(new byte[]{6}));
     byte[] bytes = new SearchRequest(3, 5, true, 9, RANGES, Args.of(0, new byte[]{'q'}), round).encode();
-    assertBytes("56 02 0003 0000000000000005 01 09 01 0101 0102 01 0171 01 07080102 01 0106", bytes);
+    assertBytes("56 " + version + " 0003 0000000000000005 01 09 01 0101 0102 01 0171 01 07080102 01 0106", bytes);
     assertEquals(round, SearchRequest.decode(bytes).round());
+    bytes[1] = 4;
+    assertThrows(MalformedBytes.class, () -> SearchRequest.decode(bytes));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.search.aggregate.DividedIndex;
+import io.vertikv.search.index.SearchRound;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -171,10 +172,10 @@ class DividedSearchTest {
 
   @Test
   void anOlderClusterAnswersInOneRound() {
-    DividedIndex index = numbered(30, 1).withOneRound();
+    DividedIndex index = numbered(30, 1).with(SearchRound.Protocol.ONE_ROUND);
     assertEquals("[30 k20 {n 20} k21 {n 21}]", index.ask(DocumentSearch.COMMAND, 3, DEEP));
     assertEquals(1, index.partBytes().size());
-    index = new DividedIndex("SCHEMA t TEXT").withOneRound().write("HSET a t bread", "HSET b t soup");
+    index = new DividedIndex("SCHEMA t TEXT").with(SearchRound.Protocol.ONE_ROUND).write("HSET a t bread", "HSET b t soup");
     assertEquals("[1 a]", index.ask(DocumentSearch.COMMAND, 3, "FT.SEARCH i bread NOCONTENT"));
     assertEquals(1, index.partBytes().size());
   }
