@@ -2,6 +2,7 @@ package io.vertikv.search.lucene;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.index.IndexSpec;
@@ -10,12 +11,17 @@ import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -95,6 +101,24 @@ class IndexDirectoryTest {
       }
       storage.discard(fixture.definition.id());
       assertEquals(List.of(), files());
+    }
+  }
+
+  @Test
+  void aFileSystemWithoutHardLinksGetsCopies() throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("disk.zip"), Map.of("create", "true"));
+        IndexDirectory directory = new IndexDirectory(zip.getPath("/index"), new MappingBudget(0),
+            new FileLinks(zip.getPath("/links")))) {
+      Path file = Files.writeString(zip.getPath("/index/file"), "a");
+      assertThrows(UnsupportedOperationException.class, () -> Files.createLink(zip.getPath("/link"), file));
+      try (IndexInput input = directory.openInput("file", IOContext.DEFAULT)) {
+        directory.deleteFile("file");
+        Files.writeString(file, "b");
+        assertEquals('a', input.readByte());
+      }
+      try (Stream<Path> left = Files.list(zip.getPath("/links"))) {
+        assertEquals(List.of(), left.toList());
+      }
     }
   }
 
