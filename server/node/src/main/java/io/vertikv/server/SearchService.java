@@ -58,8 +58,7 @@ final class SearchService implements Service {
   @Override
   public Future<?> start() {
     gauge("indexes", "The indexes on this store.", _ -> 1);
-    gauge("building", "The indexes that this store is building from its rows.",
-        index -> index.built() < 1 && index.failure() == null ? 1 : 0);
+    gauge("building", "The indexes that this store is building from its rows.", index -> index.built() < 1 ? 1 : 0);
     gauge("failed", "The indexes that this store cannot write, or has no room for.",
         index -> index.failure() == null ? 0 : 1);
     gauge("lagging", "The indexes whose backlog delays writers.", index -> index.lags() ? 1 : 0);

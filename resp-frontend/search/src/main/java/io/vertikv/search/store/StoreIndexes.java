@@ -103,7 +103,7 @@ public final class StoreIndexes implements RowObserver {
   public List<IndexStatus> statuses() {
     String failure = "the heap has room for only " + environment.ports().openIndexesMax() + " indexes";
     return Stream.concat(all().stream().map(LocalIndex::status),
-        leftOut.values().stream().map(keys -> new IndexStatus(keys.db(), keys.spec().name(), 0, 0, false, failure)))
+        leftOut.values().stream().map(keys -> new IndexStatus(keys.db(), keys.spec().name(), 1, 0, false, failure)))
         .toList();
   }
 

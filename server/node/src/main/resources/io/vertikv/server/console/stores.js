@@ -117,9 +117,9 @@ const INDEX_COLUMNS = [
 
 function Indexes({ stores }) {
   const rows = stores.flatMap(store => (live(store).indexes ?? []).map(index => ({ ...index, store: store.store })))
-    .sort((a, b) => a.built - b.built || a.name.localeCompare(b.name));
+    .sort((a, b) => !a.failure - !b.failure || a.built - b.built || a.name.localeCompare(b.name));
   return rows.length > 0 && html`
-    <${Card} title="Search indexes" hint="up to 32 of each store, the least built first">
+    <${Card} title="Search indexes" hint="up to 32 of each store, the failed and the least built first">
       <${Table} label="Search indexes" columns=${INDEX_COLUMNS} rows=${rows} rowKey=${index => `${index.store} ${index.db} ${index.name}`} /><//>`;
 }
 
