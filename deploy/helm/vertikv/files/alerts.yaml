@@ -63,7 +63,10 @@ groups:
           summary: "No scraped node of {{ $labels.vertikv_cluster }} leads placement. Without that leader, writes and repairs stop."
           action: Run `vertikv ctl members`, and bring back a majority of the nodes. If it shows a leader, add that node to the scrape targets.
       - alert: VertikvCommandsFail
-        expr: sum by (vertikv_cluster, namespace, code) (rate(vertikv_error_replies_total{code=~"TRYAGAIN|UNKNOWN"}[2m])) > 0
+        # Nodes before 1.2.0 have only the second metric.
+        expr: >-
+          sum by (vertikv_cluster, namespace, code)
+          (rate(vertikv_outage_errors_total[2m]) or rate(vertikv_error_replies_total{code=~"TRYAGAIN|UNKNOWN"}[2m])) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -71,7 +74,7 @@ groups:
           action: Run `vertikv ctl members`, and look for missing nodes and for groups without a leader.
       - alert: VertikvQueriesWaitForBuild
         # Builds follow FT.CREATE, FT.ALTER, a restore and some upgrades, and end by themselves.
-        expr: sum by (vertikv_cluster, namespace) (rate(vertikv_error_replies_total{code="TRYAGAIN_BUILD"}[5m])) > 0
+        expr: sum by (vertikv_cluster, namespace) (rate(vertikv_index_build_errors_total[5m])) > 0
         for: 1h
         labels: {severity: warning}
         annotations:

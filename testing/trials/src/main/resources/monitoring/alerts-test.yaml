@@ -75,7 +75,6 @@ tests:
       - {series: 'vertikv_error_replies_total{vertikv_cluster="sick",code="TRYAGAIN"}', values: 0+5x10}
       - {series: 'vertikv_error_replies_total{vertikv_cluster="well",code="TRYAGAIN"}', values: 0 0 0 5+0x10}
       - {series: 'vertikv_error_replies_total{vertikv_cluster="well",code="WRONGTYPE"}', values: 0+5x10}
-      - {series: 'vertikv_error_replies_total{vertikv_cluster="well",code="TRYAGAIN_BUILD"}', values: 0+5x10}
     promql_expr_test:
       - expr: *fired
         eval_time: 9m
@@ -83,8 +82,18 @@ tests:
 
   - interval: 1m
     input_series:
-      - {series: 'vertikv_error_replies_total{vertikv_cluster="sick",code="TRYAGAIN_BUILD"}', values: 0+5x70}
-      - {series: 'vertikv_error_replies_total{vertikv_cluster="well",code="TRYAGAIN_BUILD"}', values: 0+5x40 200+0x29}
+      - {series: 'vertikv_outage_errors_total{vertikv_cluster="sick",code="TRYAGAIN"}', values: 0+5x10}
+      - {series: 'vertikv_outage_errors_total{vertikv_cluster="well",code="TRYAGAIN"}', values: 0+0x10}
+      - {series: 'vertikv_error_replies_total{vertikv_cluster="well",code="TRYAGAIN"}', values: 0+5x10}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 9m
+        exp_samples: [{labels: '{alertname="VertikvCommandsFail",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
+      - {series: 'vertikv_index_build_errors_total{vertikv_cluster="sick"}', values: 0+5x70}
+      - {series: 'vertikv_index_build_errors_total{vertikv_cluster="well"}', values: 0+5x40 200+0x29}
     promql_expr_test:
       - expr: *fired
         eval_time: 65m

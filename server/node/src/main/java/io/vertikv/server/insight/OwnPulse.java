@@ -33,7 +33,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -121,8 +120,7 @@ final class OwnPulse {
 
   /** The replies TRYAGAIN and UNKNOWN. CONFIG RESETSTAT lowers their total. */
   private long countRecentFailures() {
-    Map<String, Long> errors = frontEnd.statistics().byErrorCode();
-    failureTotals.add(errors.getOrDefault("TRYAGAIN", 0L) + errors.getOrDefault("UNKNOWN", 0L));
+    failureTotals.add(frontEnd.statistics().outageErrors().values().stream().mapToLong(Long::longValue).sum());
     if (failureTotals.size() > FAILURE_LOOKS + 1) failureTotals.remove();
     return failureTotals.getLast() - Collections.min(failureTotals);
   }

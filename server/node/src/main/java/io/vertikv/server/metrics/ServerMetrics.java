@@ -53,7 +53,11 @@ public final class ServerMetrics implements MultiCollector {
           now -> byCommand(now, command -> command.nanos() / NANOS_PER_SECOND)),
       counters("vertikv_error_replies",
           "Error replies by their code. Beyond 128 codes, new ones from scripts count as ERR.", "code",
-          ServerMetrics::errors),
+          now -> byCode(now.front().byErrorPrefix())),
+      counters("vertikv_outage_errors", "The replies TRYAGAIN and UNKNOWN, without those for the build of an index.",
+          "code", now -> byCode(now.front().outageErrors())),
+      counter("vertikv_index_build_errors", "The replies TRYAGAIN to queries that waited for the build of an index.",
+          now -> now.front().buildErrors()),
       counter("vertikv_network_input_bytes", "Bytes read from clients.", now -> now.front().traffic().inputBytes()),
       counter("vertikv_network_output_bytes", "Bytes written to client sockets.",
           now -> now.front().traffic().outputBytes()),
@@ -418,8 +422,8 @@ public final class ServerMetrics implements MultiCollector {
     return byLabel(now.accounts(), MemoryAccount::name, figure);
   }
 
-  private static Map<String, Double> errors(ServerReadings now) {
-    return byLabel(now.front().byErrorCode().entrySet(), Map.Entry::getKey, Map.Entry::getValue);
+  private static Map<String, Double> byCode(Map<String, Long> errors) {
+    return byLabel(errors.entrySet(), Map.Entry::getKey, Map.Entry::getValue);
   }
 
   private static Map<String, Durations> stages(ServerReadings now) {

@@ -187,9 +187,11 @@ class SearchRunTest {
     for (int store = 1; store <= QuietCluster.STORES; store++)
       assertEquals(List.of(new WireReply.Failure("TRYAGAIN the index is being built (0 % at one node); see FT.INFO")),
           quiet.send(store, List.of("FT.SEARCH i *")).await());
-    // Alerts and findings take the code TRYAGAIN for an outage.
-    for (SimNode node : cluster.nodes())
-      assertEquals(Map.of("TRYAGAIN_BUILD", 1L), node.store().front().statistics().byErrorCode());
+    for (SimNode node : cluster.nodes()) {
+      assertEquals(Map.of("TRYAGAIN", 1L), node.store().front().statistics().byErrorPrefix());
+      assertEquals(Map.of("TRYAGAIN", 0L, "UNKNOWN", 0L), node.store().front().statistics().outageErrors());
+      assertEquals(1, node.store().front().statistics().buildErrors());
+    }
     assertEquals("# Errorstats\r\nerrorstat_TRYAGAIN:count=1\r\n", WireReply.text(quiet.ask(1, "INFO errorstats")));
   }
 

@@ -134,6 +134,8 @@ class ServerMetricsTest {
         + scrape.figure("vertikv_command_seconds_total{command=\"get\"}");
     assertEquals(executed, scrape.figure("vertikv_stage_seconds_sum{stage=\"execute\"}"), 1e-6);
     assertEquals(1, scrape.figure("vertikv_error_replies_total{code=\"ERR\"}"));
+    // The alert falls back to all replies TRYAGAIN where this series is missing.
+    assertEquals(0, scrape.figure("vertikv_outage_errors_total{code=\"TRYAGAIN\"}"));
     assertTrue(scrape.figure("vertikv_network_input_bytes_total") > 0);
   }
 

@@ -16,9 +16,10 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
     long changes, Traffic traffic, Lookups lookups, long errorReplies, long protocolErrors, long outputLimitCloses,
     Rates rates,
     List<CommandStatistics> byCommand, Map<String, Long> byErrorCode) {
-  /** Stands for a TRYAGAIN that an index's build has caused. Alerts and findings take other TRYAGAINs for an outage. */
-  static final String BUILD_CODE = "TRYAGAIN_BUILD";
+  /** Stands for a TRYAGAIN that an index's build has caused. No error has this code, since a code is one word. */
+  static final String BUILD_CODE = "TRYAGAIN build";
   private static final String TRY_AGAIN_CODE = "TRYAGAIN";
+  private static final String UNKNOWN_CODE = "UNKNOWN";
 
   /** Of all sockets: how often they were read and written, and how much. */
   public record Traffic(long reads, long inputBytes, long writes, long outputBytes) {}
@@ -34,12 +35,21 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
     public long micros() { return nanos / 1000; }
   }
 
-  /** The errors by the first word of their text, as INFO lists them. */
+  /** The errors by the first word of their text, as INFO and the metrics list them. */
   public Map<String, Long> byErrorPrefix() {
     Map<String, Long> counts = new TreeMap<>(byErrorCode);
     if (counts.remove(BUILD_CODE) instanceof Long ofBuilds) counts.merge(TRY_AGAIN_CODE, ofBuilds, Long::sum);
     return counts;
   }
+
+  /** By code, the errors that alerts and findings take for an outage. */
+  public Map<String, Long> outageErrors() {
+    return new TreeMap<>(Map.of(TRY_AGAIN_CODE, byErrorCode.getOrDefault(TRY_AGAIN_CODE, 0L), UNKNOWN_CODE,
+        byErrorCode.getOrDefault(UNKNOWN_CODE, 0L)));
+  }
+
+  /** The queries that have waited in vain for the build of an index. */
+  public long buildErrors() { return byErrorCode.getOrDefault(BUILD_CODE, 0L); }
 
   public static Statistics of(BoundCommands routes, List<LoopStatistics> loops, long connected, long refused,
       long sweptKeys) {
