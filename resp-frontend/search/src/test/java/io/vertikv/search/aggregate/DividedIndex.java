@@ -125,7 +125,9 @@ public final class DividedIndex {
   }
 
   /** For each round of the last command but that of the counts: its page, if it has one, and then its parts. */
-  List<byte[]> sent() { return sent; }
+  List<byte[]> sent() {
+    return sent;
+  }
 
   /** @param change runs before each round but the first */
   public DividedIndex betweenRounds(Runnable change) {

@@ -175,7 +175,8 @@ class DividedSearchTest {
     DividedIndex index = numbered(30, 1).with(SearchRound.Protocol.ONE_ROUND);
     assertEquals("[30 k20 {n 20} k21 {n 21}]", index.ask(DocumentSearch.COMMAND, 3, DEEP));
     assertEquals(1, index.partBytes().size());
-    index = new DividedIndex("SCHEMA t TEXT").with(SearchRound.Protocol.ONE_ROUND).write("HSET a t bread", "HSET b t soup");
+    index = new DividedIndex("SCHEMA t TEXT").with(SearchRound.Protocol.ONE_ROUND).write("HSET a t bread",
+        "HSET b t soup");
     assertEquals("[1 a]", index.ask(DocumentSearch.COMMAND, 3, "FT.SEARCH i bread NOCONTENT"));
     assertEquals(1, index.partBytes().size());
   }

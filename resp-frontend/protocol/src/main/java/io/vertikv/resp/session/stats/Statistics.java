@@ -49,7 +49,9 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
   }
 
   /** The queries that have waited in vain for the build of an index. */
-  public long buildErrors() { return byErrorCode.getOrDefault(BUILD_CODE, 0L); }
+  public long buildErrors() {
+    return byErrorCode.getOrDefault(BUILD_CODE, 0L);
+  }
 
   public static Statistics of(BoundCommands routes, List<LoopStatistics> loops, long connected, long refused,
       long sweptKeys) {

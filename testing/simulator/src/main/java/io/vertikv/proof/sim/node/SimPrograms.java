@@ -148,7 +148,7 @@ public final class SimPrograms {
   }
 
   /** The store was lost before it had registered, and its successor has registered under its name. Placement refuses such a store. */
-  private boolean hasLostItsName(long store) {
+  public boolean hasLostItsName(long store) {
     return recordsOf(store).findAny().isEmpty() && cluster.nodes().stream()
         .anyMatch(node -> node.predecessor() == store && recordsOf(node.id()).findAny().isPresent());
   }

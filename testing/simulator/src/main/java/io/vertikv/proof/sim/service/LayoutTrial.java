@@ -55,8 +55,9 @@ public final class LayoutTrial {
     cluster.nodes().forEach(SimNode::endLingeringFaults);
     cluster.usage().fix(0);
     await("the record lacks a store, or has another number of replicas", () -> placement()
-        .map(PlacementQueries::record).filter(record -> record.stores().size() == cluster.nodes().size()
-            && record.replicas() == ReplicaCount.REPLICAS)
+        .map(PlacementQueries::record).filter(record -> record.replicas() == ReplicaCount.REPLICAS
+            && cluster.nodes().stream().map(SimNode::id)
+                .allMatch(store -> record.stores().containsKey(store) || cluster.programs().hasLostItsName(store)))
         .isPresent());
     await("the layout is not the one that the setting and the stores call for", () -> placement()
         .filter(overview -> overview.layout().plan().isGathered() == mayGather(cluster, overview.record()))

@@ -57,8 +57,9 @@ final class SqlBank {
     for (String statement : List.of(
         "create table if not exists accounts (id int primary key, balance int not null, visits int default 0)",
         "create table if not exists notes (id int primary key, v int, n serial)",
-        "insert into accounts (id, balance) select g, %d from generate_series(1, %d) g on conflict do nothing".formatted(BALANCE,
-            ACCOUNTS)))
+        "insert into accounts (id, balance) select g, %d from generate_series(1, %d) g on conflict do nothing"
+            .formatted(BALANCE,
+                ACCOUNTS)))
       while (!attempt(() -> sql.run(statement))) sql.sleep(100);
   }
 
