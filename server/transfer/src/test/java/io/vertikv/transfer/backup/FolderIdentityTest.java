@@ -23,10 +23,11 @@ class FolderIdentityTest {
   void aFileStaysTheSameWhenItIsWrittenOrRenamedButNotWhenItIsCopied() throws IOException {
     Files.writeString(root.resolve("original"), "1");
     FolderIdentity first = of("original");
-    // The file system's clock is coarse.
+    // The clock for the time of birth is coarse, also where that for the last change is not.
     do
       Files.copy(root.resolve("original"), root.resolve("copy"), StandardCopyOption.REPLACE_EXISTING);
-    while (Files.getLastModifiedTime(root.resolve("copy")).equals(Files.getLastModifiedTime(root.resolve("original"))));
+    while (Files.getAttribute(root.resolve("copy"), "creationTime")
+        .equals(Files.getAttribute(root.resolve("original"), "creationTime")));
     assertFalse(of("copy").isSameAs(first.text()));
     Files.writeString(Files.move(root.resolve("original"), root.resolve("renamed")), "2");
     assertTrue(of("renamed").isSameAs(first.text()));
