@@ -84,14 +84,21 @@ public record BackupHistory(String name, List<BackupSet> sets, List<SetOrigin> o
    * nothing has told from a restart. Empty: there was none. Blocks.
    */
   public Optional<String> lastRestart(long untilTs, BackupStorage storage) throws IOException {
-    List<BackupSet> complete = complete().stream().filter(set -> set.untilTs() <= untilTs).toList();
-    if (complete.isEmpty()) return Optional.empty();
-    String branch = complete.getLast().endIn(storage).timeline();
+    List<BackupSet> complete = new ArrayList<>(complete().stream().filter(set -> set.untilTs() <= untilTs).toList());
+    String lastBranch = null;
     int earlier = 0;
-    for (int same = complete.size() - 1; earlier < same;) {
-      int middle = (earlier + same) >>> 1;
-      if (complete.get(middle).endIn(storage).timeline().equals(branch)) same = middle;
-      else earlier = middle + 1;
+    for (int same = complete.size(); earlier < same;) {
+      int probed = lastBranch == null ? same - 1 : (earlier + same) >>> 1;
+      try {
+        String branch = BackupManifest.of(complete.get(probed), storage).source().timeline();
+        if (lastBranch == null) lastBranch = branch;
+        if (branch.equals(lastBranch)) same = probed;
+        else earlier = probed + 1;
+      } catch (DamagedBackup unknown) {
+        // Its branch is not known, and other code reports the damage.
+        complete.remove(probed);
+        same--;
+      }
     }
     if (earlier == 0) return Optional.empty();
     long ts = complete.get(earlier - 1).untilTs();

@@ -372,6 +372,33 @@ class ScheduledBackupsTest {
     assertRefused("choose one with --history", this::restoredValue);
   }
 
+  private void damageManifest(BackupSet set) throws IOException {
+    for (String file : set.files()) if (file.contains("/manifest-")) storage.put(file, new byte[1]);
+  }
+
+  private String lastRestart() throws IOException {
+    return BackupHistories.in(storage).all().getFirst().lastRestart(Long.MAX_VALUE, storage).orElse("");
+  }
+
+  @Test
+  void aDamagedManifestNeitherPassesForARestartNorMovesOne() throws IOException {
+    Site site = site("site", true);
+    set(site, "v");
+    command(site).increment();
+    long lastTs = BackupSet.allIn(storage).getLast().untilTs();
+    site.stop(false);
+    site.start();
+    for (int round = 0; round < 4; round++) {
+      set(site, "v" + round);
+      command(site).increment();
+    }
+    List<BackupSet> sets = BackupSet.allIn(storage);
+    for (int at : List.of(2, 4)) {
+      damageManifest(sets.get(at));
+      assertTrue(lastRestart().contains("--at " + lastTs), lastRestart());
+    }
+  }
+
   @Test
   void aSnapshotThatHasTheJobOfItsOriginalNeitherFinishesNorDeletesThatBackup() throws IOException {
     Site original = scheduledOriginal(true, "20");
