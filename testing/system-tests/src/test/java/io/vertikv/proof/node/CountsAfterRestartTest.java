@@ -50,10 +50,12 @@ class CountsAfterRestartTest {
       assertTrue(Poll.until(PATIENCE, LOOK_MILLIS,
           () -> new JsonObject(admin.changeOnce("regions/split?even=" + REGIONS)).getBoolean("done", false)));
       RocksEngine engine = (RocksEngine) node.core().store().ports().storage().engine();
-      engine.flush();
-      engine.compact(Family.WRITE, KeyRange.ALL);
-      int tables = engine.tables(Family.WRITE).size();
-      assertTrue(tables > TABLES_MIN, tables + " tables");
+      // The engine's own flush after the split, and its own compactions, run beside these.
+      assertTrue(Poll.until(PATIENCE, LOOK_MILLIS, () -> {
+        engine.flush();
+        engine.compact(Family.WRITE, KeyRange.ALL);
+        return engine.tables(Family.WRITE).size() > TABLES_MIN;
+      }), () -> engine.tables(Family.WRITE).size() + " tables");
     }
     try (TestNode node = start();
         AdminPort admin = new AdminPort(node.adminPort());
