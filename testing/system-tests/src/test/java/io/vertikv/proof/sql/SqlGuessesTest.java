@@ -6,6 +6,7 @@ import static io.vertikv.proof.sql.SqlNode.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.client.ClientOptions;
 import io.vertikv.client.Expectation;
 import io.vertikv.client.Expectation.State;
 import io.vertikv.client.FailureCode;
@@ -14,6 +15,7 @@ import io.vertikv.client.RawMode;
 import io.vertikv.client.RawTransaction;
 import io.vertikv.client.VertikvClient;
 import io.vertikv.client.VertikvException;
+import io.vertikv.client.tcp.FailureKind;
 import io.vertikv.client.tuple.Tuple;
 import io.vertx.core.buffer.Buffer;
 import java.sql.Connection;
@@ -108,6 +110,23 @@ class SqlGuessesTest {
         "insert into t values (2, 0)"))
       assertEquals("ERROR 42501", ask(shop, change), change);
     assertEquals("1|0", ask(shop, "select * from t"));
+  }
+
+  /** The outcome of a commit shows what the expected keys hold. */
+  @Test
+  void aUserExpectsOnlyKeysThatItMayRead() {
+    node.store().command("ACL SETUSER narrow on >secret ~?sql? ~own +@all".split(" ", -1));
+    RawClient narrow = VertikvClient
+        .create(node.node().vertx(), ClientOptions.defaults().withUser("narrow").withPassword("secret")).raw();
+    raw.put(KEY, VALUE).await();
+    assertThrows(VertikvException.class, () -> narrow.get(KEY).await());
+    for (Buffer guess : List.of(VALUE, Buffer.buffer("other"))) {
+      RawTransaction probe = narrow.begin();
+      probe.expect(List.of(new Expectation(KEY, State.IS, guess, 0)));
+      probe.put(Buffer.buffer("own"), VALUE);
+      VertikvException refusal = assertThrows(VertikvException.class, () -> probe.commit().await());
+      assertEquals(FailureKind.NO_PERMISSION, refusal.kind());
+    }
   }
 
   /** Null if the transaction has committed. */

@@ -56,9 +56,7 @@ final class SqlExpectations {
     if (open == null) throw Errors.NOT_OPEN;
     try {
       if (!session.frontEnd().supports(Feature.COMMIT_CONDITIONS)) throw TOO_EARLY;
-      // The outcome of the commit shows what the keys hold.
-      SqlLockRequests.require(session, "RAW.MGET");
-      if (!open.assume(conditions(args))) throw NOT_FIRST;
+      if (!open.assume(conditions(session, args))) throw NOT_FIRST;
     } catch (CommandError refusal) {
       session.state().spoil();
       throw refusal;
@@ -66,12 +64,14 @@ final class SqlExpectations {
     return RespReply.OK;
   }
 
-  private static List<UnitCondition> conditions(Args args) {
+  private static List<UnitCondition> conditions(Session session, Args args) {
     int words = args.count() - FIRST_KEY;
     if (words % WORDS_PER_KEY != 0) throw CommandError.SYNTAX;
     if (words / WORDS_PER_KEY > KEYS_MAX || args.totalBytes() > BYTES_MAX) throw TOO_MUCH;
     Map<Bytes, UnitCondition> byUnit = new LinkedHashMap<>();
     for (int at = FIRST_KEY; at < args.count(); at += WORDS_PER_KEY) {
+      // The outcome of the commit shows what the key holds.
+      SqlLockRequests.require(session, "RAW.MGET", args.bytes(at));
       UnitCondition condition = condition(args, at);
       if (byUnit.put(Bytes.of(condition.unit()), condition) != null) throw CommandError.SYNTAX;
     }

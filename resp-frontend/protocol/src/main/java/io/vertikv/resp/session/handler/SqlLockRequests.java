@@ -106,10 +106,12 @@ final class SqlLockRequests {
     return RespReply.OK;
   }
 
-  /** @throws CommandError unless the user may run the command on the keys of SQL */
-  static void require(Session session, String command) {
-    Args lock = Args.of(0, command.getBytes(StandardCharsets.US_ASCII), SqlRange.KEYS.start());
-    CommandError refusal = session.login().refusal(session.frontEnd().routes().find(lock), lock, false);
+  private static void require(Session session, String command) { require(session, command, SqlRange.KEYS.start()); }
+
+  /** @throws CommandError unless the user may run the command on the raw key */
+  static void require(Session session, String command, byte[] key) {
+    Args asked = Args.of(0, command.getBytes(StandardCharsets.US_ASCII), key);
+    CommandError refusal = session.login().refusal(session.frontEnd().routes().find(asked), asked, false);
     if (refusal != null) throw refusal;
   }
 
