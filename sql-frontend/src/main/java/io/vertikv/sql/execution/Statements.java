@@ -126,7 +126,7 @@ public final class Statements {
     try {
       return run(scope, statement, parameters, taken.key, taken.plan);
     } catch (Restart restart) {
-      // A try that guesses starts no block of H2, so its plan is as it was.
+      // The next try needs the same plan. A subquery that H2 has begun starts again when it is opened.
       if (restart.why() == Restart.Cause.NEEDS_LOCKS) keep(taken.key, taken.plan);
       throw restart;
     }
