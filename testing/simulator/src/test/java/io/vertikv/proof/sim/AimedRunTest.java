@@ -27,6 +27,7 @@ class AimedRunTest {
       is asked about held ranges, RANGES REGIONS LEADER_TRANSFERS REORDERING
       is going to lose power in a joint append, SINGLE_NODE BANK POWER_CUTS
       delays a request to a key directory or for quiet regions, CLIENT_CACHES REORDERING
+      loses the connection of a handover, JOBS REGIONS
       """)
   void seedsHoldInWhichTheFaultStrikes(String event, String features) {
     Set<SimFeature> with = EnumSet.of(SimFeature.AIMED_FAULTS);

@@ -65,6 +65,11 @@ public final class AimedFaults {
       aims.add(this::crashInSnapshot);
     }
     if (has(SimFeature.REORDERING)) cluster.faultPoints().delayRequests(this::drawRequestDelayNanos);
+    if (cluster.profile().aimsAtHandovers()) {
+      LostHandoverAnswers answers = new LostHandoverAnswers(cluster, random);
+      aims.add(answers::gatherLeaders);
+      cluster.faultPoints().onHandover((receiver, handover) -> gone ? 0 : answers.strike(receiver, handover));
+    }
   }
 
   private boolean has(SimFeature... features) { return Stream.of(features).allMatch(cluster::has); }

@@ -350,9 +350,9 @@ public enum Mutation {
   /** The entries of a single node's transaction are appended one by one. */
   JOINT_APPENDS_DIVIDED(SimFeature.SINGLE_NODE, BANK, POWER_CUTS, AIMED_FAULTS),
   /** After a lost answer, a region tells a node that the later commands of its pipeline were not run. */
-  HANDOVER_INQUIRIES_IGNORED(SimFeature.PLACEMENT, SimFeature.JOBS, MESSAGE_LOSS),
+  HANDOVER_INQUIRIES_IGNORED(Focus.STEADY_NODES, REGIONS, SimFeature.JOBS, AIMED_FAULTS),
   /** A prewrite commits a handed-over command although the region has told its node that it was not run. */
-  HANDOVERS_NOT_FENCED(REGIONS, SimFeature.JOBS, MESSAGE_LOSS),
+  HANDOVERS_NOT_FENCED(Focus.STEADY_NODES, REGIONS, SimFeature.JOBS, AIMED_FAULTS),
   /** A unit that a batch has taken from its predecessor counts as unchanged. */
   PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS),
   /** A new leader does not know what transactions over several regions hold (R4). */

@@ -4,11 +4,13 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.route.Handover;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongBiFunction;
 
 /** The places inside of the stores at which an aimed fault can strike. Nothing happens at a place until a fault sets it. */
 public final class FaultPoints {
@@ -21,6 +23,7 @@ public final class FaultPoints {
   private Consumer<SimNode> jointAppendListener = _ -> {};
   private BiConsumer<Long, String> snapshotListener = (_, _) -> {};
   private LongSupplier requestDelayNanos = () -> 0;
+  private ToLongBiFunction<SimStore, Handover> handoverListener = (_, _) -> 0;
 
   FaultPoints(SimScheduler time) { this.time = time; }
 
@@ -47,6 +50,19 @@ public final class FaultPoints {
   long delayNanos(long region, RegionOperation operation) {
     long nanos = decisionsLateUntilNanos.getOrDefault(region, 0L) - time.nowNanos();
     return nanos > 0 && operation.toString().equals(Decision.class.getSimpleName()) ? nanos : 0;
+  }
+
+  /** The listener hears of each handover that a store receives, and returns by how many nanoseconds its coordinator gets it later. */
+  public void onHandover(ToLongBiFunction<SimStore, Handover> listener) {
+    handoverListener = listener;
+  }
+
+  /** @param takeOver runs on the calling loop, at once or later */
+  void receivesHandover(SimStore store, Handover handover, Runnable takeOver) {
+    long nanos = handoverListener.applyAsLong(store, handover);
+    SimLoop loop = (SimLoop) time.running();
+    if (nanos == 0) takeOver.run();
+    else time.handOverAfter(nanos, () -> loop.execute(takeOver));
   }
 
   /** @param nanos draws the delay of each request for a {@link #delayable} handler; 0: that request is not delayed */

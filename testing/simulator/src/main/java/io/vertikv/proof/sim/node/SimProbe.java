@@ -394,6 +394,10 @@ final class SimProbe implements CoreProbe {
 
     @Override
     public void takeOver(Handover handover, Consumer<RegionFailure> end) {
+      cluster.faultPoints().receivesHandover(store, handover, () -> takeOverNow(handover, end));
+    }
+
+    private void takeOverNow(Handover handover, Consumer<RegionFailure> end) {
       coordinator.takeOver(handover, failure -> {
         store.trace(handover.endedCount() > 0 ? "has coordinated for another node" : "hands an operation back",
             handover.endedCount(), handover.members().size());

@@ -182,7 +182,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     oracleAway = swarm.rate(ORACLE_OUTAGES, 0.1);
     readsHere = isSized() || oneIn("reads at followers", 2) ? 0 : between("reads here", 0, 0.7);
     // Writes without ids are for a region with one voter, whose leader never changes, so they keep no order here, and are owed no service.
-    requestIds = oneIn("request ids", 2) || deposes() || keepsOrder() || has(SimFeature.SERVICE_CHECK);
+    requestIds = oneIn("request ids", 2) || deposes() || keepsOrder() || has(SimFeature.SERVICE_CHECK)
+        || aimsAtHandovers();
     restMillis = isSized() ? SIZED_REST_MILLIS : drawRestMillis();
     patienceMillis = oneIn("patience", 2) ? IMPATIENT_MILLIS : 5_000;
     clientPatienceMillis = 500 + random.of("client patience").nextInt(6_000);
@@ -220,6 +221,11 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     return 2 * clocks.nextDouble() - 1;
   }
 
+  /** The run has scripts in pipelines, and loses the answers to their handovers. Placement would spread the leaders again. */
+  public final boolean aimsAtHandovers() {
+    return has(SimFeature.AIMED_FAULTS) && has(SimFeature.JOBS) && has(REGIONS) && !has(PLACEMENT);
+  }
+
   public boolean hasShortTerms() { return focus == Focus.SHORT_TERMS; }
 
   private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }
@@ -240,7 +246,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   private long drawDelayMicros() {
     if (hasShortTerms()) return USUAL_DELAY_MICROS_MAX;
     boolean fast = swarm.isCopySite() || focus == Focus.ISOLATED_LEADERS || swarm.snapshotsSurvive()
-        || focus == Focus.LATE_MESSAGES || oneIn("delay", 2);
+        || focus == Focus.LATE_MESSAGES || aimsAtHandovers() || oneIn("delay", 2);
     int usual = has(SLOW_NETWORK) ? 60_000 : has(STORMS) && !front() ? 40_000 : fast ? 500 : USUAL_DELAY_MICROS_MAX;
     if (has(PLACEMENT)) return Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX);
     return onlyTransactions() ? Math.min(usual, DELAY_WITH_RANGES_MICROS_MAX) : usual;
