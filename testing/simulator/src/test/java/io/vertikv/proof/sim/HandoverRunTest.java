@@ -198,17 +198,40 @@ class HandoverRunTest {
     assertTrue(cluster.time().nowNanos() - beganNanos < localNanos * 3 / 2);
   }
 
-  /** Returns when a handover of 32 commands leaves. Its first command writes nothing, but would if it ran again behind the others. */
-  private Pipeline sendIncrementsBehindANoOp() {
-    List<String> commands = new ArrayList<>(List.of("DEL {a}new {b}new", "MSET {a}new 1 {b}new 1"));
-    commands.addAll(Collections.nCopies(30, INCREMENT_BOTH));
-    // The commands may arrive in pieces. They gather behind an earlier one.
+  /** Returns when the commands have left in one handover. They may arrive in pieces, so they gather behind an earlier command. */
+  private Pipeline sendInOneHandover(List<String> commands) {
     Pipeline pipeline = quiet.send(other, List.of("MSET {a}0 0 {b}0 0"));
     quiet.runUntil(() -> handedOver() == 1);
     pipeline.append(commands);
     quiet.runUntil(() -> handedOver() > 1);
     assertEquals(1 + commands.size(), handedOver());
     return pipeline;
+  }
+
+  @Test
+  void aWriterDoesNotWaitForALockedKeyThatAnEarlierCommandOnlyReads() {
+    quiet.send(main, List.of("BEGIN PESSIMISTIC", "SET a 1")).await();
+    long beganNanos = cluster.time().nowNanos();
+    assertEquals(OK, sendInOneHandover(List.of("MGET a b", "MSET b 1 c 1")).await().getLast());
+    assertTrue(cluster.time().nowNanos() - beganNanos < 20 * ROUND_TRIP_MILLIS * SimScheduler.MILLI);
+  }
+
+  @Test
+  void aWriterDoesNotFailForALockedKeyThatOnlyAnEarlierWriterNames() {
+    // The longer pipeline takes several batches, and the lock comes between them.
+    List<String> commands = new ArrayList<>(List.of("MSET a 1 b 1"));
+    commands.addAll(Collections.nCopies(30, "EVAL return(redis.call('SET',KEYS[2],string.rep('x',100000))) 2 b c"));
+    Pipeline pipeline = sendInOneHandover(commands);
+    quiet.pass(ROUND_TRIP_MILLIS);
+    assertEquals(List.of(OK, OK), quiet.send(main, List.of("BEGIN PESSIMISTIC", "SET a 2")).await());
+    assertEquals(Collections.nCopies(1 + commands.size(), OK), pipeline.await());
+  }
+
+  /** Returns when a handover of 32 commands leaves. Its first command writes nothing, but would if it ran again behind the others. */
+  private Pipeline sendIncrementsBehindANoOp() {
+    List<String> commands = new ArrayList<>(List.of("DEL {a}new {b}new", "MSET {a}new 1 {b}new 1"));
+    commands.addAll(Collections.nCopies(30, INCREMENT_BOTH));
+    return sendInOneHandover(commands);
   }
 
   private void assertRanOnceAndInOrder(Pipeline pipeline) {

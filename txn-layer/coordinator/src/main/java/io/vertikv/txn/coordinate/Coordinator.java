@@ -201,7 +201,8 @@ public final class Coordinator implements CrossRegionExecutor {
       Member member = new Member(operation, null, pipeline, random.nextLong(), this);
       member.handoverIndex = pipeline.members.size();
       // Each batch that commits a member holds the anchor, which this member may not name.
-      if (!member.declared.contains(pipeline.received.anchor)) member.declared.add(pipeline.received.anchor);
+      member.borrowsAnchor = !member.declared.contains(pipeline.received.anchor);
+      if (member.borrowsAnchor) member.declared.add(pipeline.received.anchor);
       pipeline.members.add(member);
     }
     scheduler.submit(pipeline);

@@ -79,17 +79,20 @@ final class Handovers {
    */
   private Bytes anchorOf(List<Member> members, boolean lone) {
     List<Bytes> units = new ArrayList<>();
-    boolean writes = false;
-    for (Member member : members) {
-      writes |= !member.onlyReads();
-      for (Bytes unit : member.declared) if (!home.units().isReadMostly(unit.array())) units.add(unit);
-    }
+    // The choice prefers the first units. A reader does not wait for the locks on its units, but the holder of an anchor does.
+    for (Member member : members) if (!member.onlyReads()) addUnits(member, units);
+    for (Member member : members) if (member.onlyReads()) addUnits(member, units);
+    boolean writes = members.stream().anyMatch(member -> !member.onlyReads());
     if (writes && lone && !home.contention().isQuiet()) {
       Bytes contended = home.contention().hottest(units, members.getFirst().operation.lane());
       if (contended != null) return choice.isLedHere(contended) ? null : contended;
     }
     Bytes anchor = choice.unitOfCoordinator(units);
     return anchor != null && (writes || readersGain(members, units)) ? anchor : null;
+  }
+
+  private void addUnits(Member member, List<Bytes> units) {
+    for (Bytes unit : member.declared) if (!home.units().isReadMostly(unit.array())) units.add(unit);
   }
 
   /** True if the readers would probably take several round trips here. Quiet regions are read in one round trip from here too. */

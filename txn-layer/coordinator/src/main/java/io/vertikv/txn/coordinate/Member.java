@@ -54,6 +54,8 @@ final class Member {
   Place place;
   /** Of a member of another node: its index in the handover. */
   int handoverIndex;
+  /** Of a member of another node: its operation does not name the handover's anchor, which is among {@link #declared} all the same. */
+  boolean borrowsAnchor;
   /** Another node has handed the member back. */
   boolean staysHere;
   /** It joins no larger batch. */

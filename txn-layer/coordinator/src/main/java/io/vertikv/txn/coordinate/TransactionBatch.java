@@ -229,6 +229,7 @@ final class TransactionBatch {
     releaseClaim();
     for (byte[] unit : unanswered) home.answers().silent(home.regionOf(unit));
     Set<Bytes> units = unanswered.stream().map(Bytes::of).collect(Collectors.toCollection(LinkedHashSet::new));
+    if (handBackBorrowersOf(units)) return;
     boolean allWait = members.size() == 1 || !units.isEmpty() && units.stream().allMatch(this::allNeed)
         && locking.stream().allMatch(this::allNeed) && (locking.isEmpty() || !members.any(Member::onlyReads));
     if (allWait) {
@@ -245,6 +246,17 @@ final class TransactionBatch {
     home.contention().lost(suspects);
     if (suspects.isEmpty()) retries.isolate(member -> member.units().stream().anyMatch(units::contains));
     retries.retryAtOnce();
+  }
+
+  /** A member must not wait, and at last fail, for an anchor that its own node would not need. True: the attempt has ended. */
+  private boolean handBackBorrowersOf(Set<Bytes> lateUnits) {
+    List<Member> borrowers = members.all().stream()
+        .filter(member -> member.borrowsAnchor && lateUnits.contains(member.pipeline.received.anchor)).toList();
+    if (borrowers.isEmpty()) return false;
+    for (Member member : borrowers) member.place = Member.Place.ALONE;
+    rounds.abandon();
+    retries.retryAtOnce();
+    return true;
   }
 
   private boolean allNeed(Bytes unit) { return !members.any(member -> !member.units().contains(unit)); }
