@@ -114,6 +114,19 @@ class HandoverRunTest {
   }
 
   @Test
+  void anAnchorThatIsOnlyReadCountsAsUnchanged() {
+    Pipeline watcher = quiet.send(main, List.of("WATCH a {a}absent"));
+    watcher.await();
+    for (String anchor : List.of("a", "{a}absent")) {
+      quiet.ask(other, "EVAL redis.call('GET',KEYS[1])return(redis.call('INCR',KEYS[2])) 2 " + anchor + " b");
+      rest();
+    }
+    assertEquals(2, handedOver());
+    watcher.append(List.of("MULTI", "DBSIZE", "EXEC"));
+    assertEquals(new WireReply.Items(List.of(new WireReply.Number(3))), watcher.await().getLast());
+  }
+
+  @Test
   void blindWritesOfAnotherNodeCountTheirNewKeys() {
     assertEquals(List.of(OK, OK, OK),
         quiet.send(other, List.of("MSET a 1 b 1 {c}1 1", "MSET {b}1 1 {c}1 2", "MSET {a}1 1 c 1")).await());
