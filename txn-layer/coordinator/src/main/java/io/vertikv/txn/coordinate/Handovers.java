@@ -87,6 +87,8 @@ final class Handovers {
       Bytes contended = home.contention().hottest(units, members.getFirst().operation.lane());
       if (contended != null) return choice.isLedHere(contended) ? null : contended;
     }
+    // The coordinator of an earlier release refuses a long reply, and hands a member back after it has waited for a lock in vain.
+    if (!home.supports(Feature.PIPELINE_HANDOVERS)) return null;
     Bytes anchor = choice.unitOfCoordinator(units);
     return anchor != null && (writes || readersGain(members, units)) ? anchor : null;
   }

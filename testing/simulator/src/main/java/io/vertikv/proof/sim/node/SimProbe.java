@@ -394,6 +394,7 @@ final class SimProbe implements CoreProbe {
 
     @Override
     public void takeOver(Handover handover, Consumer<RegionFailure> end) {
+      cluster.programs().expectKnown(store.id(), handover);
       cluster.faultPoints().receivesHandover(store, handover, () -> takeOverNow(handover, end));
     }
 

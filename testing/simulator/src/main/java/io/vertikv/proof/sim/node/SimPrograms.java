@@ -17,6 +17,7 @@ import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.ActionOperation;
+import io.vertikv.txn.route.Handover;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -210,6 +211,9 @@ public final class SimPrograms {
 
   /** Operations and steps of transactions are of kinds that the store's program knows. */
   void expectKnown(long store, RegionOperation operation) {
+    if (earlier(store) && operation instanceof Handover handover)
+      SimViolation.check(handover.members().size() == 1 && handover.mode() != RegionOperation.Mode.READ,
+          "store %s runs an earlier program, and is handed %s, which is no lone writer", store, handover);
     if (!earlier(store) || !(operation instanceof ActionOperation step) || !(step.action() instanceof Lock lock))
       return;
     SimViolation.check(lock.intent().compareTo(Lock.Intent.FREE) <= 0,
