@@ -13,6 +13,7 @@ import io.vertikv.tools.folder.Folders;
 import io.vertikv.tools.load.ClusterOptions;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.RestoreCheck;
+import io.vertikv.transfer.backup.RisingVersion;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.KeySelection;
@@ -40,6 +41,7 @@ record PartialRestore(PartOptions part, BackupMoment moment, ClusterOptions opti
     RespLink.Opener cluster = options.connect();
     try (ClusterLink link = new ClusterLink(cluster)) {
       RestoreCheck.requireNotFollowing(link);
+      RisingVersion.await(link);
       for (int db : part.toDatabase == null ? part.databases : List.of(part.toDatabase))
         if (!link.hasDatabase(db))
           throw new IOException("the cluster has no database " + db + ". Nothing was done; see --to-db");

@@ -62,6 +62,7 @@ public final class Restore {
       RestoredKeySpaces spaces = new RestoredKeySpaces(link, report);
       OtherRestores others = new OtherRestores(link, report);
       if (!work.hasDone(RestoreStep.CHECKED)) {
+        RisingVersion.await(link);
         others.requireNone("");
         check(cluster, link, spaces);
       }

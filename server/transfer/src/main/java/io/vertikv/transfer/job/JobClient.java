@@ -5,6 +5,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.store.loop.Backoff;
 import io.vertikv.store.version.Feature;
+import io.vertikv.transfer.backup.RisingVersion;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -129,10 +130,20 @@ public final class JobClient {
 
   private RespReply call(List<String> words) throws IOException {
     try {
-      return link.call("JOB", words);
+      return callAtRisenVersion(words);
     } catch (Refusal refusal) {
       if (!refusal.isUnknownCommand()) throw refusal;
       throw new IOException("jobs need cluster version " + Feature.JOBS.since() + ": " + refusal.getMessage(), refusal);
+    }
+  }
+
+  private RespReply callAtRisenVersion(List<String> words) throws IOException {
+    try {
+      return link.call("JOB", words);
+    } catch (Refusal refusal) {
+      if (!refusal.is(ErrorKind.UNKNOWN_TO_SOME)) throw refusal;
+      RisingVersion.await(link);
+      return link.call("JOB", words);
     }
   }
 

@@ -10,12 +10,14 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.version.Feature;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.backup.RestoreCommand;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +44,8 @@ class RestoreTest {
 
   @TempDir
   private Path folder;
+  @TempDir
+  private Path dataFolders;
 
   private static void awaitInfo(BackedUpNode node, String field, Predicate<Long> wanted) throws IOException {
     MoveTrial.await(() -> node.run("INFO").lines().filter(line -> line.startsWith(field + ":"))
@@ -221,5 +226,36 @@ class RestoreTest {
     return new JsonObject(node.run("PLACEMENT GET RULES")).getJsonArray("rules").stream().map(JsonObject.class::cast)
         .map(rule -> rule.getString("rule") + rule.getString("keys") + rule.getLong("priority")).sorted().toList()
         .toString();
+  }
+
+  /** The node is not asked for anything before the restore, so its cluster version has not risen yet. */
+  private ToolRun restoreIntoNewNode(Map<String, String> settings, String... options) {
+    try (RunningNode node = RunningNode.start(Shape.BARE, settings)) {
+      return ToolRun.of(new RestoreCommand(), Stream.concat(Stream.of(folder, "-p", node.port()), Stream.of(options)).toArray());
+    }
+  }
+
+  /** The setting holds only a folder that an older program has made. */
+  private Map<String, String> heldAt(int version) throws IOException {
+    Path data = Files.createDirectory(dataFolders.resolve("held-" + version));
+    Files.writeString(data.resolve("VERSION"), "vertikv data " + version + "\n");
+    return Map.of("data", data.toString(), "cluster-version-max", Integer.toString(version));
+  }
+
+  @Test
+  void aNewClusterTakesWhatNeedsItsRisingVersionAndAHeldClusterNamesIt() throws IOException {
+    try (BackedUpNode source = new BackedUpNode(SMALL, Map.of())) {
+      MoveTrial.await(
+          () -> new JsonObject(source.run("PLACEMENT GET STORES")).getInteger("clusterVersion") == Feature.NEWEST);
+      source.run("TS.ADD series 1 1", "PLACEMENT SET CONFIG gather-leaders 0");
+      source.backUp(folder).expect(0);
+    }
+    String applied = "the placement setting gather-leaders is set to: 0";
+    restoreIntoNewNode(Map.of()).expect(0, applied);
+    restoreIntoNewNode(Map.of(), "--replace").expect(0, applied);
+    restoreIntoNewNode(Map.of(), "--on-nodes").expect(0, applied);
+    restoreIntoNewNode(Map.of(), "--match", "series").expect(0);
+    restoreIntoNewNode(heldAt(31)).expect(4, "left out: the placement setting gather-leaders 0");
+    restoreIntoNewNode(heldAt(21), "--on-nodes").expect(1, "jobs need cluster version 25");
   }
 }
