@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.proof.sim.fault.SimNemesis;
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
@@ -159,6 +160,16 @@ class JobFaultsTest {
     chain.increment();
     link.call("RETENTION", "DROP", BackupSet.lease(BackupSet.allIn(storage).getFirst().chain()));
     link.call("SET", "later", 1);
+  }
+
+  /**
+   * The oracle's milliseconds stand still for a while after placement has got a new leader. A restore within the backup's millisecond
+   * reads all files before it changes anything, to look for versions of TiKV's transactions.
+   */
+  private void awaitMillisecondAfterBackups() throws IOException {
+    long lastMillis = Timestamps.millis(BackupSet.allIn(storage).getLast().untilTs());
+    for (int looks = 0; Timestamps.millis(link.now()) <= lastMillis; world.pass(100))
+      assertTrue(++looks < 100, "the oracle stands still");
   }
 
   private String lastFileOfSnapshot() throws IOException {
@@ -385,6 +396,7 @@ class JobFaultsTest {
     assertFails(jobs.submitRestore(folder, true), file + " is damaged");
     assertEquals(RespReply.integer(1), link.call("EXISTS", "later"));
     link.call("FLUSHALL");
+    awaitMillisecondAfterBackups();
     assertFails(jobs.submitRestore(folder, false), "restore again, with --replace");
     assertTrue(assertThrows(Refusal.class, () -> link.call("GET", "k")).is(ErrorKind.INCOMPLETE_COPY));
     storage.put(file, intact);
