@@ -66,9 +66,9 @@ public final class FolderOrigin {
     LOG.info("this node runs on a copy of its data folder");
   }
 
-  /** Adds the node's own field to its reply to JOB STATUS. */
-  public JsonObject describe(JsonObject status) {
-    return status.put(FIELD, copiedTs);
+  /** Adds the node's own fields to its reply to JOB STATUS. The tools of cluster version 31 find a copy by the store's folder. */
+  public JsonObject describe(long store, JsonObject status) {
+    return status.put("store", store).put("folder", identity.text()).put(FIELD, copiedTs);
   }
 
   /** Of the node that the link reaches. 0 also for a gateway and a release up to 1.1.0. Blocks. */

@@ -171,7 +171,7 @@ public final class JobService implements ClusterJobs {
   public void status(Consumer<RespReply> done) {
     records.shared().refresh(host.loop(), replying(done, () -> {
       JsonObject json = status().toJson();
-      return RespReply.bulk((node.gateway() ? json : node.folder().describe(json)).encode());
+      return RespReply.bulk((node.gateway() ? json : node.folder().describe(node.store(), json)).encode());
     }));
   }
 

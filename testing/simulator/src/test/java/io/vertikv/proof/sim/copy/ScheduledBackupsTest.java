@@ -609,4 +609,12 @@ class ScheduledBackupsTest {
       for (HistoryChoice choice : List.of(HistoryChoice.NONE, into(first)))
         assertEquals(moment.getValue(), restoredValue(moment.getKey(), choice));
   }
+
+  @Test
+  void theStatusOfJobsNamesTheStoreAndItsFolder() throws IOException {
+    Site site = site("site", true);
+    JsonObject status = new JobClient(link(site)).status();
+    assertEquals(1, status.getLong("store"));
+    assertTrue(status.getString("folder").matches("1,-?\\d+,\\p{XDigit}+"), status::encode);
+  }
 }
