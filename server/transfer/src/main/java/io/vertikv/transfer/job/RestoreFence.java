@@ -23,6 +23,14 @@ final class RestoreFence {
     }
   }
 
+  /** True if a coordinator of the present job has taken the fence, since each job releases it before it ends. */
+  static boolean isHeldByJob(ClusterLink link) throws IOException {
+    SharedSettings settings = CopyState.settings(link);
+    long writer = WriteFence.writerOf(settings);
+    return RestoreMark.isIn(CopyState.roleIn(settings)) && writer != WriteFence.CLIENTS
+        && !WriteFence.isOfLocalRestore(writer);
+  }
+
   /**
    * Shuts out all tokens. If the data is incomplete, the mark stays for the code of a restore or for the operator. True: clients
    * still get LOADING, although no restore is running.

@@ -24,6 +24,8 @@ import java.util.Set;
 /** A restore as a job: {@link Restore} decides the steps, the nodes read and load the files, and the coordinator repeats the changes. */
 final class RestoreProgram implements JobProgram, RestoreWork {
   private static final String REPLAYED = "REPLAYED";
+  /** A coordinator that looks at the cluster again behind the fence is about to take the fence. */
+  private static final String FENCING = "FENCING";
 
   private final JobTerm term;
   private final JobOrder.RestoreTo goal;
@@ -56,13 +58,20 @@ final class RestoreProgram implements JobProgram, RestoreWork {
     new Restore(moment, this, term.report(), goal.replaces(), goal.keepsSettings()).run(term.cluster());
   }
 
-  /** A coordinator of 1.1.0 records CLEARED only with --replace. The keys that it has loaded must not count as a client's. */
+  /**
+   * A coordinator of 1.1.0 records CLEARED only with --replace. The keys that it has loaded must not count as a client's, nor those of
+   * another unfinished restore as this job's. That coordinator begins to load as soon as it has the fence.
+   */
   private boolean hasLoadedWithoutMilestone() throws IOException {
     if (goal.replaces() || !hasDone(RestoreStep.CHECKED) || hasDone(RestoreStep.CLEARED)) return false;
+    if (hasDone(RestoreStep.WRITTEN)) return true;
+    if (milestone(FENCING).isPresent() && !hasLoadedUnits()) return false;
     try (ClusterLink link = new ClusterLink(CopyState.restoring(term.cluster()))) {
-      return hasDone(RestoreStep.WRITTEN) || CopyState.isRestoreUnfinished(link);
+      return RestoreFence.isHeldByJob(link) && CopyState.isRestoreUnfinished(link);
     }
   }
+
+  private boolean hasLoadedUnits() { return !term.journal().results(UnitTask.FileUse.LOAD.name()).isEmpty(); }
 
   @Override
   public CopyLeases leases() { return term.leases(); }
@@ -104,11 +113,12 @@ final class RestoreProgram implements JobProgram, RestoreWork {
   /** A node that does not see the target must fail the job before clients are shut out. */
   @Override
   public RespLink.Opener beginWrites(RespLink.Opener cluster, ClusterLink link, LeaseKeeper lease) throws IOException {
-    if (term.journal().results(UnitTask.FileUse.LOAD.name()).isEmpty()) {
+    if (!hasLoadedUnits()) {
       JobCrew crew = new JobCrew(term, new UnitTask.ReadFiles(UnitTask.FileUse.LOAD, pin), new JobCrew.Listener() {});
       while (!crew.isGreeted()) crew.step();
     }
     term.log().doing(goal.replaces() ? "shutting out clients, and deleting the old data" : "shutting out clients");
+    if (!goal.replaces() && milestone(FENCING).isEmpty()) term.journal().append(new JournalEntry.Milestone(FENCING, 0));
     RestoreFence.take(term.cluster(), term.token());
     return CopyState.restoringAs(term.cluster(), term.token());
   }

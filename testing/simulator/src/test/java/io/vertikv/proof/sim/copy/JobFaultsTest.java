@@ -58,6 +58,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs on three nodes, with faults at chosen moments that the drawn runs seldom meet. */
 class JobFaultsTest {
@@ -84,6 +86,7 @@ class JobFaultsTest {
   private final StringWriter said = new StringWriter();
   private final Report report = new Report(new PrintWriter(said), new PrintWriter(said));
   private Fault fault = (_, _) -> {};
+  private Fault beforeManifestRead = (_, _) -> {};
   private final String folder = world.mount(WatchedStorage::new);
   /** While this is not null, a manifest goes here and its writer waits, as with a request that is on its way to S3. */
   private Map<String, byte[]> delayedManifests;
@@ -110,6 +113,7 @@ class JobFaultsTest {
     @Override
     public byte[] get(String name) throws IOException {
       if (name.contains("/part-")) fault.before(store, name);
+      else if (name.contains("/manifest")) beforeManifestRead.before(store, name);
       return storage.get(name);
     }
 
@@ -326,8 +330,8 @@ class JobFaultsTest {
     assertEquals(Set.of(1), Set.copyOf(loads.values()), loads::toString);
   }
 
-  /** Gives the milestone CLEARED a name without a meaning, since a coordinator of 1.1.0 records it only with --replace. */
-  private void forgetMilestoneCleared() {
+  /** Gives a milestone that a coordinator of 1.1.0 would not have recorded a name without a meaning, of the same length. */
+  private void forgetMilestone(String name) {
     List<byte[]> keys = IntStream.range(0, 8).mapToObj(RedisKeys::jobEntry).toList();
     List<RecordAccess.Outcome<Integer>> outcome = new ArrayList<>();
     SiteNode node = site.running().getFirst();
@@ -336,8 +340,8 @@ class JobFaultsTest {
       for (byte[] key : keys) {
         byte[] entry = RecordAccess.get(tx, key);
         String text = entry == null ? "" : new String(entry, StandardCharsets.ISO_8859_1);
-        if (!text.contains("CLEARED")) continue;
-        RecordAccess.put(tx, key, text.replace("CLEARED", "IGNORED").getBytes(StandardCharsets.ISO_8859_1));
+        if (!text.contains(name)) continue;
+        RecordAccess.put(tx, key, text.replace(name, "x".repeat(name.length())).getBytes(StandardCharsets.ISO_8859_1));
         renamed++;
       }
       return renamed;
@@ -346,8 +350,9 @@ class JobFaultsTest {
     assertEquals(new RecordAccess.Outcome<>(1, null), outcome.getFirst());
   }
 
-  @Test
-  void aRestoreGoesOnFromTheKeysThatACoordinatorOfTheLastReleaseHasLoaded() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestoreGoesOnFromTheKeysThatACoordinatorOfTheLastReleaseHasLoaded(boolean keepsFencing) throws IOException {
     backUpChain();
     link.call("FLUSHALL");
     String lastFile = lastFileOfSnapshot();
@@ -360,12 +365,38 @@ class JobFaultsTest {
     assertTrue(world.eventually(this::isRestoring));
     world.pass(1_000);
     assertTrue(new ClusterLink(CopyState.restoring(tool.to(site))).hasRedisKeys());
-    forgetMilestoneCleared();
+    forgetMilestone("CLEARED");
+    // With this milestone, the coordinator of 1.1.0 has followed a newer one.
+    if (!keepsFencing) forgetMilestone("FENCING");
     site.kill(latestJob().claim().store());
     world.pass(1_500);
     mayGoOn.set(true);
     jobs.follow(id, report);
     assertLists(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewCoordinatorDoesNotTakeTheKeysOfAnotherUnfinishedRestoreForItsOwn(boolean hasTakenFence) throws IOException {
+    backUpChain();
+    link.call("FLUSHALL");
+    awaitMillisecondAfterBackups();
+    // The workers read the manifests after the job's check of the cluster, and before it shuts out the clients.
+    List<Long> held = new ArrayList<>();
+    beforeManifestRead = (store, _) -> {
+      if (store == latestJob().claim().store()) return;
+      held.add(store);
+      if (!threads.await(held::isEmpty, SimThreads.FOREVER, true)) throw ClusterLink.interrupted();
+    };
+    String id = jobs.submitRestore(folder, false);
+    assertTrue(world.eventually(() -> !held.isEmpty()));
+    CopyState.beginRestore(link);
+    link.call("SET", "foreign", 1);
+    beforeManifestRead = (_, _) -> {};
+    held.clear();
+    if (hasTakenFence) assertTrue(threads.await(this::isRestoring, 10_000 * SimScheduler.MILLI, false));
+    site.kill(latestJob().claim().store());
+    assertFails(id, "the cluster has keys");
   }
 
   private boolean isRestoring() { return site.running().stream().anyMatch(node -> node.incompleteCopy() != null); }
