@@ -18,12 +18,15 @@ public final class AtomicFiles {
 
   /** Written aside, synced and renamed, so that a crash leaves the old one or the new one. Only its owner may read it. Blocks. */
   public static void replace(Path file, byte[] content) throws IOException {
-    replace(file, content, Integer.MAX_VALUE);
+    replace(file, file.resolveSibling(file.getFileName() + DRAFT), content, Integer.MAX_VALUE);
   }
 
-  /** Like {@link #replace(Path, byte[])}, with a sync after each {@code bytesPerSync} of the content. */
-  public static void replace(Path file, byte[] content, int bytesPerSync) throws IOException {
-    Path draft = file.resolveSibling(file.getFileName() + DRAFT);
+  /**
+   * Like {@link #replace(Path, byte[])}, with a sync after each {@code bytesPerSync} of the content.
+   *
+   * @param draft in the file's folder; no other writer may use it meanwhile
+   */
+  public static void replace(Path file, Path draft, byte[] content, int bytesPerSync) throws IOException {
     try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
         StandardOpenOption.TRUNCATE_EXISTING)) {
       keepPrivate(draft);

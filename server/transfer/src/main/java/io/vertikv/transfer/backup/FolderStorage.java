@@ -1,6 +1,7 @@
 package io.vertikv.transfer.backup;
 
 import io.vertikv.store.file.AtomicFiles;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -22,7 +23,11 @@ public record FolderStorage(Path root) implements BackupStorage {
       Files.createDirectories(file.getParent());
       AtomicFiles.sync(root);
     }
-    AtomicFiles.replace(file, content, BYTES_PER_SYNC);
+    // Several nodes may write one file at a time, such as the heartbeat.
+    Path draft = Files.createTempFile(file.getParent(), file.getFileName() + ".", AtomicFiles.DRAFT);
+    try (Closeable _ = () -> Files.deleteIfExists(draft)) {
+      AtomicFiles.replace(file, draft, content, BYTES_PER_SYNC);
+    }
   }
 
   @Override
