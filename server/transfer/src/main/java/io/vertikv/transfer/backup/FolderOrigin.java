@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -58,6 +59,8 @@ public final class FolderOrigin {
   }
 
   public boolean isUndated() { return copiedTs == UNDATED; }
+
+  public boolean isCopiedAfter(long wallMillis) { return Timestamps.millis(copiedTs) > wallMillis; }
 
   /** Blocks. The clock would not do, because the timestamp of the original's last backup may be ahead of it. */
   public void date(ClusterLink link) throws IOException {

@@ -31,7 +31,8 @@ public record HistoryHeartbeat(TimelinePosition position, long seconds) {
 
     private OriginalRuns(BackupStorage storage) {
       super("this cluster runs on a copy of the data folders of a running cluster, so it neither writes nor prunes "
-          + storage + ". Run backup unschedule here, or choose another storage");
+          + storage + ". Run backup unschedule here, or choose another storage. "
+          + "With backup schedule --force, it begins a history of its own there");
     }
   }
 
@@ -69,9 +70,21 @@ public record HistoryHeartbeat(TimelinePosition position, long seconds) {
   public static HistoryHeartbeat write(ClusterLink link, BackupStorage storage, String history, long seconds)
       throws IOException {
     // The checkpoint comes first, so that every copy that has the position also knows where to look for the next one.
+    remember(link, history);
+    return put(link, storage, history, seconds);
+  }
+
+  private static void remember(ClusterLink link, String history) throws IOException {
     for (String old = link.checkpoint(HISTORY); !old.equals(history); old = link.checkpoint(HISTORY))
       link.moveCheckpoint(HISTORY, old, history);
-    return put(link, storage, history, seconds);
+  }
+
+  /**
+   * Ends the refusal {@link OriginalRuns}, and may be called only after it. The storage then has a position that is not on this cluster's
+   * timeline, so the next backup begins a fork.
+   */
+  public static void leaveOriginal(ClusterLink link) throws IOException {
+    remember(link, "");
   }
 
   /**

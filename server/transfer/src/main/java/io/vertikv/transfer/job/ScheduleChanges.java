@@ -61,6 +61,11 @@ final class ScheduleChanges {
     return stopped.withSchedule(board.schedule().set(next, check.submittedMillis()));
   }
 
+  /** As {@link #set}, but the plan always waits for its check. */
+  static JobBoard setAfterCheck(JobBoard board, Job check) {
+    return set(board, check, (_, _) -> false);
+  }
+
   /** Only the check takes back the storage. */
   private static boolean needsCheck(ScheduleRun run, Job check) {
     return run.failing().isPresent() && ScheduleStep.of(check).orElseThrow() == ScheduleStep.FORCED_SET;

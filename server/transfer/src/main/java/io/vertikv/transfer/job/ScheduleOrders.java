@@ -39,8 +39,15 @@ final class ScheduleOrders {
       SchedulePlan plan = request.plan()
           .withSealed(request.secrets().equals(TargetSecrets.NONE) ? "" : request.secrets().seal(node.cipher()));
       Job check = newJob.apply(id, plan.order(request.forced() ? ScheduleStep.FORCED_SET : ScheduleStep.SET));
-      records.change(board -> ScheduleChanges.set(board, check, this::opensAlike), told);
+      records.change(board -> request.forced() && mayBeRefusedAsCopy(board.schedule().run())
+          ? ScheduleChanges.setAfterCheck(board, check)
+          : ScheduleChanges.set(board, check, this::opensAlike), told);
     });
+  }
+
+  /** Only the check overrides that refusal, which the present job may still be waiting for. @param run null: there is none */
+  private boolean mayBeRefusedAsCopy(ScheduleRun run) {
+    return run != null && node.folder().isCopiedAfter(run.goodMark());
   }
 
   private boolean opensAlike(JobTarget one, JobTarget other) {

@@ -39,13 +39,14 @@ final class TargetCheck implements JobProgram {
     term.log().doing("checking that all nodes can use the target");
     try (ClusterLink link = new ClusterLink(term.cluster()); BackupStorage plain = node.openPlain(plan.target())) {
       String cluster = BackupMarks.clusterId(link);
-      HistoryHeartbeat.await(link, plain, term.report());
+      boolean isForcedCopy = awaitHeartbeat(link, plain);
       // The listing also shows a wrong key, and a storage whose backups are encrypted or plain while the plan's are not.
       OwnBackups own = OwnBackups.of(link, term.storage());
       StorageOwner owner = StorageOwner.of(plain);
       if (step == ScheduleStep.SET) requireNoLoss(owner, cluster, own.full(), link.now());
       tryAtAllNodes();
       owner.passTo(cluster, plain);
+      if (isForcedCopy) leaveOriginal(link);
     } catch (IOException failure) {
       if (step != ScheduleStep.TAKE_OVER) throw failure;
       throw new IOException(
@@ -53,6 +54,23 @@ final class TargetCheck implements JobProgram {
               + ", so it takes no backups: " + JobFailure.of(failure).cause(),
           failure);
     }
+  }
+
+  /** True: this cluster is a copy whose original runs, and the operator accepts that. */
+  private boolean awaitHeartbeat(ClusterLink link, BackupStorage plain) throws IOException {
+    try {
+      HistoryHeartbeat.await(link, plain, term.report());
+      return false;
+    } catch (HistoryHeartbeat.OriginalRuns refused) {
+      if (step != ScheduleStep.FORCED_SET) throw refused;
+      return true;
+    }
+  }
+
+  private void leaveOriginal(ClusterLink link) throws IOException {
+    HistoryHeartbeat.leaveOriginal(link);
+    term.report().warn("the original of this cluster's data folders still uses " + plan.target().location()
+        + ", so this cluster begins a history of its own there. The original's backups stay");
   }
 
   private void requireNoLoss(StorageOwner owner, String cluster, List<BackupSet> full, long nowTs) throws IOException {

@@ -56,6 +56,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The backup schedule on simulated nodes: its checks, its pruning, and its way to a standby. */
 class ScheduledBackupsTest {
@@ -325,8 +327,26 @@ class ScheduledBackupsTest {
     Site staging = flushedCopy(original, false);
     awaitFailure(staging, "runs on a copy");
     assertRefused("runs on a copy", () -> command(staging).increment());
-    assertRefused("runs on a copy", () -> schedule(staging, NEVER, 1, "incremental-every", "10", "force", "yes"));
+    assertRefused("runs on a copy", () -> schedule(staging, NEVER, 1, "incremental-every", "10"));
     assertEquals("original", restoredValue());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aForcedScheduleAtACopyBeginsAHistoryBesideItsRunningOriginal(boolean hasFailed) throws IOException {
+    Site original = scheduledOriginal(true, NEVER, "incremental-every", "10");
+    List<BackupSet> full = fullOf(original);
+    Site staging = flushedCopy(original, false);
+    if (hasFailed) awaitFailure(staging, "runs on a copy");
+    else await(staging, status -> status.running().isPresent() && status.failures() == 0);
+    schedule(staging, NEVER, 1, "incremental-every", "10", "force", "yes");
+    assertEquals(Job.JobState.SUCCEEDED, next(staging, ScheduleStep.INCREMENTAL).state());
+    next(staging, ScheduleStep.PRUNE);
+    assertEquals(Job.JobState.SUCCEEDED, next(original, ScheduleStep.INCREMENTAL).state());
+    assertEquals(List.of(full, 2), List.of(fullOf(original), historyNames().size()));
+    assertEquals("original", restoredValue(Long.MAX_VALUE, new HistoryChoice(id(original), null)));
+    assertEquals("staging",
+        restoredValue(Long.MAX_VALUE, new HistoryChoice(OwnBackups.of(link(staging), storage).history(), null)));
   }
 
   @Test
