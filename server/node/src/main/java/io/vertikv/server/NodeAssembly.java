@@ -39,6 +39,7 @@ import io.vertikv.server.tikv.TikvPorts;
 import io.vertikv.server.tracing.TraceCounts;
 import io.vertikv.server.tracing.TraceExport;
 import io.vertikv.store.loop.SystemClock;
+import io.vertikv.transfer.backup.FolderOrigin;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.job.JobNode;
 import io.vertikv.transfer.job.JobService;
@@ -83,6 +84,7 @@ public final class NodeAssembly implements NodeServices {
         : cluster.member();
     if (cluster != null) FrontEndService.announceStart(context, member);
     UsersService users = new UsersService(context, member.startsAlone());
+    FolderOrigin origin = DataFolder.origin(context.data());
     StoreService store = StoreService.open(context, volume, member);
     store.serve(admin);
     Scripts scripts = new Scripts(SystemClock::nanos);
@@ -97,7 +99,7 @@ public final class NodeAssembly implements NodeServices {
         () -> tikv.withAccount(store.memoryAccounts()));
     PasswordCipher cipher = StoredConfigService.cipher(context);
     ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts(), cipher));
-    JobService jobService = new JobService(jobNode(context, member, replication, cipher),
+    JobService jobService = new JobService(jobNode(context, member, replication, cipher, origin),
         replication.standbyWatch().primaryAccess());
     JobsFeature jobs = new JobsFeature(jobService);
     SearchService search = new SearchService(context, LocalStore.memoryOf(store.core().store().host()));
@@ -163,11 +165,11 @@ public final class NodeAssembly implements NodeServices {
   }
 
   private static JobNode jobNode(NodeContext context, StoreMembership member, ReplicationService replication,
-      PasswordCipher cipher) {
+      PasswordCipher cipher, FolderOrigin origin) {
     return new JobNode(member.store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()),
         cipher,
         context.config().cluster().gateway(), Runtime.getRuntime().availableProcessors(),
-        Runtime.getRuntime().maxMemory(), DataFolder.origin(context.data()));
+        Runtime.getRuntime().maxMemory(), origin);
   }
 
   private static Service serviceOf(JobsFeature jobs) {

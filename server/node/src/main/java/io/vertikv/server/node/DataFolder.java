@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,8 @@ public final class DataFolder implements AutoCloseable {
 
   private static final String LOCK = "LOCK";
   private static final String ORIGIN = "ORIGIN";
+  /** A new folder has this format or a later one from its first start on. */
+  private static final int FORMAT_WITH_ORIGIN = 32;
   public static final String VERSION = "VERSION";
   private static final String VERSION_DRAFT = "VERSION.new";
   private static final String HEADER = "vertikv data ";
@@ -168,16 +172,32 @@ public final class DataFolder implements AutoCloseable {
               + ": use the version that wrote it, or a newer one");
   }
 
-  /** Of a folder that this process holds. Blocks. */
+  /** Of a folder that this process holds, before the store raises its format. Blocks. */
   public static FolderOrigin origin(Path path) {
     Path record = path.resolve(ORIGIN);
     try {
-      return new FolderOrigin(FolderIdentity.of(path.resolve(LOCK)),
+      FolderIdentity identity = FolderIdentity.of(path.resolve(LOCK));
+      return new FolderOrigin(identity,
           Files.exists(record) ? Files.readString(record, StandardCharsets.ISO_8859_1) : "",
+          format(path) < FORMAT_WITH_ORIGIN ? madeMillis(path, identity) : 0,
           text -> AtomicFiles.replace(record, text.getBytes(StandardCharsets.US_ASCII)));
     } catch (IOException failed) {
       throw new UncheckedIOException("the attributes of " + path + " cannot be read", failed);
     }
+  }
+
+  /** A time in the future would let the folder count as copied after backups that are yet to come. */
+  private static long madeMillis(Path path, FolderIdentity identity) throws IOException {
+    long millis = identity.birth() != 0
+        ? TimeUnit.MICROSECONDS.toMillis(identity.birth())
+        : changedMillis(path.resolve(VERSION));
+    return Math.clamp(millis, 0, System.currentTimeMillis());
+  }
+
+  /** No copy can keep the time at which a file's inode has last changed. 0: the file system does not tell. */
+  private static long changedMillis(Path file) throws IOException {
+    if (!file.getFileSystem().supportedFileAttributeViews().contains("unix")) return 0;
+    return ((FileTime) Files.getAttribute(file, "unix:ctime")).toMillis();
   }
 
   /** What a program must understand to open the folder. Blocks. */

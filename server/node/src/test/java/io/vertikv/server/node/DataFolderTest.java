@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.transfer.backup.FolderOrigin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,5 +97,23 @@ class DataFolderTest {
   void aFileInItsPlaceIsRefused() throws IOException {
     Path file = Files.writeString(parent.resolve("file"), "");
     assertTrue(assertThrows(StartRefused.class, () -> DataFolder.open(file)).getMessage().contains("cannot be used"));
+  }
+
+  @Test
+  void onlyAFolderOfAnOlderProgramCountsAsCopiedWhenItsFilesWereMade() throws IOException {
+    long beforeMillis = Files.getLastModifiedTime(parent).toMillis() - 1_000;
+    try (DataFolder fresh = DataFolder.open(parent.resolve("new"))) {
+      assertFalse(DataFolder.origin(fresh.path()).isCopiedAfter(0));
+    }
+    Path path = Files.createDirectory(parent.resolve("old"));
+    Files.writeString(path.resolve("VERSION"), "vertikv data 31\n");
+    for (int start = 0; start < 2; start++) {
+      try (DataFolder old = DataFolder.open(path)) {
+        FolderOrigin origin = DataFolder.origin(old.path());
+        assertTrue(origin.isCopiedAfter(beforeMillis));
+        assertFalse(origin.isCopiedAfter(System.currentTimeMillis()));
+        DataFolder.refuseOlder(path, DataFolder.FORMAT_NEWEST);
+      }
+    }
   }
 }

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  * A moved folder is a copy too, so this alone never stops a backup. Any thread.
  *
  * <pre>
- * IDENTITY COPIED-TS      the cluster's timestamp at the first start from the copy; 0: the folder is no copy
+ * IDENTITY COPIED-TS      the cluster's timestamp at the first start from the copy; 0: the folder is no copy;
+ *                         of a folder from before this record: when its files were made
  * </pre>
  */
 public final class FolderOrigin {
@@ -37,13 +38,22 @@ public final class FolderOrigin {
   private final Recorder recorder;
   private volatile long copiedTs;
 
-  /** At the node's start. Blocks. @param recorded empty: the folder is new, or of a release up to 1.1.0 */
+  /** At the node's start. Blocks. @param recorded empty: the folder is new */
   public FolderOrigin(FolderIdentity identity, String recorded, Recorder recorder) {
+    this(identity, recorded, 0, recorder);
+  }
+
+  /**
+   * For a folder that may lack the record because an older program has run on it. Such a folder counts as copied when its files were
+   * made: that is before the last backup for an original, and after it for a copy. Blocks.
+   */
+  public FolderOrigin(FolderIdentity identity, String recorded, long madeMillis, Recorder recorder) {
     this.identity = identity;
     this.recorder = recorder;
     String[] fields = recorded.strip().split(" ", -1);
     if (fields.length == 2 && fields[1].matches("[0-8]?\\d{1,18}"))
       copiedTs = identity.isSameAs(fields[0]) ? Long.parseLong(fields[1]) : UNDATED;
+    else copiedTs = Timestamps.of(madeMillis, 0);
     if (!isUndated() && !recorded.equals(text())) record();
   }
 

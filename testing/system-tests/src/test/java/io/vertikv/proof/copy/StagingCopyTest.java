@@ -6,9 +6,15 @@ import io.vertikv.proof.run.Shape;
 import io.vertikv.tools.backup.BackupCommand;
 import io.vertikv.tools.folder.Folders;
 import io.vertikv.transfer.backup.BackupHistories;
+import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.FolderStorage;
+import io.vertikv.transfer.backup.OwnBackups;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.job.JobClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -52,5 +58,50 @@ class StagingCopyTest {
       original.restore(storage, "--replace").expect(0);
       assertEquals("[1, 2]", original.run("MGET a b"));
     }
+  }
+
+  /** Holds the folder at the cluster version of 1.1.0. */
+  private BackedUpNode heldNode(String data) throws IOException {
+    Files.writeString(Files.createDirectory(folder.resolve(data)).resolve("VERSION"), "vertikv data 30\n");
+    return new BackedUpNode(Shape.BARE, Map.of("data", folder.resolve(data).toString(), "cluster-version-max", "30"));
+  }
+
+  private BackedUpNode upgradedNode(String data) {
+    return BackedUpNode.restarted(Map.of("data", folder.resolve(data).toString()));
+  }
+
+  private static boolean hasPrunedBesideOtherHistory(BackedUpNode node) throws IOException {
+    try (ClusterLink link = node.newLink()) {
+      return new JobClient(link).list().stream()
+          .anyMatch(job -> !job.getBoolean("active") && job.encode().contains("which are never pruned"));
+    }
+  }
+
+  @Test
+  void aCopyOfAFolderOfTheLastReleaseBeginsAHistoryAndAnUpgradeInPlaceKeepsIt() throws IOException {
+    Path storage = folder.resolve("backups");
+    FolderStorage files = new FolderStorage(storage);
+    try (BackedUpNode original = heldNode("data")) {
+      original.run("MSET a 1 b 2");
+      backup(original, "schedule", storage, "--full-every", "10s", "--keep", 1).expect(0);
+      MoveTrial.await(() -> backup(original, "jobs", "list").output().contains("full backups stay"));
+    }
+    String history = BackupHistories.in(files).restorable().getFirst().name();
+    List<BackupSet> full = OwnBackups.of(history, files).full();
+    // Release 1.1.0 writes neither of these.
+    Files.delete(folder.resolve("data/ORIGIN"));
+    files.delete("schedule/heartbeat-" + history);
+    Folders.copy(folder.resolve("data"), folder.resolve("copy"));
+    try (BackedUpNode staging = upgradedNode("copy")) {
+      staging.run("FLUSHALL");
+      staging.backUp(storage).expect(0, "full backup");
+      assertEquals(2, BackupHistories.in(files).restorable().size());
+      MoveTrial.await(() -> hasPrunedBesideOtherHistory(staging));
+    }
+    assertEquals(full, OwnBackups.of(history, files).full());
+    try (BackedUpNode _ = upgradedNode("data")) {
+      MoveTrial.await(() -> OwnBackups.of(history, files).full().getLast().untilTs() > full.getLast().untilTs());
+    }
+    assertEquals(2, BackupHistories.in(files).restorable().size());
   }
 }
