@@ -91,7 +91,7 @@ public record HistoryHeartbeat(TimelinePosition position, long seconds) {
    * Writes the next heartbeat, unless another node has written one since the last call. It lists the storage only if the heartbeat
    * there is not this cluster's.
    *
-   * @param seen what the last call has returned; null: nothing
+   * @param seen what the last call has returned; null: it writes also after another node
    * @return null: the cluster continues no history of the storage
    */
   public static HistoryHeartbeat renew(ClusterLink link, BackupStorage storage, long seconds, HistoryHeartbeat seen)

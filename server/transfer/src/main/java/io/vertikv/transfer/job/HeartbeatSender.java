@@ -30,6 +30,8 @@ final class HeartbeatSender {
   /** Since the last heartbeat. */
   private volatile boolean hasAskedForBackup;
   private volatile boolean failed;
+  /** Since the last look. */
+  private boolean hasStoreConnected;
 
   HeartbeatSender(JobNode node, JobRecords records) {
     this.node = node;
@@ -38,6 +40,12 @@ final class HeartbeatSender {
 
   void stop() { if (thread != null) thread.interrupt(); }
 
+  /**
+   * That store may have moved, and caused a failover of placement. It then counts as a copy until the storage has a later heartbeat,
+   * which must be written before the other stores move too.
+   */
+  void storeConnected() { hasStoreConnected = seen != null; }
+
   /** Once a second. */
   void tick() {
     if (thread != null && thread.isAlive()) return;
@@ -45,12 +53,14 @@ final class HeartbeatSender {
     if (node.folder().isUndated()) start(this::dateFolder);
     else if (schedule.run() != null && schedule.run().hasBackup() && isDue(schedule.plan().terms())) {
       lookedNanos = OptionalLong.of(node.runtime().nanoTime());
-      start(() -> renew(schedule.plan()));
+      HistoryHeartbeat expected = hasStoreConnected ? null : seen;
+      hasStoreConnected = false;
+      start(() -> renew(schedule.plan(), expected));
     }
   }
 
   private boolean isDue(ScheduleTerms terms) {
-    return lookedNanos.isEmpty()
+    return lookedNanos.isEmpty() || hasStoreConnected
         || node.runtime().nanoTime() - lookedNanos.getAsLong() >= TimeUnit.SECONDS.toNanos(terms.heartbeatSeconds());
   }
 
@@ -73,11 +83,12 @@ final class HeartbeatSender {
     }
   }
 
-  private void renew(SchedulePlan plan) throws IOException {
+  /** @param expected no heartbeat is written if another store has replaced this one; null: one is written in any case */
+  private void renew(SchedulePlan plan, HistoryHeartbeat expected) throws IOException {
     try (ClusterLink link = new ClusterLink(node.cluster());
         BackupStorage storage = node.open(plan.order(ScheduleStep.FULL))) {
       if (seen == null) HistoryHeartbeat.await(link, storage, () -> {});
-      seen = HistoryHeartbeat.renew(link, storage, plan.terms().heartbeatSeconds(), seen);
+      seen = HistoryHeartbeat.renew(link, storage, plan.terms().heartbeatSeconds(), expected);
     } catch (HistoryHeartbeat.OriginalRuns refused) {
       LOG.debug("no heartbeat is written: {}", refused.getMessage());
     }

@@ -87,6 +87,7 @@ public final class JobService implements ClusterJobs {
   /** On the home loop: there is a new connection to the store, which may have missed changes. */
   public void connected(long store) {
     if (board().number() > 0) records.shared().connected(store);
+    heartbeats.storeConnected();
   }
 
   public Map<RequestKind, RequestDispatcher.RequestHandler> handlers() {

@@ -455,6 +455,20 @@ class ScheduledBackupsTest {
     assertEquals("moved", restoredValue(Long.MAX_VALUE, into(site)));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void nodesThatMoveOneByOneWithinAPeriodOfTheHeartbeatKeepTheHistory(int first) throws IOException {
+    Site site = scheduledOriginal(false, NEVER);
+    world.pass(500);
+    site.moveFolders();
+    for (int moved = 0; moved < 3; moved++) {
+      site.kill(1 + (first + moved) % 3);
+      world.pass(1_500);
+    }
+    command(site).full();
+    assertEquals(List.of(id(site)), historyNames());
+  }
+
   @Test
   void aScheduleIsSetAgainWithoutForceAfterAllFoldersWereReplaced() throws IOException {
     Site site = scheduledOriginal(true, "10");
