@@ -183,13 +183,16 @@ public final class StoreRouting {
     coordinator.runLongOperationsOn(ports.storage().wideScriptWorkers(), store.host().work());
     coordinator.shareClaims(claims);
     coordinator.reportChangesTo(store.host().changes());
-    if (ports.member().isAlone()) coordinator.commitThrough(jointCommits);
-    else
+    if (ports.member().isAlone()) {
+      coordinator.commitThrough(jointCommits);
+    } else {
       coordinator.readQuietRegionsThrough(
           new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at, router)),
           config.busyRegionNanos());
+      coordinator.handOverFrom(ports.store(), replicas);
+      coordinator.shareRounds(store.host().roundOrder());
+    }
     coordinator.copyRowsThrough(router.directReader());
-    if (!ports.member().isAlone()) coordinator.handOverFrom(ports.store(), replicas);
     coordinator.watchDisk(() -> ports.storage().room().lacking());
     return coordinator;
   }

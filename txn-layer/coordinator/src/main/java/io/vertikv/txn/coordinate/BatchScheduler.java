@@ -63,22 +63,19 @@ final class BatchScheduler {
     submit(pipeline);
   }
 
-  /** The batch has its outcome, or is late. */
-  void passed(Claim claim) {
+  /** The batch has its outcome, or is late. Returns the milliseconds within which the next batch should prewrite; 0: no batch is expected. */
+  long passed(Claim claim) {
     long millis = claim.clients < MANY_CLIENTS ? 0 : returning.await(claim.clients);
-    if (millis > 0) {
-      startAfter(millis);
-      // The next batch reads and runs in about as much time again. A reader of this one's units must not become late by that.
-      if (claim.holdsUnits()) home.steps().expectPrewrites(Math.min(2 * millis, home.answers().lateMillis() / 2));
-    } else {
-      due |= !claim.followers.isEmpty();
-    }
+    if (millis > 0) startAfter(millis);
+    else due |= !claim.followers.isEmpty();
     // Readers too: among the writers they do not have to find a moment at which their units stand still.
     for (MemberPipeline follower : claim.followers.reversed()) writers.addFirst(follower);
     claim.followers.clear();
     clientsInFlight -= claim.clients;
     claim.clients = 0;
     if (!writers.isEmpty()) queueTurn();
+    // The next batch reads and runs in about as much time again. A reader of this batch's units must not become late by that.
+    return Math.min(2 * millis, home.answers().lateMillis() / 2);
   }
 
   /** A batch has read so much. */

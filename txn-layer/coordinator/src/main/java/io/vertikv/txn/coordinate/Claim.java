@@ -56,9 +56,6 @@ final class Claim {
     units.add(unit);
   }
 
-  /** True if the next batch can hurry the commits that it needs. */
-  boolean holdsUnits() { return !held.isEmpty(); }
-
   /** Their commits set out before this batch's steps. */
   void hurryPredecessors() {
     predecessors.forEach((unit, before) -> {

@@ -26,6 +26,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.direct.DirectReader;
+import io.vertikv.txn.region.execute.RoundOrder;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.CrossRegionExecutor;
@@ -87,6 +88,7 @@ public final class Coordinator implements CrossRegionExecutor {
   private final Contention contention;
   private final SnapshotDeadlines snapshots;
   private final RegionAnswers answers;
+  private final ReturningClients returning;
   private final BatchScheduler scheduler;
   private final Handovers handovers = new Handovers(this);
   private final RecentRows recentRows = new RecentRows();
@@ -128,7 +130,8 @@ public final class Coordinator implements CrossRegionExecutor {
     this.counters = counters;
     this.steps = new StepBatcher(loop, environment.regions, environment.routes, environment.units);
     this.answers = new RegionAnswers(loop, steps);
-    this.scheduler = new BatchScheduler(this, new ReturningClients(loop, answers));
+    this.returning = new ReturningClients(loop, answers);
+    this.scheduler = new BatchScheduler(this, returning);
     this.contention = new Contention(loop, answers);
     this.snapshots = new SnapshotDeadlines(loop, patienceNanos);
     this.settlement = new TransactionResolver(steps, false);
@@ -175,6 +178,12 @@ public final class Coordinator implements CrossRegionExecutor {
   public void readQuietRegionsThrough(QuietReadSender ofLoop, long busyNanos) {
     quietReads = ofLoop;
     busyRegionNanos = busyNanos;
+  }
+
+  /** Lets the writes in one region share the rounds of this coordinator's batches. Call it before the first operation, in a cluster. */
+  public void shareRounds(RoundOrder ofStore) {
+    steps.shareRounds(ofStore);
+    returning.expectOtherNodes();
   }
 
   /** Lets operations go to the coordinators of other stores. Call it before the first operation, in a cluster. */

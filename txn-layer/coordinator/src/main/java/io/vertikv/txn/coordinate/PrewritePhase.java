@@ -46,8 +46,11 @@ final class PrewritePhase {
     /** Before {@link #lost} or {@link #failed}: a region has not confirmed this part. @param failure null: see its verdict */
     default void notPrepared(Prewrite part, RegionFailure failure) {}
 
-    /** Before {@link #committed}, if this coordinator commits it. The parts of both are in the same order. */
-    default void committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {}
+    /**
+     * Before {@link #committed}, if this coordinator commits it. The parts of both lists are in the same order. Returns the milliseconds for which the
+     * commit may wait for the next prewrites.
+     */
+    default long committing(List<Prewrite> parts, List<CommitPhase.Part> commits) { return 0; }
 
     /** Before {@link #committed}, in place of {@link #committing}: all writes have this version, and no region holds a unit. */
     default void committedJointly(long commitTs) {}
@@ -232,8 +235,7 @@ final class PrewritePhase {
     LongSummaryStatistics stamps = parts.stream().mapToLong(Prewrite::ts).summaryStatistics();
     if (stamps.getMin() > 0) {
       CommitPhase phase = new CommitPhase(home.steps(), parts, stamps.getMax(), told::released);
-      phase.start();
-      told.committing(parts, phase.parts());
+      phase.start(told.committing(parts, phase.parts()));
     } else {
       home.settlement().findTsAndCommit(primary, told::released);
     }

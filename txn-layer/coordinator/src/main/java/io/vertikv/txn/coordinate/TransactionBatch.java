@@ -392,8 +392,8 @@ final class TransactionBatch {
     private int refusals;
 
     @Override
-    public void committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {
-      if (!tx.isSmallAndLocal()) return;
+    public long committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {
+      if (!tx.isSmallAndLocal()) return 0;
       Map<Bytes, Claim.Held> held = new HashMap<>();
       for (int i = 0; i < parts.size(); i++) {
         for (GatheredUnit unit : tx.known().unitsOf(parts.get(i)))
@@ -401,11 +401,11 @@ final class TransactionBatch {
       }
       tx.known().applyWrites(tx.written(), start -> held.get(start).holder());
       home.answers().available(held.keySet());
-      if (claim == null) return;
+      if (claim == null) return 0;
       committedClaim = claim;
       claim = null;
       committedClaim.commit(held);
-      home.scheduler().passed(committedClaim);
+      return home.scheduler().passed(committedClaim);
     }
 
     @Override

@@ -8,8 +8,9 @@ import io.vertikv.txn.action.TransactionRecord.State;
 import java.util.List;
 
 /**
- * Commits a transaction that is prepared in all its regions: the primary record, then the others, and then the primary is forgotten. A region whose
- * units the next batch needs does not wait for the primary ({@link Part#hurry}). Under load the others leave with the next batch's prewrites. What cannot be reached is left to {@code TransactionCleaner}.
+ * Commits a transaction that is prepared in all its regions: the primary record, then the others, and then the primary is forgotten. Under load all regions
+ * apply their writes at once, with the next batch's prewrites, and the records go with later batches. What cannot be reached is left to
+ * {@code TransactionCleaner}.
  */
 public final class CommitPhase {
   private enum Step {
@@ -29,6 +30,7 @@ public final class CommitPhase {
   /** Null once it has run: kept rows refer to this object, and must not keep its batch in memory. */
   private Runnable released;
   private boolean decided;
+  private boolean waitsForPrewrites;
   /** Parts that hold their units, and records other than the primary. */
   private int holding;
   private int records;
@@ -46,7 +48,21 @@ public final class CommitPhase {
   /** In the order of the prewrites. */
   public List<Part> parts() { return parts; }
 
-  public void start() {
+  /** @param waitMillis the longest wait for the next prewrites; 0: none are expected */
+  public void start(long waitMillis) {
+    // The steps of a wider transaction leave a window at a time.
+    waitsForPrewrites = waitMillis > 0 && parts.size() <= StepWindow.STEPS_MAX;
+    if (waitsForPrewrites) steps.sendWithNextBatch(waitMillis, this::applyAll);
+    else commitPrimary();
+  }
+
+  private void applyAll() {
+    waitsForPrewrites = false;
+    commitPrimary();
+    for (Part other : parts.subList(1, parts.size())) other.hurry();
+  }
+
+  private void commitPrimary() {
     Part primary = parts.getFirst();
     // A primary without others is deleted at its commit.
     primary.step = records == 0 ? Step.ENDING : Step.APPLYING;
@@ -54,16 +70,14 @@ public final class CommitPhase {
     steps.ask(commit, failure -> {
       decided = failure == null && commit.state() == State.COMMITTED;
       primary.applied(failure == null ? commit.versionTs() : 0);
-      if (decided && steps.expectsPrewrites()) steps.carry(() -> commitOthers(false));
-      else commitOthers(true);
+      commitOthers();
     });
   }
 
-  /** @param askForVersions that ends a region's entry, so that a prewrite behind the commit needs another one */
-  private void commitOthers(boolean askForVersions) {
+  private void commitOthers() {
     StepWindow.send(parts.subList(1, parts.size()), StepWindow.STEPS_MAX, (other, ended) -> {
       if (other.step == Step.WAITING) {
-        other.commit(askForVersions, ended);
+        other.commit(ended);
         return;
       }
       if (other.step == Step.APPLIED && decided) other.deleteRecord();
@@ -97,8 +111,9 @@ public final class CommitPhase {
       return step == Step.APPLYING;
     }
 
-    /** Applies its writes now, if it still waits for the primary. */
+    /** Applies its writes now, without waiting for the next prewrites or for the primary. */
     public void hurry() {
+      if (waitsForPrewrites) steps.sendPostponed();
       if (step != Step.WAITING) return;
       step = Step.APPLYING;
       Decision apply = decision(Intent.APPLY, true);
@@ -108,14 +123,14 @@ public final class CommitPhase {
       });
     }
 
-    private void commit(boolean askForVersion, Runnable ended) {
+    private void commit(Runnable ended) {
       step = Step.ENDING;
       if (!decided) {
         applied(0);
         ended.run();
         return;
       }
-      Decision commit = decision(Intent.COMMIT, askForVersion);
+      Decision commit = decision(Intent.COMMIT, true);
       steps.ask(commit, failure -> {
         if (failure == null) recordEnded();
         applied(failure == null ? commit.versionTs() : 0);

@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ReturningClients {
   private static final int WAIT_ROUNDS = 2;
+  private static final long CLUSTER_WAIT_MILLIS_MIN = 2;
   private static final long WAIT_MILLIS_MAX = 100;
+  /** The last of so many clients is not awaited: its next command may lie in one region, and its transfer can overlap the batch's run. */
+  private static final int UNAWAITED_PART = 8;
   /** A wait has failed if it ends without this part of the clients. */
   private static final int MISSING_PART = 4;
   /** After so many such waits in a row, no client is awaited for the time of {@link #PAUSE_WAITS}. */
@@ -18,6 +21,7 @@ public final class ReturningClients {
 
   private final Loop loop;
   private final RegionAnswers answers;
+  private long waitMillisMin;
   private int answered;
   private int missing;
   private int failedWaits;
@@ -33,9 +37,12 @@ public final class ReturningClients {
   public long await(int clients) {
     long millis = loop.nanoTime() - pauseEndNanos < 0 ? 0 : waitMillis();
     answered = millis == 0 ? 0 : clients;
-    missing = answered;
+    missing = answered - answered / UNAWAITED_PART;
     return millis;
   }
+
+  /** Clients of other nodes need longer than a fast round to return, and a replicated batch is worth that wait. */
+  public void expectOtherNodes() { waitMillisMin = CLUSTER_WAIT_MILLIS_MIN; }
 
   public boolean areAwaited() { return missing > 0; }
 
@@ -57,6 +64,7 @@ public final class ReturningClients {
   }
 
   private long waitMillis() {
-    return Math.min(WAIT_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(WAIT_ROUNDS * answers.roundNanos()));
+    long millis = TimeUnit.NANOSECONDS.toMillis(WAIT_ROUNDS * answers.roundNanos());
+    return Math.clamp(millis, waitMillisMin, WAIT_MILLIS_MAX);
   }
 }

@@ -9,31 +9,37 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.execute.RoundOrder;
 import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Sends steps to the regions of their keys; those of one turn of the loop leave together. Those that are not urgent wait for one that needs a log entry there anyway. */
+/**
+ * Sends steps to the regions of their keys. The steps of one turn of the loop leave together. Steps that are not urgent wait for the next prewrites, with
+ * which they share the frames and syncs.
+ */
 public final class StepBatcher {
-  /** A split, or a command on all keys, may wait this long for a record to be forgotten, and longer while prewrites are expected. */
+  /** A split, or a command on all keys, may wait this long for a record to be forgotten. */
   private static final int POSTPONED_MILLIS_MAX = 10;
 
   private final Loop loop;
   private final RegionGateway regions;
   private final RouteCache known;
   private final KeyUnits units;
-  /** By region. */
-  private final Map<Long, List<Runnable>> postponed = new LinkedHashMap<>();
-  private final List<Runnable> carried = new ArrayList<>();
-  /** Until when prewrites are expected; null: none are. */
-  private Loop.Cancellable expected;
+  /** Tasks that send the steps which are not urgent. */
+  private List<Runnable> postponed = new ArrayList<>();
+  /** Null: nothing is postponed. */
+  private Loop.Cancellable timer;
+  private long timerDueNanos;
   private boolean flushes;
-  private boolean timerSet;
+  /** Null: the process has no regions. */
+  private RoundOrder rounds;
+  /** The store's next round waits for the postponed steps. */
+  private boolean holdsRound;
 
   public StepBatcher(Loop loop, RegionGateway regions, RouteCache known, KeyUnits units) {
     this.known = known;
@@ -47,44 +53,41 @@ public final class StepBatcher {
     ask(action, 0, then);
   }
 
-  /** Sends the step with the next prewrite in its region, or after a short time. */
+  /** Sends the step with the next prewrites, or after a short time. */
   void postpone(Decision decision, Consumer<RegionFailure> then) {
-    postponed.computeIfAbsent(regionOf(decision.key()), _ -> new ArrayList<>()).add(() -> ask(decision, then));
-    if (timerSet) return;
-    timerSet = true;
-    loop.schedule(POSTPONED_MILLIS_MAX, () -> {
-      timerSet = false;
-      if (expected == null) sendPostponed();
-    });
+    postpone(POSTPONED_MILLIS_MAX, () -> ask(decision, then));
   }
 
-  /** Until they come, or this time is over, steps that are not urgent wait for them: together they take one entry, sync and message. */
-  public void expectPrewrites(long millis) {
-    if (expected == null) expected = loop.schedule(millis, this::sendCarried);
+  /** Lets the writes of this store's regions wait for the coordinator's next batch. Call it before the first step. */
+  public void shareRounds(RoundOrder ofStore) { rounds = ofStore; }
+
+  /** For the commit of a batch whose clients are expected back within this time. */
+  void sendWithNextBatch(long millisMax, Runnable sendSteps) {
+    postpone(millisMax, sendSteps);
+    holdsRound = rounds != null;
+    if (holdsRound) rounds.expectBatch();
   }
 
-  boolean expectsPrewrites() { return expected != null; }
-
-  /** Only while it {@link #expectsPrewrites}. The task runs before the first of them is sent. */
-  void carry(Runnable sends) {
-    carried.add(sends);
+  /** Runs the task before the next prewrite is sent, and at the latest after this time. */
+  private void postpone(long millisMax, Runnable sendSteps) {
+    postponed.add(sendSteps);
+    long dueNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
+    if (timer != null && timerDueNanos - dueNanos <= 0) return;
+    if (timer != null) timer.cancel();
+    timerDueNanos = dueNanos;
+    timer = loop.schedule(millisMax, this::sendPostponed);
   }
 
-  private void sendCarried() {
-    expected.cancel();
-    expected = null;
-    carried.forEach(Runnable::run);
-    carried.clear();
-    sendPostponed();
-  }
-
-  private void sendPostponed() {
-    List.copyOf(postponed.keySet()).forEach(this::sendPostponed);
-  }
-
-  private void sendPostponed(long region) {
-    List<Runnable> waiting = postponed.remove(region);
-    if (waiting != null) waiting.forEach(Runnable::run);
+  void sendPostponed() {
+    if (timer == null) return;
+    timer.cancel();
+    timer = null;
+    List<Runnable> due = postponed;
+    postponed = new ArrayList<>();
+    due.forEach(Runnable::run);
+    // This task follows the flush of the steps.
+    if (holdsRound) loop.execute(rounds::batchSent);
+    holdsRound = false;
   }
 
   /** 0: none is known. */
@@ -95,8 +98,7 @@ public final class StepBatcher {
 
   /** @param settings by which the action was made, for one that {@link Action#restsOnSettings} */
   public void ask(Action action, long settings, Consumer<RegionFailure> then) {
-    if (action instanceof Prewrite && expected != null) sendCarried();
-    if (action instanceof Prewrite prewrite && !postponed.isEmpty()) sendPostponed(regionOf(prewrite.key()));
+    if (action instanceof Prewrite) sendPostponed();
     send(new ActionOperation(action, settings, units, failure -> {
       if (failure instanceof RegionFailure.OtherSettings(SharedSettings current)) known.learn(current);
       then.accept(failure);

@@ -19,10 +19,25 @@ public final class RoundOrder {
   private int regionsInFlight;
   /** One bit of a hash for each client of those writes. */
   private long clients;
+  /** A coordinator is about to send the steps of a batch, which need a round anyway. */
+  private boolean batchExpected;
   private volatile boolean crowded;
 
-  /** Whether further writes should wait for those in flight. */
+  /** Whether further writes should wait for those in flight, or for an expected batch. */
   boolean isCrowded() { return crowded; }
+
+  /** Called by a coordinator that has answered many clients, and waits for their next commands. */
+  public synchronized void expectBatch() {
+    batchExpected = true;
+    crowded = true;
+  }
+
+  /** The expected steps are on their way to the regions. All loops join their round. */
+  public synchronized void batchSent() {
+    batchExpected = false;
+    updateCrowded();
+    while (!waiting.isEmpty()) waiting.removeFirst().hasTurn();
+  }
 
   /** The loop will be told of its turn, unless it leaves before. */
   synchronized void await(Rounds loop) {
@@ -40,7 +55,7 @@ public final class RoundOrder {
   synchronized long proposed(long earlierEra, long clientBits) {
     if (earlierEra != era) regionsInFlight++;
     clients |= clientBits;
-    crowded = Long.bitCount(clients) >= CLIENTS_MIN;
+    updateCrowded();
     return era;
   }
 
@@ -54,6 +69,7 @@ public final class RoundOrder {
   /** The writes in flight are late. A region without a majority must not go on delaying the others. */
   synchronized void giveUp() {
     era++;
+    batchExpected = false;
     clearInFlight();
   }
 
@@ -65,6 +81,10 @@ public final class RoundOrder {
   private void clearInFlight() {
     regionsInFlight = 0;
     clients = 0;
-    crowded = false;
+    updateCrowded();
+  }
+
+  private void updateCrowded() {
+    crowded = batchExpected || Long.bitCount(clients) >= CLIENTS_MIN;
   }
 }

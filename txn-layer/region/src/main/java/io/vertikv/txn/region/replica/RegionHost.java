@@ -151,6 +151,8 @@ public final class RegionHost {
   }
 
   /** Of all regions here. */
+  public RoundOrder roundOrder() { return roundOrder; }
+
   public WorkBudget work() {
     return work;
   }

@@ -139,6 +139,29 @@ class RoundsTest {
   }
 
   @Test
+  void writesOfAllLoopsLeaveWithAnExpectedBatch() {
+    order.expectBatch();
+    List<Region> regions = List.of(new Region(first, true), new Region(second, true));
+    for (Region each : regions) assertTrue(each.write(1, 1));
+    loop.elapse(1);
+    for (Region each : regions) assertEquals(0, each.turns);
+
+    order.batchSent();
+    loop.elapse(0);
+    for (Region each : regions) assertEquals(1, each.turns);
+  }
+
+  @Test
+  void aBatchThatDoesNotComeDelaysWritesOnce() {
+    order.expectBatch();
+    Region region = new Region(first, true);
+    assertTrue(region.write(1, 1));
+    loop.elapse(Rounds.WAIT_MILLIS_MAX);
+    assertEquals(1, region.turns);
+    assertFalse(region.write(1, 1));
+  }
+
+  @Test
   void manyWritesStartAFurtherRound() {
     withCrowdInFlight(first);
     Region region = new Region(first, true);
