@@ -126,7 +126,9 @@ public enum Feature {
   /** The prewrite of an open transaction may carry conditions on units that were not read, and on SQL's locks of their rows. */
   COMMIT_CONDITIONS(32),
   /** A store marks the rows of an aggregation as with or without their fields, and a further round loads the page. */
-  MARKED_ROWS(32);
+  MARKED_ROWS(32),
+  /** An entry tells which rows it creates, so a replica that logs the changes need not look those rows up. */
+  CREATED_ROWS(32);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

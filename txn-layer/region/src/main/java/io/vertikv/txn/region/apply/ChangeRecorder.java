@@ -1,11 +1,14 @@
 package io.vertikv.txn.region.apply;
 
 import io.vertikv.placement.lease.LeaseNotice;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.change.ChangeLog;
@@ -20,7 +23,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +80,8 @@ final class ChangeRecorder {
       if (part.ts <= state.changesFloor) continue;
       deleted.addAll(part.deleted);
       CommittedWrite write = new CommittedWrite(part.ts, effects.clockMillis, region, state.settings,
-          part.settings == null ? state.settings : part.settings, part.deleted, part.rows, before.without(deleted));
+          part.settings == null ? state.settings : part.settings, part.deleted, part.rows,
+          new RowsBeforeEntry(before.without(deleted), part.created));
       format.describe(write, record -> {
         byte[] key = ChangeLog.key(region.start(), part.ts, state.index, part.records++);
         if (isTable) run.put(key, record);
@@ -128,11 +134,35 @@ final class ChangeRecorder {
     state.lastChangeTs = Math.max(state.lastChangeTs, inherited.greatestTs());
   }
 
+  /** Answers for the rows that an entry creates without a look-up, which would search all levels of the engine. */
+  private static final class RowsBeforeEntry implements CommittedWrite.Rows {
+    private final CommittedWrite.Rows stored;
+    private final List<byte[]> created;
+    /** Null until the first read. Most entries are described without one. */
+    private Set<Bytes> absent;
+
+    RowsBeforeEntry(CommittedWrite.Rows stored, List<byte[]> created) {
+      this.stored = stored;
+      this.created = created;
+    }
+
+    @Override
+    public byte[] get(byte[] key) {
+      if (absent == null) absent = created.stream().map(Bytes::of).collect(Collectors.toSet());
+      return absent.contains(Bytes.of(key)) ? null : stored.get(key);
+    }
+
+    @Override
+    public Cursor scan(KeyRange range, Direction direction) { return stored.scan(range, direction); }
+  }
+
   /** What an entry writes at one timestamp. */
   private static final class Part {
     final long ts;
     final List<KeyRange> deleted = new ArrayList<>(0);
     final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+    /** The keys of those rows that the region did not have before the entry. */
+    final List<byte[]> created = new ArrayList<>(0);
     SharedSettings settings;
     long records;
 
@@ -159,6 +189,12 @@ final class ChangeRecorder {
 
     @Override
     public void put(Span key, Span value) { part.rows.put(key.toByteArray(), value.toByteArray()); }
+
+    @Override
+    public void create(Span key, Span value) {
+      part.created.add(key.toByteArray());
+      part.rows.put(part.created.getLast(), value.toByteArray());
+    }
 
     @Override
     public void delete(Span key) { part.rows.put(key.toByteArray(), null); }

@@ -28,6 +28,7 @@ import java.util.List;
  * keep: what goes to the history of the versions that the effects replace ({@link KeptHistory}). If its highest bit is set, a {@link LeaseNotice}
  *       follows: what the entry keeps for the cluster's leases
  * effect: PUT          u8 = 1 | key sized | value sized
+ *         CREATE       u8 = 12 | key sized | value sized: a PUT of a row that the region did not have before the entry
  *         ROWS         u8 = 11 | a chunk of {@link PackedRows}, sized: a PUT of each row
  *         DELETE       u8 = 2 | key sized
  *         REMIND       u8 = 3 | key sized | old due ms u64 | new due ms u64
@@ -50,6 +51,7 @@ public final class RegionWrite {
   public static final LeaseNotice SEAL = new LeaseNotice(1, 0);
   private static final int HAS_NOTICE = 0x80;
   private static final int ROWS = 11;
+  private static final int CREATE = 12;
   private static final int PUT = 1;
   private static final int DELETE = 2;
   private static final int REMIND = 3;
@@ -81,6 +83,9 @@ public final class RegionWrite {
     void asOf(long commitTs);
 
     void put(Span key, Span value);
+
+    /** The region had no such row before the entry. */
+    default void create(Span key, Span value) { put(key, value); }
 
     void delete(Span key);
 
@@ -122,7 +127,7 @@ public final class RegionWrite {
       if (state.asOf != asOf) out.u8(AS_OF).u64(state.asOf);
       asOf = state.asOf;
       if (state.value == null) out.u8(DELETE).sized(state.key);
-      else out.u8(PUT).sized(state.key).sized(state.value);
+      else out.u8(batch.marksCreatedRows && state.wasAbsent ? CREATE : PUT).sized(state.key).sized(state.value);
     }
     for (Batch.Reminder r : batch.reminders) out.u8(REMIND).sized(r.key()).u64(r.oldDueMillis()).u64(r.newDueMillis());
     if (batch.leases != null) batch.leases.writeTo(out.u8(LEASES));
@@ -180,6 +185,7 @@ public final class RegionWrite {
       int effect = in.u8();
       switch (effect) {
         case PUT -> to.put(in.sized(key), in.sized(value));
+        case CREATE -> to.create(in.sized(key), in.sized(value));
         case ROWS -> PackedRows.forEach(in.sized(value), to::put);
         case DELETE -> to.delete(in.sized(key));
         case AS_OF -> to.asOf(in.u64());

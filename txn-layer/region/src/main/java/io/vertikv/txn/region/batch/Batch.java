@@ -64,6 +64,8 @@ public final class Batch implements Version, CommitTimes {
   public final ArrayList<KeyRange> deletedRanges = new ArrayList<>();
   /** See {@link io.vertikv.txn.LeaderDuties#writeAsOf}: of the ranges. */
   public long deletedAsOf;
+  /** The greatest timestamp to which a write of the batch is backdated; 0: none is. */
+  public long backdatedTs;
   /** Null: they stay as they are. */
   public SharedSettings settings;
   /** See {@link io.vertikv.txn.LeaderDuties#writeAsOf}. */
@@ -74,6 +76,8 @@ public final class Batch implements Version, CommitTimes {
   public boolean sealsLeases;
   /** What its entry keeps for the leases of the cluster's record. Set when the entry is encoded. */
   public LeaseNotice leased = LeaseNotice.NONE;
+  /** Its entry tells which rows are new. Set when the entry is encoded. */
+  public boolean marksCreatedRows;
   /** The greatest that the region had given out when the batch ended; 0: the entry does not record it. */
   public long lastUniqueId;
   /** To which it raises the region's safe point; 0: it does not. */

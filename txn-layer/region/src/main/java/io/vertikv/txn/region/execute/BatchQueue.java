@@ -8,6 +8,8 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionBounds;
@@ -32,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A region's batches, from the one that is being filled to the last one that the engine does not have yet, in the order of
- * their runs, their entries and their timestamps (R1). An operation's outcome leaves when the youngest batch that it read
- * or wrote is committed (R2); a batch's rows are clean when it is applied. Belongs to the region's loop.
+ * A region's batches, from the one that is being filled to the oldest one that the engine lacks. Their runs, entries and timestamps have one order (R1).
+ * An operation is <em>gated</em> on the youngest batch that it has read or written, and completes when that batch is committed (R2). Belongs to the
+ * region's loop.
  *
  * <pre>
  *   open ── cut ──► held ── timestamp, propose ──► pending ── committed ──► applied
@@ -50,13 +52,14 @@ public final class BatchQueue {
   private final RegionBounds bounds;
   private final RegionConfig config;
   private final TimestampSource timestamps;
+  private final ClusterVersion clusterVersion;
   private final HistoryHolds holds;
   private final RegionTimings timings;
   private final ReadConfirmation reads;
   private final OutcomeNotifier outcomes;
   private final Runnable flush;
   private final Consumer<Batch> onProposed;
-  private final Function<Batch, LeaseNotice> leased;
+  private final Function<Batch, LeaseNotice> noticeOf;
   private ByteWriter encoder = new ByteWriter();
   private RaftGroup group;
   private Batch open;
@@ -70,11 +73,11 @@ public final class BatchQueue {
   private long maxTs;
   /** The sequence of the last proposed batch that has moved a reminder, other than that of a transaction's record. */
   private long lastReminding;
-  /** Of batches that did nothing: negative, and another one for each, here and at any earlier leader. */
+  /** The last version that an empty batch has got. These versions are negative, and differ from those of all earlier leaders. */
   private long lastVoid;
   /** The batch for which a timestamp was asked; null: none. */
   private Batch awaitsTimestamp;
-  /** The last commit or refusal, or when a batch ended while none was uncommitted. */
+  /** When the wait for the next commit began. */
   private long progressNanos;
   /** The sequence of the youngest batch that the change feed waits for. */
   private long awaitedSequence;
@@ -83,19 +86,20 @@ public final class BatchQueue {
   private LongConsumer onCommit = _ -> {};
 
   /**
-   * @param reads prove what rests on no batch
-   * @param flush lets the region run again
+   * @param reads confirms the operations that have touched no uncommitted batch
+   * @param flush schedules a turn
    */
   BatchQueue(RegionExecutor.Parts parts, RegionBounds bounds, RegionConfig config, ReadConfirmation reads,
       UnappliedBatches pending, PendingIndex index, Runnable flush, Consumer<Batch> onProposed,
-      Function<Batch, LeaseNotice> leased) {
-    this.leased = leased;
+      Function<Batch, LeaseNotice> noticeOf) {
+    this.noticeOf = noticeOf;
     this.onProposed = onProposed;
     this.pending = pending;
     this.index = index;
     this.loop = parts.loop();
     this.bounds = bounds;
     this.timestamps = parts.timestamps();
+    this.clusterVersion = parts.version();
     this.holds = parts.holds();
     this.timings = parts.timings();
     this.outcomes = parts.outcomes();
@@ -111,7 +115,7 @@ public final class BatchQueue {
   /** The batch that operations write into now. */
   public Batch open() { return open; }
 
-  /** Of the batches that have ended; null: all are committed. */
+  /** The youngest batch that has ended and is not committed; null: there is none. */
   Batch youngestUncommitted() {
     return held != null ? held : pending.youngestUncommitted();
   }
@@ -124,7 +128,7 @@ public final class BatchQueue {
     return held == null && pending.isEmpty();
   }
 
-  /** True when the open batch should end here. No single entry may crowd all others out of the remembered requests. */
+  /** True when the open batch should end. The outcomes of one entry must not displace all other remembered requests. */
   boolean full() {
     return openBytes >= config.batchBytesMax() || openOutcomeBytes >= config.requests().bytesMax() / 8;
   }
@@ -159,7 +163,7 @@ public final class BatchQueue {
 
   void raiseMaxTs(long least) { maxTs = Math.max(maxTs, least); }
 
-  /** The operation is done once this batch is committed; null: once it is proven. */
+  /** Completes the operation once this batch is committed. Without a batch, or for a read, the leadership is confirmed first. */
   void gate(Batch gate, RegionOperation operation) {
     if (gate == open) {
       open.gated.add(operation);
@@ -172,11 +176,10 @@ public final class BatchQueue {
   }
 
   /**
-   * The gate of a request that wrote nothing, and that the log may therefore never tell of. Such requests are answered
-   * in their order: one whose answer is lost runs again at the next leader, and may write there, so no later one may
-   * have been answered.
+   * Returns the gate of a request that wrote nothing, and that the log may therefore never record. Such requests are answered in their order. If an
+   * answer is lost, the request runs again at the next leader and may write there, so no later request may have been answered.
    *
-   * @param seen the youngest batch that it has read; null: none
+   * @param seen the youngest batch that the request has read; null: none
    */
   Batch gateOfNoOp(Batch seen) {
     if (seen != null && !seen.committed && (gateOfNoOps == null || seen.sequence > gateOfNoOps.sequence))
@@ -191,13 +194,13 @@ public final class BatchQueue {
     openOutcomeBytes += outcome.length;
   }
 
-  /** What a detached read waits for: a batch that turned out to be void was taken up again or dropped, and may never be proposed. */
+  /** The gate of a read that has run on a worker. If the batch that it has seen turned out to be empty, that batch will never be committed. */
   Batch gateOf(Batch seen) {
     boolean dropped = seen != null && seen.commitTs < 0;
     return seen == open || dropped ? youngestUncommitted() : seen;
   }
 
-  /** Ends the open batch: what it wrote is given a timestamp and proposed. False when leadership is lost. */
+  /** Ends the open batch, and proposes it if it has a write. Returns false if the leadership is lost. */
   boolean cut(long clockMillis) {
     if (open.isEmpty()) {
       reuseEmpty();
@@ -212,7 +215,7 @@ public final class BatchQueue {
     return propose(clockMillis);
   }
 
-  /** Nothing to replicate; operations that touched only each other's undone or void writes need not wait for more. */
+  /** The open batch has nothing to replicate, so its operations wait only for the batch before it. */
   private void reuseEmpty() {
     Batch last = pending.youngest();
     index.dropOpen();
@@ -223,8 +226,16 @@ public final class BatchQueue {
     for (RegionOperation operation : open.gated) gate(last, operation);
     open.gated.clear();
     if (gateOfNoOps == open) gateOfNoOps = last == null || last.committed ? null : last;
-    if (open.states.isEmpty()) return;
-    // Somebody may have asked for a version that it brought: of what was made and deleted. It is no timestamp, or commits would run ahead of those who give them.
+    if (!open.states.isEmpty()) endWithVoidVersion(last);
+  }
+
+  /**
+   * The batch has created keys and deleted them again. A client that watches such a key must see a new version. A timestamp cannot serve, because
+   * timestamps that the oracle has not issued would let commits run ahead of the oracle.
+   *
+   * @param last the youngest pending batch; null: there is none
+   */
+  private void endWithVoidVersion(Batch last) {
     lastVoid = Math.min(lastVoid - 1, -maxTs);
     open.commitTs = lastVoid;
     for (KeyState state : open.states) {
@@ -257,7 +268,8 @@ public final class BatchQueue {
   private Bytes encodeHeld(long clockMillis) {
     long version = bounds.region().epoch().version();
     KeptHistory kept = holds.keptByEntry(bounds.range(), held.commitsLate);
-    held.leased = leased.apply(held);
+    held.leased = noticeOf.apply(held);
+    held.marksCreatedRows = clusterVersion.supports(Feature.CREATED_ROWS);
     long expected = held.loggedBytes();
     if (expected > ByteWriter.LARGE_BYTES)
       return Bytes.of(ByteWriter.measured(out -> RegionWrite.encode(held, version, clockMillis, kept, out)));
@@ -268,16 +280,19 @@ public final class BatchQueue {
     return payload;
   }
 
-  /** False when there is no timestamp now. */
+  /**
+   * Gives the held batch its timestamp; false: there is none now. The timestamp is above the batch's backdated versions, because a transaction that
+   * prepares in the batch may overwrite those rows at that timestamp.
+   */
   private boolean stamp() {
     long ts = timestamps.next();
     if (ts == 0) return false;
-    held.commitTs = Math.max(ts, maxTs + 1);
+    held.commitTs = Math.max(ts, Math.max(maxTs, held.backdatedTs) + 1);
     maxTs = held.commitTs;
     return true;
   }
 
-  /** A timestamp from afar can be had only while the task runs, and only for the batch that it was asked for. */
+  /** A timestamp from another store is available only during the callback, and only for the batch that has asked for it. */
   private void awaitTimestamp() {
     if (awaitsTimestamp == held) return;
     Batch needy = held;
@@ -358,7 +373,7 @@ public final class BatchQueue {
     if (held != null) fail(held, writers, readers);
   }
 
-  /** R3: what was proposed may or may not take effect, what was not will not. */
+  /** Fails all gated operations at the end of a reign (R3). A proposed batch may still be committed by the next leader. */
   void drop(RegionFailure proposed, RegionFailure notProposed) {
     for (Batch each : pending.drop()) fail(each, proposed, notProposed);
     if (held != null && held.joint != null)
@@ -372,7 +387,7 @@ public final class BatchQueue {
     open = new Batch(++sequence);
   }
 
-  /** Operations that have only read it have done nothing, whatever becomes of it. Tasks for after its commit stay with it. */
+  /** An operation that has only read the batch has had no effect. The tasks for after the commit stay with the batch. */
   private void fail(Batch batch, RegionFailure writers, RegionFailure readers) {
     List<RegionOperation> gated = List.copyOf(batch.gated);
     batch.gated.clear();

@@ -96,6 +96,22 @@ class RegionWriteTest {
   }
 
   @Test
+  void aNewRowIsMarkedOnlyIfAllReplicasKnowTheMark() {
+    Batch batch = batch();
+    batch.states.getFirst().wasAbsent = true;
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(batch, 1, 9, KeptHistory.RETAINED, out);
+    assertEquals(plain(WITH_REQUESTS), HexFormat.of().formatHex(out.toByteArray()));
+
+    batch.marksCreatedRows = true;
+    out.clear();
+    RegionWrite.encode(batch, 1, 9, KeptHistory.RETAINED, out);
+    String marked = WITH_REQUESTS.replace("01016b0176", "0c016b0176");
+    assertEquals(plain(marked), HexFormat.of().formatHex(out.toByteArray()));
+    assertEquals(read(WITH_REQUESTS), read(marked));
+  }
+
+  @Test
   void anEntryOfTheFirstVersionIsStillRead() { assertEquals(EFFECTS, read(WITHOUT_REQUESTS)); }
 
   @Test
