@@ -15,6 +15,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.PortableOperation;
 import io.vertikv.txn.split.KeyUnits;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -126,6 +127,11 @@ public final class ActionOperation implements PortableOperation {
 
   @Override
   public long asOf() { return action.asOf(); }
+
+  @Override
+  public List<byte[]> unitsToPrepare() {
+    return action instanceof Prewrite prewrite ? prewrite.unitsToPrepare() : null;
+  }
 
   @Override
   public void completed() { end.accept(null); }

@@ -159,7 +159,7 @@ public final class Decision extends Action {
     boolean stays = prepared.isPrimary() ? !prepared.others().isEmpty() : wish == Intent.APPLY;
     if (stays) committed.put(tx, key, prepared);
     else end(tx, region, prepared, commitTs);
-    // This ends the region's batch, so that no later write of the units has their version.
+    // Asking for the version keeps later writes of the units out of the region's batch.
     if (asksForVersion || stays) {
       Version ofBatch = tx.version(key);
       version = backdated ? () -> commitTs : ofBatch;

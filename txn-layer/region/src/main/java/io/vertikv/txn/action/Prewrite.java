@@ -195,6 +195,12 @@ public final class Prewrite extends Action {
 
   public List<Held> held() { return record.held(); }
 
+  /** Null if it commits at once, or its commit may write more than its units. */
+  public List<byte[]> unitsToPrepare() {
+    if (commitsAtOnce() || closedSince != 0 || record.clears()) return null;
+    return Effects.joined(delegated(), held()).stream().map(Held::key).toList();
+  }
+
   public List<UnitCondition> conditions() { return open == null ? List.of() : open.conditions(); }
 
   /** If so, {@link Verdict#PREPARED} means committed, and no verdict leaves anything to roll back. */

@@ -24,7 +24,7 @@ record VersionCheck(Tx tx, List<byte[]> predecessors, long snapshotTs) {
     return snapshotTs == 0 || !LeaderDuties.of(tx).mayHaveDeleted(unit, snapshotTs);
   }
 
-  /** A commit ends its batch of the region, so its record and its writes have a version that no other write of the unit has. */
+  /** No later write shares the batch of a commit, so its record and its writes have a version that no other write of the unit has. */
   private boolean isWrittenBy(byte[] unit, byte[] predecessor) {
     TransactionRecord committed = TransactionRecord.find(tx, predecessor);
     if (committed == null || !committed.isAsCommitted()) return false;

@@ -4,6 +4,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.role.OutcomeCodec;
 import io.vertikv.txn.region.role.ReadHints;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -38,6 +39,9 @@ public abstract class ForwardingOperation implements RegionOperation {
 
   @Override
   public long asOf() { return operation.asOf(); }
+
+  @Override
+  public List<byte[]> unitsToPrepare() { return operation.unitsToPrepare(); }
 
   @Override
   public void released(CommitTimes times) { operation.released(times); }

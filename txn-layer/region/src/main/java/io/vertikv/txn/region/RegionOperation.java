@@ -4,6 +4,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.role.OutcomeCodec;
 import io.vertikv.txn.region.role.ReadHints;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -58,6 +59,9 @@ public interface RegionOperation {
    * may read all of the region.
    */
   default long asOf() { return 0; }
+
+  /** The units of a prewrite that writes only a new record now, and only these units at its commit. Null for all other operations. */
+  default List<byte[]> unitsToPrepare() { return null; }
 
   /** For measuring, on the region's loop, right before it is completed: when the batch that it waited for came how far. */
   default void released(CommitTimes times) {}

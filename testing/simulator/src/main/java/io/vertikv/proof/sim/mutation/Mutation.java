@@ -71,6 +71,7 @@ import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.ForwardingOperation;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.OpenTransaction;
@@ -355,6 +356,8 @@ public enum Mutation {
   HANDOVERS_NOT_FENCED(Focus.STEADY_NODES, REGIONS, SimFeature.JOBS, AIMED_FAULTS),
   /** A unit that a batch has taken from its predecessor counts as unchanged. */
   PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS),
+  /** Any write may share the entry of a row whose version was given out, as only a prewrite may. */
+  FIXED_VERSIONS_OVERWRITTEN(REGIONS, SimFeature.JOBS, SimFeature.CHANGE_FEED),
   /** A new leader does not know what transactions over several regions hold (R4). */
   HOLDS_FORGOTTEN(REGIONS, BANK, LEADER_TRANSFERS),
   /** A transaction of which nothing is heard is rolled back where it is found, and nobody else is asked. */
@@ -765,6 +768,10 @@ public enum Mutation {
           : operation;
       case HANDOVERS_NOT_FENCED -> StepSabotage.of(operation, StepSabotage.Fault.REQUESTS_ALWAYS_NEW);
       case PREDECESSORS_BELIEVED -> StepSabotage.of(operation, StepSabotage.Fault.PREDECESSOR_BELIEVED);
+      case FIXED_VERSIONS_OVERWRITTEN -> new ForwardingOperation(operation) {
+        @Override
+        public List<byte[]> unitsToPrepare() { return List.of(); }
+      };
       case RANGES_NOT_CHECKED -> RangeSabotage.without(operation, Prewrite.class, "isUnchanged", true);
       case READERS_RANGES_NOT_CHECKED -> RangeSabotage.without(operation, CheckRanges.class, "isUnchanged", true);
       case PLAIN_WRITES_NOT_WATCHED -> RangeSabotage.writingAsStep(operation);

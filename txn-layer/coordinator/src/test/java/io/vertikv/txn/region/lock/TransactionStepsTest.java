@@ -18,6 +18,7 @@ import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.Participant.Wait;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Decision.Intent;
@@ -83,7 +84,12 @@ class TransactionStepsTest {
     TestOperation step = new TestOperation(action.writes() ? Mode.WRITE : Mode.READ, null, tx -> {
       action.run(tx);
       return "ran";
-    });
+    }) {
+      @Override
+      public List<byte[]> unitsToPrepare() {
+        return action instanceof Prewrite prewrite ? prewrite.unitsToPrepare() : null;
+      }
+    };
     leader.submit(step);
     return step;
   }
@@ -138,6 +144,43 @@ class TransactionStepsTest {
     return Prewrite.blind(TransactionRecord.idOf(record), record,
         TransactionRecord.prepared(NO_PRIMARY, List.of(), List.of(new Held(bytes("a"), true)), effects),
         List.of(Prewrite.Expected.NOT_READ), new SingleKeys());
+  }
+
+  @Test
+  void aCommitAndTheNextPrewritesShareAnEntry() {
+    Prewrite onB = prewrite(record(2), "b", "second");
+    Prewrite onC = prewrite(record(3), "c", "third");
+    Prewrite first = run(prewrite(record(1), "a", "first"));
+    long before = leader.group.commitIndex();
+
+    submit(new Decision(Intent.APPLY, false, first.ts(), first.key()).askingForVersion());
+    submit(onB);
+    TestOperation last = submit(onC);
+    replicas.loop.until(last::isDone);
+
+    assertEquals(List.of(Verdict.PREPARED, Verdict.PREPARED), List.of(onB.verdict(), onC.verdict()));
+    assertEquals(before + 1, leader.group.commitIndex());
+  }
+
+  @Test
+  void aPrewriteGetsALaterTimestampThanAWatchedVersionOfItsUnit() {
+    TestOperation watch = new TestOperation(Mode.READ, null, tx -> tx.version(bytes("a")));
+    leader.submit(put("a", "watched"), watch);
+    Prewrite prewrite = run(overwrite(record(1), "new"));
+
+    assertEquals(Verdict.PREPARED, prewrite.verdict());
+    assertTrue(prewrite.ts() > ((Version) watch.result).commitTs());
+  }
+
+  @Test
+  void aWriteBehindAPrewriteDoesNotShareAWatchedVersion() {
+    Prewrite onB = prewrite(record(1), "b", "new");
+    TestOperation watch = new TestOperation(Mode.READ, null, tx -> tx.version(bytes("a")));
+    leader.submit(put("a", "watched"), watch);
+    submit(onB);
+    leader.run(put("a", "changed"));
+
+    assertTrue(read("a").version().commitTs() > ((Version) watch.result).commitTs());
   }
 
   @Test

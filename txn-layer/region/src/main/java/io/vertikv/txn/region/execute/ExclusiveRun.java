@@ -21,6 +21,7 @@ final class ExclusiveRun {
   }
 
   private final OperationRunner runner;
+  private final OperationFinisher finisher;
   private final ParkedOperations parking;
   private final RegionTx tx;
   private final DetachedRuns detached;
@@ -35,8 +36,10 @@ final class ExclusiveRun {
   /** Leadership was lost while the worker had it: what it computed is void. */
   private boolean dropped;
 
-  ExclusiveRun(OperationRunner runner, ParkedOperations parking, RegionTx tx, DetachedRuns detached) {
+  ExclusiveRun(OperationRunner runner, OperationFinisher finisher, ParkedOperations parking, RegionTx tx,
+      DetachedRuns detached) {
     this.runner = runner;
+    this.finisher = finisher;
     this.parking = parking;
     this.tx = tx;
     this.detached = detached;
@@ -122,7 +125,7 @@ final class ExclusiveRun {
     tx.locks().letPass();
     // An observer of the region would have to read all of it again.
     bypassesTable = effects.installOn(tx, !runner.journal().isContinuous());
-    runner.finish(parked.operation);
+    finisher.finish(parked.operation);
     runner.endRun();
   }
 

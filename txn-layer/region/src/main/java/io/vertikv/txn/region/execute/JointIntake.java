@@ -13,14 +13,17 @@ import io.vertikv.txn.region.execute.tx.RegionTx;
  */
 final class JointIntake {
   private final OperationRunner runner;
+  private final OperationFinisher finisher;
   private final RegionTx tx;
   private final BatchQueue batches;
   private final TimestampSource timestamps;
   /** Null: the intake is open. */
   private RegionOperation prepared;
 
-  JointIntake(OperationRunner runner, RegionTx tx, BatchQueue batches, TimestampSource timestamps) {
+  JointIntake(OperationRunner runner, OperationFinisher finisher, RegionTx tx, BatchQueue batches,
+      TimestampSource timestamps) {
     this.runner = runner;
+    this.finisher = finisher;
     this.tx = tx;
     this.batches = batches;
     this.timestamps = timestamps;
@@ -62,7 +65,7 @@ final class JointIntake {
       batches.open().commitTs = commitTs;
       batches.open().joint = append;
     }
-    runner.accept(writes, tx.undo().writtenBytes());
+    finisher.accept(writes, tx.undo().writtenBytes());
     runner.endRun();
   }
 

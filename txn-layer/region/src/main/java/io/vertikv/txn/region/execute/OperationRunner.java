@@ -8,11 +8,9 @@ import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.JointAppend;
-import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Waiter;
-import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -23,7 +21,6 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.RegionTraffic;
-import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.WrittenVersions;
@@ -48,24 +45,28 @@ import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.wait.ParkedOperation;
 import io.vertikv.txn.region.wait.ReplicationWaiters;
 import io.vertikv.txn.region.wait.Waiters;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The inbox of a region and what becomes of it at the leader: {@link #turn} runs what waits against the pending layer, ends
- * the batch, and completes what rests on nothing pending. Active from {@link #begin} to {@link #drop}: one reign.
+ * Runs the operations of a region at its leader. A {@link #turn} takes them from the {@link Inbox}, runs them one after the other on the rows in memory,
+ * and proposes their writes as one batch. The runner is active from {@link #begin} to {@link #drop}, which is one <em>reign</em>.
+ *
+ * <pre>
+ *   inbox ─► run ─┬─ ends ────────────────► {@link OperationFinisher} ─► {@link BatchQueue}
+ *              ▲  ├─ needs a row from disk ─► {@link ParkedOperations} ─┐ after too many loads: a worker ({@link DetachedRuns})
+ *              │  ├─ meets a locked unit ───► {@link LockTable} ────────┤
+ *              │  ├─ blocks on a key ───────► {@link Waiters} ──────────┤
+ *              │  └─ must run alone ────────► {@link ExclusiveRun}      │
+ *              └────────────────────────────────────────────────────────┘
+ * </pre>
+ *
+ * R1 to R10 are the rules of the region in docs/internals/internals.md.
  */
 public final class OperationRunner implements MergeIntake {
-  private static final Logger LOG = LoggerFactory.getLogger(OperationRunner.class);
-
-  /** What an operation writes may take so many times its entry's bytes: short keys and values do. */
-  private static final int MEMORY_OF_ENTRY = 2;
   /** Multiples of the wait for a leader. A large entry may take long to commit. */
   private static final int TIMESTAMP_WAITS = 2;
   private static final int COMMIT_WAITS = 6;
@@ -73,7 +74,6 @@ public final class OperationRunner implements MergeIntake {
   private static final int ROWS_PER_TURN = 4096;
 
   private final Loop loop;
-  private final ClusterVersion version;
   private final RegionBounds bounds;
   private final RegionConfig config;
   private final RegionTimings timings;
@@ -96,39 +96,36 @@ public final class OperationRunner implements MergeIntake {
   private final LockWaiters lockWaiters;
   private final ExclusiveRun exclusive;
   private final JointIntake joint;
-  private final DeferredOperations deferred = new DeferredOperations();
   private final AppliedReads appliedReads;
   private final HistoricalReads past;
   private final RegionTraffic traffic;
   private final Waiters waiters;
   private final Turns turns;
   private final ReplicationWaiters replicationWaiters;
-  private final CommittedChanges changes;
   private final RegionJournal journal;
-  private final ArrayDeque<RegionOperation> inbox = new ArrayDeque<>();
+  private final Inbox inbox;
   private final Deduplicator once;
+  private final OperationFinisher finisher;
 
   private RaftGroup group;
   private boolean active;
   private boolean turning;
-  /** Leadership is being handed over: nothing is taken from the inbox. */
+  /** No operation runs, because the leadership or the range is about to change. */
   private boolean fenced;
-  /** Tells what a worker brings back from an earlier reign. */
+  /** Rises with each {@link #begin}, so that a worker's result of an earlier reign is recognized. */
   private long reign;
   private long clockMillis;
-  /** What direct reads were last told of the region; null: nothing. */
+  /** What direct reads know of the region; null: nothing yet. */
   private SharedRows.Region shown;
-  private long inboxSinceNanos;
   private long turnBeganAtRows;
   private long stalls;
 
   /**
-   * @param flush lets the region run again
-   * @param lost  leadership turned out to be lost: {@link #drop} follows
+   * @param flush schedules a turn
+   * @param lost  is called when a proposal finds that the replica does not lead; it must call {@link #drop}
    */
   OperationRunner(RegionExecutor.Parts parts, RegionBounds bounds, RegionConfig config, Runnable flush, Runnable lost) {
     this.loop = parts.loop();
-    this.version = parts.version();
     this.bounds = bounds;
     this.config = config;
     this.timings = parts.timings();
@@ -144,9 +141,9 @@ public final class OperationRunner implements MergeIntake {
     this.preload = new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows);
     this.followerCache = new FollowerCache(loop, table, preload);
     this.tx = new RegionTx(new RegionTx.Layers(bounds, table, index, unapplied, parts.engine(), preload::missed),
-        config, memory, version, parts.random(), parts.holds(), turns, this::isNew, waiters::isAwaited);
+        config, memory, parts.version(), parts.random(), parts.holds(), turns, this::isNew, waiters::isAwaited);
     this.detached = new DetachedRuns(parts, bounds, index);
-    this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::proposed,
+    this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteProposed,
         tx.state()::noticeFor);
     this.afterCommit = new AfterCommitQueue(loop, batches, outcomes, this::flushIfFenced);
     this.once = new Deduplicator(batches, outcomes);
@@ -154,10 +151,12 @@ public final class OperationRunner implements MergeIntake {
     this.lockWaiters = new LockWaiters(loop, tx, parking);
     this.traffic = new RegionTraffic(parts.random());
     this.replicationWaiters = new ReplicationWaiters(outcomes, flush);
-    this.changes = parts.changes();
     this.journal = new RegionJournal(parts.engine(), bounds, tx, index, unapplied, batches);
-    this.exclusive = new ExclusiveRun(this, parking, tx, detached);
-    this.joint = new JointIntake(this, tx, batches, parts.timestamps());
+    this.inbox = new Inbox(loop, parking, outcomes);
+    this.finisher = new OperationFinisher(parts, config.entryBytesMax(), memory, tx, batches,
+        new OperationFinisher.Listeners(once, afterCommit, traffic, journal, waiters, parking));
+    this.exclusive = new ExclusiveRun(this, finisher, parking, tx, detached);
+    this.joint = new JointIntake(this, finisher, tx, batches, parts.timestamps());
     this.appliedReads = new AppliedReads(loop, detached);
     this.past = new HistoricalReads(tx, batches, appliedReads);
   }
@@ -166,12 +165,13 @@ public final class OperationRunner implements MergeIntake {
     group = raft;
     batches.bind(raft);
     reads.bind(raft);
+    finisher.bind(raft);
     exclusive.bind(raft);
     appliedReads.bind(raft);
     replicationWaiters.bind(raft);
   }
 
-  /** Before anything else, and again when the replica's state has been replaced. */
+  /** Call it before the first turn, and when a snapshot has replaced the replica's state. */
   void remember(RequestMemory memory) {
     once.remember(memory);
   }
@@ -212,10 +212,10 @@ public final class OperationRunner implements MergeIntake {
   // ---- a reign
 
   /**
-   * R4.
+   * Begins a reign, once the leader has applied all entries of earlier leaders (R4).
    *
    * @param freshTs greater than every timestamp given out before
-   * @param ended   as far as it is applied, always
+   * @param ended   the records of ended transactions that the engine has
    */
   void begin(AppliedState state, long freshTs, EndedTransactions ended) {
     table.shared().inherited(loop.nanoTime());
@@ -232,12 +232,12 @@ public final class OperationRunner implements MergeIntake {
     followerCache.end();
   }
 
-  /** Between {@link #begin} and the first operation: what transactions over several regions hold. */
+  /** Restores the locks of prepared transactions. Call it between {@link #begin} and the first turn. */
   void restore(List<LockTable.Found> found, long term) {
     tx.locks().restore(found, term, loop.nanoTime(), ExpiryTime.of(loop).after(clockMillis));
   }
 
-  /** R3: leadership is lost, and with it everything that is not known to be committed. */
+  /** Ends the reign. Fails all operations, and forgets all writes that are not known to be committed (R3). */
   void drop(RegionFailure elsewhere) {
     table.shared().close();
     active = false;
@@ -252,7 +252,7 @@ public final class OperationRunner implements MergeIntake {
     once.drop();
     reads.drop(elsewhere);
     exclusive.drop(elsewhere);
-    deferred.giveBack(inbox, parking);
+    inbox.resumeDeferred();
     forgetRows();
     refuseAll(elsewhere);
   }
@@ -263,7 +263,6 @@ public final class OperationRunner implements MergeIntake {
     fenced = closed;
   }
 
-  /** No transaction over several regions begins here any more, or may again. True when none is under way. */
   @Override
   public boolean admitTransactions(boolean admitted) {
     tx.locks().close(!admitted);
@@ -291,7 +290,6 @@ public final class OperationRunner implements MergeIntake {
   // ---- intake
 
   void submit(RegionOperation operation) {
-    if (inbox.isEmpty()) inboxSinceNanos = loop.nanoTime();
     inbox.add(operation);
   }
 
@@ -300,9 +298,9 @@ public final class OperationRunner implements MergeIntake {
 
   private void flushIfFenced() { if (fenced) flush(); }
 
-  /** Something could be done if it were not for what is pending. */
+  /** True if an operation waits for anything but the commit of its batch. */
   boolean hasWork() {
-    return !inbox.isEmpty() || !deferred.isEmpty() || !parking.isEmpty() || batches.blocked()
+    return !inbox.isEmpty() || !parking.isEmpty() || batches.blocked()
         || tx.locks().anybodyWaits()
         || waiters.hasWork() || replicationWaiters.hasWork();
   }
@@ -312,14 +310,14 @@ public final class OperationRunner implements MergeIntake {
     return hasWork() || !quiet();
   }
 
-  /** A transaction has locked something here, or prepared it: should nothing more be heard of it, time must pass here. */
+  /** True while a transaction has locks here. The region must not sleep then, or the locks of a dead coordinator would never expire. */
   boolean isHeld() {
     return !tx.locks().isIdle() || tx.locks().hasSqlRows();
   }
 
   boolean remembersManyRequests() { return once.hasMany(); }
 
-  /** What writes take away as they come has to be taken away where none come. */
+  /** Replicas forget old request ids when they apply a write. An idle region proposes an empty write for that. */
   void forgetOldRequests() {
     if (!once.hasManyOld(loop.wallMillis()) || !settled() || stalled() || exclusive.busy()) return;
     beginRun();
@@ -327,29 +325,20 @@ public final class OperationRunner implements MergeIntake {
     endRun();
   }
 
-  /** Records of transactions over several regions of which nothing was heard for so long. */
+  /** The records of the transactions whose coordinators have been silent for longer than this. */
   public List<byte[]> silentTransactions(long nanosMax) {
     long now = loop.nanoTime();
     return tx.locks().silentSince(now - nanosMax, now);
   }
 
-  /** Refuses those that have waited too long for transactions over several regions to end; see {@link LockWaiters#refuse}. */
+  /** Refuses the operations that have waited too long for a lock; see {@link LockWaiters#refuse}. */
   void refuseHeld(long leaderWaitNanos) {
     lockWaiters.refuse(leaderWaitNanos);
   }
 
-  /** How long the first one in the inbox has waited; 0 when it is empty. */
-  long waitedNanos() {
-    return inbox.isEmpty() ? 0 : loop.nanoTime() - inboxSinceNanos;
-  }
+  long waitedNanos() { return inbox.waitedNanos(loop.nanoTime()); }
 
-  /** Those that wait now; whoever is refused may submit again at once, and waits anew. */
-  void refuseAll(RegionFailure why) {
-    deferred.giveBack(inbox, parking);
-    for (int waiting = inbox.size(); waiting > 0; waiting--) outcomes.failed(inbox.remove(), why);
-    parking.refuse(why);
-    inboxSinceNanos = loop.nanoTime();
-  }
+  void refuseAll(RegionFailure why) { inbox.refuseAll(why); }
 
   /** Ends all waits if no batch has got its timestamp, or has been committed, for several times the wait for a leader. */
   void refuseStuck() {
@@ -364,31 +353,26 @@ public final class OperationRunner implements MergeIntake {
     refuseAll(unavailable);
   }
 
-  /** While an operation that takes too long runs alone. Steps of transactions over several regions wait: others wait for them. */
+  /** Refuses other clients while a script that has exceeded its time runs alone. Steps of transactions stay, because other regions wait for them. */
   void refuseBusy() {
     String reason = exclusive.letsNobodyWait();
     if (reason == null) return;
-    deferred.refusePostponed(parking, new RegionFailure.Busy(reason));
-    deferred.giveBack(inbox, parking);
-    for (int waiting = inbox.size(); waiting > 0; waiting--) {
-      RegionOperation operation = inbox.remove();
-      if (operation.is(OperationTrait.OF_CLIENT) && !exclusive.isBehind(operation))
-        outcomes.failed(operation, new RegionFailure.Busy(reason));
-      else inbox.add(operation);
-    }
+    RegionFailure busy = new RegionFailure.Busy(reason);
+    inbox.deferred.refusePostponed(parking, busy);
+    inbox.refuseQueued(operation -> operation.is(OperationTrait.OF_CLIENT) && !exclusive.isBehind(operation), busy);
   }
 
-  /** Nothing at all is run. */
+  /** True while no operation may run. */
   private boolean stalled() {
     if (joint.isPrepared()) return true;
-    // Nobody may see an element before the client that waits for it has taken it.
+    // A read must not see an element before the blocked client that gets it has taken it.
     return fenced || exclusive.busy() && !exclusive.isRunning() || (isFull() || batches.blocked()) && waiters.hasWork();
   }
 
-  /** R10. */
+  /** True while the engine is too far behind the proposed batches (R10). */
   private boolean isFull() { return batches.unappliedBytes() > config.unappliedBytesMax(); }
 
-  /** Clients read on; all else waits in {@link #deferred}. */
+  /** True while only the reads of clients may run. All other operations are deferred. */
   private boolean readsOnly() {
     return exclusive.isRunning() || isFull() || batches.blocked();
   }
@@ -427,7 +411,7 @@ public final class OperationRunner implements MergeIntake {
   /** For direct reads. Any thread. */
   public SharedRows sharedRows() { return table.shared(); }
 
-  /** At the end of a task: lets direct reads in, unless something keeps all reads waiting. */
+  /** Lets other loops read the rows directly, unless reads must wait. Call it at the end of a task. */
   void openRows() {
     if (!active || turning || fenced || exclusive.busy() || waiters.hasWork() || tx.locks().isAboutToBeCleared()
         || tx.state().settingsAreUncommitted())
@@ -439,7 +423,7 @@ public final class OperationRunner implements MergeIntake {
     table.shared().open(shown, joint.isPrepared(), !waiters.isEmpty(), tx.lastUniqueId());
   }
 
-  /** Between tasks: the counters, if all that they count is committed and no transaction is about to change them; else null. */
+  /** The counters, if all counted writes are committed and no transaction is about to change them; otherwise null. Call it between tasks. */
   long[] settledCounters() {
     openRows();
     boolean settled = table.shared().openSequence() != SharedRows.CLOSED && quiet() && batches.open().isEmpty()
@@ -470,32 +454,31 @@ public final class OperationRunner implements MergeIntake {
     parking.load();
     exclusive.advance();
     if (isFull()) stalls++;
-    boolean more = !inbox.isEmpty() || !parking.isEmpty() || anybodyIsServed();
+    boolean more = !inbox.queue.isEmpty() || !parking.isEmpty() || hasWokenWaiters();
     if (more && !stalled()) flush();
   }
 
-  /** Others of the loop come before the next one. */
+  /** If true, the loop should serve its sockets before the next turn. */
   boolean turnWasLong() {
     return tx.meter().rows() - turnBeganAtRows >= ROWS_PER_TURN;
   }
 
-  /** Who has waited for something that is there. */
-  private boolean anybodyIsServed() {
+  private boolean hasWokenWaiters() {
     return !readsOnly() && (waiters.hasWork() || replicationWaiters.hasWork());
   }
 
   private void runInbox() {
     long startedNanos = loop.nanoTime();
-    long queuedNanos = inbox.isEmpty() ? 0 : startedNanos - inboxSinceNanos;
-    inboxSinceNanos = startedNanos;
+    long queuedNanos = inbox.waitedNanos(startedNanos);
+    inbox.turnBegins(startedNanos);
     beginRun(startedNanos);
-    if (!readsOnly()) deferred.giveBack(inbox, parking);
+    if (!readsOnly()) inbox.resumeDeferred();
     turnBeganAtRows = tx.meter().rows();
     lookAhead.beginTurn();
     int ran = 0;
     for (; ran < config.runOperationsMax() && active && !turnWasLong() && !stalled(); ran++) {
       if (!runNext()) break;
-      if (batches.full() || tx.run().cutAfter()) {
+      if (batches.full() || tx.run().cutAfter() || tx.run().hasFixedVersions() && !nextOnlyPrepares()) {
         if (!batches.open().deletedRanges.isEmpty()) exclusive.clear();
         cut();
         beginRun(startedNanos);
@@ -505,6 +488,18 @@ public final class OperationRunner implements MergeIntake {
     long runNanos = loop.nanoTime() - startedNanos;
     traffic.ranFor(runNanos);
     timings.ran(ran, queuedNanos, runNanos);
+  }
+
+  /**
+   * True if the next operation is a prewrite that may share a batch with fixed versions, since it overwrites no row. Its transaction may commit at the
+   * batch's timestamp, so no unit of it may have that version already.
+   */
+  private boolean nextOnlyPrepares() {
+    if (inbox.queue.isEmpty() || !parking.isEmpty() || hasWokenWaiters()) return false;
+    List<byte[]> units = inbox.queue.element().unitsToPrepare();
+    if (units == null) return false;
+    for (byte[] unit : units) if (tx.rows().hasVersionOfOpenBatch(unit)) return false;
+    return true;
   }
 
   void beginRun() { beginRun(loop.nanoTime()); }
@@ -525,18 +520,15 @@ public final class OperationRunner implements MergeIntake {
     group.pump();
   }
 
-  private void proposed(Batch batch) {
-    noteDeletes(batch);
+  private void noteProposed(Batch batch) {
+    if (tx.duties().keepsHistory()) tx.duties().deletes().note(batch);
+    else tx.duties().deletes().forget(batch.commitTs);
     tx.state().proposed(batch);
-  }
-
-  private void noteDeletes(Batch proposed) {
-    if (tx.duties().keepsHistory()) tx.duties().deletes().note(proposed);
-    else tx.duties().deletes().forget(proposed.commitTs);
   }
 
   private void closeDrafts() { tx.rows().closeDrafts(); }
 
+  /** Ends the open batch and proposes it, unless an earlier batch still waits for that. */
   private void cut() {
     closeDrafts();
     if (!batches.blocked()) {
@@ -552,111 +544,141 @@ public final class OperationRunner implements MergeIntake {
     else table.endBatch();
   }
 
-  /** False when there is nothing to run. */
+  /** Runs or defers one operation: a woken client, else a parked operation, else a new one. Returns false if there is none. */
   private boolean runNext() {
-    if (!readsOnly() && waiters.hasWork()) {
-      RegionOperation fed = waiters.next(tx.rows()::mayExist, turns::isTaken);
-      if (fed != null) {
-        byte[] key = waiters.servedKey();
-        if (!attempt(fed, null) && tx.rows().mayHave(key) && !exclusive.busy()) turns.keepFor(fed, tx.rows().row(key));
-        waiters.passes();
-        return true;
-      }
-    }
+    if (!readsOnly() && waiters.hasWork() && serveBlockedClient()) return true;
     if (!waiters.hasWork()) turns.linesServed();
     if (!readsOnly() && replicationWaiters.hasWork()) {
       attempt(replicationWaiters.next(), null);
       return true;
     }
+    return runParked() || runQueued();
+  }
+
+  private boolean serveBlockedClient() {
+    RegionOperation woken = waiters.next(tx.rows()::mayExist, turns::isTaken);
+    if (woken == null) return false;
+    byte[] key = waiters.servedKey();
+    // While the command waits for the disk or a lock, no other command may take its element.
+    if (!attempt(woken, null) && tx.rows().mayHave(key) && !exclusive.busy()) turns.keepFor(woken, tx.rows().row(key));
+    waiters.passes();
+    return true;
+  }
+
+  private boolean runParked() {
     ParkedOperation parked = parking.poll();
-    if (parked != null) {
-      if (readsOnly() && deferred.takes(parked)) return true;
-      if (!attempt(parked.operation, parked)) return true;
+    if (parked == null) return false;
+    if (readsOnly() && inbox.deferred.takes(parked)) return true;
+    if (attempt(parked.operation, parked)) {
       turns.ended(parked.operation);
       parking.resume(parked.operation);
-      return true;
     }
-    lookAhead.before(inbox);
-    for (RegionOperation operation = inbox.poll(); operation != null; operation = inbox.poll()) {
+    return true;
+  }
+
+  private boolean runQueued() {
+    lookAhead.before(inbox.queue);
+    for (RegionOperation operation = inbox.queue.poll(); operation != null; operation = inbox.queue.poll()) {
       if (parking.waitsInLane(operation)) return true;
-      if (readsOnly() && deferred.takes(operation)) continue;
+      if (readsOnly() && inbox.deferred.takes(operation)) continue;
       attempt(operation, null);
       return true;
     }
     return false;
   }
 
-  /** Runs the operation; false when it has to wait. Before: what it was the last time, or null. */
-  private boolean attempt(RegionOperation operation, ParkedOperation before) {
-    RequestContext context = operation.context();
-    if (context.wouldOvertake()) {
+  /**
+   * Runs the operation once. Returns false if it waits and will run again; later operations of its lane then wait too.
+   *
+   * @param parked the state of its earlier attempts; null: this is the first
+   */
+  private boolean attempt(RegionOperation operation, ParkedOperation parked) {
+    if (operation.context().wouldOvertake()) {
       outcomes.failed(operation, new RegionFailure.NotLeader(0));
       return true;
     }
-    table.evictIfGrown();
-    boolean ofClient = operation.is(OperationTrait.OF_CLIENT);
-    tx.beginOperation(ofClient);
-    tx.locks().turns().runs(operation, before == null ? 0 : before.turnsUntilNanos);
-    if (ofClient) tx.countGets(operation.mode() != RegionOperation.Mode.READ);
+    beginOperation(operation, parked);
     try {
-      RequestId request = context.request();
-      if (request != null && request.again()) waiters.sentAgain(request);
-      if (request != null && once.isKnown(request, operation)) return true;
-      if (operation.asOf() != 0) {
-        past.read(operation);
-        return true;
-      }
+      if (isAnsweredWithoutRun(operation)) return true;
       if (operation.mode() == RegionOperation.Mode.EXCLUSIVE) {
-        // Otherwise the operation first waits for the prepared transactions, and comes here again.
+        // With prepared transactions, the operation first waits for them and comes here again.
         if (tx.locks().isEmpty()) tx.locks().turns().pass(KeyRange.ALL);
-        standAlone(before == null ? new ParkedOperation(operation) : before);
+        runAlone(parkedOf(operation, parked));
         return false;
       }
       memory.run(operation, tx);
       if (tx.sawExpiry() && exclusive.isRunning()) {
-        tx.rollbackOperation();
-        parking.hold(operation);
-        deferred.postpone(before == null ? new ParkedOperation(operation) : before);
+        undoAndHoldLane(operation);
+        inbox.deferred.postpone(parkedOf(operation, parked));
         return false;
       }
       if (endsWithoutCommit(operation)) return true;
-    } catch (NotInMemory cold) {
-      // A step of a transaction may not wait until no transaction is under way.
-      boolean stays = tx.locks().acts();
-      tx.rollbackOperation();
-      ParkedOperation parked = before == null ? new ParkedOperation(operation) : before;
-      if (stays) parked.rounds = 0;
-      if (!parking.park(parked)) leaveLoop(parked);
+    } catch (NotInMemory _) {
+      awaitRows(parkedOf(operation, parked));
       return false;
-    } catch (UnitLocked held) {
-      tx.rollbackOperation();
-      parking.hold(operation);
-      tx.locks().await(before == null ? new ParkedOperation(operation) : before, loop.nanoTime());
+    } catch (UnitLocked _) {
+      undoAndHoldLane(operation);
+      tx.locks().await(parkedOf(operation, parked), loop.nanoTime());
       return false;
-    } catch (KeyOutsideRegion outside) {
-      tx.rollbackOperation();
-      outcomes.failed(operation, withoutUncommitted(bounds.elsewhere(tx.state().agreed())));
-      return true;
-    } catch (SharedSettings.Differ differ) {
-      tx.rollbackOperation();
-      outcomes.failed(operation, withoutUncommitted(new RegionFailure.OtherSettings(differ.there())));
-      return true;
-    } catch (WorkMemory.Lacking lacking) {
-      tx.rollbackOperation();
-      outcomes.failed(operation, lacking.failure());
-      return true;
-    } catch (EngineFailure damage) {
-      tx.rollbackOperation();
-      // The replica is to fail of it, once this turn is over, and not the operation, which may do better elsewhere.
-      OutcomeNotifier.throwLater(loop, damage);
-      outcomes.failed(operation, new RegionFailure.NotLeader(0));
-      return true;
-    } catch (RuntimeException defect) {
-      broken(operation, defect);
+    } catch (RuntimeException thrown) {
+      refuse(operation, thrown);
       return true;
     }
-    finish(operation);
+    finisher.finish(operation);
     return true;
+  }
+
+  private void beginOperation(RegionOperation operation, ParkedOperation parked) {
+    table.evictIfGrown();
+    boolean ofClient = operation.is(OperationTrait.OF_CLIENT);
+    tx.beginOperation(ofClient);
+    tx.locks().turns().runs(operation, parked == null ? 0 : parked.turnsUntilNanos);
+    if (ofClient) tx.countGets(operation.mode() != RegionOperation.Mode.READ);
+  }
+
+  /** True for a request whose outcome the region remembers, and for a read of the past. */
+  private boolean isAnsweredWithoutRun(RegionOperation operation) {
+    RequestId request = operation.context().request();
+    if (request != null && request.again()) waiters.sentAgain(request);
+    if (request != null && once.isKnown(request, operation)) return true;
+    if (operation.asOf() == 0) return false;
+    past.read(operation);
+    return true;
+  }
+
+  private static ParkedOperation parkedOf(RegionOperation operation, ParkedOperation earlier) {
+    return earlier == null ? new ParkedOperation(operation) : earlier;
+  }
+
+  private void undoAndHoldLane(RegionOperation operation) {
+    tx.rollbackOperation();
+    parking.hold(operation);
+  }
+
+  private void awaitRows(ParkedOperation parked) {
+    // A step of a transaction stays on the loop: to run alone, it would wait for the end of its own transaction.
+    if (tx.locks().acts()) parked.rounds = 0;
+    tx.rollbackOperation();
+    if (parking.park(parked)) return;
+    if (parked.operation.mode() == RegionOperation.Mode.READ) readOnWorker(parked);
+    else runAlone(parked);
+  }
+
+  private void refuse(RegionOperation operation, RuntimeException thrown) {
+    // The failure must not name settings that the operation itself has written.
+    tx.rollbackOperation();
+    switch (thrown) {
+      case KeyOutsideRegion _ -> outcomes.failed(operation, withoutUncommitted(bounds.elsewhere(tx.state().agreed())));
+      case SharedSettings.Differ differ ->
+        outcomes.failed(operation, withoutUncommitted(new RegionFailure.OtherSettings(differ.there())));
+      case WorkMemory.Lacking lacking -> outcomes.failed(operation, lacking.failure());
+      case EngineFailure damage -> {
+        // The replica fails after this turn. The operation may succeed at the next leader.
+        OutcomeNotifier.throwLater(loop, damage);
+        outcomes.failed(operation, new RegionFailure.NotLeader(0));
+      }
+      default -> outcomes.failed(operation, OperationFinisher.reportDefect(operation, thrown));
+    }
   }
 
   /**
@@ -685,79 +707,9 @@ public final class OperationRunner implements MergeIntake {
         : waiters.add(waiter, operation, loop.nanoTime());
   }
 
-  /** One command's defect must not take the region with it: its effects are undone, and it is told. */
-  private void broken(RegionOperation operation, RuntimeException defect) {
-    tx.rollbackOperation();
-    LOG.error("an operation failed: {}", operation, defect);
-    outcomes.failed(operation, new RegionFailure.Defect(String.valueOf(defect.getMessage())));
-  }
-
-  /** It has run on the region's transaction: it is refused, or waits for what it rests on. */
-  void finish(RegionOperation operation) {
-    long written = tx.undo().writtenBytes();
-    RegionFailure refused = written == 0 ? null : refusalOf(operation, written);
-    if (refused != null) {
-      tx.rollbackOperation();
-      outcomes.failed(operation, refused);
-      return;
-    }
-    accept(operation, written);
-  }
-
-  void accept(RegionOperation operation, long written) {
-    RequestId request = operation.context().request();
-    boolean remembered = request != null && (tx.undo().wrote() || request.again());
-    if (request != null && !note(request, operation, remembered)) return;
-    traffic.ran(operation, written);
-    batches.wrote(written);
-    journal.ran();
-    // One that was sent again is remembered even when it wrote nothing: the earlier copy may yet come, and would write.
-    Batch gate = remembered ? batches.open() : tx.run().gate();
-    if (request != null && !remembered) gate = batches.gateOfNoOp(gate);
-    if (tx.following() != null) afterCommit.gate(gate, operation, tx.following(), tx.undo().wrote());
-    else if (afterCommit.arePending() && isWritingStep(operation)) afterCommit.gate(gate, operation, List.of(), false);
-    else batches.gate(gate, operation);
-    CommittedChanges.Listener told = changes.listener();
-    if (told != null && tx.undo().wrote())
-      batches.gate(gate, new AfterCommitTask(List.of(tx.changes(operation.context().origin(), told))));
-    if (tx.locks().acts()) {
-      tx.duties().remembered().forEach(once::noteDone);
-      tx.locks().settle(loop.nanoTime()).forEach(parking::wake);
-    }
-    if (!waiters.isEmpty()) feed();
-  }
-
-  private boolean isWritingStep(RegionOperation operation) {
-    return tx.locks().acts() && operation.mode() != RegionOperation.Mode.READ;
-  }
-
   private boolean isNew(RequestId request) { return once.isNew(request); }
 
-  private RegionFailure refusalOf(RegionOperation operation, long writtenBytes) {
-    long most = config.entryBytesMax();
-    if (writtenBytes > MEMORY_OF_ENTRY * most) return new RegionFailure.TooLarge(writtenBytes, MEMORY_OF_ENTRY * most);
-    // A commit must never be refused, although another node with more memory may have prepared it.
-    if (operation.is(OperationTrait.OF_CLIENT)) most = Math.min(most, memory.writeBytesMax());
-    if (writtenBytes > most && tx.undo().loggedBytes() > most)
-      return new RegionFailure.TooLarge(tx.undo().loggedBytes(), most);
-    return group.diskFull() ? new RegionFailure.DiskFull("no space left on device") : null;
-  }
-
-  /** Who waits for what the operation has written runs next. */
-  private void feed() {
-    Batch open = batches.open();
-    // Names may stand for other keys from here on.
-    if (tx.settled()) {
-      waiters.sendBack((_, _) -> true);
-      return;
-    }
-    open.deletedRanges.forEach(waiters::deleted);
-    tx.undo().eachWritten(row -> waiters.written(row.key, row.value == null));
-    // Bulk values have no rows in the table. Nothing runs until the engine has them, and then the waiters run first.
-    if (!open.bulk.isEmpty()) open.bulk.forEachKey(key -> waiters.written(key, false));
-  }
-
-  /** Those whose keys do not lie in the region any more look for them elsewhere. */
+  /** After a split, sends the waiting clients back whose keys are in another region. */
   void parted() {
     waiters.sendBack((waiter, _) -> isOutside(waiter));
     replicationWaiters.refuse(this::isOutside, withoutUncommitted(bounds.elsewhere(tx.state().agreed())));
@@ -772,61 +724,41 @@ public final class OperationRunner implements MergeIntake {
     return waiter.keys.stream().anyMatch(key -> !bounds.contains(key.array()));
   }
 
-  /** @param now by the open batch; else by the next one that is written. False: the operation cannot tell what came of it. */
-  private boolean note(RequestId request, RegionOperation operation, boolean now) {
-    byte[] outcome;
-    try {
-      outcome = operation.codec().outcome();
-    } catch (RuntimeException defect) {
-      broken(operation, defect);
-      return false;
-    }
-    once.note(request, operation, outcome, now);
-    return true;
-  }
+  // ---- operations that leave the loop
 
-  // ---- what leaves the loop
-
-  private void leaveLoop(ParkedOperation parked) {
-    if (parked.operation.mode() != RegionOperation.Mode.READ) {
-      standAlone(parked);
-      return;
-    }
-    long left = reign;
-    boolean beside = exclusive.isRunning();
+  private void readOnWorker(ParkedOperation parked) {
+    long startReign = reign;
+    boolean besideExclusive = exclusive.isRunning();
     tx.run().needEngine();
     detached.read(parked, tx, new DetachedRuns.Read() {
       @Override
       public void done(Batch seen, List<Runnable> following, boolean sawExpiry, RegionFailure failure) {
-        if (beside && sawExpiry && active && left == reign) {
-          deferred.postpone(parked);
+        if (refuseIfReignEnded(startReign, parked)) return;
+        if (besideExclusive && sawExpiry) {
+          inbox.deferred.postpone(parked);
           flush();
         } else {
-          readDone(left, parked.operation, following, seen, failure);
+          finishRead(parked.operation, following, seen, failure);
         }
       }
 
       @Override
-      public void held(byte[] unit) { readHeld(left, parked, unit); }
+      public void held(byte[] unit) {
+        if (refuseIfReignEnded(startReign, parked)) return;
+        if (!tx.locks().await(parked, unit, loop.nanoTime())) parking.wake(parked);
+        flush();
+      }
     });
   }
 
-  private void readHeld(long left, ParkedOperation parked, byte[] unit) {
-    if (!active || left != reign) {
-      parking.refuse(parked.operation, new RegionFailure.NotLeader(group.leaderStore()));
-      return;
-    }
-    if (!tx.locks().await(parked, unit, loop.nanoTime())) parking.wake(parked);
-    flush();
+  private boolean refuseIfReignEnded(long startReign, ParkedOperation parked) {
+    if (active && startReign == reign) return false;
+    parking.refuse(parked.operation, new RegionFailure.NotLeader(group.leaderStore()));
+    return true;
   }
 
-  /** A read that ran on a worker; its gate is the youngest batch that was uncommitted when it left. */
-  private void readDone(long left, RegionOperation operation, List<Runnable> following, Batch seen,
-      RegionFailure failure) {
-    if (!active || left != reign) {
-      parking.refuse(operation, new RegionFailure.NotLeader(group.leaderStore()));
-      return;
-    }
+  /** @param seen the youngest batch that was uncommitted when the read left the loop */
+  private void finishRead(RegionOperation operation, List<Runnable> following, Batch seen, RegionFailure failure) {
     if (failure != null) {
       outcomes.failed(operation, withoutUncommitted(failure));
     } else {
@@ -838,10 +770,10 @@ public final class OperationRunner implements MergeIntake {
   }
 
   /**
-   * What transactions over several regions have prepared here ends first: it cannot while something stands alone. What they have only locked or closed
-   * keeps off those that write single keys, not those that run alone by their nature, such as FLUSHALL.
+   * Makes the operation the {@link ExclusiveRun}. It first waits for all prepared transactions, which could not commit beside it. An ordinary write also
+   * waits for pessimistic locks and closed regions; an exclusive operation, such as FLUSHALL, does not.
    */
-  private void standAlone(ParkedOperation parked) {
+  private void runAlone(ParkedOperation parked) {
     parking.hold(parked.operation);
     if (parked.operation.mode() == RegionOperation.Mode.WRITE && lockWaiters.awaitsLock(parked)) return;
     if (!tx.locks().isEmpty()) {
@@ -852,7 +784,7 @@ public final class OperationRunner implements MergeIntake {
     exclusive.stand(parked);
   }
 
-  /** What waits in its lane may run. */
+  /** The operation has ended, so the next one of its lane may run. */
   void resume(RegionOperation done) {
     turns.ended(done);
     parking.resume(done);
@@ -873,7 +805,7 @@ public final class OperationRunner implements MergeIntake {
     if (active) preload.takeRows(appliedTs);
   }
 
-  /** All rows are clean, or void: they are read again when somebody asks. */
+  /** Empties the cache. Call it only when the engine has all rows, or when the pending rows are void. */
   void forgetRows() {
     closeDrafts();
     lockWaiters.forgetLocks();
@@ -885,22 +817,22 @@ public final class OperationRunner implements MergeIntake {
     journal.stop();
   }
 
-  // ---- what the group tells
+  // ---- events of the Raft group
 
   void committed(long commitIndex) {
     batches.committed(commitIndex, table.shared());
     if (!tx.run().hasScannedLately()) index.releaseCommitted(table::released);
   }
 
-  /** What these entries did of requests. */
+  /** The replica has applied these request ids, and may have forgotten older ones. */
   void requestsApplied(RequestWindow.Entry entry) {
-    if (once.applied(entry) && !waiters.isEmpty()) waiters.sendBack((_, operation) -> isNamedTooLongAgo(operation));
+    if (once.applied(entry) && !waiters.isEmpty()) waiters.sendBack((_, operation) -> hasForgottenId(operation));
   }
 
-  /** Of its name nobody could tell any more whether it was done: it comes again with another one. */
-  private boolean isNamedTooLongAgo(RegionOperation operation) {
-    RequestId name = operation.context().request();
-    return name != null && once.isForgotten(name);
+  /** The region could not tell whether such a request is a repetition, so the sender must use a new id. */
+  private boolean hasForgottenId(RegionOperation operation) {
+    RequestId request = operation.context().request();
+    return request != null && once.isForgotten(request);
   }
 
   void applied(long appliedIndex) {
@@ -940,6 +872,6 @@ public final class OperationRunner implements MergeIntake {
 
   public RegionStats stats() {
     return new RegionStats(table.count(), table.sizeBytes(), table.evictions(), batches.unappliedBytes(),
-        inbox.size() + deferred.count(), stalls);
+        inbox.count(), stalls);
   }
 }

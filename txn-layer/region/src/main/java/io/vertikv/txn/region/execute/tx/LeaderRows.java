@@ -75,6 +75,12 @@ public final class LeaderRows {
     return table.insert(key, hash);
   }
 
+  /** True if the open batch has written the row, and the row will get that batch's timestamp. */
+  public boolean hasVersionOfOpenBatch(byte[] key) {
+    KeyState state = table.find(key, table.hash(key));
+    return state != null && state.batch == run.batch() && state.asOf == 0;
+  }
+
   public boolean mayHave(byte[] key) { return bounds.contains(key); }
 
   /** Of a key that was written lately. False: there is certainly nothing now. Its row may have been evicted while the region waited for room. */

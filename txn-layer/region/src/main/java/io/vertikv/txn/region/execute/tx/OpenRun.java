@@ -17,6 +17,8 @@ public final class OpenRun {
   /** The youngest uncommitted batch that the operation read or wrote: its reply waits for it. */
   private Batch gate;
   private boolean cutAfter;
+  /** See {@link #hasFixedVersions}. */
+  private boolean fixedVersions;
   /** See {@link LeaderDuties#writeAsOf}. */
   private long asOf;
   /** The engine is needed for the batches up to this sequence. */
@@ -31,6 +33,7 @@ public final class OpenRun {
     this.batch = batch;
     this.youngestUncommitted = youngestUncommitted;
     this.nowMillis = nowMillis;
+    fixedVersions = false;
   }
 
   void beginOperation() {
@@ -45,12 +48,18 @@ public final class OpenRun {
 
   long asOf() { return asOf; }
 
-  /** A backdated operation ends its batch: of what a later one overwrote in it there would be no version. */
+  /** If a later operation of the batch overwrote a backdated row, the history would lack that version. */
   void writeAsOf(long commitTs) {
     batch.commitsLate |= commitTs == LeaderDuties.LATE;
     asOf = commitTs == LeaderDuties.LATE ? 0 : commitTs;
-    if (asOf != 0) cutAfter = true;
+    batch.backdatedTs = Math.max(batch.backdatedTs, asOf);
+    fixedVersions |= asOf != 0;
   }
+
+  void fixVersions() { fixedVersions = true; }
+
+  /** True if the version of a row of this batch was given out or backdated. Later writes to the row must go into another batch. */
+  public boolean hasFixedVersions() { return fixedVersions; }
 
   void cut() { cutAfter = true; }
 

@@ -227,7 +227,7 @@ public final class RegionTx extends AbstractTx {
   @Override
   public Version version(byte[] key) {
     KeyState row = rows.read(rows.row(key));
-    if (row.batch == run.batch()) run.cut();
+    if (row.batch == run.batch()) run.fixVersions();
     return row.version();
   }
 
