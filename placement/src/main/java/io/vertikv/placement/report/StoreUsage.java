@@ -10,6 +10,8 @@ package io.vertikv.placement.report;
  */
 public record StoreUsage(int loopsPermille, int workersPermille, int cachePermille, Traffic misses) {
   public static final int FULL = 1000;
+  /** Loops or workers are overloaded from this share on. */
+  public static final int OVERLOAD_PERMILLE = 700;
   /** Also of a cluster version without gathered leaders. */
   public static final StoreUsage NONE = new StoreUsage(0, 0, 0, Traffic.NONE);
 
@@ -24,8 +26,13 @@ public record StoreUsage(int loopsPermille, int workersPermille, int cachePermil
   /** Whether the change is worth a report ahead of time. */
   public boolean differsFrom(StoreUsage reported) {
     long fewerMisses = Math.min(misses.queries(), reported.misses.queries());
-    return Math.abs(loopsPermille - reported.loopsPermille) >= REPORTED_PERMILLE_MIN
-        || Math.abs(workersPermille - reported.workersPermille) >= REPORTED_PERMILLE_MIN
+    return differs(loopsPermille, reported.loopsPermille) || differs(workersPermille, reported.workersPermille)
         || Math.abs(misses.queries() - reported.misses.queries()) >= Math.max(REPORTED_MISSES_MIN, fewerMisses);
+  }
+
+  /** A smoothed share rises in ever smaller steps, so the step that begins an overload is often a small one. */
+  private static boolean differs(int permille, int reported) {
+    return Math.abs(permille - reported) >= REPORTED_PERMILLE_MIN
+        || permille >= OVERLOAD_PERMILLE && reported < OVERLOAD_PERMILLE;
   }
 }

@@ -101,7 +101,9 @@ public final class LeaderLayout {
     plan = next;
     // A single region or store has nothing to share.
     boolean canShare = able.size() > 1 && view.regions().size() > 1;
-    cause = canShare ? LeaderLoad.limitOf(view.store(plan.leading()), view).orElse(null) : null;
+    cause = canShare
+        ? LeaderLoad.limitOf(view.store(plan.leading()), changeSinceMillis.isPresent(), view).orElse(null)
+        : null;
     if (!hasLasted(cause != null, view)) return;
     boolean mistaken = gatheredMillis.isPresent()
         && view.now() - gatheredMillis.getAsLong() < MISTAKE_SPREAD_TIMES * waitMillis(view);

@@ -153,6 +153,17 @@ class GatheredLeadersTest {
   }
 
   @Test
+  void aLoadThatVariesAroundTheLimitSpreadsThemAfterTheUsualWait() {
+    start(REGIONS);
+    for (int i = 0; i < 5; i++) {
+      loadLoops(i % 2 == 0 ? 720 : 660);
+      cluster.run(10_000);
+    }
+    assertEquals("spread", layout().label());
+    expectSpread(SpreadCause.LOOPS);
+  }
+
+  @Test
   void busyWorkersSpreadThem() {
     start(REGIONS);
     cluster.usage = share -> new StoreUsage(0, (int) (share * 900), 0, Traffic.NONE);

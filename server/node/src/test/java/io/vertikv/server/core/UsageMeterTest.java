@@ -33,6 +33,21 @@ class UsageMeterTest {
   }
 
   @Test
+  void anOverloadIsWorthAReportInTheSecondInWhichItIsMeasured() {
+    for (int load = 705; load <= StoreUsage.FULL; load += 5) {
+      for (int second = 0; second < 10; second++, nanos += SECOND) meter.everySecond(new double[]{0}, EMPTY);
+      StoreUsage reported = meter.usage();
+      // The share is smoothed as in BusyTime.
+      for (double share = 0; meter.usage().loopsPermille() < StoreUsage.OVERLOAD_PERMILLE; nanos += SECOND) {
+        share = (share + (double) load / StoreUsage.FULL) / 2;
+        meter.everySecond(new double[]{share}, EMPTY);
+        if (meter.usage().differsFrom(reported)) reported = meter.usage();
+      }
+      assertEquals(meter.usage(), reported, "at a load of " + load + " permille");
+    }
+  }
+
+  @Test
   void aTaskThatFailsCountsAndSharesEndAtTheWhole() {
     meter.everySecond(new double[]{0}, EMPTY);
     assertEquals(StoreUsage.NONE, meter.usage());
