@@ -102,7 +102,10 @@ final class LeaderTrial {
   }
 
   private void busyLoops() throws IOException, InterruptedException {
-    under(new SteadyLoad(costlyScripts(), leadingNode()), () -> requireSpreading("busy loops"));
+    under(new SteadyLoad(costlyScripts(), leadingNode()), () -> {
+      awaitOverload("busy loops");
+      requireSpreading("busy loops");
+    });
     requireGathering("busy loops");
   }
 
@@ -151,6 +154,15 @@ final class LeaderTrial {
     try (load) {
       observation.run();
     }
+  }
+
+  /** This time is the machine's and not placement's: the loops share the processors with the client and with Java's compilers. */
+  private void awaitOverload(String title) throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    String resource = leaders.awaitOverload(MOVES_MAX);
+    run.put(new Case(SECTION, title + ": until overloaded", Unit.SECONDS), cluster,
+        SustainedTurns.secondsSince(startNanos));
+    run.note(title + ", the overloaded resource: " + resource);
   }
 
   private void requireSpreading(String title) throws IOException, InterruptedException {

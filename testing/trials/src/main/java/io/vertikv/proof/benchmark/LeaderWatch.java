@@ -49,6 +49,19 @@ final class LeaderWatch implements AutoCloseable {
     admin.change("config?" + setting + "=" + value);
   }
 
+  /**
+   * Waits until placement finds the leading store overloaded, and returns the name of the resource.
+   *
+   * @throws TrialFailed after the timeout
+   */
+  String awaitOverload(Duration timeout) throws IOException, InterruptedException {
+    JsonObject layout = new JsonObject();
+    if (Poll.until(timeout, LOOK_MILLIS,
+        () -> layout.clear().mergeIn(page("stores", "layout").getJsonObject("layout")).containsKey("cause")))
+      return layout.getString("cause");
+    throw new TrialFailed("the load has not overloaded the leading store in " + timeout.toSeconds() + " s: " + layout);
+  }
+
   /** Waits until the leaders are where the settings put those of an idle cluster, and have stopped moving. */
   LeaderCounts awaitSettled() throws IOException, InterruptedException {
     return gathers()

@@ -9,8 +9,8 @@ import java.util.concurrent.Future;
 
 /** Runs {@code vertikv bench} in the background until it is closed. */
 final class SteadyLoad implements AutoCloseable {
-  /** A run of the generator cannot be stopped, so the load is a series of short runs. */
-  private static final int RUN_SECONDS = 3;
+  /** A run of the generator cannot be stopped, so the load is a series of runs. The load pauses between two runs. */
+  private static final int RUN_SECONDS = 10;
 
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
   private final Future<?> sending;
