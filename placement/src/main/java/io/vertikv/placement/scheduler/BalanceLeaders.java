@@ -2,7 +2,6 @@ package io.vertikv.placement.scheduler;
 
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
-import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
@@ -11,11 +10,9 @@ import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.scheduler.SlotLeaderMoves.Move;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
 
 /**
  * Makes the number of leaders even. From the stores with the most, downwards, a leader goes to a follower with fewer; if none of
@@ -33,9 +30,7 @@ public final class BalanceLeaders implements Scheduler {
   private static final int REGIONS_TRIED = 10;
 
   private final DividedSlots divided = new DividedSlots();
-  /** The rest of one slot's transfers. They come before any other decision, which so sees them in the stores' figures. */
-  private final Queue<Proposal> decided = new ArrayDeque<>();
-  private long decidedStore;
+  private final DecidedTransfers decided = new DecidedTransfers(OperatorKind.LEADER);
 
   @Override
   public SchedulerName name() { return SchedulerName.BALANCE_LEADERS; }
@@ -47,7 +42,7 @@ public final class BalanceLeaders implements Scheduler {
       decided.clear();
       return GatherLeaders.propose(view, tally);
     }
-    Proposal next = nextDecided(view);
+    Proposal next = decided.next(view);
     if (next != null) return next;
     List<StoreEntry> stores = new ArrayList<>();
     long sum = 0;
@@ -62,10 +57,10 @@ public final class BalanceLeaders implements Scheduler {
     SlotLeaderMoves slots = new SlotLeaderMoves(view, stores);
     boolean balanced = view.leaders(stores.getLast()) - view.leaders(stores.getFirst()) < least;
     Move move = balanced ? null : new Balance(view, tally, slots, least).move(stores);
-    if (move != null) return decide(move, balanceReason(move, view));
+    if (move != null) return decided.begin(move, balanceReason(move, view));
     for (List<RegionEntry> slot = divided.next(view); !slot.isEmpty(); slot = divided.next(view)) {
       move = slots.gathering(slot);
-      if (move != null) return decide(move, "store " + move.to().id() + " is to lead the regions of one slot");
+      if (move != null) return decided.begin(move, "store " + move.to().id() + " is to lead the regions of one slot");
     }
     return tally.none(name(), balanced ? Reason.BALANCED : Reason.NO_REGION);
   }
@@ -74,23 +69,6 @@ public final class BalanceLeaders implements Scheduler {
     StoreEntry from = view.store(move.regions().getFirst().leader().store());
     return "store " + from.id() + " leads " + view.leaders(from) + " regions, store " + move.to().id() + " leads "
         + view.leaders(move.to());
-  }
-
-  private Proposal decide(Move move, String reason) {
-    for (RegionEntry region : move.regions())
-      decided.add(new Proposal(region.id(), OperatorKind.LEADER, new OperatorGoal.MoveLeader(move.to().id()), reason));
-    decidedStore = move.to().id();
-    return decided.remove();
-  }
-
-  /** The rest of a move may have waited for the limit on operators, or for the end of a pause. Null: nothing is left of it. */
-  private Proposal nextDecided(ClusterView view) {
-    StoreEntry to = view.store(decidedStore);
-    for (Proposal next = decided.poll(); next != null; next = decided.poll()) {
-      RegionEntry region = view.regions().get(next.region());
-      if (region != null && to != null && view.hasRoomForLeader(to) && view.mayLead(region, to)) return next;
-    }
-    return null;
   }
 
   /** The least difference in leaders between two stores for which one is moved. */

@@ -8,12 +8,15 @@ import io.vertikv.placement.operator.Proposal;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
+import io.vertikv.placement.scheduler.SlotLeaderMoves.Move;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
@@ -21,9 +24,12 @@ import java.util.function.ToLongFunction;
  * (every peer's disk). From the store with the most, if it is above the mean by more than the tolerance, one of its hottest regions
  * goes to where the greater of the two stores' loads becomes the least: by a transfer of leadership if a replica is there
  * already, else by a move. If nothing makes it less, nothing happens: one region that is too hot for any store has to be split.
+ * The leaders of one slot move together, unless {@link SlotLeaderMoves} lets the slot be divided.
  */
 public final class HotRegions implements Scheduler {
   private static final int CANDIDATES = 16;
+
+  private final DecidedTransfers decided = new DecidedTransfers(OperatorKind.HOT);
 
   @Override
   public SchedulerName name() { return SchedulerName.HOT_REGIONS; }
@@ -31,9 +37,13 @@ public final class HotRegions implements Scheduler {
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
     if (view.operators().full(OperatorKind.HOT, view.config())) return tally.none(name(), Reason.OPERATOR_LIMIT);
-    if (view.layout().plan().isGathered()) return tally.none(name(), Reason.NOTHING_TO_DO);
-    Proposal leader = new Pass(view, tally, true).propose();
-    return leader != null ? leader : new Pass(view, tally, false).propose();
+    if (view.layout().plan().isGathered()) {
+      decided.clear();
+      return tally.none(name(), Reason.NOTHING_TO_DO);
+    }
+    Proposal leader = decided.next(view);
+    if (leader == null) leader = new Pass(view, tally, decided, true).propose();
+    return leader != null ? leader : new Pass(view, tally, decided, false).propose();
   }
 
   /** The load up to which nothing is moved off a store. */
@@ -41,8 +51,14 @@ public final class HotRegions implements Scheduler {
     return meanLoad + meanLoad * view.get(PlacementSetting.HOT_TOLERANCE_PERMILLE) / 1000;
   }
 
+  /**
+   * @param transfer false: a replica moves
+   * @param peak the load of the hotter of the two stores afterwards
+   */
+  private record Relief(Move move, boolean transfer, long peak) {}
+
   /** @param leaders the load of leaders; else that of replicas */
-  private record Pass(ClusterView view, SchedulerCounts tally, boolean leaders) {
+  private record Pass(ClusterView view, SchedulerCounts tally, DecidedTransfers decided, boolean leaders) {
     private long loadOf(StoreEntry store) { return leaders ? view.leaderLoad(store) : view.peerWriteLoad(store); }
 
     private long loadOf(RegionEntry region) { return leaders ? region.load() : region.writeLoad(); }
@@ -65,40 +81,58 @@ public final class HotRegions implements Scheduler {
     }
 
     private Proposal cool(StoreEntry from, StoreEntry coolest) {
-      List<RegionEntry> hot = hottestOf(from);
+      SlotLeaderMoves slots = new SlotLeaderMoves(view, view.stores().stream().filter(view::wantsLeaders).toList());
+      List<List<RegionEntry>> hot = hottestOf(from, slots);
       if (hot.isEmpty()) return tally.none(SchedulerName.HOT_REGIONS, Reason.NO_REGION);
-      Proposal best = null;
-      long bestPeak = Long.MAX_VALUE;
-      for (RegionEntry region : hot) {
-        StoreEntry to = leaders ? follower(region) : null;
-        boolean transfer = to != null && peak(region, from, to) < loadOf(from);
-        if (!transfer) to = mayHave(region, coolest, from) ? coolest : null;
-        if (to == null) continue;
-        long peak = peak(region, from, to);
-        if (peak >= loadOf(from) || peak >= bestPeak) continue;
-        bestPeak = peak;
-        best = proposal(region, from, to, transfer);
+      Relief best = null;
+      for (List<RegionEntry> regions : hot) {
+        Relief relief = regions.size() == 1
+            ? ofRegion(regions.getFirst(), from, coolest)
+            : ofSlot(regions, from, slots);
+        if (relief != null && relief.peak < (best == null ? loadOf(from) : best.peak)) best = relief;
       }
-      return best != null ? best : tally.none(SchedulerName.HOT_REGIONS, Reason.NO_GAIN);
+      return best != null ? proposal(best, from) : tally.none(SchedulerName.HOT_REGIONS, Reason.NO_GAIN);
+    }
+
+    /** Null: no store can take the region. */
+    private Relief ofRegion(RegionEntry region, StoreEntry from, StoreEntry coolest) {
+      StoreEntry to = leaders ? follower(region) : null;
+      boolean transfer = to != null && peak(loadOf(region), from, to) < loadOf(from);
+      if (!transfer) to = mayHave(region, coolest, from) ? coolest : null;
+      return to == null ? null : new Relief(new Move(List.of(region), to), transfer, peak(loadOf(region), from, to));
+    }
+
+    /** Only a transfer, because the replicas of a slot cannot move at the same moment. Null: no store can take the slot. */
+    private Relief ofSlot(List<RegionEntry> slot, StoreEntry from, SlotLeaderMoves slots) {
+      return slots.storesFor(slot).stream().filter(to -> to.id() != from.id())
+          .min(Comparator.comparingLong(view::leaderLoad))
+          .map(to -> new Relief(new Move(slot, to), true, peak(SlotLeaderMoves.load(slot), from, to))).orElse(null);
     }
 
     /** The load of the hotter of the two afterwards. */
-    private long peak(RegionEntry region, StoreEntry from, StoreEntry to) {
-      return Math.max(loadOf(from) - loadOf(region), loadOf(to) + loadOf(region));
+    private long peak(long moved, StoreEntry from, StoreEntry to) {
+      return Math.max(loadOf(from) - moved, loadOf(to) + moved);
     }
 
-    private List<RegionEntry> hottestOf(StoreEntry store) {
+    /** The hottest regions, each with those that must move with it. A slot counts once, so that it does not hide the other regions. */
+    private List<List<RegionEntry>> hottestOf(StoreEntry store, SlotLeaderMoves slots) {
       ToLongFunction<RegionEntry> load = this::loadOf;
-      PriorityQueue<RegionEntry> most = new PriorityQueue<>(Comparator.comparingLong(load));
+      PriorityQueue<RegionEntry> hot = new PriorityQueue<>(
+          Comparator.comparingLong(load).reversed().thenComparingLong(RegionEntry::id));
       for (RegionEntry region : store.loaded()) {
         if (leaders != (region.leader().store() == store.id())) continue;
         if (loadOf(region) < view.get(PlacementSetting.HOT_LOAD_MIN) || view.busy(region)) continue;
-        if (!region.loadKnown() || !region.health().good()) continue;
-        most.add(region);
-        if (most.size() > CANDIDATES) most.remove();
+        if (region.loadKnown() && region.health().good()) hot.add(region);
       }
-      List<RegionEntry> found = new ArrayList<>(most);
-      found.sort(Comparator.comparingLong(load).reversed().thenComparingLong(RegionEntry::id));
+      List<List<RegionEntry>> found = new ArrayList<>();
+      Set<RegionEntry> covered = new HashSet<>();
+      while (!hot.isEmpty() && found.size() < CANDIDATES) {
+        RegionEntry region = hot.remove();
+        if (covered.contains(region)) continue;
+        List<RegionEntry> together = leaders ? slots.forLoad(region, store) : List.of(region);
+        covered.addAll(together);
+        if (!together.isEmpty()) found.add(together);
+      }
       return found;
     }
 
@@ -123,13 +157,15 @@ public final class HotRegions implements Scheduler {
       return targets.isolation(to, region, from.id(), levels) >= targets.isolation(from, region, from.id(), levels);
     }
 
-    private Proposal proposal(RegionEntry region, StoreEntry from, StoreEntry to, boolean transfer) {
-      OperatorGoal wish = transfer
-          ? new OperatorGoal.MoveLeader(to.id())
-          : new OperatorGoal.ReplaceReplica(from.id(), to.id(), leaders);
-      return new Proposal(region.id(), OperatorKind.HOT, wish,
-          "store " + from.id() + (leaders ? " serves " : " writes ") + kib(loadOf(from)) + ", store " + to.id() + " "
-              + kib(loadOf(to)) + ", the region " + kib(loadOf(region)));
+    private Proposal proposal(Relief relief, StoreEntry from) {
+      StoreEntry to = relief.move.to();
+      List<RegionEntry> regions = relief.move.regions();
+      String reason = "store " + from.id() + (leaders ? " serves " : " writes ") + kib(loadOf(from)) + ", store "
+          + to.id() + " " + kib(loadOf(to)) + (regions.size() == 1 ? ", the region " : ", the region's slot ")
+          + kib(regions.stream().mapToLong(this::loadOf).sum());
+      if (relief.transfer) return decided.begin(relief.move, reason);
+      return new Proposal(regions.getFirst().id(), OperatorKind.HOT,
+          new OperatorGoal.ReplaceReplica(from.id(), to.id(), leaders), reason);
     }
 
     private static String kib(long load) { return (load >> 10) + " KiB/s"; }

@@ -27,6 +27,7 @@ public final class LeaderLayout {
   private static final int DOUBLINGS_MAX = 10;
 
   private final LeadingStoreChoice choice;
+  private final OverloadedStores overloads = new OverloadedStores();
   private Succession.Plan plan;
   /** Why the leaders are spread, or the limit that gathered ones have reached. Null: neither, or nothing is decided yet. */
   private SpreadCause cause;
@@ -54,6 +55,8 @@ public final class LeaderLayout {
 
   boolean isTransferred(RegionEntry region) { return choice.isTransferred(region); }
 
+  OverloadedStores overloads() { return overloads; }
+
   /** The stores whose commits would take clearly longer than those of another store. */
   public void distant(Set<Long> stores) {
     choice.distant(stores);
@@ -76,6 +79,7 @@ public final class LeaderLayout {
   /** In each round of the schedulers, once it is known which stores are slow. */
   public void advance(ClusterView view) {
     choice.forgetEndedTransfers(view);
+    overloads.advance(view);
     List<StoreEntry> able = view.stores().stream().filter(store -> store.report() != null && view.wantsLeaders(store))
         .toList();
     Optional<SpreadCause> ruledOut = ruledOut(view);

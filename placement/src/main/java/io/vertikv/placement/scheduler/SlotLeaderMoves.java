@@ -4,8 +4,10 @@ import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.StoreEntry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,14 +19,23 @@ import java.util.TreeMap;
  * Decides, at one moment, which leaders of a slot's regions move together. A cluster client sends all commands of a slot to one node,
  * which forwards those for the regions that it does not lead.
  *
- * <p>A slot's <em>core</em> is the largest number of its regions that one store leads. The <em>cost</em> of a transfer is how many more
- * leaders its target has afterwards than its source had before. Gathering pays up to a tenth of the mean number of leaders for each
+ * <p>A slot that one store can lead is gathered there, whatever the numbers of leaders, and then moves only as a whole. The exception is a
+ * slot with more load than one store's share. Such a slot may be divided when its store is overloaded, and is gathered when its load would
+ * fit one store easily; see {@link OverloadedStores}. Between those limits it stays as it is.
+ *
+ * <p>Other slots are gathered in part. A slot's <em>core</em> is the largest number of its regions that one store leads.
+ * The <em>cost</em> of a transfer is how many more leaders its target has afterwards than its source had before.
+ * Gathering pays up to a tenth of the mean number of leaders for each
  * region that a core gains. Balancing takes a region from a core only if that saves more. So every move lowers one sum, half the squares
  * of the stores' leaders less that price for all cores, and the moves come to rest. Gathering also stays within the load that
  * {@link HotRegions} tolerates.
  */
 final class SlotLeaderMoves {
   private static final int PRICE_PART = 10;
+  /** A slot is divided only if its load exceeds the load up to which it is gathered by this part. */
+  private static final int MARGIN_PART = 4;
+  /** Regions of slots that one decision may visit. Large slots can keep the stores uneven for good, and each round would visit them all. */
+  private static final int VISITS_MAX = 1_024;
 
   /** Regions whose leaders go to one store. */
   record Move(List<RegionEntry> regions, StoreEntry to) {}
@@ -32,6 +43,7 @@ final class SlotLeaderMoves {
   private final ClusterView view;
   private final long price;
   private final long loadMax;
+  private int visitsLeft = VISITS_MAX;
 
   /** @param stores those that want leaders; at least one */
   SlotLeaderMoves(ClusterView view, List<StoreEntry> stores) {
@@ -48,21 +60,77 @@ final class SlotLeaderMoves {
 
   /** The regions that must move if balancing moves this region's leader; none: the region stays. */
   List<RegionEntry> forBalance(RegionEntry region, StoreEntry from, StoreEntry to) {
-    List<RegionEntry> slot = view.regions().ofSameSlot(region);
+    List<RegionEntry> slot = slotOfMovable(region);
+    if (slot.size() <= 1) return slot;
     Map<Long, Integer> led = ledByStore(slot);
+    if (led.size() > 1 && awaitsGathering(slot)) return List.of();
     if (led.get(from.id()) == 1 || led.get(from.id()) < core(led)) return List.of(region);
     List<RegionEntry> together = slot.stream().filter(each -> each.leader().store() == from.id()).toList();
     long gap = view.leaders(from) - view.leaders(to);
     boolean cools = isCold(together) || view.leaderLoad(to) + load(together) <= view.leaderLoad(from);
     if (together.size() < gap && cools && together.stream().allMatch(each -> !view.busy(each) && canLead(to, each)))
       return together;
-    return gap - 1 > price ? List.of(region) : List.of();
+    return gap - 1 > price && (led.size() > 1 || mayBeDivided(slot, from)) ? List.of(region) : List.of();
+  }
+
+  /** The regions that must move if this region's leader moves because of its load; none: the region stays. */
+  List<RegionEntry> forLoad(RegionEntry region, StoreEntry from) {
+    List<RegionEntry> slot = slotOfMovable(region);
+    if (slot.size() <= 1) return slot;
+    if (ledByStore(slot).size() > 1) return awaitsGathering(slot) ? List.of() : List.of(region);
+    if (mayBeDivided(slot, from)) return List.of(region);
+    return slot.stream().anyMatch(view::busy) ? List.of() : slot;
+  }
+
+  /** The stores that can take the leaders of all these regions. One unhealthy replica elsewhere does not matter, as after a failover. */
+  List<StoreEntry> storesFor(List<RegionEntry> regions) {
+    return regions.getFirst().peers().list().stream().map(peer -> view.store(peer.store()))
+        .filter(store -> view.hasRoomForLeader(store) && regions.stream().allMatch(each -> hasFitVoter(store, each)))
+        .toList();
+  }
+
+  /** The regions of the region's slot that schedulers may move; none: this region stays. */
+  private List<RegionEntry> slotOfMovable(RegionEntry region) {
+    if (view.regions().slotOf(region) == RegionSlots.NO_SLOT) return List.of(region);
+    if (visitsLeft <= 0) return List.of();
+    List<RegionEntry> slot = view.regions().ofSameSlot(region);
+    visitsLeft -= slot.size();
+    if (slot.size() == 1) return slot;
+    return view.layout().isTransferred(region) ? List.of() : withoutTransferred(slot);
+  }
+
+  /** A region that an operator has moved stays where it is, and draws no other region after it. */
+  private List<RegionEntry> withoutTransferred(List<RegionEntry> slot) {
+    return slot.stream().filter(region -> !view.layout().isTransferred(region)).toList();
+  }
+
+  /** Whether one store is about to lead this divided slot, which may also be on its way from one store to another. */
+  private boolean awaitsGathering(List<RegionEntry> slot) {
+    return (fitsOneStore(slot) || slot.stream().anyMatch(view::busy)) && !storesFor(slot).isEmpty();
+  }
+
+  private boolean fitsOneStore(List<RegionEntry> slot) {
+    return load(slot) <= loadMax
+        || view.layout().overloads().fitOneStore(ledByStore(slot).keySet().stream().map(view::store).toList(), view);
+  }
+
+  private boolean mayBeDivided(List<RegionEntry> slot, StoreEntry leading) {
+    return load(slot) > loadMax + loadMax / MARGIN_PART && view.layout().overloads().needsRelief(leading, view);
   }
 
   /** The move that makes the slot's core the largest; of equals, the shortest. Null: no move enlarges the core. */
-  Move gathering(List<RegionEntry> slot) {
-    if (slot.stream().anyMatch(view::busy)) return null;
+  Move gathering(List<RegionEntry> regionsOfSlot) {
+    List<RegionEntry> slot = withoutTransferred(regionsOfSlot);
     Map<Long, Integer> led = ledByStore(slot);
+    if (led.size() <= 1 || slot.stream().anyMatch(view::busy)) return null;
+    List<StoreEntry> able = fitsOneStore(slot) ? storesFor(slot) : List.of();
+    if (able.isEmpty()) return partialGathering(slot, led);
+    StoreEntry to = Collections.max(able, Comparator.comparingInt((StoreEntry store) -> led.getOrDefault(store.id(), 0))
+        .thenComparingLong(store -> -view.leaders(store)));
+    return new Move(slot.stream().filter(region -> region.leader().store() != to.id()).toList(), to);
+  }
+
+  private Move partialGathering(List<RegionEntry> slot, Map<Long, Integer> led) {
     Map<Long, List<RegionEntry>> followed = new TreeMap<>();
     for (RegionEntry region : slot) {
       for (RegionPeer peer : region.peers().list()) {
@@ -109,13 +177,18 @@ final class SlotLeaderMoves {
   }
 
   private boolean canLead(StoreEntry store, RegionEntry region) {
+    return region.health().good() && hasFitVoter(store, region);
+  }
+
+  private boolean hasFitVoter(StoreEntry store, RegionEntry region) {
     RegionPeer peer = region.peers().onStore(store.id());
-    return peer != null && peer.role() == PeerRole.VOTER && region.health().good() && view.mayLead(region, store);
+    return peer != null && peer.role() == PeerRole.VOTER && region.health().good(peer.id())
+        && view.mayLead(region, store);
   }
 
   private boolean isCold(List<RegionEntry> regions) { return load(regions) < view.get(PlacementSetting.HOT_LOAD_MIN); }
 
-  private static long load(List<RegionEntry> regions) { return regions.stream().mapToLong(RegionEntry::load).sum(); }
+  static long load(List<RegionEntry> regions) { return regions.stream().mapToLong(RegionEntry::load).sum(); }
 
   private static Map<Long, Integer> ledByStore(List<RegionEntry> slot) {
     Map<Long, Integer> led = new HashMap<>();

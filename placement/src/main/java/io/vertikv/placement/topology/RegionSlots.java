@@ -9,6 +9,6 @@ public interface RegionSlots {
   /** For keys without slots. */
   RegionSlots NONE = _ -> NO_SLOT;
 
-  /** The slot that the region counts for, or {@link #NO_SLOT}, also for a region that is larger than a slot. */
+  /** The slot that the region counts for, or {@link #NO_SLOT}, also for a region of several whole slots. */
   int of(RegionDescriptor region);
 }

@@ -39,6 +39,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.DoubleFunction;
+import java.util.function.LongFunction;
 
 /**
  * Stores and regions in virtual time, which do what the driver under test orders and report what has become of it. Everything is
@@ -81,6 +82,8 @@ public final class SimulatedCluster {
   Succession.Plan heardPlan = Succession.Plan.SPREAD;
   /** By store, from the share of the regions that it leads. */
   DoubleFunction<StoreUsage> usage = _ -> StoreUsage.NONE;
+  /** If set, it replaces {@link #usage}: by store, from the bytes that are read each second in the regions that it leads. */
+  LongFunction<StoreUsage> usageOfReads;
   long transfers;
   long adds;
   long removes;
@@ -301,9 +304,14 @@ public final class SimulatedCluster {
     long full = used.getOrDefault(store, 0L) + otherFiles.getOrDefault(store, 0L);
     int peers = state.stores().get(store).life() == StoreLife.REMOVING ? peersOf(store) : 1;
     driver.heard(new StoreReport(store, new StoreReport.Disk(capacity, full, Math.max(0, capacity - full)), peers,
-        led.getOrDefault(store, 0), new StoreReport.Condition(slowScores.getOrDefault(store, 1), 0, 1,
-            usage.apply((double) led.getOrDefault(store, 0) / Math.max(1, regions.size())))),
+        led.getOrDefault(store, 0), new StoreReport.Condition(slowScores.getOrDefault(store, 1), 0, 1, usageOf(store))),
         now);
+  }
+
+  private StoreUsage usageOf(long store) {
+    if (usageOfReads == null) return usage.apply((double) led.getOrDefault(store, 0) / Math.max(1, regions.size()));
+    return usageOfReads.apply(regions.values().stream().filter(region -> region.leaderStore() == store)
+        .mapToLong(region -> region.readPerSecond).sum());
   }
 
   private int peersOf(long store) {

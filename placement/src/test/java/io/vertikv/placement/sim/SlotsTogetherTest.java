@@ -1,22 +1,30 @@
 package io.vertikv.placement.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.driver.StoreStatus;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.report.RegionDescriptor;
+import io.vertikv.placement.report.StoreUsage;
+import io.vertikv.placement.report.Traffic;
 import io.vertikv.placement.rule.LabelConstraint;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.Feature;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,18 +135,138 @@ class SlotsTogetherTest {
     assertEquals(0, cluster.adds);
   }
 
-  @Test
-  void aSlotThatWouldOverloadOneStoreIsSpread() {
+  /** Three stores with spread leaders, whose loops are full at reads of 100 MiB a second. The first regions are one slot. */
+  private void startSmallCluster(int regions, int ofSlot) {
     cluster.addStores(3);
-    cluster.addRegions(12, _ -> new long[]{1, 2, 3});
-    useSlotsOf(11);
+    cluster.allServing();
+    cluster.addRegions(regions, region -> rotated(new long[]{1, 2, 3}, region));
+    cluster.slots = region -> number(region) < ofSlot ? 0 : RegionSlots.NO_SLOT;
+    cluster.apply(new ClusterCommand.RaiseVersion(Feature.GATHERED_LEADERS.since(), new TreeSet<>(Set.of(1L, 2L, 3L))));
+    cluster.apply(new ClusterCommand.Configure(0, Map.of(PlacementSetting.GATHER_LEADERS, 0L)));
+    cluster.usageOfReads = bytes -> new StoreUsage((int) Math.min(StoreUsage.FULL, (10 * bytes) >> 20), 0, 0,
+        Traffic.NONE);
+    cluster.reportEvery(10_000);
     cluster.lead();
+  }
+
+  private List<SimulatedRegion> regions(int first, int end) {
+    return List.copyOf(cluster.regions()).subList(first, end);
+  }
+
+  private List<Long> leadingStores(int first, int end) {
+    return regions(first, end).stream().map(SimulatedRegion::leaderStore).distinct().toList();
+  }
+
+  /** Lasts until placement knows the new load, and has reacted. */
+  private void read(int first, int end, long mibOfAll) {
+    for (SimulatedRegion region : regions(first, end)) region.readPerSecond = (mibOfAll << 20) / (end - first);
+    cluster.run(HOUR / 10);
     comeToRest();
-    assertEven(leaders(), 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 6, 11, 16})
+  void aSlotOfAnySizeHasOneStoreInASmallClusterAlsoAfterAFailover(int ofSlot) {
+    startSmallCluster(16, ofSlot);
+    comeToRest();
+    assertEquals(1, leadingStores(0, ofSlot).size());
+    assertEquals(Math.max(6, ofSlot), leaders().max());
+    long failed = leadingStores(0, ofSlot).getFirst();
+    cluster.kill(failed);
+    cluster.handOver(regions(0, 1).getFirst(), failed == 3 ? 2 : 3);
+    comeToRest();
+    assertEquals(1, leadingStores(0, ofSlot).size());
+    cluster.revive(failed);
+    comeToRest();
+    assertEquals(1, leadingStores(0, ofSlot).size());
+    assertEquals(Math.max(6, ofSlot), leaders().max());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aSlotWithAllTheLoadIsDividedOnlyByAnOverloadAndGatheredOnlyAtALowLoad(long gatherLeaders) {
+    startSmallCluster(16, 6);
+    cluster.apply(new ClusterCommand.Configure(0, Map.of(PlacementSetting.GATHER_LEADERS, gatherLeaders)));
+    read(0, 6, 60);
+    assertEquals(1, leadingStores(0, 6).size());
+    read(0, 6, 120);
+    assertEquals(3, leadingStores(0, 6).size());
+    assertEven(even(store -> store.share().leaderLoad()), 0.1);
+    read(0, 6, 60);
+    assertEquals(3, leadingStores(0, 6).size());
+    read(0, 6, 30);
+    assertEquals(1, leadingStores(0, 6).size());
   }
 
   @Test
-  void theHotRegionsOfOneSlotAreSpreadAndStaySo() {
+  void anOverloadedStoreKeepsASlotWithinItsShareAndGivesOtherRegionsAway() {
+    startSmallCluster(60, 20);
+    read(20, 60, 180);
+    read(0, 20, 75);
+    assertEquals(1, leadingStores(0, 20).size());
+    assertEven(even(store -> store.share().leaderLoad()), 0.2);
+  }
+
+  @Test
+  void hotSlotsMoveAsAWholeAlsoIfTheyHaveMoreRegionsThanMayMoveAtOnce() {
+    cluster.addStores(3);
+    cluster.addRegions(9 * 40, region -> rotated(new long[]{1, 2, 3}, region / 120));
+    useSlotsOf(40);
+    cluster.reportEvery(10_000);
+    cluster.lead();
+    for (SimulatedRegion region : regions(0, 120)) region.readPerSecond = 1 << 20;
+    comeToRest();
+    assertEquals(0, forwarded(40));
+    assertEven(even(store -> store.share().leaderLoad()), 0.01);
+    assertEven(leaders(), 0);
+    assertEquals(4 * 40, cluster.transfers);
+  }
+
+  @Test
+  void aRegionThatAnOperatorHasMovedStaysAndDrawsNoOthers() {
+    startSmallCluster(16, 5);
+    comeToRest();
+    long before = leadingStores(0, 5).getFirst();
+    long chosen = before % 3 + 1;
+    cluster.driver().submit(regions(0, 1).getFirst().region.id(), new OperatorGoal.MoveLeader(chosen), "test",
+        cluster.now());
+    comeToRest();
+    assertEquals(List.of(chosen), leadingStores(0, 1));
+    assertEquals(List.of(before), leadingStores(1, 5));
+  }
+
+  @Test
+  void aSlotLeavesASlowStoreAndIsNotDividedWhenThatStoreGetsLeadersAgain() {
+    startSmallCluster(18, 18);
+    useSlotsOf(6);
+    cluster.lead();
+    comeToRest();
+    cluster.slowScore(1, 100);
+    comeToRest();
+    assertFalse(leadingStores(0, 18).contains(1L));
+    assertEquals(0, forwarded(6));
+    long transfers = cluster.transfers;
+    cluster.slowScore(1, 1);
+    comeToRest();
+    assertEven(leaders(), 0);
+    assertEquals(transfers + 6, cluster.transfers);
+  }
+
+  @Test
+  void largeSlotsThatKeepTenThousandRegionsUnevenCostFewVisits() {
+    cluster.addStores(3);
+    cluster.addRegions(10_000, region -> rotated(new long[]{1, 2, 3}, region / 250));
+    useSlotsOf(250);
+    cluster.lead();
+    comeToRest();
+    assertEquals(0, cluster.transfers);
+    slotsLookedUp = 0;
+    cluster.run(1_000);
+    assertTrue(slotsLookedUp < 1_500, slotsLookedUp + " look-ups");
+  }
+
+  @Test
+  void whileStoresReportNoUsageTheHotRegionsOfOneSlotAreSpreadAndStaySo() {
     cluster.addStores(3);
     addSlots(100, 3, true);
     for (SimulatedRegion region : cluster.regions())

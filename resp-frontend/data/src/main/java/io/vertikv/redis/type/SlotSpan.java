@@ -36,10 +36,17 @@ public record SlotSpan(long start, long end) {
   /** Of a span that is not empty. */
   public int lastSlot() { return (int) ((end - 1) / POSITIONS); }
 
-  /** The slot that has most of this span. Empty if the span is larger than a slot, or lies outside database 0. */
+  /**
+   * The slot that has most of this span. A span that is larger than a slot counts for the slot at its edge of which it has the larger part,
+   * as the first and the last region of a large hash tag do. Empty if it has only whole slots, or lies outside database 0.
+   */
   public OptionalInt mainSlot() {
-    if (end == 0 || start == END || end - start > POSITIONS) return OptionalInt.empty();
-    return OptionalInt.of((int) ((start + end) / 2 / POSITIONS));
+    if (end == 0 || start == END) return OptionalInt.empty();
+    if (end - start <= POSITIONS) return OptionalInt.of((int) ((start + end) / 2 / POSITIONS));
+    long firstPart = positionsIn(firstSlot()) % POSITIONS;
+    long lastPart = positionsIn(lastSlot()) % POSITIONS;
+    if (firstPart == 0 && lastPart == 0) return OptionalInt.empty();
+    return OptionalInt.of(firstPart >= lastPart ? firstSlot() : lastSlot());
   }
 
   /** How many positions of the slot lie in this span. */

@@ -18,13 +18,22 @@ class SlotSpanTest {
   private static SlotSpan span(byte[] start, byte[] end) { return SlotSpan.of(new KeyRange(start, end)); }
 
   @Test
-  void aRangeCountsForTheSlotThatHasMostOfItUnlessItIsLargerThanASlot() {
+  void aRangeCountsForTheSlotThatHasMostOfIt() {
     assertEquals(OptionalInt.of(7), SlotSpan.of(RedisKeys.slot(0, 7)).mainSlot());
     assertEquals(OptionalInt.of(7), span(quarter(7, 2), quarter(8, 1)).mainSlot());
     assertEquals(OptionalInt.of(8), span(quarter(7, 3), quarter(8, 2)).mainSlot());
     assertEquals(OptionalInt.of(0), span(EDGE, quarter(0, 1)).mainSlot());
     assertEquals(OptionalInt.of(KeyHash.SLOTS - 1), span(quarter(KeyHash.SLOTS - 1, 3), EDGE).mainSlot());
-    assertEquals(OptionalInt.empty(), span(quarter(7, 2), quarter(8, 3)).mainSlot());
+  }
+
+  @Test
+  void aRangeThatIsLargerThanASlotCountsForTheSlotThatItCuts() {
+    assertEquals(OptionalInt.of(7), span(EDGE, quarter(7, 1)).mainSlot());
+    assertEquals(OptionalInt.of(7), span(quarter(7, 3), EDGE).mainSlot());
+    assertEquals(OptionalInt.of(8), span(quarter(7, 2), quarter(8, 3)).mainSlot());
+    assertEquals(OptionalInt.of(7), span(quarter(7, 1), quarter(90, 2)).mainSlot());
+    assertEquals(OptionalInt.empty(), span(quarter(7, 0), quarter(9, 0)).mainSlot());
+    assertEquals(OptionalInt.empty(), span(EDGE, EDGE).mainSlot());
   }
 
   @Test
