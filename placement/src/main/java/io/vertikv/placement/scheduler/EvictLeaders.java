@@ -52,14 +52,20 @@ public final class EvictLeaders implements Scheduler {
   private Proposal evict(StoreEntry from, ClusterView view, SchedulerCounts tally) {
     int size = from.leaders().size();
     int begin = size == 0 ? 0 : view.random().nextInt(size);
-    for (int i = 0; i < Math.min(REGIONS_TRIED, size); i++) {
+    // Regions that are already leaving are no tries, or they would end the round early. The limits on operators bound their number.
+    for (int i = 0, tried = 0; i < size && tried < REGIONS_TRIED; i++) {
       RegionEntry region = from.leaders().at((begin + i) % size);
-      StoreEntry to = view.busy(region) ? null : successor(region, view);
+      if (view.busy(region)) {
+        tally.count(name, Reason.REGION_BUSY);
+        continue;
+      }
+      tried++;
+      StoreEntry to = successor(region, view);
       if (to != null) {
         return new Proposal(region.id(), OperatorKind.EVICT, new OperatorGoal.MoveLeader(to.id()),
             "store " + from.id() + why);
       }
-      tally.count(name, view.busy(region) ? Reason.REGION_BUSY : Reason.NO_TARGET);
+      tally.count(name, Reason.NO_TARGET);
     }
     return null;
   }

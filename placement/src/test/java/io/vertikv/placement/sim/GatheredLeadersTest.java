@@ -219,6 +219,22 @@ class GatheredLeadersTest {
   }
 
   @Test
+  void aSlowStoreLosesAllLeadersAndPlacementInOneRoundAndIsNotChosenWhenTheyGatherAgain() {
+    start(64);
+    cluster.slowScore(1, 100);
+    while (cluster.transfers == 0) cluster.run(1_000);
+    assertEquals(64, cluster.transfers);
+    assertEquals(2, cluster.overview().gathersOn());
+    newPlacementLeader();
+    expectGatheredOn(2);
+    loadLoops(900);
+    expect(List.of(0L, 32L, 32L));
+    loadLoops(0);
+    expectGatheredOn(2);
+    assertEquals(3, layout().plan().successor());
+  }
+
+  @Test
   void aNewPlacementLeaderGoesOnWithAnEviction() {
     start(3_000);
     cluster.slowScore(1, 100);
