@@ -34,7 +34,9 @@ class SickTrialTest {
         "vertikv trial sick --only clock-step,hanging-disk --at leader");
     Duration generous = Duration.ofMinutes(1);
     assertTrue(SickTrial.run(plan, new SickLimits(Duration.ofSeconds(1), generous, generous, Duration.ZERO),
-        List.of(new SickTrial.Step(SickCase.CLOCK_STEP, true), new SickTrial.Step(SickCase.HANGING_DISK, true)),
+        List.of(new SickTrial.Step(SickCase.CLOCK_STEP, true, false),
+            new SickTrial.Step(SickCase.HANGING_DISK, true, false),
+            new SickTrial.Step(SickCase.HANGING_DISK, true, true)),
         new PrintWriter(System.out, true, StandardCharsets.UTF_8)));
   }
 }

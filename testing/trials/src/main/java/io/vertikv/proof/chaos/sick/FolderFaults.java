@@ -63,9 +63,12 @@ final class FolderFaults {
     run.outcomes.require(data.wrong(victim.redisPort()) == 0, "all values in the table are right");
   }
 
-  /** Asks for the transfer if it does not. The placement group is the first that a step moves. */
+  /** Asks for the transfer if it does not. The placement group is the first that a step moves, but returns to gathered leaders unless they all move. */
   private static boolean leadsPlacement(SickRun run) throws IOException, InterruptedException {
-    if (run.reports.placementLeader(run.cluster.nodes()).equals(Optional.of(run.victim()))) return true;
+    boolean leads = run.isGathered()
+        ? run.leadsAll(run.victim())
+        : run.reports.placementLeader(run.cluster.nodes()).equals(Optional.of(run.victim()));
+    if (leads) return true;
     run.reports.admin(run.victim()).step("transfer-leader", run.reports.store(run.victim()));
     return false;
   }

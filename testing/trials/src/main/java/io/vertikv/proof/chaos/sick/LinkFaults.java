@@ -25,7 +25,9 @@ final class LinkFaults {
   static void farNode(SickRun run) throws InterruptedException {
     run.allMustServe("a round trip to " + run.victim().name() + " takes " + FaultKind.LONG_ROUND_TRIP_MILLIS + " ms");
     run.cluster.links().latency(run.victim().index(), FaultKind.LONG_ROUND_TRIP_MILLIS / 2);
-    if (run.isAtLeader()) run.expectPlacementMoves();
+    // Only a node that leads regions reports its distance, and gathered leaders avoid a distant node.
+    if (run.isGathered()) run.expectLeadersMove();
+    else if (run.isAtLeader()) run.expectPlacementMoves();
     else run.expectReported(StoreCondition.FAR_FROM_PLACEMENT, List.of(run.victim()));
     run.hold();
     run.cluster.links().heal();

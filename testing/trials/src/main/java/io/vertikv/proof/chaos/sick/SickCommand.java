@@ -16,8 +16,9 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial sick}. */
 @Command(name = "sick", header = "Make one node, link or clock sick, and check that the cluster goes on serving.",
-    description = "Each case runs under load, with its fault at the placement leader and at another node. It prints "
-        + "the longest gap in service, the verdict on the clients' history, and how soon the cluster reacted.")
+    description = "Each case runs under load, with its fault at the placement leader and at another node, and with "
+        + "gathered and with spread leaders. It prints the longest gap in service, the verdict on the clients' "
+        + "history, and how soon the cluster reacted.")
 public final class SickCommand extends ClusterTrialCommand {
   private static final Duration REACTION_MAX = Duration.ofSeconds(30);
   /** By default the background check takes a week for all files. */
@@ -31,6 +32,11 @@ public final class SickCommand extends ClusterTrialCommand {
   @Option(names = "--at", paramLabel = "NODES", split = ",", defaultValue = "leader,other",
       description = "Where the fault is: at the placement leader, at another node, or both. Default: ${DEFAULT-VALUE}.")
   private List<String> at;
+
+  @Option(names = "--leaders", paramLabel = "LAYOUTS", split = ",", defaultValue = "gathered,spread",
+      description = "With gathered leaders, the placement leader leads all regions; that needs as many replicas as "
+          + "nodes. The cases overload and latency always run with spread leaders. Default: ${DEFAULT-VALUE}.")
+  private List<String> leaders;
 
   @Option(names = "--seconds", paramLabel = "S", defaultValue = "15",
       description = "How long each fault lasts at least. Default: ${DEFAULT-VALUE}.")
@@ -51,16 +57,31 @@ public final class SickCommand extends ClusterTrialCommand {
     check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
     for (String place : at)
       check(List.of("leader", "other").contains(place), "--at = " + place + ": must be leader or other");
-    List<SickTrial.Step> steps = new ArrayList<>();
-    for (SickCase each : only.isEmpty() ? SickCase.OF_ONE_NODE : only.stream().map(this::named).toList()) {
-      for (String place : SickCase.OF_ONE_NODE.contains(each) ? at : List.of("other"))
-        steps.add(new SickTrial.Step(each, place.equals("leader")));
-    }
-    TrialPlan plan = plan(WorkloadKind.BASIC, "sick%s --at %s --seconds %d --gap-seconds %d --minutes %s".formatted(
-        only.isEmpty() ? "" : " --only " + String.join(",", only), String.join(",", at), seconds, gapSeconds, minutes));
+    for (String layout : leaders)
+      check(List.of("gathered", "spread").contains(layout), "--leaders = " + layout + ": must be gathered or spread");
+    List<SickTrial.Step> steps = steps(only.isEmpty() ? SickCase.OF_ONE_NODE : only.stream().map(this::named).toList(),
+        at, leaders);
+    TrialPlan plan = plan(WorkloadKind.BASIC,
+        "sick%s --at %s --leaders %s --seconds %d --gap-seconds %d --minutes %s".formatted(
+            only.isEmpty() ? "" : " --only " + String.join(",", only), String.join(",", at), String.join(",", leaders),
+            seconds, gapSeconds, minutes));
     SickLimits limits = new SickLimits(Duration.ofSeconds(seconds), Duration.ofSeconds(gapSeconds), REACTION_MAX,
         Duration.ofMillis((long) (minutes * TimeUnit.MINUTES.toMillis(1))));
     return finish(plan, SickTrial.run(plan.with(QUICK_CHECKS), limits, steps, out));
+  }
+
+  /** The steps of one layout follow each other, so that they can share a cluster. */
+  static List<SickTrial.Step> steps(List<SickCase> cases, List<String> places, List<String> layouts) {
+    List<SickTrial.Step> steps = new ArrayList<>();
+    for (String layout : layouts) {
+      for (SickCase each : cases.stream().filter(SickCase.OF_ONE_NODE::contains).toList()) {
+        for (String place : places)
+          steps.add(new SickTrial.Step(each, place.equals("leader"), layout.equals("gathered")));
+      }
+    }
+    for (SickCase each : cases)
+      if (!SickCase.OF_ONE_NODE.contains(each)) steps.add(new SickTrial.Step(each, false, false));
+    return steps;
   }
 
   private SickCase named(String name) {

@@ -38,6 +38,8 @@ final class SickRun {
   private static final Duration LOAD_BEFORE_FAULT = Duration.ofSeconds(1);
   private static final Duration PROBE_PAUSE = Duration.ofMillis(500);
   private static final Duration SPREAD_MAX = Duration.ofSeconds(20);
+  /** Longer than placement pauses before it gathers leaders that have moved away. */
+  private static final Duration RETURN_WATCHED = Duration.ofSeconds(10);
   /** A store counts as slow for minutes after its fault, and a refused store is reported until it is replaced. */
   private static final Set<String> LASTING = Set.of(StoreCondition.SLOW.label(),
       StoreCondition.DATA_ROLLED_BACK.label());
@@ -48,6 +50,9 @@ final class SickRun {
   final Outcomes outcomes;
   private ChaosNode victim;
   private boolean atLeader;
+  private boolean gathered;
+  /** The fault must cost the victim all its leaders. */
+  private boolean leadersLeave;
   private ServiceProbes service;
   private List<ChaosNode> healthy;
   private long faultNanos;
@@ -62,9 +67,11 @@ final class SickRun {
   /** True when all held. */
   boolean run(SickTrial.Step step, TrialPlan plan) throws InterruptedException {
     atLeader = step.atLeader();
+    gathered = step.gathered();
     try (outcomes) {
       prepare("the keys of the previous case are deleted", this::flush);
-      if (!Outcomes.await(SPREAD_MAX, this::spreadLeaders)) outcomes.note("the leaders are not spread evenly");
+      if (!gathered && !Outcomes.await(SPREAD_MAX, this::spreadLeaders))
+        outcomes.note("the leaders are not spread evenly");
       underLoad(step.sickCase(), plan);
     } catch (IOException | TrialFailed failed) {
       outcomes.require(false, "the case runs to its end: " + failed);
@@ -79,7 +86,7 @@ final class SickRun {
       service = probes;
       prepare("all keys are served", () -> service.awaitAllServed(limits.gapMax()));
       Thread.sleep(LOAD_BEFORE_FAULT);
-      prepare("placement has a leader", this::chooseVictim);
+      prepare(gathered ? "one node leads placement and all regions" : "placement has a leader", this::chooseVictim);
       sickCase.play(this);
       if (victim.isExpected()) service.faultEnds();
       service.awaitAllServed(limits.gapMax());
@@ -143,7 +150,12 @@ final class SickRun {
   private boolean chooseVictim() throws IOException, InterruptedException {
     Optional<ChaosNode> leader = reports.placementLeader(cluster.nodes());
     leader.ifPresent(found -> victim = atLeader ? found : after(found));
-    return leader.isPresent();
+    return leader.isPresent() && (!gathered || leadsAll(leader.get()));
+  }
+
+  /** Whether the node leads placement and all regions. */
+  boolean leadsAll(ChaosNode node) throws IOException, InterruptedException {
+    return reports.groups(cluster.nodes()).stream().allMatch(group -> group.leaderStore() == reports.store(node));
   }
 
   private boolean isWell() throws IOException, InterruptedException {
@@ -166,6 +178,8 @@ final class SickRun {
   ChaosNode victim() { return victim; }
 
   boolean isAtLeader() { return atLeader; }
+
+  boolean isGathered() { return gathered; }
 
   /** The next node. After the victim, that is never the node that led placement before the fault. */
   ChaosNode after(ChaosNode node) {
@@ -217,6 +231,7 @@ final class SickRun {
   }
 
   void expectLeadersMove() {
+    leadersLeave = true;
     if (atLeader) expectPlacementMoves();
     expect("other nodes lead all regions", () -> reports.groups(others()).stream()
         .allMatch(group -> group.placement()
@@ -227,9 +242,15 @@ final class SickRun {
   void hold() throws InterruptedException {
     TimeUnit.NANOSECONDS.sleep(faultNanos + limits.fault().toNanos() - System.nanoTime());
     outcomes.awaitExpected();
+    if (gathered && leadersLeave)
+      outcomes.require(!Outcomes.await(RETURN_WATCHED, this::victimLeads), "no leader returns to the sick node");
     outcomes.require(Outcomes.await(limits.gapMax(), this::sentinelNamesReadyNode),
         "Sentinel names a ready node");
     outcomes.require(service.awaitAllServed(limits.gapMax()), "all keys are served while the fault lasts");
+  }
+
+  private boolean victimLeads() throws IOException, InterruptedException {
+    return reports.groups(others()).stream().anyMatch(group -> group.leaderStore() == reports.store(victim));
   }
 
   private boolean sentinelNamesReadyNode() throws IOException, InterruptedException {

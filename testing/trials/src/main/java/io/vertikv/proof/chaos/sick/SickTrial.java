@@ -13,14 +13,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
-/** Runs the cases one after another on one cluster. A case that fails or leaves a lasting effect ends that cluster. */
+/** Runs the cases one after another on one cluster. A case that fails, leaves a lasting effect or needs the other layout ends that cluster. */
 final class SickTrial {
-  /** @param atLeader the victim is the placement leader */
-  record Step(SickCase sickCase, boolean atLeader) {
+  /**
+   * @param atLeader the victim is the placement leader, and with gathered leaders it leads all regions too
+   * @param gathered placement has its default settings; false: the leaders are made to spread
+   */
+  record Step(SickCase sickCase, boolean atLeader, boolean gathered) {
     @Override
     public String toString() {
-      if (!SickCase.OF_ONE_NODE.contains(sickCase)) return sickCase.option();
-      return sickCase.option() + (atLeader ? " at the placement leader" : " at another node");
+      String layout = gathered ? " with gathered leaders" : " with spread leaders";
+      if (!SickCase.OF_ONE_NODE.contains(sickCase)) return sickCase.option() + layout;
+      return sickCase.option() + (atLeader ? " at the placement leader" : " at another node") + layout;
     }
   }
 
@@ -53,8 +57,9 @@ final class SickTrial {
           plan.settings())) {
         if (library.isPresent()) cluster.preloadFaults(library.get());
         cluster.start();
-        cluster.spreadLeaders();
-        runUntilOneFails(cluster, folder);
+        boolean gathered = steps.element().gathered();
+        if (!gathered) cluster.spreadLeaders();
+        runUntilOneFails(cluster, gathered, folder);
       }
     }
     out.println(failed.isEmpty()
@@ -74,9 +79,9 @@ final class SickTrial {
     }
   }
 
-  private void runUntilOneFails(ChaosCluster cluster, Path folder) throws InterruptedException {
+  private void runUntilOneFails(ChaosCluster cluster, boolean gathered, Path folder) throws InterruptedException {
     try (ClusterReports reports = new ClusterReports(cluster)) {
-      while (!steps.isEmpty()) {
+      while (!steps.isEmpty() && steps.element().gathered() == gathered) {
         Step step = steps.remove();
         out.println(step + " (" + folder.getFileName() + ")");
         SickRun run = new SickRun(cluster, reports, limits, line -> out.println("  " + line));
