@@ -76,6 +76,7 @@ public final class PlacementWire {
   private static final int NAME_WANTED = 9;
   private static final int ON_TIMELINE = 10;
   private static final int OFF_TIMELINE = 11;
+  /** The leaders are gathered, or were and their store still serves. */
   private static final int GATHERED = 12;
 
   private PlacementWire() {}
@@ -160,11 +161,11 @@ public final class PlacementWire {
   }
 
   private static void write(PlacementAnswer.OfStore of, ByteWriter out) {
-    int what = of.plan().isGathered() ? GATHERED : of.waitsFor().isEmpty() ? OF_STORE : NOT_READY;
+    int what = of.plan().lastLeading() != 0 ? GATHERED : of.waitsFor().isEmpty() ? OF_STORE : NOT_READY;
     AnswerCodec.write(of.answer(), out.u8(what).u64(of.term()));
     out.u64(of.keepFrom());
     if (what != OF_STORE) out.text(of.waitsFor());
-    if (what == GATHERED) out.u64(of.plan().leading()).u64(of.plan().successor());
+    if (what == GATHERED) out.u64(of.plan().leading()).u64(of.plan().successor()).u64(of.plan().lastLeading());
   }
 
   public static PlacementAnswer answer(byte[] bytes) {
@@ -174,7 +175,7 @@ public final class PlacementWire {
     PlacementAnswer answer = switch (what) {
       case OF_STORE, NOT_READY, GATHERED -> new PlacementAnswer.OfStore(in.u64(), AnswerCodec.storeAnswer(in), in.u64(),
           what == OF_STORE ? "" : in.text(),
-          what == GATHERED ? new Succession.Plan(in.u64(), in.u64()) : Succession.Plan.SPREAD);
+          what == GATHERED ? new Succession.Plan(in.u64(), in.u64(), in.u64()) : Succession.Plan.SPREAD);
       case NAME_WANTED -> new PlacementAnswer.NameWanted();
       case OF_REGIONS -> new PlacementAnswer.OfRegions(in.u64(), list(in, AnswerCodec::regionAnswer));
       case ROUTES -> new PlacementAnswer.Routes(in.u64(), in.u64(), ledRegions(in));

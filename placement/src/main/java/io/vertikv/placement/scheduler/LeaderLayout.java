@@ -28,7 +28,10 @@ public final class LeaderLayout {
 
   private final LeadingStoreChoice choice;
   private final OverloadedStores overloads = new OverloadedStores();
+  private final LongUnaryOperator startMillis;
   private Succession.Plan plan;
+  /** When the process of the last leading store had started, as {@link StartedStores#startMillis} said while that store was leading. */
+  private long leadingStartMillis = Long.MIN_VALUE;
   /** Why the leaders are spread, or the limit that gathered ones have reached. Null: neither, or nothing is decided yet. */
   private SpreadCause cause;
   /** Since when the load has called for the other layout; empty: it does not. */
@@ -42,6 +45,7 @@ public final class LeaderLayout {
    * @param startMillis by store: when its process has started
    */
   public LeaderLayout(Succession.Plan heard, LongUnaryOperator startMillis, long now) {
+    this.startMillis = startMillis;
     plan = heard;
     choice = new LeadingStoreChoice(heard, startMillis, now);
   }
@@ -83,10 +87,20 @@ public final class LeaderLayout {
     List<StoreEntry> able = view.stores().stream().filter(store -> store.report() != null && view.wantsLeaders(store))
         .toList();
     Optional<SpreadCause> ruledOut = ruledOut(view);
-    if (ruledOut.isPresent()) change(Succession.Plan.SPREAD, ruledOut.get());
+    if (ruledOut.isPresent()) change(plan.spread(), ruledOut.get());
     else if (able.isEmpty()) changeSinceMillis = OptionalLong.empty();
     else if (plan.isGathered()) whileGathered(able, view);
     else whileSpread(able, view);
+    forgetLastLeadingIfLost(view);
+  }
+
+  /** Sentinel names the last leading store. Its clients leave that store when it is lost, and must not be moved back when it returns. */
+  private void forgetLastLeadingIfLost(ClusterView view) {
+    if (plan.lastLeading() == 0) return;
+    StoreEntry store = view.store(plan.lastLeading());
+    long started = startMillis.applyAsLong(plan.lastLeading());
+    if (plan.isGathered()) leadingStartMillis = started;
+    else if (store == null || !view.wantsLeaders(store) || started != leadingStartMillis) plan = Succession.Plan.SPREAD;
   }
 
   /** Goes by the record alone. A new placement leader does not know for how long a store has been down, and must decide the same. */
@@ -112,7 +126,7 @@ public final class LeaderLayout {
     boolean mistaken = gatheredMillis.isPresent()
         && view.now() - gatheredMillis.getAsLong() < MISTAKE_SPREAD_TIMES * waitMillis(view);
     doublings = mistaken ? Math.min(DOUBLINGS_MAX, doublings + 1) : 0;
-    change(Succession.Plan.SPREAD, cause);
+    change(plan.spread(), cause);
   }
 
   private void whileSpread(List<StoreEntry> able, ClusterView view) {

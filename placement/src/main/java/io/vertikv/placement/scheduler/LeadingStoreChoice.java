@@ -67,7 +67,7 @@ final class LeadingStoreChoice {
   /** @param able the stores that can take leaders; at least one */
   Succession.Plan choose(List<StoreEntry> able, ClusterView view) {
     List<StoreEntry> candidates = candidates(able, view);
-    StoreEntry incumbent = among(candidates, last.leading());
+    StoreEntry incumbent = among(candidates, last.lastLeading());
     boolean lost = incumbent == null && last.isGathered();
     if (lost) incumbent = among(candidates, last.successor());
     StoreEntry leading = leading(incumbent, candidates, view);

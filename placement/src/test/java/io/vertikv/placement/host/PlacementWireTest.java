@@ -95,10 +95,12 @@ class PlacementWireTest {
         new PlacementAnswer.OfStore(9, StoreAnswer.REMOVED, 7, "", Succession.Plan.SPREAD));
     pinned("01 08 0000000000000009 01 0000000000000007 02 6e6f",
         new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "no", Succession.Plan.SPREAD));
-    pinned("01 0c 0000000000000009 01 0000000000000007 00 0000000000000002 0000000000000003",
+    pinned("01 0c 0000000000000009 01 0000000000000007 00 0000000000000002 0000000000000003 0000000000000002",
         new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "", new Succession.Plan(2, 3)));
-    pinned("01 0c 0000000000000009 01 0000000000000007 02 6e6f 0000000000000002 0000000000000000",
+    pinned("01 0c 0000000000000009 01 0000000000000007 02 6e6f 0000000000000002 0000000000000000 0000000000000002",
         new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "no", new Succession.Plan(2, 0)));
+    pinned("01 0c 0000000000000009 01 0000000000000007 00 0000000000000000 0000000000000000 0000000000000002",
+        new PlacementAnswer.OfStore(9, StoreAnswer.WELCOME, 7, "", new Succession.Plan(2, 3).spread()));
     pinned("01 09", new PlacementAnswer.NameWanted());
     pinned("01 02 0000000000000009 03 01 02" + ORDER_BYTES + "03" + DESCRIPTOR, new PlacementAnswer.OfRegions(9,
         List.of(RegionAnswer.NOTHING, new RegionAnswer.Do(ORDER), new RegionAnswer.Stale(REGION))));

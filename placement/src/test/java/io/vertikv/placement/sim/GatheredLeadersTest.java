@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three stores in three zones. The first leads all regions in the beginning. */
 class GatheredLeadersTest {
@@ -140,6 +142,36 @@ class GatheredLeadersTest {
     expectSpread(SpreadCause.LOOPS);
     loadLoops(300);
     expectGatheredOn(3);
+  }
+
+  @Test
+  void spreadLeadersKeepTheLastLeadingStoreUnderANewPlacementLeaderAndGatherThere() {
+    start(REGIONS);
+    for (int i = 0; i < REGIONS; i++) cluster.handOver(region(i), 3);
+    expectGatheredOn(3);
+    loadLoops(900);
+    expectSpread(SpreadCause.LOOPS);
+    newPlacementLeader();
+    expectSpread(SpreadCause.EARLIER);
+    assertEquals(new Plan(0, 0, 3), layout().plan());
+    loadLoops(0);
+    expectGatheredOn(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theLastLeadingStoreIsForgottenWhenItRestartsOrFallsSilent(boolean restarts) {
+    start(REGIONS);
+    cluster.reportEvery(10_000);
+    set(PlacementSetting.GATHER_LEADERS, 0);
+    expectSpread(SpreadCause.SETTING);
+    assertEquals(1, layout().plan().lastLeading());
+    if (restarts) cluster.driver().registered(1, 0, cluster.now());
+    else cluster.kill(1);
+    cluster.run(MINUTE);
+    cluster.revive(1);
+    expectSpread(SpreadCause.SETTING);
+    assertEquals(Plan.SPREAD, layout().plan());
   }
 
   @Test

@@ -8,11 +8,17 @@ import io.vertikv.raft.ElectionTurn;
  */
 public final class Succession {
   /**
-   * @param leading   0: the leaders are spread
-   * @param successor 0: no store could take over
+   * @param leading     0: the leaders are spread
+   * @param successor   0: no store could take over
+   * @param lastLeading the leading store. While the leaders are spread, the store that has led them all and has served since; 0: none
    */
-  public record Plan(long leading, long successor) {
+  public record Plan(long leading, long successor, long lastLeading) {
     public static final Plan SPREAD = new Plan(0, 0);
+
+    public Plan(long leading, long successor) { this(leading, successor, leading); }
+
+    /** The plan after the leaders have spread. */
+    public Plan spread() { return new Plan(0, 0, lastLeading); }
 
     public boolean isGathered() { return leading != 0; }
 

@@ -95,7 +95,7 @@ final class InfoServer {
     List<RedisReplication.Replica> replicas = findings.frontEnd().replication().replicas();
     lines.put("role", masters.isEmpty() && !findings.port().forReplicaClients() ? "master" : "slave");
     if (!masters.isEmpty()) masters(masters, lines);
-    else if (findings.port().forReplicaClients()) senior(findings.facts().cluster(), lines);
+    else if (findings.port().forReplicaClients()) sentinelMaster(findings.facts().cluster(), lines);
     findings.frontEnd().replication().primary()
         .ifPresent(link -> lines.put("vertikv_standby_lag_ms", link.silentMillis()));
     standbys(findings.frontEnd().replication().standbys(), lines);
@@ -138,8 +138,8 @@ final class InfoServer {
   }
 
   /** The master that SENTINEL names. */
-  private static void senior(ClusterMap map, Lines lines) {
-    lines.put("master_host", map.senior().host()).put("master_port", map.senior().port(false))
+  private static void sentinelMaster(ClusterMap map, Lines lines) {
+    lines.put("master_host", map.master().host()).put("master_port", map.master().port(false))
         .put("master_link_status", map.reachesMajority() ? "up" : "down").put("master_sync_in_progress", 0)
         .put("slave_repl_offset", map.own().offset()).put("slave_read_only", 0);
   }

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
  * @param epoch rises with every change of leaders that this node hears of
  * @param self store of the node that tells; it is among the nodes
  * @param nodes those that clients can reach, in the order of their stores
+ * @param preferredMasters the stores that {@link #master} tries in this order, before the senior
  */
-public record ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slots) {
+public record ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slots, List<Long> preferredMasters) {
   /** A leader that is not known. */
   public static final long NOBODY = 0;
 
@@ -84,9 +85,14 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slot
   }
 
   public ClusterMap {
+    preferredMasters = List.copyOf(preferredMasters);
     nodes = nodes.stream().sorted(Comparator.comparingLong(Node::store)).toList();
     if (nodes.stream().noneMatch(node -> node.store() == self))
       throw new IllegalArgumentException("store " + self + " is not among the nodes");
+  }
+
+  public ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slots) {
+    this(epoch, self, nodes, slots, List.of());
   }
 
   /** @param ranges in any order */
@@ -129,6 +135,12 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slot
     return bySeniority().getFirst();
   }
 
+  /** The node that Sentinel clients are sent to. */
+  public Node master() {
+    return preferredMasters.stream().flatMap(store -> node(store).stream()).filter(Node::reached).findFirst()
+        .orElseGet(this::senior);
+  }
+
   /**
    * The map that clients are given. With ports for cluster clients, each reachable node is the master of one of the first slots,
    * the senior of slot 0, whichever node leads them. Clients keep a map for as long as no connection fails, and know only the
@@ -142,7 +154,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slot
     for (int slot = 0; slot < Math.min(masters.size(), KeyHash.SLOTS); slot++) {
       if (slots.at(slot) != null) shown.set(slot, lend(slots.at(slot), masters.get(slot).store()));
     }
-    return new ClusterMap(epoch, self, nodes, shown.done());
+    return new ClusterMap(epoch, self, nodes, shown.done(), preferredMasters);
   }
 
   /** The store becomes the slot's master, and all other holders its replicas. */
@@ -155,7 +167,7 @@ public record ClusterMap(long epoch, long self, List<Node> nodes, SlotTable slot
 
   /** A copy of this map with an offset of 0 for every node. */
   public ClusterMap withoutOffsets() {
-    return new ClusterMap(epoch, self, nodes.stream().map(Node::withoutOffset).toList(), slots);
+    return new ClusterMap(epoch, self, nodes.stream().map(Node::withoutOffset).toList(), slots, preferredMasters);
   }
 
   /** Stores to go to for some slots. */

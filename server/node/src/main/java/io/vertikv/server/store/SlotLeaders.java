@@ -9,6 +9,7 @@ import io.vertikv.server.core.StoreLoop;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.bytes.Digest;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.route.cache.RouteMap;
@@ -98,7 +99,11 @@ final class SlotLeaders implements ReplicaObserver {
     positions.computeIfAbsent(loop, _ -> new Positions()).setTerm(replica.id(), 0);
   }
 
-  void look(RouteMap known, LongPredicate reaches) {
+  /**
+   * @param plan names the master of Sentinel clients. The successor is named as soon as the leading store is lost, so that clients move
+   *     only once
+   */
+  void look(RouteMap known, LongPredicate reaches, Succession.Plan plan) {
     slots.follow(known);
     Map<Long, Long> offsets = new HashMap<>();
     long terms = 0;
@@ -108,7 +113,8 @@ final class SlotLeaders implements ReplicaObserver {
     }
     // Below cluster version 23 routes have no terms, and only the replicas here tell of new leaders.
     long epoch = slots.versions() + Math.max(terms, slots.terms());
-    map = new ClusterMap(epoch, member.store(), nodes(offsets, reaches), slots.table());
+    map = new ClusterMap(epoch, member.store(), nodes(offsets, reaches), slots.table(),
+        List.of(plan.lastLeading(), plan.successor()));
     keepSeniority();
   }
 

@@ -151,7 +151,7 @@ public final class StoreService implements Service {
         () -> core.health().stall(reach.allLackTimestamps()).map(Readiness.Check::fail)
             .orElseGet(() -> Readiness.Check.pass("not stalled")));
     core.loops().all().forEach(each -> each.observeWith(slots));
-    slots.look(routes().map(), servingStores());
+    slots.look(routes().map(), servingStores(), core.store().succession().plan());
   }
 
   /** Opens log and engine: blocks. */
@@ -276,7 +276,7 @@ public final class StoreService implements Service {
 
   private void lookAtSlots() {
     slotsMoved = false;
-    slots.look(routes().map(), servingStores());
+    slots.look(routes().map(), servingStores(), core.store().succession().plan());
   }
 
   @Override

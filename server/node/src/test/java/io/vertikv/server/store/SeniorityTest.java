@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.group.Succession.Plan;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.txn.region.RegionRoute;
@@ -25,6 +26,7 @@ class SeniorityTest {
   private final RouteCache routes = new RouteCache();
   private final Map<Long, ClientAddress> announced = new HashMap<>();
   private final List<SlotLeaders> nodes = List.of(start(1), start(2), start(3));
+  private Plan plan = Plan.SPREAD;
 
   private SlotLeaders start(long store) {
     StoreMembership member = new StoreMembership("c", new StoreIdentity(1, store, 1), new TreeSet<>(Set.of(1L, 2L, 3L)),
@@ -43,7 +45,7 @@ class SeniorityTest {
     List<Long> seniors = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       long self = i + 1;
-      nodes.get(i).look(routes.map(), other -> self != cutOff && other != cutOff);
+      nodes.get(i).look(routes.map(), other -> self != cutOff && other != cutOff, plan);
       seniors.add(nodes.get(i).map().senior().store());
     }
     return seniors;
@@ -60,6 +62,23 @@ class SeniorityTest {
   void aNodeThatWasCutOffDoesNotBecomeTheSenior() {
     seniors(0);
     assertEquals(List.of(1L, 1L, 3L), seniors(3));
+    assertEquals(List.of(1L, 1L, 1L), seniors(0));
+  }
+
+  private List<Long> masters(long cutOff) {
+    seniors(cutOff);
+    return nodes.stream().map(node -> node.map().master().store()).toList();
+  }
+
+  @Test
+  void sentinelsMasterFollowsTheLeadingStoreAndTheSeniorDoesNot() {
+    assertEquals(List.of(1L, 1L, 1L), masters(0));
+    plan = new Plan(3, 2);
+    assertEquals(List.of(3L, 3L, 3L), masters(0));
+    assertEquals(List.of(2L, 2L, 3L), masters(3));
+    plan = new Plan(2, 3).spread();
+    assertEquals(List.of(2L, 2L, 2L), masters(0));
+    assertEquals(List.of(1L, 2L, 1L), masters(2));
     assertEquals(List.of(1L, 1L, 1L), seniors(0));
   }
 

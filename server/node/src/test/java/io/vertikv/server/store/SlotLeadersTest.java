@@ -13,6 +13,7 @@ import io.vertikv.resp.cluster.SlotTable;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.group.Succession.Plan;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
@@ -43,7 +44,7 @@ class SlotLeadersTest {
   private void put(RegionRoute... told) { routes.put(List.of(told)); }
 
   private void assertMap(long epoch, Range... ranges) {
-    slots.look(routes.map(), _ -> true);
+    slots.look(routes.map(), _ -> true, Plan.SPREAD);
     assertEquals(List.of(ranges), slots.map().ranges());
     assertEquals(epoch, slots.map().epoch());
   }
@@ -93,7 +94,7 @@ class SlotLeadersTest {
       put(route(1 + random.nextInt(30), quarter(from / 4, from % 4), quarter(to / 4, to % 4), version,
           1 + random.nextInt(3)));
       if (random.nextBoolean()) continue;
-      slots.look(routes.map(), _ -> true);
+      slots.look(routes.map(), _ -> true, Plan.SPREAD);
       RouteSlots fresh = new RouteSlots();
       fresh.follow(routes.map());
       for (int slot = 0; slot < 20; slot++) assertEquals(fresh.table().at(slot), slots.map().slots().at(slot));
@@ -113,14 +114,14 @@ class SlotLeadersTest {
     for (int leader = 3; leader < 6; leader++) {
       put(route(7, start.apply(7), start.apply(8), 1, leader));
       long before = threads.getCurrentThreadAllocatedBytes();
-      slots.look(routes.map(), _ -> true);
+      slots.look(routes.map(), _ -> true, Plan.SPREAD);
       bytes = threads.getCurrentThreadAllocatedBytes() - before;
     }
     assertTrue(bytes < 40_000, bytes + " bytes");
     SlotTable table = slots.map().slots();
     assertEquals(5, table.at(7 * (16_384 / regions)).leader());
     put(route(7, start.apply(7), start.apply(8), 1, 5).inTerm(9));
-    slots.look(routes.map(), _ -> true);
+    slots.look(routes.map(), _ -> true, Plan.SPREAD);
     assertSame(table, slots.map().slots());
   }
 }

@@ -8,6 +8,7 @@ import io.vertikv.store.bytes.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Publishes {@code +switch-master} to this node's subscribers. For one thread. */
 public final class MasterSwitches {
@@ -34,18 +35,20 @@ public final class MasterSwitches {
 
   /**
    * Any lost node counts. It may have named itself just before it stopped, and a client such as Jedis keeps that master until it is
-   * told another.
+   * told another. A move of the leaders between healthy nodes does not count, because clients would close working connections.
    */
   private static Optional<Node> replaced(ClusterMap before, ClusterMap now) {
-    if (before.senior().store() != now.senior().store()) return Optional.of(before.senior());
-    return before.nodes().stream()
+    Node master = before.master();
+    boolean hasLostRank = master.store() == before.senior().store() && master.store() != now.senior().store();
+    if (hasLostRank && master.store() != now.master().store()) return Optional.of(master);
+    return Stream.concat(Stream.of(master), before.nodes().stream())
         .filter(node -> node.reached() && now.node(node.store()).filter(Node::reached).isEmpty()).findFirst();
   }
 
   private void publish(Node old, ClusterMap now) {
     for (String name : names) {
       for (boolean overTls : List.of(false, true)) {
-        byte[] text = String.join(" ", name, address(old, overTls), address(now.senior(), overTls))
+        byte[] text = String.join(" ", name, address(old, overTls), address(now.master(), overTls))
             .getBytes(StandardCharsets.UTF_8);
         channels.publishHere(CHANNEL, text,
             (subscriber, subscription) -> subscriber.usesTls() == overTls && isWanted(subscriber, subscription));

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The cluster as a Sentinel describes it. The master is the senior, on which all nodes agree, and which stays for as long as it runs.
+ * The cluster as a Sentinel describes it. The master is the node that leads the gathered regions, or else the senior.
  * A node that reaches no majority calls the master down, so that clients ask another node.
  *
  * @param overTls the client is told ports for TLS
@@ -20,22 +20,22 @@ record SentinelView(ClusterMap map, boolean overTls) {
 
   RespReply address() {
     if (!map.reachesMajority()) return RespReply.NIL_ARRAY;
-    return RespReply.array(RespReply.bulk(map.senior().host()), RespReply.bulk(port(map.senior())));
+    return RespReply.array(RespReply.bulk(map.master().host()), RespReply.bulk(port(map.master())));
   }
 
   RespReply master(String name) {
     int others = map.nodes().size() - 1;
-    return describe(map.senior(), port(map.senior()), name, map.reachesMajority() ? "master" : "s_down,master",
+    return describe(map.master(), port(map.master()), name, map.reachesMajority() ? "master" : "s_down,master",
         "role-reported", "master",
         "config-epoch", map.epoch(), "num-slaves", others, "num-other-sentinels", others, "quorum",
         map.nodes().size() / 2 + 1);
   }
 
-  RespReply replicas() { return allBut(map.senior(), this::replica); }
+  RespReply replicas() { return allBut(map.master(), this::replica); }
 
   /** Only the replicas that ROLE calls so. */
   RespReply replicaPorts() {
-    long master = map.senior().store();
+    long master = map.master().store();
     return RespReply.array(map.nodes().stream().filter(node -> node.store() != master && hasReplicaPort(node))
         .map(this::replica).toList());
   }
@@ -45,7 +45,7 @@ record SentinelView(ClusterMap map, boolean overTls) {
    * skip the nodes without a replica port.
    */
   RespReply replicasHiddenByPosition() {
-    return allBut(map.senior(), node -> {
+    return allBut(map.master(), node -> {
       List<RespReply> fields = new ArrayList<>(((RespReply.MapOf) replica(node)).flat());
       if (!hasReplicaPort(node))
         fields.addAll(FLAGS_AT, List.of(RespReply.bulk("replica-port"), RespReply.bulk("disconnected")));
@@ -54,7 +54,7 @@ record SentinelView(ClusterMap map, boolean overTls) {
   }
 
   private RespReply replica(Node node) {
-    Node master = map.senior();
+    Node master = map.master();
     return describe(node, replicaPort(node), node.host() + ":" + replicaPort(node), flags(node, "slave"),
         "role-reported", "slave", "master-link-status", node.reached() ? "ok" : "err", "master-host", master.host(),
         "master-port", port(master), "slave-repl-offset", node.offset());
@@ -74,15 +74,15 @@ record SentinelView(ClusterMap map, boolean overTls) {
 
   /** The reply to ROLE on the replica port. */
   RespReply replicaRole() {
-    return RespReply.array(RespReply.bulk("slave"), RespReply.bulk(map.senior().host()),
-        RespReply.integer(map.senior().port(overTls)), RespReply.bulk(map.reachesMajority() ? "connected" : "connect"),
+    return RespReply.array(RespReply.bulk("slave"), RespReply.bulk(map.master().host()),
+        RespReply.integer(map.master().port(overTls)), RespReply.bulk(map.reachesMajority() ? "connected" : "connect"),
         RespReply.integer(map.own().offset()));
   }
 
   /** The master as INFO describes it. */
   String summary(String name) {
-    return "name=" + name + ",status=" + (map.reachesMajority() ? "ok" : "sdown") + ",address=" + map.senior().host()
-        + ":" + port(map.senior()) + ",slaves=" + (map.nodes().size() - 1) + ",sentinels=" + map.nodes().size();
+    return "name=" + name + ",status=" + (map.reachesMajority() ? "ok" : "sdown") + ",address=" + map.master().host()
+        + ":" + port(map.master()) + ",slaves=" + (map.nodes().size() - 1) + ",sentinels=" + map.nodes().size();
   }
 
   RespReply quorum() {

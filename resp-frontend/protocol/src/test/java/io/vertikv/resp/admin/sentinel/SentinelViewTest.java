@@ -99,18 +99,50 @@ class SentinelViewTest {
     public boolean usesTls() { return port == 6380; }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {6379, 6380})
-  void subscribersAreSentAwayFromAnyLostNodeToTheirKindOfPort(int port) {
+  /** The messages that a subscriber at this port gets while the map changes. */
+  private static List<String> switches(int port, ClusterMap... maps) {
     Queue<Runnable> tasks = new ArrayDeque<>();
     Channels channels = new Channels();
     List<String> heard = new ArrayList<>();
     new LoopChannels(channels, new TaskLoop(tasks, () -> 0, () -> 0), tasks::add)
         .subscribe(ChannelKind.CHANNEL, Bytes.utf8("+switch-master"), new PortSubscriber(port, heard));
     MasterSwitches switches = new MasterSwitches(List.of("shop"), channels, false);
-    Stream.of(reaching(1, 2, 3), reaching(1, 3), reaching(1, 3), reaching(3), reaching(1, 2, 3), reaching(2, 3))
-        .forEach(switches::update);
+    Stream.of(maps).forEach(switches::update);
     tasks.forEach(Runnable::run);
+    return heard;
+  }
+
+  private static ClusterMap preferring(long leading, long successor, ClusterMap map) {
+    return new ClusterMap(map.epoch(), map.self(), map.nodes(), map.slots(), List.of(leading, successor));
+  }
+
+  @Test
+  void theLeadingStoreIsTheMasterAndTheSeniorAReplica() {
+    SentinelView view = new SentinelView(preferring(2, 3, reaching(1, 2, 3)), false);
+    assertEquals(List.of("host2", "6379"), texts(items(view.address())));
+    assertEquals(List.of("host1 slave", "host3 slave"),
+        items(view.replicas()).stream().map(SentinelViewTest::hostAndFlags).toList());
+  }
+
+  @Test
+  void aMoveOfTheLeadersIsNoSwitchAndTheLossOfTheLeadingStoreIsOne() {
+    ClusterMap all = reaching(1, 2, 3);
+    assertEquals(List.of(), switches(6379, all, preferring(3, 1, all), preferring(2, 3, all), all));
+    assertEquals(List.of("shop host2 6379 host3 6379"), switches(6379, preferring(2, 3, all),
+        preferring(2, 3, reaching(1, 3)), preferring(3, 1, reaching(1, 3)), preferring(3, 1, all)));
+  }
+
+  @Test
+  void clientsThatHaveStayedAtAFormerMasterAreSentAwayWhenItIsLost() {
+    assertEquals(List.of("shop host1 6379 host3 6379"), switches(6379, reaching(1, 2, 3),
+        preferring(3, 1, reaching(1, 2, 3)), preferring(3, 1, reaching(2, 3))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6379, 6380})
+  void subscribersAreSentAwayFromAnyLostNodeToTheirKindOfPort(int port) {
+    List<String> heard = switches(port, reaching(1, 2, 3), reaching(1, 3), reaching(1, 3), reaching(3),
+        reaching(1, 2, 3), reaching(2, 3));
     assertEquals(List.of("shop host2 " + port + " host1 " + port, "shop host1 " + port + " host2 " + port), heard);
   }
 }
