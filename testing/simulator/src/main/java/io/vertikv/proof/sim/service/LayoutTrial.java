@@ -50,14 +50,20 @@ public final class LayoutTrial {
     return cluster.profile().placement().gathersLeaders() && stores <= record.replicas();
   }
 
+  /** The lost store has returned before the new one has replaced it. Placement refuses the second running store of a name. */
+  private boolean runsBesideHolderOfName(SimNode node, ClusterState record) {
+    StoreRecord holder = record.stores().get(node.predecessor());
+    return holder != null && holder.life().stays() && cluster.node(holder.id()).up();
+  }
+
   /** Throws {@code SimViolation}. */
   public void run() {
     cluster.nodes().forEach(SimNode::endLingeringFaults);
     cluster.usage().fix(0);
     await("the record lacks a store, or has another number of replicas", () -> placement()
         .map(PlacementQueries::record).filter(record -> record.replicas() == ReplicaCount.REPLICAS
-            && cluster.nodes().stream().map(SimNode::id)
-                .allMatch(store -> record.stores().containsKey(store) || cluster.programs().hasLostItsName(store)))
+            && cluster.nodes().stream().allMatch(node -> record.stores().containsKey(node.id())
+                || cluster.programs().hasLostItsName(node.id()) || runsBesideHolderOfName(node, record)))
         .isPresent());
     await("the layout is not the one that the setting and the stores call for", () -> placement()
         .filter(overview -> overview.layout().plan().isGathered() == mayGather(cluster, overview.record()))
