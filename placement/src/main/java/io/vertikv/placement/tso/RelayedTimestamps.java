@@ -23,6 +23,8 @@ public final class RelayedTimestamps implements TimestampSource {
   /** Rises when the fetches that are under way become void. */
   private long era;
   private long inHand;
+  /** Whether the client is to {@link #hurry} for the tasks in {@link #unsent}. */
+  private boolean hurried;
 
   /** @param direct takes a timestamp from this store's replica of the oracle, on any thread; 0: it has none */
   public RelayedTimestamps(Loop loop, Loop clientLoop, TimestampSource client, LongSupplier direct) {
@@ -58,12 +60,20 @@ public final class RelayedTimestamps implements TimestampSource {
     unsent.add(task);
   }
 
+  @Override
+  public void hurry() { hurried = true; }
+
   private void send() {
+    boolean hurries = hurried;
+    hurried = false;
     if (unsent.isEmpty()) return;
     List<Runnable> tasks = unsent;
     long sentIn = era;
     unsent = new ArrayList<>();
-    clientLoop.execute(() -> fetch(tasks, sentIn));
+    clientLoop.execute(() -> {
+      fetch(tasks, sentIn);
+      if (hurries) client.hurry();
+    });
   }
 
   /** On the client's loop. */

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  * <li>A need registers its task. A request asks for one timestamp for each task that was registered before it left. Later tasks wait for the next
- * request, which leaves when this one is answered, has failed or is overdue.
+ * request, which leaves when this one is answered, has failed or is overdue, or at a call of {@link #hurry}.
  * <li>An answer, also a late one, serves the tasks that were registered before its request left and still wait. A task can take its timestamp
  * only while it runs, and only one.
  * <li>Once this store's replica leads, no earlier request serves a task. Otherwise a need that the replica has served would leave its task in the
@@ -39,6 +39,8 @@ public final class TimestampClient implements TimestampSource {
   static final long TIMEOUT_MILLIS = 5_000;
   /** After a failure, while a task waits. */
   public static final long PAUSE_MILLIS = 10;
+  /** With so many requests unanswered, {@link #hurry} sends no further one. */
+  static final int UNANSWERED_MAX = 4;
   private static final long PATIENCE_MILLIS_MAX = 2_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final Logger LOG = LoggerFactory.getLogger(TimestampClient.class);
@@ -50,8 +52,9 @@ public final class TimestampClient implements TimestampSource {
   /** In the order of their registration, each with the number of the first request that may serve it. */
   private final SequencedMap<Runnable, Long> waiting = new LinkedHashMap<>();
   private long nextNumber;
-  /** The request that is under way and not overdue; null: none. */
+  /** The newest request, while it is under way and not overdue; null: none. */
   private Round round;
+  private int unanswered;
   /** What the task that runs may take; 0: nothing. */
   private long inHand;
   private boolean delivering;
@@ -99,6 +102,15 @@ public final class TimestampClient implements TimestampSource {
     }
     waiting.putIfAbsent(task, nextNumber);
     waits = true;
+    askAtEndOfTurn();
+  }
+
+  @Override
+  public void hurry() {
+    if (round == null || unanswered >= UNANSWERED_MAX) return;
+    if (waiting.isEmpty() || waiting.lastEntry().getValue() <= round.number) return;
+    // The answer still serves the earlier tasks, as a late one does.
+    endRound();
     askAtEndOfTurn();
   }
 
@@ -155,6 +167,7 @@ public final class TimestampClient implements TimestampSource {
       return;
     }
     round = new Round(store, hint != 0);
+    unanswered++;
     transport.request(store, TimestampWire.request(wanted()),
         round.sentNanos + TIMEOUT_MILLIS * NANOS_PER_MILLI, round);
     transport.flush();
@@ -224,6 +237,7 @@ public final class TimestampClient implements TimestampSource {
 
     @Override
     public void answered(byte[] payload) {
+      unanswered--;
       try {
         heard(TimestampWire.answer(payload));
       } catch (MalformedBytes e) {
@@ -250,7 +264,10 @@ public final class TimestampClient implements TimestampSource {
     }
 
     @Override
-    public void failed(Transport.RequestFailure failure) { again(); }
+    public void failed(Transport.RequestFailure failure) {
+      unanswered--;
+      again();
+    }
 
     private void deliver(TimestampRun run) {
       if (round == this) endRound();

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 public final class TimestampServer implements RequestDispatcher.RequestHandler {
   /** The asking store sends another request after this time. */
   static final long HOLD_MILLIS_MAX = TimestampClient.PATIENCE_MILLIS;
-  /** A store has one request under way, so only a faulty one reaches this limit. */
+  /** A store has few requests under way, so only a faulty one reaches this limit. */
   static final int HELD_MAX = 4096;
 
   private record Held(int count, Consumer<byte[]> answer) {}

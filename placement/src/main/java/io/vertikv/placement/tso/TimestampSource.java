@@ -16,4 +16,7 @@ public interface TimestampSource {
 
   /** Runs the task, on the loop of this source, once {@link #next} is worth asking again. */
   void whenAvailable(Runnable task);
+
+  /** Asks for the waiting tasks' timestamps without waiting for the answer to an earlier request. A hint, for sources that send requests. */
+  default void hurry() {}
 }

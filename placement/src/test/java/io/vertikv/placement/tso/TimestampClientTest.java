@@ -75,6 +75,35 @@ class TimestampClientTest {
   }
 
   @Test
+  void aHurriedNeedDoesNotWaitForTheRequestUnderWay() {
+    group.serve(2);
+    User first = need();
+    TestTransport.Asked earlier = take();
+    User second = need();
+    assertEquals(0, underWay());
+    client.hurry();
+    TestTransport.Asked later = take();
+
+    earlier.answer(at(2));
+    assertEquals(1, first.got.size());
+    assertEquals(List.of(), second.got);
+    later.answer(at(2));
+    assertEquals(1, second.got.size());
+    assertEquals(0, underWay());
+  }
+
+  @Test
+  void hurriedRequestsAreLimited() {
+    group.serve(2);
+    for (int i = 0; i < 2 * TimestampClient.UNANSWERED_MAX; i++) {
+      need();
+      client.hurry();
+      endTurn();
+    }
+    assertEquals(TimestampClient.UNANSWERED_MAX, underWay());
+  }
+
+  @Test
   void whereTheOracleLeadsItIsAPlainCall() {
     group.serve(1);
     User user = need();

@@ -128,7 +128,9 @@ public enum Feature {
   /** A store marks the rows of an aggregation as with or without their fields, and a further round loads the page. */
   MARKED_ROWS(32),
   /** An entry tells which rows it creates, so a replica that logs the changes need not look those rows up. */
-  CREATED_ROWS(32);
+  CREATED_ROWS(32),
+  /** A transaction's read may announce its prewrite, so that the leader requests a timestamp for that prewrite at once. */
+  ANNOUNCED_PREWRITES(32);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

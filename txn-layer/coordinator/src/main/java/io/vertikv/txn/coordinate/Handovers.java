@@ -30,6 +30,11 @@ final class Handovers {
 
   void chooseBy(CoordinatorChoice stores) { choice = stores; }
 
+  /** True if another store leads one of the units, or its leader is not known. */
+  boolean isAnyLedElsewhere(List<Bytes> units) {
+    return choice != null && !units.stream().allMatch(choice::isLedHere);
+  }
+
   /** Absent and recently written keys need a second reading. The next readers probably have such keys too. */
   void noteSecondReading() {
     secondReadingNanos = home.loop().nanoTime();

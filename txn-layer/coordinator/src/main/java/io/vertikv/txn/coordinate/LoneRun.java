@@ -105,7 +105,7 @@ final class LoneRun {
       if (!stages.hasWanted()) member.place = Member.Place.WORKER;
       batch.retries.retryAtOnce();
     } else if (tx.missing() == null) {
-      batch.read(tx.access().wanted(), false, batch::runAfterReading, batch.retries::refused);
+      batch.read(tx.access().wanted(), ReadPhase.Kind.PLAIN, batch::runAfterReading, batch.retries::refused);
     } else {
       scanMissing();
     }
@@ -165,7 +165,7 @@ final class LoneRun {
     List<ReadUnits.Wanted> wanted = member.readsInParts && all.size() > 1 ? all.subList(0, 1) : all;
     member.readsInParts = false;
     long changes = tx.known().changes();
-    batch.read(wanted, false, same -> then.accept(same ? null : BatchRetries.CHANGED), failure -> {
+    batch.read(wanted, ReadPhase.Kind.PLAIN, same -> then.accept(same ? null : BatchRetries.CHANGED), failure -> {
       tx.evictIfFull();
       if (tx.known().changes() != changes) then.accept(BatchRetries.CHANGED);
       else if (failure instanceof RegionFailure.TooLarge && wanted.size() > 1) read(wanted.subList(0, 1), then);

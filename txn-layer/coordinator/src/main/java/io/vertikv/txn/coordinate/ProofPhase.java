@@ -61,7 +61,9 @@ final class ProofPhase {
     int count = inParts ? fitting(touched) : touched.size();
     if (inParts) tx.evictIfFull();
     tx.known().beginPass();
-    batch.read(touched.stream().limit(count).map(unit -> ReadUnits.Wanted.first(unit.start)).toList(), false, same -> {
+    List<ReadUnits.Wanted> wanted = touched.stream().limit(count).map(unit -> ReadUnits.Wanted.first(unit.start))
+        .toList();
+    batch.read(wanted, ReadPhase.Kind.PLAIN, same -> {
       if (same && count < touched.size()) {
         readAgain(touched.subList(count, touched.size()));
         return;

@@ -38,6 +38,14 @@ final class ReadPhase {
   /** A question that waits for room. */
   private record Question(long bytes, Runnable ask) {}
 
+  enum Kind {
+    PLAIN,
+    /** The first reading of operations that cannot write, of first keys only; see {@link ReadMarks}. */
+    MARKED,
+    /** A reading for operations that may write, and that have all arrived. The leaders may request the prewrites' timestamps at once. */
+    BEFORE_PREWRITE
+  }
+
   interface Listener {
     /** @param same nothing that was known before has changed */
     void gathered(boolean same);
@@ -69,7 +77,7 @@ final class ReadPhase {
   /** @param reader may have locked them */
   static void of(Coordinator home, GatheredTx tx, TransactionId reader, List<ReadUnits.Wanted> wanted,
       Listener told) {
-    new ReadPhase(home, tx, told).ask(reader, wanted, false);
+    new ReadPhase(home, tx, told).ask(reader, wanted, Kind.PLAIN);
   }
 
   /** The units of the questions that are under way. */
@@ -126,8 +134,10 @@ final class ReadPhase {
     });
   }
 
-  /** @param marked the first reading of operations that cannot write, of first keys only; see {@link ReadMarks} */
-  void ask(TransactionId reader, List<ReadUnits.Wanted> wanted, boolean marked) {
+  void ask(TransactionId reader, List<ReadUnits.Wanted> wanted, Kind kind) {
+    boolean marked = kind == Kind.MARKED;
+    boolean announces = kind == Kind.BEFORE_PREWRITE && tx.clock().asOf() == 0
+        && home.supports(Feature.ANNOUNCED_PREWRITES);
     parts = home.byRegion(wanted, ReadUnits.Wanted::unit);
     open = parts.size();
     if (open == 0) told.gathered(true);
@@ -141,6 +151,7 @@ final class ReadPhase {
         askClock(part, reader);
       }
       if (marked) askFirst(reader, part, byStore);
+      else if (announces) askRegion(part, ReadUnits.beforePrewrite(reader, part), _ -> false);
       else askRegion(part, new ReadUnits(reader, tx.clock().asOf(), part), _ -> false);
     }
     for (StoreReading reading : byStore.values()) askStore(reader, reading);

@@ -2,6 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.TimeTrust;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Announcement;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
@@ -113,8 +114,14 @@ final class TransactionBatch {
   private void allowUnitsWithoutReading() {
     tx.known().share(this::unitOfPredecessor);
     DirectReader reader = home.localRows();
-    if (reader != null && home.loop().timeTrust() != TimeTrust.UNKNOWN && members.any(member -> !member.onlyReads()))
+    if (reader != null && home.loop().timeTrust() != TimeTrust.UNKNOWN && mayWrite() && !announcesInAllRegions())
       tx.known().copyFrom(start -> reader.copyRow(start, tx.settingsNumber(), COPIED_BYTES_MAX));
+  }
+
+  /** A lone writer that waits for another store's answer loses no time by steps to this store's leaders, which then request their timestamps early. */
+  private boolean announcesInAllRegions() {
+    return members.size() == 1 && home.supports(Feature.ANNOUNCED_PREWRITES)
+        && home.handovers().isAnyLedElsewhere(members.get(0).declared);
   }
 
   // ---- locking and reading
@@ -183,18 +190,17 @@ final class TransactionBatch {
     runs = null;
     for (Member member : members.all()) member.units().forEach(tx.access()::wantBeforeRuns);
     List<ReadUnits.Wanted> wanted = tx.access().wanted();
-    boolean marked = !members.any(member -> !member.onlyReads());
-    read(wanted, marked, _ -> {
+    read(wanted, mayWrite() ? ReadPhase.Kind.BEFORE_PREWRITE : ReadPhase.Kind.MARKED, _ -> {
       home.scheduler().read(tx.known().heldBytes(), wanted.size());
       run();
     }, retries::refused);
   }
 
-  /**
-   * @param marked the first reading of a batch without writers; see {@link ReadPhase#ask}
-   * @param then   is called when all is read, with false if a unit that was read before has changed
-   */
-  void read(List<ReadUnits.Wanted> wanted, boolean marked, Consumer<Boolean> then, Consumer<RegionFailure> refused) {
+  private boolean mayWrite() { return members.any(member -> !member.onlyReads()); }
+
+  /** @param then is called when all is read, with false if a unit that was read before has changed */
+  void read(List<ReadUnits.Wanted> wanted, ReadPhase.Kind kind, Consumer<Boolean> then,
+      Consumer<RegionFailure> refused) {
     if (wanted.isEmpty()) {
       then.accept(true);
       return;
@@ -215,7 +221,7 @@ final class TransactionBatch {
     });
     lateForAll = Set.of();
     rounds.begin(() -> onLateRound(phase.unanswered(), List.of()));
-    phase.ask(id, wanted, marked);
+    phase.ask(id, wanted, kind);
   }
 
   /**
@@ -289,7 +295,9 @@ final class TransactionBatch {
     if (members.isEmpty()) end();
     else if (missed.isEmpty() && runs.isComplete()) finishRuns();
     else if (tx.access().isBlind()) readAndRun();
-    else read(missed, false, this::runAfterReading, retries::refused);
+    else
+      read(missed, mayWrite() ? ReadPhase.Kind.BEFORE_PREWRITE : ReadPhase.Kind.PLAIN, this::runAfterReading,
+          retries::refused);
   }
 
   /**

@@ -6,11 +6,13 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.RegionAccess;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.NamedLockStep;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadRange;
+import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.wire.PortableOperation;
@@ -82,7 +84,8 @@ public final class ActionOperation implements PortableOperation {
 
   @Override
   public boolean is(OperationTrait trait) {
-    return trait == OperationTrait.NEEDS_NO_VALUES && action instanceof Prewrite;
+    return (trait == OperationTrait.NEEDS_NO_VALUES && action instanceof Prewrite)
+        || (trait == OperationTrait.READS_UNITS && action instanceof ReadUnits);
   }
 
   @Override
@@ -132,6 +135,9 @@ public final class ActionOperation implements PortableOperation {
   public List<byte[]> unitsToPrepare() {
     return action instanceof Prewrite prewrite ? prewrite.unitsToPrepare() : null;
   }
+
+  @Override
+  public TimestampNeed timestampNeed() { return action.timestampNeed(); }
 
   @Override
   public void completed() { end.accept(null); }

@@ -3,6 +3,7 @@ package io.vertikv.txn.action;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.split.KeyUnits;
@@ -53,6 +54,8 @@ public abstract sealed class Action
   static final int PREWRITE_BEFORE = 21;
   /** A prewrite of an open transaction that has conditions on units which were not read. */
   static final int PREWRITE_IF = 22;
+  /** A reading that announces its transaction's prewrite. The kind of the reading follows. */
+  static final int READ_BEFORE_PREWRITE = 23;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -65,6 +68,10 @@ public abstract sealed class Action
   /** Of the state that it reads; 0: the newest. */
   public long asOf() {
     return 0;
+  }
+
+  public TimestampNeed timestampNeed() {
+    return TimestampNeed.FRESH;
   }
 
   /** All that must lie in the region. */
@@ -88,6 +95,7 @@ public abstract sealed class Action
       case READ_MARKED -> ReadUnits.readMarkedFrom(in, false);
       case READ_TIMED -> ReadUnits.readMarkedFrom(in, true);
       case READ_PAGES -> ReadUnits.readFrom(in, true);
+      case READ_BEFORE_PREWRITE -> ReadUnits.readBeforePrewriteFrom(in);
       case PREWRITE -> Prewrite.readFrom(in, false);
       case PREWRITE_BLIND -> Prewrite.readBlindFrom(in, units);
       case PREWRITE_AFTER -> Prewrite.readAfterFrom(in, units);

@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
+import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
@@ -99,6 +100,13 @@ public final class Decision extends Action {
 
   @Override
   public boolean writes() { return true; }
+
+  /** Without the transaction's timestamp, only a fresh one is certain to be as great as those of all prewrites. */
+  @Override
+  public TimestampNeed timestampNeed() {
+    boolean commits = wish == Intent.COMMIT || wish == Intent.APPLY;
+    return commits && commitTs == 0 ? TimestampNeed.FRESH : new TimestampNeed.Above(commitTs);
+  }
 
   @Override
   public void keys(Consumer<byte[]> each) { each.accept(key); }

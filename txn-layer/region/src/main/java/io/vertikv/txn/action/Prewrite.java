@@ -9,6 +9,7 @@ import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
+import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.UnitCondition;
@@ -225,6 +226,12 @@ public final class Prewrite extends Action {
 
   @Override
   public boolean writes() { return true; }
+
+  /** The COMMIT of an open transaction arrives after the transaction's reads. */
+  @Override
+  public TimestampNeed timestampNeed() {
+    return open == null ? new TimestampNeed.AfterRead(locker) : TimestampNeed.FRESH;
+  }
 
   @Override
   public void keys(Consumer<byte[]> each) {

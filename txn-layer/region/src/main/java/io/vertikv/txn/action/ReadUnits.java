@@ -12,6 +12,7 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.ReadMark;
+import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
  * with pages: each unit of the body is followed by from sized | bytes varint, and its rows by until sized
  * with a mark: the body begins with era u64 | commit_ts u64, and the outcome with era u64 | stable u8
  * timed: as with a mark, and stable is followed by quiet nanoseconds varint
+ * before a prewrite: the kind and the body of a reading without a mark
  * </pre>
  */
 public final class ReadUnits extends Action {
@@ -92,6 +94,7 @@ public final class ReadUnits extends Action {
   private boolean timed;
   /** For so long before they were read, the units that exist had their values; 0: that is not known. */
   private long quietNanos;
+  private boolean announcesPrewrite;
 
   /** @param reader may hold them */
   public ReadUnits(TransactionId reader, List<Wanted> wanted) {
@@ -103,6 +106,13 @@ public final class ReadUnits extends Action {
     this.reader = reader;
     this.asOf = asOf;
     this.wanted = wanted;
+  }
+
+  /** Of the newest state; see {@link TimestampNeed.BeforePrewrite}. Needs {@link Feature#ANNOUNCED_PREWRITES}. */
+  public static ReadUnits beforePrewrite(TransactionId reader, List<Wanted> wanted) {
+    ReadUnits reading = new ReadUnits(reader, wanted);
+    reading.announcesPrewrite = true;
+    return reading;
   }
 
   /** Of the newest state, and of first keys only. */
@@ -141,6 +151,11 @@ public final class ReadUnits extends Action {
 
   @Override
   public long asOf() { return asOf; }
+
+  @Override
+  public TimestampNeed timestampNeed() {
+    return announcesPrewrite ? new TimestampNeed.BeforePrewrite(reader) : TimestampNeed.FRESH;
+  }
 
   @Override
   public void keys(Consumer<byte[]> each) { for (Wanted unit : wanted) each.accept(unit.unit()); }
@@ -294,6 +309,7 @@ public final class ReadUnits extends Action {
   @Override
   public void writeTo(ByteWriter out) {
     boolean pages = hasPages();
+    if (announcesPrewrite) out.u8(READ_BEFORE_PREWRITE);
     if (mark == null) out.u8(pages ? READ_PAGES : READ_UNITS);
     else out.u8(timed ? READ_TIMED : READ_MARKED).u64(mark.era()).u64(mark.commitTs());
     out.raw(reader.toByteArray()).u64(asOf).varint(wanted.size());
@@ -301,6 +317,16 @@ public final class ReadUnits extends Action {
       out.sized(unit.unit()).sized(unit.end());
       if (pages) out.sized(unit.from()).varint(unit.bytes());
     }
+  }
+
+  static ReadUnits readBeforePrewriteFrom(ByteReader in) {
+    int kind = in.u8();
+    if (kind != READ_UNITS && kind != READ_PAGES)
+      throw new MalformedBytes("a step of kind " + kind + " announces a prewrite");
+    ReadUnits reading = readFrom(in, kind == READ_PAGES);
+    if (reading.asOf != 0) throw new MalformedBytes("a reading of the past announces a prewrite");
+    reading.announcesPrewrite = true;
+    return reading;
   }
 
   static ReadUnits readMarkedFrom(ByteReader in, boolean timed) {

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.role.OutcomeCodec;
@@ -42,6 +43,9 @@ public abstract class ForwardingOperation implements RegionOperation {
 
   @Override
   public List<byte[]> unitsToPrepare() { return operation.unitsToPrepare(); }
+
+  @Override
+  public TimestampNeed timestampNeed() { return operation.timestampNeed(); }
 
   @Override
   public void released(CommitTimes times) { operation.released(times); }

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region;
 
+import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.role.OutcomeCodec;
@@ -62,6 +63,11 @@ public interface RegionOperation {
 
   /** The units of a prewrite that writes only a new record now, and only these units at its commit. Null for all other operations. */
   default List<byte[]> unitsToPrepare() { return null; }
+
+  /** A read that only looks for work may see a stale state, so it needs no order with any timestamp. */
+  default TimestampNeed timestampNeed() {
+    return is(OperationTrait.NEEDS_NO_PROOF) && mode() == Mode.READ ? TimestampNeed.NONE : TimestampNeed.FRESH;
+  }
 
   /** For measuring, on the region's loop, right before it is completed: when the batch that it waited for came how far. */
   default void released(CommitTimes times) {}

@@ -15,6 +15,7 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.WatchedRange;
@@ -191,6 +192,16 @@ class ActionCodecTest {
     assertArrayEquals(outcome, out.toByteArray());
     assertTrue(reading.stable());
     assertEquals(new Participant.ReadMark(3, 2), reading.newMark());
+  }
+
+  @Test
+  void aReadingBeforeAPrewriteIsWrittenLikeThis() {
+    byte[] step = hex("17 01" + ID_HEX + "0000000000000000 01 01 6b 00");
+    assertArrayEquals(step, written(ReadUnits.beforePrewrite(ID, List.of(ReadUnits.Wanted.first(new byte[]{'k'})))));
+    assertArrayEquals(step, written(read(step)));
+    assertEquals(new TimestampNeed.BeforePrewrite(ID), read(step).timestampNeed());
+    assertThrows(MalformedBytes.class, () -> read(hex("17 01" + ID_HEX + "0000000000000007 01 01 6b 00")));
+    assertThrows(MalformedBytes.class, () -> read(hex("17 17 01" + ID_HEX + "0000000000000000 01 01 6b 00")));
   }
 
   @Test

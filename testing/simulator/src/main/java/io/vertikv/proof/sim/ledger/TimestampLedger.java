@@ -31,6 +31,9 @@ public final class TimestampLedger {
     highest = 0;
   }
 
+  /** The greatest timestamp that was given out; 0 in a run without a placement group. */
+  long highest() { return highest; }
+
   private void given(long store, long first, long last) {
     check(first > highest, "store %s gives out timestamp %s, but %s was given out before", store, first, highest);
     highest = last;
@@ -94,6 +97,9 @@ public final class TimestampLedger {
 
     @Override
     public void whenAvailable(Runnable task) { source.whenAvailable(new Need(task, highest)); }
+
+    @Override
+    public void hurry() { source.hurry(); }
 
     /** Equal when it is the same task: one that waits already keeps the moment of its first need. */
     private final class Need implements Runnable {

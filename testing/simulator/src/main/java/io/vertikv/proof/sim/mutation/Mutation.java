@@ -501,6 +501,14 @@ public enum Mutation {
   DEMANDS_LOST_IN_RESTART(Focus.SNAPSHOTS, CRASHES, LEADER_TRANSFERS),
   /** Each region commits its part of a transaction at a timestamp of its own. */
   COMMIT_TIMESTAMP_IGNORED(Focus.SNAPSHOTS),
+  /** A prewrite takes the timestamp that was requested at its transaction's read, although the region was read since. */
+  EARLY_TIMESTAMPS_OUTLIVE_READS(Focus.STEADY_NODES, REGIONS, SimFeature.PLACEMENT, SimFeature.JOBS, OVERWRITES,
+      SimFeature.COUNTERS),
+  /** A client's write takes a timestamp that was requested for a prewrite. */
+  EARLY_TIMESTAMPS_SERVE_WRITES(Focus.STEADY_NODES, REGIONS, SimFeature.PLACEMENT, SimFeature.JOBS, OVERWRITES,
+      SimFeature.COUNTERS),
+  /** A prewrite takes the timestamp that was requested at the read of another transaction. */
+  EARLY_TIMESTAMPS_SERVE_ANY_PREWRITE(Focus.STEADY_NODES, REGIONS, SimFeature.PLACEMENT, SimFeature.JOBS, OVERWRITES),
   /** Replaced versions stay for ever if a replica has forgotten them, or has got them by a split, a merge or a move. */
   FORGOTTEN_VERSIONS_KEPT(Focus.SNAPSHOTS),
   /** A node's copy of the users is written once, and never again. */
@@ -783,6 +791,9 @@ public enum Mutation {
       case SNAPSHOT_SCANS_DO_NOT_WAIT -> RangeSabotage.namingFirstKey(operation);
       case OVERWRITES_OVERLOOKED -> RangeSabotage.withoutVersions(operation);
       case RECENT_DELETES_FORGOTTEN -> RangeSabotage.without(operation, Prewrite.class, "mayHaveDeleted", false);
+      case EARLY_TIMESTAMPS_OUTLIVE_READS -> MisstatedNeed.withoutFreshness(operation, RegionOperation.Mode.READ);
+      case EARLY_TIMESTAMPS_SERVE_WRITES -> MisstatedNeed.withoutFreshness(operation, RegionOperation.Mode.WRITE);
+      case EARLY_TIMESTAMPS_SERVE_ANY_PREWRITE -> MisstatedNeed.withoutTransaction(operation);
       case COMMIT_TIMESTAMP_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
       case READS_WAIT_FOR_TIMESTAMPS -> Sabotage.readAsWrite(operation);
       default -> needs.contains(SimFeature.TIKV) || needs.contains(SimFeature.ETCD)

@@ -367,7 +367,7 @@ final class SimProbe implements CoreProbe {
 
     private void pass(RegionOperation operation) {
       SimReplica replica = store.replicas().find(hosted.id());
-      hosted.executor().submit(replica == null ? operation : mutation.operation(operation, replica));
+      hosted.executor().submit(replica == null ? operation : replica.watched(operation, mutation));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.proof.sim.ledger.BatchTimestamps;
 import io.vertikv.proof.sim.mutation.MutatedReplica;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.mutation.Sabotage;
@@ -16,6 +17,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.txn.region.RegionLogEntry;
+import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.apply.RegionMachine;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -34,6 +36,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   private final SimStore store;
   private final RegionExecutor executor;
   private final long region;
+  private final BatchTimestamps timestamps;
   private final Map<Bytes, Integer> written = new TreeMap<>();
   private RegionHost.Hosted hosted;
   private long appliedIndex;
@@ -44,6 +47,12 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
     this.executor = executor;
     region = executor.region().id();
     appliedIndex = executor.applied().appliedIndex();
+    timestamps = new BatchTimestamps(store.cluster().timestamps());
+  }
+
+  /** The operation as the executor gets it. */
+  RegionOperation watched(RegionOperation operation, Mutation mutation) {
+    return timestamps.watch(operation, mutation.operation(operation, this));
   }
 
   /** Before its group starts. */

@@ -354,7 +354,7 @@ public final class SimStore {
     } else if (here) {
       replica.executor().reads().read(operation, cluster.mutation().freshness());
     } else {
-      replica.executor().submit(cluster.mutation().operation(operation, replica));
+      replica.executor().submit(replica.watched(operation, cluster.mutation()));
       replica.executor().flush();
     }
   }

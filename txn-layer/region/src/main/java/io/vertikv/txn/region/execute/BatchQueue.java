@@ -53,6 +53,7 @@ public final class BatchQueue {
   private final RegionConfig config;
   private final TimestampSource timestamps;
   private final ClusterVersion clusterVersion;
+  private final EarlyTimestamp early;
   private final HistoryHolds holds;
   private final RegionTimings timings;
   private final ReadConfirmation reads;
@@ -63,7 +64,7 @@ public final class BatchQueue {
   private ByteWriter encoder = new ByteWriter();
   private RaftGroup group;
   private Batch open;
-  /** A batch that has ended but could not be proposed yet; only clients' reads run meanwhile. */
+  /** A batch that has ended but could not be proposed yet; only reads run meanwhile. */
   private Batch held;
   private final UnappliedBatches pending;
   private final PendingIndex index;
@@ -100,6 +101,7 @@ public final class BatchQueue {
     this.bounds = bounds;
     this.timestamps = parts.timestamps();
     this.clusterVersion = parts.version();
+    this.early = new EarlyTimestamp(loop, timestamps, flush);
     this.holds = parts.holds();
     this.timings = parts.timings();
     this.outcomes = parts.outcomes();
@@ -158,6 +160,8 @@ public final class BatchQueue {
     return (open.sequence > upTo || open.isEmpty()) && (held == null || held.sequence > upTo)
         && pending.appliedUpTo() >= upTo;
   }
+
+  EarlyTimestamp early() { return early; }
 
   long maxTs() { return maxTs; }
 
@@ -286,8 +290,10 @@ public final class BatchQueue {
    */
   private boolean stamp() {
     long ts = timestamps.next();
+    long aboveTs = Math.max(maxTs, held.backdatedTs);
+    if (ts == 0) ts = early.timestampOf(held, aboveTs);
     if (ts == 0) return false;
-    held.commitTs = Math.max(ts, Math.max(maxTs, held.backdatedTs) + 1);
+    held.commitTs = Math.max(ts, aboveTs + 1);
     maxTs = held.commitTs;
     return true;
   }
@@ -315,6 +321,7 @@ public final class BatchQueue {
       lastReminding = held.sequence;
       break;
     }
+    early.proposed(held);
     onProposed.accept(held);
     held = null;
     return true;

@@ -12,16 +12,21 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * While a worker computes what one operation will write (R8), too much is unapplied (R10), or a batch waits for its timestamp, clients go on reading. What else
- * comes meanwhile, and what is behind that in its lane, waits here. Belongs to the region's loop.
+ * comes meanwhile, and what is behind that in its lane, waits here. If only a batch waits, transactions read their units too. Belongs to the region's loop.
  */
 final class DeferredOperations {
   private final ArrayDeque<RegionOperation> operations = new ArrayDeque<>();
   private final List<ParkedOperation> ready = new ArrayList<>();
   private final List<ParkedOperation> postponed = new ArrayList<>();
   private final Set<Lane> lanes = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final BooleanSupplier unitsAreReadable;
+
+  /** @param unitsAreReadable whether operations with {@link OperationTrait#READS_UNITS} may run */
+  DeferredOperations(BooleanSupplier unitsAreReadable) { this.unitsAreReadable = unitsAreReadable; }
 
   boolean isEmpty() { return operations.isEmpty() && ready.isEmpty() && postponed.isEmpty(); }
 
@@ -54,8 +59,10 @@ final class DeferredOperations {
   }
 
   /** What is asked for again may have to be remembered, which is a write. */
-  private static boolean readsOnly(RegionOperation operation) {
-    return operation.mode() == Mode.READ && operation.is(OperationTrait.OF_CLIENT)
+  private boolean readsOnly(RegionOperation operation) {
+    return operation.mode() == Mode.READ
+        && (operation.is(OperationTrait.OF_CLIENT)
+            || (operation.is(OperationTrait.READS_UNITS) && unitsAreReadable.getAsBoolean()))
         && (operation.context().request() == null || !operation.context().request().again());
   }
 

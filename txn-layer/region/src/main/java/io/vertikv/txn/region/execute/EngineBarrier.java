@@ -60,6 +60,7 @@ public final class EngineBarrier {
     this.progressed = progressed;
     range = executor.region().range();
     term = group.term();
+    executor.runner().batches().early().drop();
     preparedHaveEnded = prepared.haveEnded(executor);
     holdsRows = executor.applied().holdsRows(range);
     leads = !executor.reconfiguration().isClosing() && group.leaseHolds(loop.nanoTime());

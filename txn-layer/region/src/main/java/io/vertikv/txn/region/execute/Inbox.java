@@ -11,14 +11,15 @@ import java.util.function.Predicate;
 final class Inbox {
   /** In the order of their submission. */
   final ArrayDeque<RegionOperation> queue = new ArrayDeque<>();
-  final DeferredOperations deferred = new DeferredOperations();
+  final DeferredOperations deferred;
   private final Loop loop;
   private final ParkedOperations parking;
   private final OutcomeNotifier outcomes;
   private long sinceNanos;
 
-  Inbox(Loop loop, ParkedOperations parking, OutcomeNotifier outcomes) {
+  Inbox(Loop loop, DeferredOperations deferred, ParkedOperations parking, OutcomeNotifier outcomes) {
     this.loop = loop;
+    this.deferred = deferred;
     this.parking = parking;
     this.outcomes = outcomes;
   }

@@ -152,7 +152,7 @@ public final class OperationRunner implements MergeIntake {
     this.traffic = new RegionTraffic(parts.random());
     this.replicationWaiters = new ReplicationWaiters(outcomes, flush);
     this.journal = new RegionJournal(parts.engine(), bounds, tx, index, unapplied, batches);
-    this.inbox = new Inbox(loop, parking, outcomes);
+    this.inbox = new Inbox(loop, new DeferredOperations(this::unitsAreReadable), parking, outcomes);
     this.finisher = new OperationFinisher(parts, config.entryBytesMax(), memory, tx, batches,
         new OperationFinisher.Listeners(once, afterCommit, traffic, journal, waiters, parking));
     this.exclusive = new ExclusiveRun(this, finisher, parking, tx, detached);
@@ -220,6 +220,7 @@ public final class OperationRunner implements MergeIntake {
   void begin(AppliedState state, long freshTs, EndedTransactions ended) {
     table.shared().inherited(loop.nanoTime());
     batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
+    batches.early().drop();
     tx.duties().deletes().forget(batches.maxTs());
     clockMillis = Math.max(table.shared().advanceClock(ExpiryTime.of(loop)), state.clockMillis);
     table.shared().raiseClock(clockMillis);
@@ -282,6 +283,7 @@ public final class OperationRunner implements MergeIntake {
   void grown() {
     table.shared().inherited(loop.nanoTime());
     table.grown();
+    batches.early().drop();
     journal.stop();
     tx.locks().endEra();
     tx.duties().deletes().forget(batches.maxTs());
@@ -377,6 +379,11 @@ public final class OperationRunner implements MergeIntake {
     return exclusive.isRunning() || isFull() || batches.blocked();
   }
 
+  /** A batch that waits to be proposed stops no transaction's read: a read of its rows waits for its commit (R2). */
+  private boolean unitsAreReadable() {
+    return !exclusive.isRunning() && !isFull();
+  }
+
   // ---- a turn
 
   void turn() {
@@ -414,7 +421,7 @@ public final class OperationRunner implements MergeIntake {
   /** Lets other loops read the rows directly, unless reads must wait. Call it at the end of a task. */
   void openRows() {
     if (!active || turning || fenced || exclusive.busy() || waiters.hasWork() || tx.locks().isAboutToBeCleared()
-        || tx.state().settingsAreUncommitted())
+        || tx.state().settingsAreUncommitted() || batches.early().isKept())
       return;
     if (shown == null || shown.range() != bounds.range() || shown.settings() != tx.state().agreed()
         || shown.usage() != tx.tally().usage())
@@ -631,6 +638,7 @@ public final class OperationRunner implements MergeIntake {
   private void beginOperation(RegionOperation operation, ParkedOperation parked) {
     table.evictIfGrown();
     boolean ofClient = operation.is(OperationTrait.OF_CLIENT);
+    if (!ofClient || batches.early().isKept()) batches.early().beforeRun(operation.timestampNeed(), batches.open());
     tx.beginOperation(ofClient);
     tx.locks().turns().runs(operation, parked == null ? 0 : parked.turnsUntilNanos);
     if (ofClient) tx.countGets(operation.mode() != RegionOperation.Mode.READ);
