@@ -231,7 +231,8 @@ class RestoreTest {
   /** The node is not asked for anything before the restore, so its cluster version has not risen yet. */
   private ToolRun restoreIntoNewNode(Map<String, String> settings, String... options) {
     try (RunningNode node = RunningNode.start(Shape.BARE, settings)) {
-      return ToolRun.of(new RestoreCommand(), Stream.concat(Stream.of(folder, "-p", node.port()), Stream.of(options)).toArray());
+      return ToolRun.of(new RestoreCommand(),
+          Stream.concat(Stream.of(folder, "-p", node.port()), Stream.of(options)).toArray());
     }
   }
 

@@ -62,7 +62,9 @@ public interface RegionOperation {
   default long asOf() { return 0; }
 
   /** The units of a prewrite that writes only a new record now, and only these units at its commit. Null for all other operations. */
-  default List<byte[]> unitsToPrepare() { return null; }
+  default List<byte[]> unitsToPrepare() {
+    return null;
+  }
 
   /** A read that only looks for work may see a stale state, so it needs no order with any timestamp. */
   default TimestampNeed timestampNeed() {

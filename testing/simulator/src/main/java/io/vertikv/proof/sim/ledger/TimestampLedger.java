@@ -32,7 +32,9 @@ public final class TimestampLedger {
   }
 
   /** The greatest timestamp that was given out; 0 in a run without a placement group. */
-  long highest() { return highest; }
+  long highest() {
+    return highest;
+  }
 
   private void given(long store, long first, long last) {
     check(first > highest, "store %s gives out timestamp %s, but %s was given out before", store, first, highest);

@@ -42,7 +42,9 @@ public final class ReturningClients {
   }
 
   /** Clients of other nodes need longer than a fast round to return, and a replicated batch is worth that wait. */
-  public void expectOtherNodes() { waitMillisMin = CLUSTER_WAIT_MILLIS_MIN; }
+  public void expectOtherNodes() {
+    waitMillisMin = CLUSTER_WAIT_MILLIS_MIN;
+  }
 
   public boolean areAwaited() { return missing > 0; }
 

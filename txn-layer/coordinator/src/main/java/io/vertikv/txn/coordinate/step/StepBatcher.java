@@ -59,7 +59,9 @@ public final class StepBatcher {
   }
 
   /** Lets the writes of this store's regions wait for the coordinator's next batch. Call it before the first step. */
-  public void shareRounds(RoundOrder ofStore) { rounds = ofStore; }
+  public void shareRounds(RoundOrder ofStore) {
+    rounds = ofStore;
+  }
 
   /** For the commit of a batch whose clients are expected back within this time. */
   void sendWithNextBatch(long millisMax, Runnable sendSteps) {

@@ -26,7 +26,9 @@ final class DeferredOperations {
   private final BooleanSupplier unitsAreReadable;
 
   /** @param unitsAreReadable whether operations with {@link OperationTrait#READS_UNITS} may run */
-  DeferredOperations(BooleanSupplier unitsAreReadable) { this.unitsAreReadable = unitsAreReadable; }
+  DeferredOperations(BooleanSupplier unitsAreReadable) {
+    this.unitsAreReadable = unitsAreReadable;
+  }
 
   boolean isEmpty() { return operations.isEmpty() && ready.isEmpty() && postponed.isEmpty(); }
 

@@ -40,7 +40,9 @@ final class EarlyTimestamp {
   }
 
   /** True from the request until the prewrite is proposed, or the timestamp is dropped. */
-  boolean isKept() { return request != null; }
+  boolean isKept() {
+    return request != null;
+  }
 
   /** Call it before each run of an operation. A client's operation may be left out unless a timestamp {@link #isKept}. */
   void beforeRun(TimestampNeed need, Batch open) {

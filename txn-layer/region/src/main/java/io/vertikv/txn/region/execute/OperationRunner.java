@@ -372,7 +372,9 @@ public final class OperationRunner implements MergeIntake {
   }
 
   /** True while the engine is too far behind the proposed batches (R10). */
-  private boolean isFull() { return batches.unappliedBytes() > config.unappliedBytesMax(); }
+  private boolean isFull() {
+    return batches.unappliedBytes() > config.unappliedBytesMax();
+  }
 
   /** True while only the reads of clients may run. All other operations are deferred. */
   private boolean readsOnly() {

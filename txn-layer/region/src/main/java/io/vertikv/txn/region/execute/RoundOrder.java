@@ -24,7 +24,9 @@ public final class RoundOrder {
   private volatile boolean crowded;
 
   /** Whether further writes should wait for those in flight, or for an expected batch. */
-  boolean isCrowded() { return crowded; }
+  boolean isCrowded() {
+    return crowded;
+  }
 
   /** Called by a coordinator that has answered many clients, and waits for their next commands. */
   public synchronized void expectBatch() {

@@ -59,7 +59,9 @@ public final class OpenRun {
   void fixVersions() { fixedVersions = true; }
 
   /** True if the version of a row of this batch was given out or backdated. Later writes to the row must go into another batch. */
-  public boolean hasFixedVersions() { return fixedVersions; }
+  public boolean hasFixedVersions() {
+    return fixedVersions;
+  }
 
   void cut() { cutAfter = true; }
 
