@@ -12,8 +12,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** CLIENT TRACKING of one connection, from ON to OFF. */
 public final class SessionTracking implements Tracker {
@@ -135,19 +138,25 @@ public final class SessionTracking implements Tracker {
     if (operation.writes()) writing--;
     if (ended) return;
     changed.forEach(to::tell);
-    if (operation.writes() && !heldBack.isEmpty()) {
-      List<List<Bytes>> now = heldBack;
-      heldBack = new ArrayList<>();
-      now.forEach(this::tell);
-    }
+    Set<Bytes> told = operation.writes() ? tellHeldBack() : Set.of();
     for (Bytes each : operation.reads().keys()) {
       List<Bytes> key = List.of(each);
-      if (!(isValid(each, operation) && Tracking.announces(each)) && !changed.contains(key)) to.tell(key);
+      if (!(isValid(each, operation) && Tracking.announces(each)) && !changed.contains(key) && !told.contains(each))
+        to.tell(key);
     }
     for (ScriptReads each : operation.scriptReads()) {
       if (each.areTooMany()) tell(null);
       for (Bytes key : each.keys()) if (!operation.reads().keys().contains(key)) enterLate(key, operation);
     }
+  }
+
+  /** Returns the keys that it has named. Their invalidations follow the reply, so they need no second one. */
+  private Set<Bytes> tellHeldBack() {
+    if (heldBack.isEmpty()) return Set.of();
+    List<List<Bytes>> now = heldBack;
+    heldBack = new ArrayList<>();
+    now.forEach(this::tell);
+    return now.stream().filter(Objects::nonNull).flatMap(List::stream).collect(Collectors.toSet());
   }
 
   /** A key that a script or a scan has read without naming it. A change that came while the read was under way found it in no table. */
