@@ -117,6 +117,10 @@ final class SqlTransaction {
       }
       if (failure.state() == SqlState.UNDEFINED_TABLE) store.doubtLease();
       throw failure;
+    } catch (RuntimeException other) {
+      // After a return to a savepoint or a restore, a guessed row may have other types than its table.
+      if (!(other instanceof Restart)) store.stopGuessing();
+      throw other;
     }
     store.confirm();
     return result;

@@ -102,6 +102,17 @@ class SqlGuessesTest {
     assertEquals("20|20", ask(sql, "select min(v), max(v) from t"));
   }
 
+  /** The undone row has text in the field that the next new column gets. */
+  @Test
+  void aRowThatASavepointHasUndoneFailsNoLaterStatement() throws SQLException {
+    run(sql, "create table undone (id int primary key)", "insert into undone values (1)", "begin", "savepoint s",
+        "alter table undone add note text", "update undone set note = 'text'", "rollback to s",
+        "alter table undone add n int default 0", "commit");
+    // Statements guess only when the process has the lease on the new schema.
+    for (int i = 0; i < 20; i++) run(sql, "update t set v = v + 1 where id = 1", "select pg_sleep(0.05)");
+    assertEquals("1", ask(sql, "update undone set n = n + 1 where id = 1 returning n"));
+  }
+
   @Test
   void aUserWhoMayOnlyReadChangesNothing() throws SQLException {
     node.store().command("ACL SETUSER shop on >secret ~* +@transaction +@read +@connection +sql.login".split(" ", -1));
