@@ -432,14 +432,14 @@ class TransactionBatchTest {
     TestOperation early = incrementBoth();
     loop.elapse(10);
     assertFalse(early.isDone());
-    assertEquals(1, sent("Decision"));
+    assertEquals(0, sent("Decision"));
 
     results(incrementPairs("2"));
 
     assertTrue(early.isDone());
     assertEquals(4, sent("Prewrite"));
     int last = regions.steps.lastIndexOf("Prewrite");
-    assertEquals(List.of("Decision", "Prewrite", "Prewrite"), regions.steps.subList(last - 2, last + 1));
+    assertEquals(List.of("Decision", "Decision", "Prewrite", "Prewrite"), regions.steps.subList(last - 3, last + 1));
   }
 
   @Test
