@@ -43,6 +43,7 @@ import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -160,6 +161,26 @@ class TransactionStepsTest {
 
     assertEquals(List.of(Verdict.PREPARED, Verdict.PREPARED), List.of(onB.verdict(), onC.verdict()));
     assertEquals(before + 1, leader.group.commitIndex());
+  }
+
+  /** With history, the unit gets the transaction's timestamp and the record gets the entry's. A later write must have neither. */
+  @Test
+  void aWriteThatWasPreparedBehindABackdatedCommitDoesNotPassForThatCommit() throws IOException {
+    replicas = new TestReplicas(Files.createDirectory(folder.resolve("history")), MINUTE_MILLIS);
+    leader = replicas.leader();
+    Prewrite first = run(prewrite(record(1), "a", "first"));
+    submit(new Decision(Intent.APPLY, false, first.ts(), first.key()).askingForVersion());
+    Prewrite between = run(overwrite(record(2), "between"));
+    run(new Decision(Intent.COMMIT, false, between.ts(), between.key()));
+    Effects effects = new Effects(List.of(new Effects.Write(bytes("a"), bytes("next"))), List.of(), List.of(), 0);
+    byte[] next = record(3);
+
+    Prewrite successor = run(new Prewrite(TransactionRecord.idOf(next), next,
+        TransactionRecord.prepared(NO_PRIMARY, List.of(), List.of(new Held(bytes("a"), true)), effects),
+        List.of(Prewrite.Expected.writtenBy(0))).after(List.of(first.key())));
+
+    assertEquals(Verdict.CONFLICT, successor.verdict());
+    assertEquals("between", value("a"));
   }
 
   @Test

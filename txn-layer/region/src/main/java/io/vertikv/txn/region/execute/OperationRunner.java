@@ -501,13 +501,13 @@ public final class OperationRunner implements MergeIntake {
 
   /**
    * True if the next operation is a prewrite that may share a batch with fixed versions, since it overwrites no row. Its transaction may commit at the
-   * batch's timestamp, so no unit of it may have that version already.
+   * batch's timestamp, so the batch must not have written its units. A backdated write counts too: the successor of that commit accepts the batch's timestamp.
    */
   private boolean nextOnlyPrepares() {
     if (inbox.queue.isEmpty() || !parking.isEmpty() || hasWokenWaiters()) return false;
     List<byte[]> units = inbox.queue.element().unitsToPrepare();
     if (units == null) return false;
-    for (byte[] unit : units) if (tx.rows().hasVersionOfOpenBatch(unit)) return false;
+    for (byte[] unit : units) if (tx.rows().isWrittenInOpenBatch(unit)) return false;
     return true;
   }
 

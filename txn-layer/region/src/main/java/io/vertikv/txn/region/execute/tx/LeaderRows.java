@@ -75,10 +75,9 @@ public final class LeaderRows {
     return table.insert(key, hash);
   }
 
-  /** True if the open batch has written the row, and the row will get that batch's timestamp. */
-  public boolean hasVersionOfOpenBatch(byte[] key) {
+  public boolean isWrittenInOpenBatch(byte[] key) {
     KeyState state = table.find(key, table.hash(key));
-    return state != null && state.batch == run.batch() && state.asOf == 0;
+    return state != null && state.batch == run.batch();
   }
 
   public boolean mayHave(byte[] key) { return bounds.contains(key); }
