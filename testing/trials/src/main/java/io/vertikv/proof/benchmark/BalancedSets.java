@@ -1,17 +1,12 @@
 package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
@@ -30,19 +25,17 @@ final class BalancedSets implements AutoCloseable {
   private final int keys;
   private final double periodSeconds;
   private final long startNanos = System.nanoTime();
-  private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
-  private final List<Future<?>> clients = new ArrayList<>();
+  private final ClientThreads threads = new ClientThreads();
   private final Map<Integer, LongAdder> servedBySecond = new ConcurrentHashMap<>();
   private final LongAdder errors = new LongAdder();
   private volatile int avoidedNode = NO_NODE;
-  private volatile boolean stopped;
 
   /** Starts the clients. */
   BalancedSets(Contender cluster, int keys, double perSecond) {
     this.cluster = cluster;
     this.keys = keys;
     periodSeconds = CLIENTS / perSecond;
-    for (int number = 0; number < CLIENTS; number++) clients.add(threads.submit(new Client(number)::run));
+    for (int number = 0; number < CLIENTS; number++) threads.start(new Client(number)::run);
   }
 
   /** The clients of this node, counted from 0, move to the other nodes once their pending SETs are answered. */
@@ -61,18 +54,10 @@ final class BalancedSets implements AutoCloseable {
   /** Error replies, and connections that were lost or refused. */
   long errors() { return errors.sum(); }
 
-  void requireRunning() {
-    for (Future<?> client : clients) {
-      if (client.state() == Future.State.FAILED)
-        throw new TrialFailed("a client has failed: " + client.exceptionNow(), client.exceptionNow());
-    }
-  }
+  void requireRunning() { threads.requireRunning(); }
 
   @Override
-  public void close() {
-    stopped = true;
-    threads.close();
-  }
+  public void close() { threads.close(); }
 
   private final class Client {
     private final int number;
@@ -85,10 +70,10 @@ final class BalancedSets implements AutoCloseable {
     }
 
     void run() {
-      while (!stopped) {
+      while (!threads.isStopped()) {
         int port = port();
         try (RespWire wire = cluster.login().connect(port)) {
-          while (!stopped && port() == port) sendDue(wire);
+          while (!threads.isStopped() && port() == port) sendDue(wire);
         } catch (IOException lost) {
           errors.increment();
           LockSupport.parkNanos(RETRY_NANOS);

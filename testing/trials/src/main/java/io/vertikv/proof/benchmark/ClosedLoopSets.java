@@ -1,15 +1,11 @@
 package io.vertikv.proof.benchmark;
 
 import io.vertikv.proof.run.RespWire;
-import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
@@ -24,20 +20,18 @@ final class ClosedLoopSets implements AutoCloseable {
 
   private final Contender cluster;
   private final int keys;
-  private final ExecutorService threads = Executors.newFixedThreadPool(ClusterWrites.CLIENTS);
+  private final ClientThreads threads = new ClientThreads();
   private final List<Client> clients = new ArrayList<>();
-  private final List<Future<?>> running = new ArrayList<>();
   private final LongAdder served = new LongAdder();
   private final LongAdder errors = new LongAdder();
   private final LongAccumulator longestWaitNanos = new LongAccumulator(Math::max, 0);
-  private volatile boolean stopped;
 
   /** Starts the clients. */
   ClosedLoopSets(Contender cluster, int keys) {
     this.cluster = cluster;
     this.keys = keys;
     for (int number = 0; number < ClusterWrites.CLIENTS; number++) clients.add(new Client(number));
-    for (Client client : clients) running.add(threads.submit(client::run));
+    for (Client client : clients) threads.start(client::run);
   }
 
   long served() { return served.sum(); }
@@ -52,18 +46,10 @@ final class ClosedLoopSets implements AutoCloseable {
     return Math.max(open, longestWaitNanos.getThenReset() / 1e9);
   }
 
-  void requireRunning() {
-    for (Future<?> client : running) {
-      if (client.state() == Future.State.FAILED)
-        throw new TrialFailed("a client has failed: " + client.exceptionNow(), client.exceptionNow());
-    }
-  }
+  void requireRunning() { threads.requireRunning(); }
 
   @Override
-  public void close() {
-    stopped = true;
-    threads.close();
-  }
+  public void close() { threads.close(); }
 
   private final class Client {
     private final SplittableRandom random;
@@ -78,9 +64,9 @@ final class ClosedLoopSets implements AutoCloseable {
     }
 
     void run() {
-      while (!stopped) {
+      while (!threads.isStopped()) {
         try (RespWire wire = cluster.login().connect(cluster.allPorts().get(node))) {
-          while (!stopped) set(wire);
+          while (!threads.isStopped()) set(wire);
         } catch (IOException lost) {
           node = (node + random.nextInt(1, cluster.allPorts().size())) % cluster.allPorts().size();
           LockSupport.parkNanos(RETRY_NANOS);
