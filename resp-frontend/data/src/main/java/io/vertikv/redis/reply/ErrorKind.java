@@ -32,7 +32,7 @@ public enum ErrorKind {
       + "Long replies that clients have not read fill their memory limit (limits.total-output-buffer)."),
   /** The reply to a stop of following that outlasts its "answerSeconds". The same order waits for it again. */
   STILL_STOPPING("TRYAGAIN the last writes of the master are still being applied"),
-  /** A query has waited in vain, though the cluster is well. */
+  /** A query's wait for the build of an index has timed out, though the cluster is well. */
   INDEX_BUILDING("TRYAGAIN the index is being built %s"),
   ROLE_CHANGED("CHECKPOINT the cluster's role has changed meanwhile"),
   OTHER_TIMELINE("TOOOLD That position is not on this cluster's timeline: the cluster has gone back to an earlier "

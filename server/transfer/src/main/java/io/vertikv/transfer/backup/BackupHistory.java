@@ -95,7 +95,7 @@ public record BackupHistory(String name, List<BackupSet> sets, List<SetOrigin> o
         if (branch.equals(lastBranch)) same = probed;
         else earlier = probed + 1;
       } catch (DamagedBackup unknown) {
-        // Its branch is not known, and other code reports the damage.
+        // The branch of a damaged manifest is not known, and other code reports the damage.
         complete.remove(probed);
         same--;
       }

@@ -37,7 +37,7 @@ final class LocalRestoreFence {
   }
 
   /**
-   * From here on clients get LOADING. Whoever takes a restore for dead drops its lease first.
+   * From here on clients get LOADING. A client that takes a restore for dead drops that restore's lease first.
    *
    * @param link of {@link CopyState#restoring}, as in all methods
    */

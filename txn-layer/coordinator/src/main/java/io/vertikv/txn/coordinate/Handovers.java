@@ -92,7 +92,7 @@ final class Handovers {
       Bytes contended = home.contention().hottest(units, members.getFirst().operation.lane());
       if (contended != null) return choice.isLedHere(contended) ? null : contended;
     }
-    // The coordinator of an earlier release refuses a long reply, and hands a member back after it has waited for a lock in vain.
+    // The coordinator of an earlier release refuses a long reply, and hands a member back after its wait for a lock has timed out.
     if (!home.supports(Feature.PIPELINE_HANDOVERS)) return null;
     Bytes anchor = choice.unitOfCoordinator(units);
     return anchor != null && (writes || readersGain(members, units)) ? anchor : null;

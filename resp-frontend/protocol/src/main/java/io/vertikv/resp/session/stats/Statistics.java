@@ -48,7 +48,7 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
         byErrorCode.getOrDefault(UNKNOWN_CODE, 0L)));
   }
 
-  /** The queries that have waited in vain for the build of an index. */
+  /** The queries whose wait for the build of an index has timed out. */
   public long buildErrors() {
     return byErrorCode.getOrDefault(BUILD_CODE, 0L);
   }

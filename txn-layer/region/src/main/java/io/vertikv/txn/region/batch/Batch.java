@@ -76,7 +76,7 @@ public final class Batch implements Version, CommitTimes {
   public boolean sealsLeases;
   /** What its entry keeps for the leases of the cluster's record. Set when the entry is encoded. */
   public LeaseNotice leased = LeaseNotice.NONE;
-  /** Its entry tells which rows are new. Set when the entry is encoded. */
+  /** Whether the entry tells which rows are new. Set when the entry is encoded. */
   public boolean marksCreatedRows;
   /** The greatest that the region had given out when the batch ended; 0: the entry does not record it. */
   public long lastUniqueId;
