@@ -195,7 +195,7 @@ public final class Coordinator implements CrossRegionExecutor {
   public void run(RegionOperation operation, Consumer<RegionFailure> end) {
     MemberPipeline pipeline = collecting.get(operation.lane());
     if (pipeline == null) {
-      pipeline = new MemberPipeline(loop, null);
+      pipeline = MemberPipeline.ofClient(loop, claims.clients);
       if (arrived.isEmpty()) loop.execute(this::scheduleArrived);
       arrived.add(pipeline);
       if (operation.lane() != null) collecting.put(operation.lane(), pipeline);
@@ -205,7 +205,7 @@ public final class Coordinator implements CrossRegionExecutor {
 
   @Override
   public void takeOver(Handover handover, Consumer<RegionFailure> end) {
-    MemberPipeline pipeline = new MemberPipeline(loop, new ReceivedHandover(handover, end));
+    MemberPipeline pipeline = MemberPipeline.ofHandover(loop, new ReceivedHandover(handover, end));
     for (RegionOperation operation : handover.members()) {
       Member member = new Member(operation, null, pipeline, random.nextLong(), this);
       member.handoverIndex = pipeline.members.size();

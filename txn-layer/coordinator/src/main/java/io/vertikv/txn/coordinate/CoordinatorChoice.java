@@ -16,6 +16,7 @@ import java.util.Set;
  *
  * <p>A handover costs a round trip, and the transaction then shares a batch with others. It pays only if that whole batch needs no other store. So
  * the choice rests on the <em>main store</em>, which leads most regions of the cluster, and not on two keys that share a store by chance.
+ * Under load, wide writers gain from one coordinator even if its batch needs other stores.
  */
 final class CoordinatorChoice {
   /** The main store leads at least this percentage of the regions. */
@@ -24,6 +25,8 @@ final class CoordinatorChoice {
   private static final int SAMPLED_REGIONS_MAX = 64;
   /** Without a main store, it is hardly chance if one store leads all of so many regions. */
   private static final int SAME_LEADER_REGIONS_MIN = 4;
+  private static final int SHARED_REGIONS_MAX = 64;
+  private static final int WIDE_UNITS_MIN = 4;
 
   private final long ownStore;
   private final Replicas replicas;
@@ -50,6 +53,27 @@ final class CoordinatorChoice {
   Bytes unitOfCoordinator(List<Bytes> units) {
     if (isMainStoreHere() || units.isEmpty()) return null;
     return mainStore == 0 ? unitOfSoleLeader(sampled, units) : unitOfMainStore(sampled, units);
+  }
+
+  /**
+   * True if the leaders are spread over so few regions that a large batch has several members in each, and if operations with so many units mostly have
+   * the same {@link #unitOfPreferredLeader}. Narrower operations would divide into even smaller batches.
+   */
+  boolean hasPreferredLeader(List<Bytes> units) {
+    return units.size() >= WIDE_UNITS_MIN && !isMainStoreHere() && mainStore == 0 && sampled.all().size() <= SHARED_REGIONS_MAX;
+  }
+
+  /** Returns a unit of the leader with the lowest id, so that all nodes prefer the same stores; null: that is this store, or a leader is not known. */
+  Bytes unitOfPreferredLeader(List<Bytes> units) {
+    Bytes first = null;
+    long firstLeader = Long.MAX_VALUE;
+    for (Bytes unit : units) {
+      long leader = leaderOf(sampled.find(unit.array()));
+      if (leader >= firstLeader) continue;
+      first = unit;
+      firstLeader = leader;
+    }
+    return firstLeader == 0 || firstLeader == ownStore ? null : first;
   }
 
   private Bytes unitOfMainStore(RouteMap map, List<Bytes> units) {

@@ -17,6 +17,11 @@ final class Handovers {
   private static final long MEMBER_BYTES_MAX = RunPhase.MEMBER_BYTES_MAX;
   /** The arguments of one handover fit into one batch. */
   private static final long BYTES_MAX = RunPhase.BYTES_MAX;
+  /** With spread leaders, fewer clients of a node gain more from the saved round trip. More clients fill batches by themselves. */
+  private static final int CLIENTS_MIN = 4;
+  private static final int CLIENTS_MAX = 64;
+  /** With slower rounds the network is the limit, and not the processors. */
+  private static final long ROUND_NANOS_MAX = 20_000_000;
 
   private final Coordinator home;
   /** Null: no operation goes to another node. */
@@ -29,6 +34,11 @@ final class Handovers {
   Handovers(Coordinator home) { this.home = home; }
 
   void chooseBy(CoordinatorChoice stores) { choice = stores; }
+
+  /** True if this store leads most regions of the cluster. */
+  boolean isMainStore() {
+    return choice == null || choice.isMainStoreHere();
+  }
 
   /** True if another store leads one of the units, or its leader is not known. */
   boolean isAnyLedElsewhere(List<Bytes> units) {
@@ -94,8 +104,15 @@ final class Handovers {
     }
     // The coordinator of an earlier release refuses a long reply, and hands a member back after its wait for a lock has timed out.
     if (!home.supports(Feature.PIPELINE_HANDOVERS)) return null;
+    if (writes && choice.hasPreferredLeader(units) && hasSmallBatches()) return choice.unitOfPreferredLeader(units);
     Bytes anchor = choice.unitOfCoordinator(units);
     return anchor != null && (writes || readersGain(members, units)) ? anchor : null;
+  }
+
+  /** True if this node's clients form batches that cost more than a handover, since each member needs about one entry of its own. */
+  private boolean hasSmallBatches() {
+    int clients = home.claims().clients.get();
+    return clients >= CLIENTS_MIN && clients <= CLIENTS_MAX && home.answers().roundNanos() <= ROUND_NANOS_MAX;
   }
 
   private void addUnits(Member member, List<Bytes> units) {

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Operations of one connection that take effect in their order. Its first members are in one batch, and the others wait for that. It belongs to one
@@ -20,10 +21,23 @@ final class MemberPipeline {
   /** Null: the client is connected to this node. */
   final ReceivedHandover received;
   private final Loop origin;
+  /** Runs when the last member has ended. */
+  private final Runnable onEnd;
 
-  MemberPipeline(Loop origin, ReceivedHandover received) {
+  private MemberPipeline(Loop origin, ReceivedHandover received, Runnable onEnd) {
     this.origin = origin;
     this.received = received;
+    this.onEnd = onEnd;
+  }
+
+  /** @param underWay counts the pipeline until its last member has ended */
+  static MemberPipeline ofClient(Loop origin, AtomicInteger underWay) {
+    underWay.incrementAndGet();
+    return new MemberPipeline(origin, null, underWay::decrementAndGet);
+  }
+
+  static MemberPipeline ofHandover(Loop origin, ReceivedHandover received) {
+    return new MemberPipeline(origin, received, () -> {});
   }
 
   Member first() { return members.getFirst(); }
@@ -36,6 +50,7 @@ final class MemberPipeline {
   void endFirst(Loop here, RegionFailure failure) {
     Member ended = members.removeFirst();
     ended.stages.close();
+    if (members.isEmpty()) onEnd.run();
     if (received == null) {
       runAtOrigin(here, () -> ended.end.accept(failure));
     } else {

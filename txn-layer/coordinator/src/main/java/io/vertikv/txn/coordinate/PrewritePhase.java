@@ -235,7 +235,7 @@ final class PrewritePhase {
     LongSummaryStatistics stamps = parts.stream().mapToLong(Prewrite::ts).summaryStatistics();
     if (stamps.getMin() > 0) {
       CommitPhase phase = new CommitPhase(home.steps(), parts, stamps.getMax(), told::released);
-      phase.start(told.committing(parts, phase.parts()));
+      phase.start(told.committing(parts, phase.parts()), home.handovers().isMainStore());
     } else {
       home.settlement().findTsAndCommit(primary, told::released);
     }

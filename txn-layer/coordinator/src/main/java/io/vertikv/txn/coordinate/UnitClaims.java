@@ -2,6 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -16,4 +17,6 @@ public final class UnitClaims {
   volatile Collector collector;
   final ConcurrentHashMap<Bytes, Claim> byUnit = new ConcurrentHashMap<>();
   final AtomicLong roundNanos = new AtomicLong();
+  /** The clients of this node with an operation over several regions under way, here or at another store. */
+  final AtomicInteger clients = new AtomicInteger();
 }

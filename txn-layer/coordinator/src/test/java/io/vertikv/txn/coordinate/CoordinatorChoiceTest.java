@@ -1,7 +1,9 @@
 package io.vertikv.txn.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -28,7 +30,7 @@ class CoordinatorChoiceTest {
   private static Bytes unit(int region) { return Bytes.of(new byte[]{(byte) region}); }
 
   private Bytes chosen(int... regions) {
-    return choice.unitOfCoordinator(IntStream.of(regions).mapToObj(CoordinatorChoiceTest::unit).toList());
+    return choice.unitOfCoordinator(units(regions));
   }
 
   @Test
@@ -49,6 +51,25 @@ class CoordinatorChoiceTest {
     assertNull(chosen(1, 4, 7, 10, 2));
     assertEquals(unit(1), chosen(1, 4, 7, 10));
     assertNull(chosen(0, 3, 6, 9));
+  }
+
+  private static List<Bytes> units(int... regions) {
+    return IntStream.of(regions).mapToObj(CoordinatorChoiceTest::unit).toList();
+  }
+
+  @Test
+  void wideOperationsOnFewSpreadRegionsPreferTheLeaderWithTheLowestId() {
+    lead(3, 2, 1, 3, 2, 1);
+    assertTrue(choice.hasPreferredLeader(units(0, 1, 3, 4)));
+    assertEquals(unit(1), choice.unitOfPreferredLeader(units(0, 1, 3, 4)));
+    assertNull(choice.unitOfPreferredLeader(units(0, 1, 2, 3)));
+    assertFalse(choice.hasPreferredLeader(units(0, 1, 3)));
+
+    lead(3, 3, 3, 3, 3, 2);
+    assertFalse(choice.hasPreferredLeader(units(0, 1, 2, 5)));
+
+    lead(IntStream.range(0, 65).mapToLong(region -> 1 + region % 3).toArray());
+    assertFalse(choice.hasPreferredLeader(units(1, 2, 4, 5)));
   }
 
   @Test

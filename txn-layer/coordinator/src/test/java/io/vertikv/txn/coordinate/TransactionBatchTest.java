@@ -26,6 +26,7 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.region.execute.RoundOrder;
 import io.vertikv.txn.route.Handover;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -440,6 +441,21 @@ class TransactionBatchTest {
     assertEquals(4, sent("Prewrite"));
     int last = regions.steps.lastIndexOf("Prewrite");
     assertEquals(List.of("Decision", "Decision", "Prewrite", "Prewrite"), regions.steps.subList(last - 3, last + 1));
+  }
+
+  /** A region without a later prewrite would need one entry to apply the writes, and another one to delete the record. */
+  @Test
+  void aBatchWhoseRegionsMayNotRecurEndsEachRecordInOneStep() {
+    regions.coordinator.shareRounds(new RoundOrder());
+    results(incrementPairs("1"));
+    loop.elapse(1);
+    assertEquals(1, sent("Decision"), "the primary's commit");
+
+    loop.elapse(200);
+
+    assertEquals(3, sent("Decision"), "the other record's commit, and FORGET");
+    assertEquals("1", at("b1", TestOperation.get("b1")));
+    assertEquals("1", at("yb1", TestOperation.get("yb1")));
   }
 
   @Test

@@ -8,9 +8,12 @@ import io.vertikv.txn.action.TransactionRecord.State;
 import java.util.List;
 
 /**
- * Commits a transaction that is prepared in all its regions: the primary record, then the others, and then the primary is forgotten. Under load all regions
- * apply their writes at once, with the next batch's prewrites, and the records go with later batches. What cannot be reached is left to
- * {@code TransactionCleaner}.
+ * Commits a transaction that is prepared in all its regions: the primary record, then the others, and then the primary is forgotten. What cannot be
+ * reached is left to {@code TransactionCleaner}.
+ *
+ * <p>Under load the other records are committed with the next batch's prewrites, whose entries they share. If this store leads the regions, and the next
+ * batch will have the same ones, the primary waits too, and the other regions APPLY beside it. That saves a round of syncs, but their records need a
+ * further step, which would be an entry of its own in a region without a later prewrite.
  */
 public final class CommitPhase {
   private enum Step {
@@ -30,7 +33,9 @@ public final class CommitPhase {
   /** Null once it has run: kept rows refer to this object, and must not keep its batch in memory. */
   private Runnable released;
   private boolean decided;
-  private boolean waitsForPrewrites;
+  private boolean primaryWaits;
+  /** The events before the other records may be committed: the primary's answer, and perhaps the next prewrites. */
+  private int othersAwait = 1;
   /** Parts that hold their units, and records other than the primary. */
   private int holding;
   private int records;
@@ -48,16 +53,28 @@ public final class CommitPhase {
   /** In the order of the prewrites. */
   public List<Part> parts() { return parts; }
 
-  /** @param waitMillis the longest wait for the next prewrites; 0: none are expected */
-  public void start(long waitMillis) {
+  /**
+   * @param waitMillis   the longest wait for the next prewrites; 0: none are expected
+   * @param leadsRegions this store leads most regions of the cluster
+   */
+  public void start(long waitMillis, boolean leadsRegions) {
     // The steps of a wider transaction leave a window at a time.
-    waitsForPrewrites = waitMillis > 0 && parts.size() <= StepWindow.STEPS_MAX;
-    if (waitsForPrewrites) steps.sendWithNextBatch(waitMillis, this::applyAll);
-    else commitPrimary();
+    boolean isNarrow = parts.size() <= StepWindow.STEPS_MAX;
+    boolean repeats = isNarrow && leadsRegions && steps.repeatsRegions(parts.stream().map(part -> part.record).toList());
+    if (waitMillis > 0 && repeats) {
+      primaryWaits = true;
+      steps.sendInNextRound(waitMillis, this::applyAll);
+      return;
+    }
+    if (waitMillis > 0 && isNarrow) {
+      othersAwait++;
+      steps.postpone(waitMillis, this::commitOthersIfDue);
+    }
+    commitPrimary();
   }
 
   private void applyAll() {
-    waitsForPrewrites = false;
+    primaryWaits = false;
     commitPrimary();
     for (Part other : parts.subList(1, parts.size())) other.hurry();
   }
@@ -70,11 +87,12 @@ public final class CommitPhase {
     steps.ask(commit, failure -> {
       decided = failure == null && commit.state() == State.COMMITTED;
       primary.applied(failure == null ? commit.versionTs() : 0);
-      commitOthers();
+      commitOthersIfDue();
     });
   }
 
-  private void commitOthers() {
+  private void commitOthersIfDue() {
+    if (--othersAwait > 0) return;
     StepWindow.send(parts.subList(1, parts.size()), StepWindow.STEPS_MAX, (other, ended) -> {
       if (other.step == Step.WAITING) {
         other.commit(ended);
@@ -113,7 +131,7 @@ public final class CommitPhase {
 
     /** Applies its writes now, without waiting for the next prewrites or for the primary. */
     public void hurry() {
-      if (waitsForPrewrites) steps.sendPostponed();
+      if (primaryWaits) steps.sendPostponed();
       if (step != Step.WAITING) return;
       step = Step.APPLYING;
       Decision apply = decision(Intent.APPLY, true);

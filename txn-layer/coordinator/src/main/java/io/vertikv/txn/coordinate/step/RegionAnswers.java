@@ -58,7 +58,7 @@ public final class RegionAnswers {
     return Math.max(STUCK_MILLIS_MIN, STUCK_FACTOR * lateMillis());
   }
 
-  long roundNanos() { return roundNanos.get(); }
+  public long roundNanos() { return roundNanos.get(); }
 
   /** A round that has waited for an election says little about the next ones, so it counts as twice the late time at most. */
   public void roundTook(long nanos) {

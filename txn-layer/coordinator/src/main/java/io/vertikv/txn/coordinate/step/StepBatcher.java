@@ -15,8 +15,10 @@ import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Sends steps to the regions of their keys. The steps of one turn of the loop leave together. Steps that are not urgent wait for the next prewrites, with
@@ -25,6 +27,7 @@ import java.util.function.Consumer;
 public final class StepBatcher {
   /** A split, or a command on all keys, may wait this long for a record to be forgotten. */
   private static final int POSTPONED_MILLIS_MAX = 10;
+  private static final long REPEATED_PERCENT_MIN = 75;
 
   private final Loop loop;
   private final RegionGateway regions;
@@ -40,6 +43,7 @@ public final class StepBatcher {
   private RoundOrder rounds;
   /** The store's next round waits for the postponed steps. */
   private boolean holdsRound;
+  private Set<Long> lastRegions = Set.of();
 
   public StepBatcher(Loop loop, RegionGateway regions, RouteCache known, KeyUnits units) {
     this.known = known;
@@ -63,15 +67,22 @@ public final class StepBatcher {
     rounds = ofStore;
   }
 
-  /** For the commit of a batch whose clients are expected back within this time. */
-  void sendWithNextBatch(long millisMax, Runnable sendSteps) {
+  /** Notes the regions of a batch's records. True if the previous batch had most of them too, so that the next one probably will. */
+  boolean repeatsRegions(List<byte[]> records) {
+    Set<Long> earlier = lastRegions;
+    lastRegions = records.stream().map(this::regionOf).collect(Collectors.toSet());
+    return 100 * lastRegions.stream().filter(earlier::contains).count() >= REPEATED_PERCENT_MIN * lastRegions.size();
+  }
+
+  /** Like {@link #postpone(long, Runnable)}, and the store's other writes wait for the same round. */
+  void sendInNextRound(long millisMax, Runnable sendSteps) {
     postpone(millisMax, sendSteps);
     holdsRound = rounds != null;
     if (holdsRound) rounds.expectBatch();
   }
 
   /** Runs the task before the next prewrite is sent, and at the latest after this time. */
-  private void postpone(long millisMax, Runnable sendSteps) {
+  void postpone(long millisMax, Runnable sendSteps) {
     postponed.add(sendSteps);
     long dueNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
     if (timer != null && timerDueNanos - dueNanos <= 0) return;

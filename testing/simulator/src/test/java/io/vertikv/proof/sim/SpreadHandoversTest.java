@@ -1,0 +1,50 @@
+package io.vertikv.proof.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.sim.QuietCluster.Pipeline;
+import io.vertikv.proof.wire.WireReply;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** MSETs at the last store of a simulated cluster with spread leaders. */
+class SpreadHandoversTest {
+  private static final long LAST_STORE = QuietCluster.STORES;
+  private static final int MANY_CLIENTS = 16;
+
+  private final QuietCluster quiet = new QuietCluster(9);
+
+  @AfterEach
+  void closeStores() { quiet.close(); }
+
+  /** Each client writes keys of its own. Returns the number of commands that were handed over. */
+  private long handedOver(int clients, int keysEach) {
+    List<Pipeline> sent = IntStream.range(0, clients).mapToObj(client -> mset(client, keysEach))
+        .map(command -> quiet.send(LAST_STORE, List.of(command))).toList();
+    for (Pipeline each : sent) assertEquals(List.of(new WireReply.Text("OK")), each.await());
+    long handedOver = quiet.cluster().store(LAST_STORE).transactions().handedOver.sum();
+    assertEquals(new WireReply.Number((long) clients * keysEach), quiet.ask(LAST_STORE, "DBSIZE"));
+    return handedOver;
+  }
+
+  private static String mset(int client, int keys) {
+    return IntStream.range(0, keys).mapToObj(key -> client + ":" + key + " 1")
+        .collect(Collectors.joining(" ", "MSET ", ""));
+  }
+
+  @Test
+  void theWideWritesOfManyClientsGoToAnotherStore() {
+    long handedOver = handedOver(MANY_CLIENTS, 10);
+    assertTrue(handedOver >= MANY_CLIENTS / 2, handedOver + " were handed over");
+  }
+
+  @Test
+  void aLoneClientsWideWriteStays() { assertEquals(0, handedOver(1, 10)); }
+
+  @Test
+  void narrowWritesStay() { assertEquals(0, handedOver(MANY_CLIENTS, 2)); }
+}
