@@ -22,6 +22,12 @@ final class MisstatedNeed extends ForwardingOperation {
     return misstates ? new MisstatedNeed(operation, TimestampNeed.NONE) : operation;
   }
 
+  /** A step that ends a transaction says that any timestamp serves its batch. */
+  static RegionOperation withoutCommitTs(RegionOperation operation) {
+    boolean misstates = operation.timestampNeed() instanceof TimestampNeed.Above;
+    return misstates ? new MisstatedNeed(operation, TimestampNeed.NONE) : operation;
+  }
+
   /** All reads and prewrites name the same transaction. */
   static RegionOperation withoutTransaction(RegionOperation operation) {
     return switch (operation.timestampNeed()) {

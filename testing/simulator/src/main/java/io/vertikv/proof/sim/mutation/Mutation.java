@@ -509,6 +509,9 @@ public enum Mutation {
       SimFeature.COUNTERS),
   /** A prewrite takes the timestamp that was requested at the read of another transaction. */
   EARLY_TIMESTAMPS_SERVE_ANY_PREWRITE(Focus.STEADY_NODES, REGIONS, SimFeature.PLACEMENT, SimFeature.JOBS, OVERWRITES),
+  /** While a region keeps an early timestamp, a commit's entry may get a timestamp below that of its transaction. */
+  EARLY_TIMESTAMPS_UNDERCUT_COMMITS(Focus.STEADY_NODES, REGIONS, SimFeature.PLACEMENT, SimFeature.JOBS, OVERWRITES,
+      SimFeature.COUNTERS),
   /** Replaced versions stay for ever if a replica has forgotten them, or has got them by a split, a merge or a move. */
   FORGOTTEN_VERSIONS_KEPT(Focus.SNAPSHOTS),
   /** A node's copy of the users is written once, and never again. */
@@ -794,6 +797,7 @@ public enum Mutation {
       case EARLY_TIMESTAMPS_OUTLIVE_READS -> MisstatedNeed.withoutFreshness(operation, RegionOperation.Mode.READ);
       case EARLY_TIMESTAMPS_SERVE_WRITES -> MisstatedNeed.withoutFreshness(operation, RegionOperation.Mode.WRITE);
       case EARLY_TIMESTAMPS_SERVE_ANY_PREWRITE -> MisstatedNeed.withoutTransaction(operation);
+      case EARLY_TIMESTAMPS_UNDERCUT_COMMITS -> MisstatedNeed.withoutCommitTs(operation);
       case COMMIT_TIMESTAMP_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
       case READS_WAIT_FOR_TIMESTAMPS -> Sabotage.readAsWrite(operation);
       default -> needs.contains(SimFeature.TIKV) || needs.contains(SimFeature.ETCD)
