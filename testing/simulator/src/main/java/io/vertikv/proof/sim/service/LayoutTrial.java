@@ -92,10 +92,13 @@ public final class LayoutTrial {
     cluster.trace().note(0, "has gathered all leaders and placement", 0, 0);
   }
 
-  /** A merge may leave a single region. The regions of one slot stay together, so the numbers need not be even. */
+  /**
+   * A merge may leave a single region, and placement may still spread the leaders until it hears of that. The regions of one slot stay together, so the
+   * numbers need not be even.
+   */
   private boolean isSpread() {
-    return cluster.ledger().all().size() < 2
-        || placement().filter(overview -> overview.layout().label().equals("spread")).isPresent();
+    return placement().filter(overview -> overview.regionCount() < 2 || overview.layout().label().equals("spread"))
+        .isPresent();
   }
 
   /** Moves may still be under way at first, but then no leader moves for a while. One placement leader keeps the layout throughout. */
