@@ -60,7 +60,8 @@ final class CoordinatorChoice {
    * the same {@link #unitOfPreferredLeader}. Narrower operations would divide into even smaller batches.
    */
   boolean hasPreferredLeader(List<Bytes> units) {
-    return units.size() >= WIDE_UNITS_MIN && !isMainStoreHere() && mainStore == 0 && sampled.all().size() <= SHARED_REGIONS_MAX;
+    return units.size() >= WIDE_UNITS_MIN && !isMainStoreHere() && mainStore == 0
+        && sampled.all().size() <= SHARED_REGIONS_MAX;
   }
 
   /** Returns a unit of the leader with the lowest id, so that all nodes prefer the same stores; null: that is this store, or a leader is not known. */

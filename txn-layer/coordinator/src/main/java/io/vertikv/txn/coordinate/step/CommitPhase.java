@@ -60,7 +60,8 @@ public final class CommitPhase {
   public void start(long waitMillis, boolean leadsRegions) {
     // The steps of a wider transaction leave a window at a time.
     boolean isNarrow = parts.size() <= StepWindow.STEPS_MAX;
-    boolean repeats = isNarrow && leadsRegions && steps.repeatsRegions(parts.stream().map(part -> part.record).toList());
+    boolean repeats = isNarrow && leadsRegions
+        && steps.repeatsRegions(parts.stream().map(part -> part.record).toList());
     if (waitMillis > 0 && repeats) {
       primaryWaits = true;
       steps.sendInNextRound(waitMillis, this::applyAll);
