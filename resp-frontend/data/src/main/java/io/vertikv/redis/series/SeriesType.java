@@ -130,6 +130,13 @@ public final class SeriesType implements ModuleType {
   @Override
   public long nextChecksum(long checksum, byte[] part) { return SeriesPart.decode(part).addTo(checksum); }
 
+  /** Returns the part without the samples that retention hides. Copies of one series may differ in those, and in nothing else. */
+  public static byte[] withoutHiddenSamples(byte[] bytes) {
+    SeriesPart part = SeriesPart.decode(bytes);
+    part.samples().keepBetween(part.keptFrom(), Long.MAX_VALUE);
+    return part.encode();
+  }
+
   @Override
   public ModuleForm.Joiner joiner() { return new SeriesJoiner(); }
 

@@ -64,6 +64,8 @@ class SimRunTest {
       176155964, SQL UPGRADE LOST_STORE
       176157366, SERVICE_CHECK OVERLOAD
       773214727, SEARCH REORDERING
+      749751198, PLACEMENT UPGRADE
+      219630768, GENERATED_COMMANDS CHANGE_FEED
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

@@ -8,6 +8,7 @@ import io.vertikv.redis.rdb.ModuleId;
 import io.vertikv.redis.rdb.ModuleJoiner;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.series.SeriesType;
 import io.vertikv.redis.type.stream.PendingEntry;
 import io.vertikv.redis.type.stream.StreamValue;
 import java.nio.charset.StandardCharsets;
@@ -82,9 +83,9 @@ final class SnapshotContent {
       case RdbValue.ExpiringHash(List<byte[]> flat, List<Long> deadlines) -> fields(flat, deadlines);
       case RdbValue.StreamOf(StreamValue stream) -> stream(stream, true);
       case RdbValue.OfModule(ModuleId id, byte[] body) -> Stream.of(id + " " + text(body));
-      // Each copy of a series cuts its own chunks. Redis' form of a part has the same samples and rules, in chunks of a fixed size.
+      // Each copy of a series cuts its own chunks, and drops hidden samples at its own times. Redis' form of a part has the same samples and rules, in chunks of a fixed size.
       case RdbValue.ModulePiece(ModuleId id, byte[] bytes) when id.name().equals(SERIES) ->
-        elements(ModuleJoiner.whole(DataTypes.module(SERIES), List.of(bytes)));
+        elements(ModuleJoiner.whole(DataTypes.module(SERIES), List.of(SeriesType.withoutHiddenSamples(bytes))));
       case RdbValue.ModulePiece(ModuleId id, byte[] bytes) -> Stream.of(id + " " + text(bytes));
     };
   }
