@@ -66,6 +66,7 @@ class SimRunTest {
       773214727, SEARCH REORDERING
       749751198, PLACEMENT UPGRADE
       219630768, GENERATED_COMMANDS CHANGE_FEED
+      862281856, QUEUES REGIONS
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

@@ -9,6 +9,9 @@ interface ChannelEvents {
   /** A region is not what was thought. If that concerns the reporting channel's line, the line is told to leave before this returns. */
   void learned(List<RegionRoute> routes);
 
+  /** A region has named its settings to a waiting operation. That operation is in no line, so no line has to leave. */
+  void learned(SharedSettings current);
+
   /**
    * The regions agree on something newer than what the line's operations were placed by: their keys may lie elsewhere. Or one of them
    * has to stand alone. The line is told to leave before this returns.

@@ -2,6 +2,7 @@ package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.WaitHandle;
@@ -324,11 +325,24 @@ public final class LeaderChannel {
       context.countWaits(-1);
       unorderedUnderWay--;
       context.events.released(this);
-      // A client that is blocked in several regions sends nothing but waits, so their refusals must lead to the leader too.
-      if (failure instanceof RegionFailure.NotLeader) refused(attempt, failure);
+      learnFromWait(attempt, failure);
       if (failure == null) operation.completed();
       else operation.failed(failure);
     };
+  }
+
+  /**
+   * Takes what a refusal says about routes, settings and the leader. A client that is blocked in several regions may send nothing but waits through this
+   * router, because its looks may be handed over.
+   */
+  private void learnFromWait(long attempt, RegionFailure failure) {
+    if (failure instanceof RegionFailure.EpochNotMatch(List<RegionRoute> current, SharedSettings settings)) {
+      context.events.learned(settings);
+      context.events.learned(current);
+      refused(attempt, failure);
+    } else if (failure instanceof RegionFailure.NotLeader) {
+      refused(attempt, failure);
+    }
   }
 
   // ---- from region to region

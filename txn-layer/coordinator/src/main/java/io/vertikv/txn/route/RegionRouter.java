@@ -189,8 +189,10 @@ public final class RegionRouter implements RegionGateway {
     adoptRoutes();
     placement.lookAtKeys(operation);
     if (placement.several) return RefusedWait.of(loop, operation, new RegionFailure.SeveralRegions());
-    if (placement.owner == null) return RefusedWait.of(loop, operation, new RegionFailure.NotLeader(0));
-    return channels.of(placement.owner).await(operation);
+    if (placement.owner != null) return channels.of(placement.owner).await(operation);
+    // The client's next look may be handed over, and would then load no route here.
+    loader.loadMissing(operation, map);
+    return RefusedWait.of(loop, operation, new RegionFailure.NotLeader(0));
   }
 
   @Override
@@ -556,6 +558,9 @@ public final class RegionRouter implements RegionGateway {
       adoptRoutes();
       flushChannels();
     }
+
+    @Override
+    public void learned(SharedSettings current) { cache.learn(current); }
 
     @Override
     public void settled(LeaderChannel channel, SharedSettings current) {

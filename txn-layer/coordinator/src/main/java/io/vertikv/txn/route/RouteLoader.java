@@ -2,6 +2,7 @@ package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteMap;
 import io.vertikv.txn.route.cache.RouteSource;
@@ -27,9 +28,9 @@ final class RouteLoader {
   }
 
   /** Looks up each gap of the map in which the operation has a key. */
-  void loadMissing(PendingOperation pending, RouteMap map) {
+  void loadMissing(RegionOperation operation, RouteMap map) {
     if (!tryBeginLookup()) return;
-    pending.routingKeys(key -> {
+    operation.routingKeys(key -> {
       if (map.find(key) == null) load(map.gap(key));
     });
   }

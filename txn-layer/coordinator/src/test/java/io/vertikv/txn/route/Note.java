@@ -4,9 +4,11 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.role.OutcomeCodec;
 import io.vertikv.txn.route.wire.PortableOperation;
@@ -54,6 +56,19 @@ public class Note implements RegionOperation, OutcomeCodec {
     public boolean anyReplica() { return anyReplica; }
   }
 
+  /** One that is sent as a wait, and is served at once. Its text ends with a question mark. */
+  static final class Waiting extends Note implements PortableOperation, WaitingOperation {
+    private final Waiter place = new Waiter("note", false, 0);
+
+    Waiting(String text) { super(Mode.READ, text, null); }
+
+    @Override
+    public void writeTo(ByteWriter out) { out.u8(mode().ordinal()).raw(text.getBytes(StandardCharsets.UTF_8)); }
+
+    @Override
+    public Waiter waiter() { return place; }
+  }
+
   public static Portable write(String text) { return new Portable(Mode.WRITE, text, null, 0, false); }
 
   public static Portable read(String text) { return new Portable(Mode.READ, text, null, 0, false); }
@@ -82,7 +97,8 @@ public class Note implements RegionOperation, OutcomeCodec {
   static RegionOperation decode(ByteReader in) {
     int mode = in.u8();
     if (mode >= Mode.values().length) throw new MalformedBytes("no mode " + mode);
-    return new Note(Mode.values()[mode], new String(in.rest(), StandardCharsets.UTF_8), null);
+    String text = new String(in.rest(), StandardCharsets.UTF_8);
+    return text.endsWith("?") ? new Waiting(text) : new Note(Mode.values()[mode], text, null);
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.vertikv.resp.session.client.SpreadWait;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.loop.Backoff;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
@@ -42,6 +43,8 @@ import java.util.function.Consumer;
 public final class BlockingOperation extends DataReply implements BlockedCommand, WaitOperation.End {
   public static final CommandError UNBLOCKED = new CommandError("UNBLOCKED client unblocked via CLIENT UNBLOCK");
   private static final long AGAIN_MILLIS = 100;
+  /** The first pause after a refused wait in several regions. The refusal has usually corrected a route, and meanwhile the client stands in no line. */
+  private static final long FIRST_AGAIN_MILLIS = 2;
   /** What an awaited key takes here and at its leader, beside three copies of its name; measured: 584. */
   private static final int KEY_BYTES = 600;
   public static final long TIMER_MILLIS_MAX = 86_400_000;
@@ -67,6 +70,8 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private WaitOperation stay;
   /** The command's wait in several regions, until the look that follows has ended; null: it has none. */
   private SpreadWait spread;
+  /** How many of its waits in several regions have failed. */
+  private int failedSpreads;
   /** One of several regions has said that there is something. */
   private boolean signalled;
   /** Names its turns; null until it first waits in several regions. */
@@ -269,9 +274,13 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
 
     @Override
     public void interrupted(boolean failed) {
-      if (failed) session.loop().schedule(AGAIN_MILLIS, BlockingOperation.this::lookAgain);
+      if (failed) lookAfterFailedSpread();
       else lookAgain();
     }
+  }
+
+  private void lookAfterFailedSpread() {
+    session.loop().schedule(Backoff.millisAfter(failedSpreads++, FIRST_AGAIN_MILLIS, AGAIN_MILLIS), this::lookAgain);
   }
 
   private void tick() {

@@ -43,6 +43,7 @@ class BlockingOperationTest {
   private static final class SlowLoop implements Loop {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final List<Runnable> timers = new ArrayList<>();
+    private long lastDelayMillis;
     private long nanos;
 
     void runAll() {
@@ -55,6 +56,7 @@ class BlockingOperationTest {
     @Override
     public Cancellable schedule(long delayMillis, Runnable task) {
       timers.add(task);
+      lastDelayMillis = delayMillis;
       return () -> {};
     }
 
@@ -168,6 +170,26 @@ class BlockingOperationTest {
     assertEquals(List.of(), List.copyOf(regions.awaited), "the turn must not be passed on");
     List.copyOf(loop.timers).forEach(Runnable::run);
     assertTrue(regions.submitted.remove().is(OperationTrait.HAS_TURN));
+  }
+
+  @Test
+  void aClientWhoseWaitsAreRefusedReturnsSoonAtFirstAndThenSeldom() {
+    SlowLoop loop = new SlowLoop();
+    ScriptedRegions regions = new ScriptedRegions();
+    FrontLoop frontLoop = new FrontLoop(frontEnd(), loop, regions, RegionFacts.one());
+    frontLoop.open(new Client()).received(Unpooled.copiedBuffer(Wire.encoded("BLPOP", "a", "b", "0")));
+    regions.awaited.remove().failed(new RegionFailure.SeveralRegions());
+
+    for (long pauseMillis : new long[]{2, 4, 8, 16, 32, 64, 100, 100}) {
+      RegionOperation look = regions.submitted.remove();
+      look.run(new MemoryTx());
+      look.completed();
+      regions.awaited.remove().failed(new RegionFailure.SeveralRegions());
+      regions.awaited.remove().failed(new RegionFailure.NotLeader(0));
+      regions.awaited.clear();
+      assertEquals(pauseMillis, loop.lastDelayMillis);
+      loop.timers.getLast().run();
+    }
   }
 
   /** Found on a busy machine: it was sent to wait when its time was over, and nobody ever withdrew it. */
