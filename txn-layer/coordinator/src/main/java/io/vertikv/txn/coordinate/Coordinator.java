@@ -195,7 +195,9 @@ public final class Coordinator implements CrossRegionExecutor {
   public void run(RegionOperation operation, Consumer<RegionFailure> end) {
     MemberPipeline pipeline = collecting.get(operation.lane());
     if (pipeline == null) {
-      pipeline = MemberPipeline.ofClient(loop, claims.clients);
+      pipeline = handovers.countsClients()
+          ? MemberPipeline.ofCountedClient(loop, claims.clients)
+          : MemberPipeline.ofClient(loop);
       if (arrived.isEmpty()) loop.execute(this::scheduleArrived);
       arrived.add(pipeline);
       if (operation.lane() != null) collecting.put(operation.lane(), pipeline);

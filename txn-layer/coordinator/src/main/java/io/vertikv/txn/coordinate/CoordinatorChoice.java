@@ -55,17 +55,17 @@ final class CoordinatorChoice {
     return mainStore == 0 ? unitOfSoleLeader(sampled, units) : unitOfMainStore(sampled, units);
   }
 
-  /**
-   * True if the leaders are spread over so few regions that a large batch has several members in each, and if operations with so many units mostly have
-   * the same {@link #unitOfPreferredLeader}. Narrower operations would divide into even smaller batches.
-   */
-  boolean hasPreferredLeader(List<Bytes> units) {
-    return units.size() >= WIDE_UNITS_MIN && !isMainStoreHere() && mainStore == 0
-        && sampled.all().size() <= SHARED_REGIONS_MAX;
+  /** True if the leaders are spread over so few regions that a large batch has several members in each. */
+  boolean hasFewSpreadRegions() {
+    return !isMainStoreHere() && mainStore == 0 && sampled.all().size() <= SHARED_REGIONS_MAX;
   }
 
-  /** Returns a unit of the leader with the lowest id, so that all nodes prefer the same stores; null: that is this store, or a leader is not known. */
+  /**
+   * Returns a unit of the leader with the lowest id, so that all nodes prefer the same stores; null: no other store is preferred. One is preferred only
+   * with {@link #hasFewSpreadRegions}, and for so many units that most operations have the same one. Narrower operations would divide into even smaller batches.
+   */
   Bytes unitOfPreferredLeader(List<Bytes> units) {
+    if (units.size() < WIDE_UNITS_MIN || !hasFewSpreadRegions()) return null;
     Bytes first = null;
     long firstLeader = Long.MAX_VALUE;
     for (Bytes unit : units) {

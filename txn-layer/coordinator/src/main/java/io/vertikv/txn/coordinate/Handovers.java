@@ -40,6 +40,11 @@ final class Handovers {
     return choice == null || choice.isMainStoreHere();
   }
 
+  /** True if the number of this node's clients decides where operations go. All loops share that counter, so it is not updated otherwise. */
+  boolean countsClients() {
+    return choice != null && choice.hasFewSpreadRegions();
+  }
+
   /** True if another store leads one of the units, or its leader is not known. */
   boolean isAnyLedElsewhere(List<Bytes> units) {
     return choice != null && !units.stream().allMatch(choice::isLedHere);
@@ -104,8 +109,8 @@ final class Handovers {
     }
     // The coordinator of an earlier release refuses a long reply, and hands a member back after its wait for a lock has timed out.
     if (!home.supports(Feature.PIPELINE_HANDOVERS)) return null;
-    if (writes && choice.hasPreferredLeader(units) && hasSmallBatches()) return choice.unitOfPreferredLeader(units);
-    Bytes anchor = choice.unitOfCoordinator(units);
+    Bytes anchor = writes && hasSmallBatches() ? choice.unitOfPreferredLeader(units) : null;
+    if (anchor == null) anchor = choice.unitOfCoordinator(units);
     return anchor != null && (writes || readersGain(members, units)) ? anchor : null;
   }
 

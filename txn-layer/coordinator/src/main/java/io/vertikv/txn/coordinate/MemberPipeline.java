@@ -30,8 +30,12 @@ final class MemberPipeline {
     this.onEnd = onEnd;
   }
 
+  static MemberPipeline ofClient(Loop origin) {
+    return new MemberPipeline(origin, null, () -> {});
+  }
+
   /** @param underWay counts the pipeline until its last member has ended */
-  static MemberPipeline ofClient(Loop origin, AtomicInteger underWay) {
+  static MemberPipeline ofCountedClient(Loop origin, AtomicInteger underWay) {
     underWay.incrementAndGet();
     return new MemberPipeline(origin, null, underWay::decrementAndGet);
   }

@@ -17,6 +17,6 @@ public final class UnitClaims {
   volatile Collector collector;
   final ConcurrentHashMap<Bytes, Claim> byUnit = new ConcurrentHashMap<>();
   final AtomicLong roundNanos = new AtomicLong();
-  /** The clients of this node with an operation over several regions under way, here or at another store. */
+  /** The clients of this node with an operation over several regions under way, here or at another store; see {@link Handovers#countsClients}. */
   final AtomicInteger clients = new AtomicInteger();
 }

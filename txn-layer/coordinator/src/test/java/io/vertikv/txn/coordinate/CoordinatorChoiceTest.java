@@ -60,16 +60,17 @@ class CoordinatorChoiceTest {
   @Test
   void wideOperationsOnFewSpreadRegionsPreferTheLeaderWithTheLowestId() {
     lead(3, 2, 1, 3, 2, 1);
-    assertTrue(choice.hasPreferredLeader(units(0, 1, 3, 4)));
+    assertTrue(choice.hasFewSpreadRegions());
     assertEquals(unit(1), choice.unitOfPreferredLeader(units(0, 1, 3, 4)));
     assertNull(choice.unitOfPreferredLeader(units(0, 1, 2, 3)));
-    assertFalse(choice.hasPreferredLeader(units(0, 1, 3)));
+    assertNull(choice.unitOfPreferredLeader(units(0, 1, 3)));
 
     lead(3, 3, 3, 3, 3, 2);
-    assertFalse(choice.hasPreferredLeader(units(0, 1, 2, 5)));
+    assertFalse(choice.hasFewSpreadRegions());
+    assertNull(choice.unitOfPreferredLeader(units(0, 1, 2, 5)));
 
     lead(IntStream.range(0, 65).mapToLong(region -> 1 + region % 3).toArray());
-    assertFalse(choice.hasPreferredLeader(units(1, 2, 4, 5)));
+    assertNull(choice.unitOfPreferredLeader(units(1, 2, 4, 5)));
   }
 
   @Test
