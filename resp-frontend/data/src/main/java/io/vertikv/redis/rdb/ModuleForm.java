@@ -54,9 +54,15 @@ public interface ModuleForm {
    */
   void cut(int rdbVersion, ModuleInput in, Consumer<byte[]> parts);
 
-  /** Adds a part of {@link #cut} to a checksum, which is equal for equal values. By default their parts must be equal too. */
+  /** Returns the part without what may differ between copies of one value. */
+  default byte[] comparable(byte[] part) {
+    return part;
+  }
+
+  /** Adds a part of {@link #cut} to a checksum, which is equal for equal values. By default their {@link #comparable} parts must be equal too. */
   default long nextChecksum(long checksum, byte[] part) {
-    return Crc64.next(checksum, part, 0, part.length);
+    byte[] compared = comparable(part);
+    return Crc64.next(checksum, compared, 0, compared.length);
   }
 
   Joiner joiner();

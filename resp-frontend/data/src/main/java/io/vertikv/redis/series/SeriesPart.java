@@ -71,11 +71,11 @@ record SeriesPart(long samplesBefore, long keptFrom, Head head, Samples samples)
     return part;
   }
 
-  /** Adds the options, labels and visible samples. Equal series have equal sums, however their parts are cut. */
+  /** Adds the options, labels and samples. Equal series have equal sums, however their parts are cut. */
   long addTo(long checksum) {
     ByteWriter out = new ByteWriter();
     if (head != null) head.options.writeTo(out.raw(Label.encode(head.labels)));
-    for (int i = samples.countBefore(keptFrom); i < samples.size; i++)
+    for (int i = 0; i < samples.size; i++)
       out.u64(samples.times[i]).u64(Double.doubleToLongBits(samples.values[i]));
     return Crc64.next(checksum, out.buffer(), 0, out.length());
   }

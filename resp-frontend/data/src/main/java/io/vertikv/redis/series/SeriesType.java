@@ -128,10 +128,11 @@ public final class SeriesType implements ModuleType {
   public void cut(int rdbVersion, ModuleInput in, Consumer<byte[]> parts) { SeriesRdb.cut(rdbVersion, in, parts); }
 
   @Override
-  public long nextChecksum(long checksum, byte[] part) { return SeriesPart.decode(part).addTo(checksum); }
+  public long nextChecksum(long checksum, byte[] part) { return SeriesPart.decode(comparable(part)).addTo(checksum); }
 
   /** Returns the part without the samples that retention hides. Copies of one series may differ in those, and in nothing else. */
-  public static byte[] withoutHiddenSamples(byte[] bytes) {
+  @Override
+  public byte[] comparable(byte[] bytes) {
     SeriesPart part = SeriesPart.decode(bytes);
     part.samples().keepBetween(part.keptFrom(), Long.MAX_VALUE);
     return part.encode();

@@ -134,9 +134,7 @@ public abstract class SketchType implements ModuleType {
   }
 
   @Override
-  public long nextChecksum(long checksum, byte[] part) {
-    return ModuleType.super.nextChecksum(checksum, comparable(SketchImage.decode(part)).encode());
-  }
+  public byte[] comparable(byte[] part) { return comparable(SketchImage.decode(part)).encode(); }
 
   @Override
   public ModuleForm.Joiner joiner() { return (part, out) -> writeRdb(SketchImage.decode(part), out); }

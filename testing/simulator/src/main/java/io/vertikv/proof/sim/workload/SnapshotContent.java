@@ -4,11 +4,11 @@ import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.rdb.ModuleForm;
 import io.vertikv.redis.rdb.ModuleId;
 import io.vertikv.redis.rdb.ModuleJoiner;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
-import io.vertikv.redis.series.SeriesType;
 import io.vertikv.redis.type.stream.PendingEntry;
 import io.vertikv.redis.type.stream.StreamValue;
 import java.nio.charset.StandardCharsets;
@@ -84,10 +84,14 @@ final class SnapshotContent {
       case RdbValue.StreamOf(StreamValue stream) -> stream(stream, true);
       case RdbValue.OfModule(ModuleId id, byte[] body) -> Stream.of(id + " " + text(body));
       // Each copy of a series cuts its own chunks, and drops hidden samples at its own times. Redis' form of a part has the same samples and rules, in chunks of a fixed size.
-      case RdbValue.ModulePiece(ModuleId id, byte[] bytes) when id.name().equals(SERIES) ->
-        elements(ModuleJoiner.whole(DataTypes.module(SERIES), List.of(SeriesType.withoutHiddenSamples(bytes))));
+      case RdbValue.ModulePiece(ModuleId id, byte[] bytes) when id.name().equals(SERIES) -> series(bytes);
       case RdbValue.ModulePiece(ModuleId id, byte[] bytes) -> Stream.of(id + " " + text(bytes));
     };
+  }
+
+  private static Stream<String> series(byte[] part) {
+    ModuleForm form = DataTypes.module(SERIES);
+    return elements(ModuleJoiner.whole(form, List.of(form.comparable(part))));
   }
 
   private static Stream<String> fields(List<byte[]> flat, List<Long> deadlines) {
