@@ -14,19 +14,25 @@ import io.vertikv.txn.region.execute.tx.RegionTx;
 /**
  * Checks that the batches of one replica have timestamps which are great enough for their writes. A write gets more than all that the oracle had given
  * out at its run. A prewrite may count from its transaction's read instead, if only ends of transactions have run between the two. A commit gets at least
- * the timestamp of its transaction.
+ * the timestamp of its transaction. The batches also go to the checks of {@link FixedVersions}, and of the {@link TimestampLedger#expectAtMostNext upper bound}.
  */
 public final class BatchTimestamps {
   private final TimestampLedger oracle;
+  private final boolean inCluster;
+  private final FixedVersions versions = new FixedVersions();
   /** The transaction whose read was the last operation, not counting ends of transactions; null: that was another operation. */
   private TransactionId reader;
   private long givenAtRead;
 
-  public BatchTimestamps(TimestampLedger oracle) { this.oracle = oracle; }
+  /** @param inCluster false on a single node, whose loops take timestamps that the ledger does not see */
+  public BatchTimestamps(TimestampLedger oracle, boolean inCluster) {
+    this.oracle = oracle;
+    this.inCluster = inCluster;
+  }
 
   /** @param mutated what the region gets in place of the operation, which may misstate its need */
   public RegionOperation watch(RegionOperation operation, RegionOperation mutated) {
-    return new Watched(mutated, operation.timestampNeed());
+    return new Watched(mutated, operation.timestampNeed(), operation.unitsToPrepare() != null);
   }
 
   /** Notes a run, and returns the timestamp that the batch of its writes must exceed. */
@@ -51,13 +57,15 @@ public final class BatchTimestamps {
 
   private final class Watched extends ForwardingOperation {
     private final TimestampNeed need;
+    private final boolean onlyPrepares;
     /** Null: the last run has not written on the loop. */
     private Batch written;
     private long floorTs;
 
-    Watched(RegionOperation operation, TimestampNeed need) {
+    Watched(RegionOperation operation, TimestampNeed need, boolean onlyPrepares) {
       super(operation);
       this.need = need;
+      this.onlyPrepares = onlyPrepares;
     }
 
     @Override
@@ -70,10 +78,13 @@ public final class BatchTimestamps {
       floorTs = floorOf(need);
       operation.run(tx);
       if (onLoop.undo().wrote()) written = onLoop.run().gate();
+      if (inCluster && written != null && !(need instanceof TimestampNeed.Fresh)) oracle.expectAtMostNext(written);
+      if (onLoop.run().hasFixedVersions() && !onlyPrepares) versions.note(onLoop.run().youngest());
     }
 
     @Override
     public void released(CommitTimes times) {
+      versions.expectNoneReused();
       if (times instanceof Batch batch && batch == written)
         check(batch.commitTs > floorTs, "%s is in a batch with timestamp %s, but needs one above %s", operation,
             batch.commitTs, floorTs);

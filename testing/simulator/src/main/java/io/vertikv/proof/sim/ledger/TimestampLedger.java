@@ -6,7 +6,9 @@ import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.placement.tso.TimestampWire;
 import io.vertikv.proof.sim.kernel.SimTrace;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.txn.region.batch.Batch;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -21,6 +23,8 @@ public final class TimestampLedger {
   private final SimTrace trace;
   private final Set<Long> taken = new HashSet<>();
   private final Set<Long> relayed = new HashSet<>();
+  /** The batches that {@link #expectAtMostNext} has not judged yet. */
+  private final Set<Batch> unjudged = new LinkedHashSet<>();
   private long highest;
 
   public TimestampLedger(SimTrace trace) { this.trace = trace; }
@@ -28,6 +32,7 @@ public final class TimestampLedger {
   public void forget() {
     taken.clear();
     relayed.clear();
+    unjudged.clear();
     highest = 0;
   }
 
@@ -36,7 +41,23 @@ public final class TimestampLedger {
     return highest;
   }
 
+  /**
+   * Checks that the batch gets at most the least timestamp that the oracle could give out next. The oracle usually skips many, but none while its clock
+   * stands still, and a snapshot at its next timestamp would then miss the batch.
+   */
+  void expectAtMostNext(Batch batch) {
+    if (highest != 0) unjudged.add(batch);
+  }
+
+  private void judgeStampedBatches() {
+    for (Batch batch : unjudged)
+      check(batch.commitTs <= highest + 1, "a batch has timestamp %s, but the oracle has only reached %s",
+          batch.commitTs, highest);
+    unjudged.removeIf(batch -> batch.commitTs != 0);
+  }
+
   private void given(long store, long first, long last) {
+    judgeStampedBatches();
     check(first > highest, "store %s gives out timestamp %s, but %s was given out before", store, first, highest);
     highest = last;
   }

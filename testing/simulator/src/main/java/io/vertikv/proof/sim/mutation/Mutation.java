@@ -358,6 +358,8 @@ public enum Mutation {
   PREDECESSORS_BELIEVED(REGIONS, SimFeature.JOBS),
   /** Any write may share the entry of a row whose version was given out, as only a prewrite may. */
   FIXED_VERSIONS_OVERWRITTEN(REGIONS, SimFeature.JOBS, SimFeature.CHANGE_FEED),
+  /** A prewrite joins an entry with fixed versions although that entry has written one of its units. */
+  PREWRITES_JOIN_WRITES_OF_THEIR_UNITS(Focus.STEADY_NODES, REGIONS, SimFeature.JOBS, SimFeature.RETENTION),
   /** A new leader does not know what transactions over several regions hold (R4). */
   HOLDS_FORGOTTEN(REGIONS, BANK, LEADER_TRANSFERS),
   /** A transaction of which nothing is heard is rolled back where it is found, and nobody else is asked. */
@@ -512,6 +514,11 @@ public enum Mutation {
   /** While a region keeps an early timestamp, a commit's entry may get a timestamp below that of its transaction. */
   EARLY_TIMESTAMPS_UNDERCUT_COMMITS(Focus.STEADY_NODES, REGIONS, SimFeature.PLACEMENT, SimFeature.JOBS, OVERWRITES,
       SimFeature.COUNTERS),
+  /** An entry gets more than its region's early timestamp plus one, and does not wait for the oracle. */
+  EARLY_TIMESTAMPS_PASS_THE_ORACLE(Focus.STEADY_NODES, REGIONS, SimFeature.PLACEMENT, SimFeature.JOBS, OVERWRITES) {
+    @Override
+    public TimestampSource regionTimestamps(TimestampSource source) { return new RaisedEarlyTimestamps(source); }
+  },
   /** Replaced versions stay for ever if a replica has forgotten them, or has got them by a split, a merge or a move. */
   FORGOTTEN_VERSIONS_KEPT(Focus.SNAPSHOTS),
   /** A node's copy of the users is written once, and never again. */
@@ -783,6 +790,10 @@ public enum Mutation {
         @Override
         public List<byte[]> unitsToPrepare() { return List.of(); }
       };
+      case PREWRITES_JOIN_WRITES_OF_THEIR_UNITS -> new ForwardingOperation(operation) {
+        @Override
+        public List<byte[]> unitsToPrepare() { return operation.unitsToPrepare() == null ? null : List.of(); }
+      };
       case RANGES_NOT_CHECKED -> RangeSabotage.without(operation, Prewrite.class, "isUnchanged", true);
       case READERS_RANGES_NOT_CHECKED -> RangeSabotage.without(operation, CheckRanges.class, "isUnchanged", true);
       case PLAIN_WRITES_NOT_WATCHED -> RangeSabotage.writingAsStep(operation);
@@ -820,6 +831,11 @@ public enum Mutation {
 
   /** The timestamps of a loop other than the home loop. */
   public TimestampSource relay(TimestampSource source) {
+    return source;
+  }
+
+  /** The same timestamps as regions get them, after the check that each was given out. */
+  public TimestampSource regionTimestamps(TimestampSource source) {
     return source;
   }
 

@@ -260,7 +260,7 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public TimestampSource relayedTimestamps(TimestampSource source) {
-    return cluster.timestamps().watchRelay(store.id(), mutation.relay(source));
+    return mutation.regionTimestamps(cluster.timestamps().watchRelay(store.id(), mutation.relay(source)));
   }
 
   @Override

@@ -47,7 +47,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
     this.executor = executor;
     region = executor.region().id();
     appliedIndex = executor.applied().appliedIndex();
-    timestamps = new BatchTimestamps(store.cluster().timestamps());
+    timestamps = new BatchTimestamps(store.cluster().timestamps(), !store.cluster().isSingle());
   }
 
   /** The operation as the executor gets it. */
