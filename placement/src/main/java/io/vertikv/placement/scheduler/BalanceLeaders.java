@@ -19,8 +19,8 @@ import java.util.List;
  * a few picked by chance can, the stores with the fewest, upwards, take one over.
  *
  * <p>A transfer happens only between stores that differ by two or more, counting what is under way, so each makes the cluster more
- * even and none is ever taken back. Of a hot region it happens only when the load gets no less even by it: there is no war with
- * {@link HotRegions}.
+ * even and none is ever taken back. Of a region that is not cold it happens only when the load gets more even by it: there is
+ * no war with {@link HotRegions}.
  *
  * <p>The leaders of one slot's regions move together. When balancing has no move, the leaders of divided slots are gathered; see
  * {@link SlotLeaderMoves}. While the {@link LeaderLayout} has one store lead all regions, {@link GatherLeaders} decides instead.
@@ -127,8 +127,7 @@ public final class BalanceLeaders implements Scheduler {
 
     private boolean may(RegionEntry region, RegionPeer peer, StoreEntry from, StoreEntry to) {
       if (peer.role() != PeerRole.VOTER || view.leaders(from) - view.leaders(to) < least) return false;
-      boolean cools = region.load() < view.get(PlacementSetting.HOT_LOAD_MIN)
-          || view.leaderLoad(to) + region.load() <= view.leaderLoad(from);
+      boolean cools = HotRegions.allowsTransfer(region.load(), from, to, view);
       return cools && view.hasRoomForLeader(to) && view.mayLead(region, to);
     }
 

@@ -1,6 +1,5 @@
 package io.vertikv.placement.scheduler;
 
-import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.topology.RegionEntry;
@@ -27,8 +26,8 @@ import java.util.TreeMap;
  * The <em>cost</em> of a transfer is how many more leaders its target has afterwards than its source had before.
  * Gathering pays up to a tenth of the mean number of leaders for each
  * region that a core gains. Balancing takes a region from a core only if that saves more. So every move lowers one sum, half the squares
- * of the stores' leaders less that price for all cores, and the moves come to rest. Gathering also stays within the load that
- * {@link HotRegions} tolerates.
+ * of the stores' leaders less that price for all cores, and the moves come to rest. Gathering also stays within half of the excess load
+ * that {@link HotRegions} tolerates.
  */
 final class SlotLeaderMoves {
   private static final int PRICE_PART = 10;
@@ -43,6 +42,8 @@ final class SlotLeaderMoves {
   private final ClusterView view;
   private final long price;
   private final long loadMax;
+  /** Up to this load a store takes a part of a slot. With {@link #loadMax} itself, the next report could make it give that part away. */
+  private final long gatheredLoadMax;
   private int visitsLeft = VISITS_MAX;
 
   /** @param stores those that want leaders; at least one */
@@ -56,6 +57,7 @@ final class SlotLeaderMoves {
     }
     price = leaders / stores.size() / PRICE_PART;
     loadMax = HotRegions.bearable(load / stores.size(), view);
+    gatheredLoadMax = (load / stores.size() + loadMax) / 2;
   }
 
   /** The regions that must move if balancing moves this region's leader; none: the region stays. */
@@ -67,7 +69,7 @@ final class SlotLeaderMoves {
     if (led.get(from.id()) == 1 || led.get(from.id()) < core(led)) return List.of(region);
     List<RegionEntry> together = slot.stream().filter(each -> each.leader().store() == from.id()).toList();
     long gap = view.leaders(from) - view.leaders(to);
-    boolean cools = isCold(together) || view.leaderLoad(to) + load(together) <= view.leaderLoad(from);
+    boolean cools = HotRegions.allowsTransfer(load(together), from, to, view);
     if (together.size() < gap && cools && together.stream().allMatch(each -> !view.busy(each) && canLead(to, each)))
       return together;
     return gap - 1 > price && (led.size() > 1 || mayBeDivided(slot, from)) ? List.of(region) : List.of();
@@ -164,8 +166,8 @@ final class SlotLeaderMoves {
     for (RegionEntry region : regions) {
       StoreEntry from = view.store(region.leader().store());
       long cost = view.leaders(to) + taken.size() + 1 - (view.leaders(from) - given.getOrDefault(from.id(), 0));
-      boolean bearable = load + region.load() < view.get(PlacementSetting.HOT_LOAD_MIN)
-          || view.leaderLoad(to) + load + region.load() <= loadMax;
+      boolean bearable = HotRegions.isCold(load + region.load(), view)
+          || view.leaderLoad(to) + load + region.load() <= gatheredLoadMax;
       if (cost > price || !bearable || !canLead(to, region)) continue;
       taken.add(region);
       given.merge(from.id(), 1, Integer::sum);
@@ -185,8 +187,6 @@ final class SlotLeaderMoves {
     return peer != null && peer.role() == PeerRole.VOTER && region.health().good(peer.id())
         && view.mayLead(region, store);
   }
-
-  private boolean isCold(List<RegionEntry> regions) { return load(regions) < view.get(PlacementSetting.HOT_LOAD_MIN); }
 
   static long load(List<RegionEntry> regions) { return regions.stream().mapToLong(RegionEntry::load).sum(); }
 

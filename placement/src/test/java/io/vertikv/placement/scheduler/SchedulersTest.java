@@ -56,6 +56,13 @@ class SchedulersTest {
     return proposal == null ? null : proposal.wish();
   }
 
+  /** What is proposed once the present loads have lasted. */
+  private OperatorGoal lastingWish(HotRegions hot) {
+    assertNull(wish(hot));
+    cluster.pass(HotRegions.LASTING_MILLIS);
+    return wish(hot);
+  }
+
   private void nothing(Reason reason, Scheduler scheduler) {
     long before = tally.of(scheduler.name(), reason);
     assertNull(wish(scheduler));
@@ -233,9 +240,11 @@ class SchedulersTest {
     cluster.set(PlacementSetting.REPLICAS, 2);
     nothing(Reason.BALANCED, hot);
     cluster.load(cluster.region(1, 1, 2), 10 * MIB, 0);
+    assertNull(lastingWish(hot));
     nothing(Reason.NO_GAIN, hot);
     cluster.load(cluster.region(2, 1, 2), 8 * MIB, 0);
-    assertEquals(new OperatorGoal.MoveLeader(2), wish(hot));
+    nothing(Reason.NO_GAIN, hot);
+    assertEquals(new OperatorGoal.MoveLeader(2), lastingWish(hot));
     cluster.load(cluster.region(3, 2, 1), 10 * MIB, 0);
     assertEquals(new OperatorGoal.ReplaceReplica(1, 3, true), wish(hot), "its follower is as busy");
     cluster.set(PlacementSetting.HOT_OPERATORS_MAX, 0);
@@ -246,9 +255,10 @@ class SchedulersTest {
   void hotReplicasMoveForTheirWrites() {
     cluster = new SmallCluster(5);
     for (int id = 1; id <= 4; id++) cluster.load(cluster.region(id, id, 1 + id % 4), 0, 8 * MIB);
-    assertNull(wish(new HotRegions()), "they lack their third replica");
+    assertNull(lastingWish(new HotRegions()), "they lack their third replica");
     cluster.set(PlacementSetting.REPLICAS, 2);
-    OperatorGoal.ReplaceReplica move = assertInstanceOf(OperatorGoal.ReplaceReplica.class, wish(new HotRegions()));
+    OperatorGoal.ReplaceReplica move = assertInstanceOf(OperatorGoal.ReplaceReplica.class,
+        lastingWish(new HotRegions()));
     assertEquals(5, move.toStore());
   }
 

@@ -320,7 +320,8 @@ public final class SimulatedCluster {
 
   void report(SimulatedRegion region) { report(region, 0); }
 
-  private void report(SimulatedRegion region, int intervalMillis) {
+  /** With the load of so long a time. */
+  void report(SimulatedRegion region, int intervalMillis) {
     if (!alive(region.leaderStore())) return;
     List<Long> silent = new ArrayList<>(region.pending);
     for (RegionPeer peer : region.region.peers().list()) if (!alive(peer.store())) silent.add(peer.id());

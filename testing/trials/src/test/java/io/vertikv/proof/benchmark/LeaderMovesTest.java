@@ -56,9 +56,8 @@ class LeaderMovesTest {
   }
 
   @Test
-  void aFewSpreadLeadersMayBeExchangedAgainAndAgain() {
-    assertFalse(new LeaderMoves(List.of(counts(6, 5, 5), counts(4, 6, 6), counts(7, 5, 4), counts(4, 6, 6),
-        counts(6, 6, 4), counts(6, 5, 5))).goBackAndForth());
+  void oneLeaderThatIsPassedRoundGoesBackAndForth() {
+    assertTrue(new LeaderMoves(List.of(counts(6, 5, 5), counts(5, 6, 5), counts(5, 5, 6))).goBackAndForth());
   }
 
   @Test
