@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         + "Takes about 10 minutes. docs/reference/performance.md explains the method.",
     footer = {"", "Parts with one node: plain, latency, pipelined, sync, import, large, idle.",
         "  Only if named: pubsub, queues, scripts, lua, types, users, hotkey, observed, tests, keys,",
-        "    collections, splitting, production.",
+        "    collections, splitting, lone, production.",
         "Parts with three nodes: set, regions.",
         "  Only if named: get, pubsub, queues, exec, production, writes, leaders.", "",
         "The pieces of production can be named alone:",
@@ -59,6 +59,7 @@ public final class BenchmarkCommand extends TrialCommand {
   private static final String WORDS = "[ ,]+";
   private static final String PAGE = "reference/performance.md";
   private static final String CHART = "reference/performance.svg";
+  private static final int PAIRS_MIN = 5;
   private static final int FIRST_PORT_MAX = 65_000;
 
   @Parameters(arity = "0..1", paramLabel = "OTHER",
@@ -85,7 +86,8 @@ public final class BenchmarkCommand extends TrialCommand {
   @Option(names = "--json", paramLabel = "FILE", description = "Write every turn to this file.")
   private Path json;
   @Option(names = "--rounds", paramLabel = "N",
-      description = "Turns of each server in a case. Default: 3; with OTHER 9, unless production or writes is measured.")
+      description = "Turns of each server in a case. Default: 3; with OTHER 9, unless production or writes is "
+          + "measured. In lone, sixteen, spread and thousand the default is at least 5.")
   private Integer rounds;
   @Option(names = "--seconds", paramLabel = "S",
       description = "Average length of a turn. Default: 1; 1.5 if production or writes is measured.")
@@ -96,6 +98,7 @@ public final class BenchmarkCommand extends TrialCommand {
   @Option(names = "--prepare", paramLabel = "S",
       description = "Seconds of load on a new cluster; a single node gets a sixth. "
           + "In production and writes, a build's whole warm-up is twice as long. "
+          + "In writes, it includes half of the turns. "
           + "In leaders, spread-after-millis is a third. Default: 30.")
   private Double prepare;
   @Option(names = "--steps", paramLabel = "N", defaultValue = "7",
@@ -142,7 +145,9 @@ public final class BenchmarkCommand extends TrialCommand {
     Optional<Path> client = redisBenchmark(competitors);
     if (docs != null) checkWriting(competitors, client);
     BenchmarkTurns turns = new BenchmarkTurns(settings, client);
-    BenchmarkTable table = new BenchmarkTable(out, preface(settings, competitors, client), columns(competitors));
+    String preface = preface(settings, competitors, client)
+        + (parts.stream().anyMatch(Part::isPaired) ? pairsNote(settings) : "");
+    BenchmarkTable table = new BenchmarkTable(out, preface, columns(competitors));
     boolean measured = ScratchFolder.use("vertikv-compare", out, folder -> {
       Contenders servers = new Contenders(folder, port, connections);
       return measure(parts, new BenchmarkParts(settings, competitors, servers, turns, table, out),
@@ -194,7 +199,8 @@ public final class BenchmarkCommand extends TrialCommand {
     for (int depth : pipelines) checkAtLeast("--pipelines", depth, 1);
     checkRange("--port", port, 0, FIRST_PORT_MAX);
     checkSync(sync);
-    return new BenchmarkSettings(choose(rounds, other == null || isSustained ? 3 : 9, 1),
+    int usualRounds = other == null || isSustained ? 3 : 9;
+    return new BenchmarkSettings(choose(rounds, usualRounds, 1), choose(rounds, Math.max(PAIRS_MIN, usualRounds), 1),
         choose(seconds, isSustained ? 1.5 : 1.0, 0.1),
         choose(warmUp, 3.0, 0.1),
         choose(prepare, 30.0, 0.5), choose(keys, 1_000_000, 10_000), choose(largeKeys, 2_000_000, 50_000),
@@ -284,6 +290,10 @@ public final class BenchmarkCommand extends TrialCommand {
             ? "vertikv bench (no redis-benchmark is on the PATH)"
             : Executables.output(List.of(client.get().toString(), "--version")).replaceFirst(" \\(.*", ""),
         settings.keys(), settings.rounds(), settings.turnSeconds());
+  }
+
+  private static String pairsNote(BenchmarkSettings settings) {
+    return " A ratio with a range is the median of " + settings.pairs() + " pairs of turns.";
   }
 
   private void write(BenchmarkTable table, List<Competitor> competitors) throws IOException {

@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,7 +39,12 @@ final class BenchmarkParts {
 
     Stream<String> names() { return Stream.concat(Stream.of(name), pieces.stream()); }
 
-    /** Whether its competitors run one after the other, in a {@link ProductionRun}. */
+    /** Whether it is measured in {@link PairedTurns}. */
+    boolean isPaired() {
+      return List.of("lone", "sixteen", "spread", "thousand").contains(name);
+    }
+
+    /** Whether it is a part of a {@link ProductionRun}. */
     boolean isSustained() {
       return name.equals(PRODUCTION) || pieces.contains(WRITES) || pieces.contains(LEADERS);
     }
@@ -69,6 +76,7 @@ final class BenchmarkParts {
       new Part("sync", 1, true, BenchmarkParts::sync),
       new Part("keys", 1, false, BenchmarkParts::keys),
       new Part("splitting", 1, false, BenchmarkParts::splitting),
+      new Part("lone", 1, false, BenchmarkParts::loneClient),
       new Part(PRODUCTION, 1, false, ProductionNode.PIECES, parts -> new ProductionNode(parts.production()).measure()),
       new Part(PRODUCTION, 3, false, ProductionCluster.PIECES,
           parts -> new ProductionCluster(parts.production()).measure()),
@@ -105,6 +113,7 @@ final class BenchmarkParts {
   private static final int REGIONS = 8;
   private static final int MANY_REGIONS = 1000;
   private static final int LOADED_SECONDS_MAX = 60;
+  private static final double MICROS_PER_SECOND = 1e6;
   private static final int MIB = 1 << 20;
   /** In the part large. RocksDB counts its memtables as part of its cache, whose blocks need at least as much. */
   private static final int DATA_PER_CACHE = 10;
@@ -353,6 +362,25 @@ final class BenchmarkParts {
     if (!contender.isPeer())
       turns.warmUp(contender, List.of(load(SET).pipeline(PIPELINE), load(GET).pipeline(PIPELINE)),
           settings.prepareSeconds() / 2);
+  }
+
+  /** The mean latency of one client, which sends each request after the reply to the last one. */
+  private void loneClient() throws IOException, InterruptedException {
+    stopServers();
+    PairedTurns paired = new PairedTurns(settings, turns);
+    for (Competitor each : competitors) {
+      Contender server = servers.withPassword(each, Shape.PRODUCTION);
+      fill(server, settings.keys());
+      SequencedMap<String, BenchmarkLoad> loads = new LinkedHashMap<>();
+      loads.put("GET", load(GET).clients(1));
+      loads.put("SET", load(SET).clients(1));
+      paired.add(server, loads, each.isPeer() ? settings.warmUpSeconds() : settings.prepareSeconds() / 2);
+    }
+    paired.measure("lone client");
+    table.section("Mean latency of a lone client; one node with fsync, a lease and 16 regions");
+    for (String title : paired.titles())
+      table.add(title, Unit.MICROS, paired.figures(title, turn -> MICROS_PER_SECOND / turn.speed().perSecond()));
+    stopServers();
   }
 
   private void splitting() throws IOException, InterruptedException {

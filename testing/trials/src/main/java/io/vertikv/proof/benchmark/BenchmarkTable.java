@@ -52,7 +52,7 @@ final class BenchmarkTable {
 
   /** @param baseline empty if nothing ran beside this build */
   record Row(String section, String title, Unit unit, Figure ours, Optional<Figure> baseline) {
-    double ratio() { return ours.value() / baseline.map(Figure::value).orElse(Double.NaN); }
+    double ratio() { return baseline.map(ours::ratioTo).orElse(Double.NaN); }
   }
 
   private final PrintWriter out;
@@ -91,14 +91,23 @@ final class BenchmarkTable {
     rows.add(row);
     Figure baseline = row.baseline().orElse(new Figure("", Double.NaN, Double.NaN));
     print(LINE.formatted(title, text(unit.format, row.ours().value()), text(unit.format, baseline.value()),
-        text("%.2f", row.ratio()), text("%.1f", row.ours().cpuMicros()), text("%.1f", baseline.cpuMicros()),
+        ratioText(row.ours(), baseline), text("%.1f", row.ours().cpuMicros()), text("%.1f", baseline.cpuMicros()),
         baseline.name()),
         column -> figures.stream().filter(figure -> figure.name().equals(column.name())).findFirst()
             .map(figure -> withRatio(row, figure)).orElse(""));
   }
 
   private static String withRatio(Row row, Figure figure) {
-    return text(row.unit().format, figure.value()) + text(" (%.2f)", row.ours().value() / figure.value());
+    String ratio = ratioText(row.ours(), figure);
+    return text(row.unit().format, figure.value()) + (ratio.isEmpty() ? "" : " (" + ratio + ")");
+  }
+
+  /** Of paired turns, also the lowest and the highest ratio. */
+  private static String ratioText(Figure ours, Figure other) {
+    List<Double> ratios = ours.ratiosTo(other);
+    String median = text("%.2f", ours.ratioTo(other));
+    if (ratios.size() == 1 || median.isEmpty()) return median;
+    return median + " [" + text("%.2f", ratios.getFirst()) + " to " + text("%.2f", ratios.getLast()) + "]";
   }
 
   List<Row> rows() { return rows; }

@@ -5,14 +5,18 @@ import io.vertikv.proof.benchmark.Competitor.Kind;
 import io.vertikv.proof.benchmark.ProductionRun.Case;
 import io.vertikv.proof.run.Shape;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/** Four loads of writes on three new nodes in the production shape: their rates, and the CPU time of the busiest node. */
+/**
+ * Four loads of writes on three new nodes in the production shape: their rates, and the CPU time of the busiest node. The clusters of both
+ * builds and the peer run at once, in {@link PairedTurns}.
+ */
 final class ClusterWrites {
   /** The regions of a cluster, and where their leaders are. */
   enum Layout {
@@ -45,64 +49,68 @@ final class ClusterWrites {
   }
 
   void measure() throws IOException, InterruptedException {
-    run.measureEach(unmeasured(run.replicatedPeer()), this::peer);
-    run.measureEach(unmeasured(run.competitors(Kind.THIS_BUILD, Kind.OTHER_BUILD)), this::cluster);
+    Map<Contender, LeaderWatch> clusters = new LinkedHashMap<>();
+    try {
+      for (Competitor build : run.competitors(Kind.THIS_BUILD, Kind.OTHER_BUILD)) {
+        Contender cluster = run.servers().established(build, settings.clusterShape().withRegions(layout.regions),
+            List.of());
+        clusters.put(cluster, new LeaderWatch(run.servers().admin(cluster, 0)));
+        if (layout == Layout.SPREAD) clusters.get(cluster).forceSpread();
+      }
+      measure(clusters);
+    } finally {
+      clusters.values().forEach(LeaderWatch::close);
+    }
+    run.servers().stopAll();
     run.report();
   }
 
-  /** Figures that do not depend on the layout may be there from an earlier part. */
-  private List<Competitor> unmeasured(List<Competitor> competitors) {
-    return competitors.stream().filter(each -> !run.has(rate(layout, MeasuredTransaction.MSET.title()), each)).toList();
-  }
-
-  private void peer(Competitor competitor) throws IOException, InterruptedException {
-    Contender peer = Contenders.requireLogin(run.servers().replicated(competitor));
-    // The warm-up is for the load generator, which runs in this process and is not compiled yet.
-    measureLoads(peer, request -> run.load(request + " ; WAIT 1 0").bench(), settings.prepareSeconds() / 3,
-        List.of(Layout.values()));
-  }
-
-  private void cluster(Competitor build) throws IOException, InterruptedException {
-    Contender cluster = run.servers().established(build, settings.clusterShape().withRegions(layout.regions),
-        List.of());
-    try (LeaderWatch leaders = new LeaderWatch(run.servers().admin(cluster, 0))) {
-      // The default of an earlier build that never gathers its leaders is also its spread layout.
-      boolean isAlsoSpread = build.kind() == Kind.OTHER_BUILD && layout == Layout.SIXTEEN && !leaders.gathers();
-      if (layout == Layout.SPREAD) leaders.forceSpread();
-      LeaderCounts before = leaders.awaitSettled();
-      measureLoads(cluster, request -> run.load(request).atAllNodes(), settings.productionWarmUpSeconds(),
-          isAlsoSpread ? List.of(layout, Layout.SPREAD) : List.of(layout));
-      run.note("%s, %s: %s before the load, %s after it (%s)".formatted(build.name(), layout.title, before,
-          leaders.counts(), LeaderWatch.LEGEND));
+  private void measure(Map<Contender, LeaderWatch> clusters) throws IOException, InterruptedException {
+    PairedTurns turns = new PairedTurns(settings, run.turns());
+    Map<Contender, LeaderCounts> before = new HashMap<>();
+    for (Contender cluster : clusters.keySet()) {
+      before.put(cluster, clusters.get(cluster).awaitSettled());
+      SequencedMap<String, BenchmarkLoad> loads = loads(cluster, request -> run.load(request).atAllNodes());
+      // The turns are load too, so the middle one is to come at the end of the whole warm-up.
+      double turnsSeconds = settings.pairs() * loads.size() * settings.turnSeconds();
+      turns.add(cluster, loads, settings.productionWarmUpSeconds() - turnsSeconds / 2);
     }
+    for (Competitor competitor : peers()) {
+      Contender peer = Contenders.requireLogin(run.servers().replicated(competitor));
+      // The warm-up is for the load generator, which runs in this process and is not compiled yet.
+      turns.add(peer, loads(peer, request -> run.load(request + " ; WAIT 1 0").bench()), settings.prepareSeconds() / 3);
+    }
+    turns.measure(layout.title);
+    putRows(turns);
+    for (Contender cluster : clusters.keySet())
+      run.note("%s, %s: %s before the load, %s after it (%s)".formatted(cluster.name(), layout.title,
+          before.get(cluster), clusters.get(cluster).counts(), LeaderWatch.LEGEND));
+    run.note(layout.title + ": the servers have used " + BenchmarkTable.text("%.1f", 100 * turns.waitingShare())
+        + " % of their CPU time during the turns of others");
   }
 
-  /** @param layouts those in whose rows the figures appear */
-  private void measureLoads(Contender server, Function<String, BenchmarkLoad> load, double warmUpSeconds,
-      List<Layout> layouts) throws IOException, InterruptedException {
-    Map<String, BenchmarkLoad> loads = new LinkedHashMap<>();
+  /** The peer's turns take time, so it joins only the first layout of a run. */
+  private List<Competitor> peers() {
+    return run.replicatedPeer().stream()
+        .filter(peer -> Stream.of(Layout.values()).noneMatch(each -> run.has(rate(each, SET), peer))).toList();
+  }
+
+  private static SequencedMap<String, BenchmarkLoad> loads(Contender server, Function<String, BenchmarkLoad> load)
+      throws IOException {
+    SequencedMap<String, BenchmarkLoad> loads = new LinkedHashMap<>();
     loads.put(SET, load.apply(ProductionRun.SET).clients(CLIENTS));
     for (MeasuredTransaction each : MeasuredTransaction.values())
       loads.put(each.title(), load.apply(each.requestTo(server)).clients(CLIENTS));
-    SustainedTurns turns = run.turnsOf(server);
-    turns.sendUntil(System.nanoTime() + SustainedTurns.nanos(warmUpSeconds), List.copyOf(loads.values()));
-    for (Map.Entry<String, BenchmarkLoad> titled : loads.entrySet()) {
-      String title = titled.getKey();
-      long[] cpuNanos = server.cpuNanosByProcess();
-      Figure figure = turns.throughput(title + ", " + layout.title, titled.getValue());
-      double busiestMicros = figure.cpuMicros() * largestShare(cpuNanos, server.cpuNanosByProcess());
-      for (Layout each : layouts) {
-        run.put(rate(each, title), figure);
-        run.put(new Case("CPU of the busiest node for each request, " + each.title, title, Unit.MICROS), server,
-            busiestMicros);
-      }
-    }
+    return loads;
   }
 
-  /** The largest share that one process has in the CPU time between two readings. */
-  static double largestShare(long[] nanosBefore, long[] nanosAfter) {
-    long[] used = IntStream.range(0, nanosBefore.length).mapToLong(i -> nanosAfter[i] - nanosBefore[i]).toArray();
-    return (double) LongStream.of(used).max().orElseThrow() / LongStream.of(used).sum();
+  private void putRows(PairedTurns turns) {
+    for (String title : turns.titles()) {
+      for (Figure figure : turns.figures(title, turn -> turn.speed().perSecond())) run.put(rate(layout, title), figure);
+      Case busiest = new Case("CPU of the busiest node for each request, " + layout.title, title, Unit.MICROS);
+      for (Figure figure : turns.figures(title, PairedTurns.Turn::busiestProcessMicros))
+        run.put(busiest, figure.withoutCpu());
+    }
   }
 
   private Case rate(Layout of, String title) {

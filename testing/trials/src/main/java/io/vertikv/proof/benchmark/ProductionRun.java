@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Runs the competitors of the parts in the production shape one after the other, and joins their figures into rows. Only one competitor runs at a
+ * Joins the figures of the parts in the production shape into rows. With {@link #measureEach} only one competitor runs at a
  * time, so its background work can neither slow down another one nor go unmeasured while another one has its turn.
  */
 final class ProductionRun {

@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 
 /** The turns of one contender, without pauses between them, so that its compactions run while it is measured. All methods block. */
 final class SustainedTurns {
-  private record Sent(long requests, double seconds, Turn turn) {}
+  record Sent(long requests, double seconds, Turn turn) {}
 
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MICRO = 1e3;
@@ -75,7 +75,8 @@ final class SustainedTurns {
     return median(title, taken, Speed::p99Millis);
   }
 
-  private Sent send(BenchmarkLoad load, double wantedSeconds) throws IOException, InterruptedException {
+  /** One run of about this length, if the load is as fast as in its last run. */
+  Sent send(BenchmarkLoad load, double wantedSeconds) throws IOException, InterruptedException {
     long requests = Math.max((long) BenchmarkTurns.WINDOWS_MIN * load.window(),
         (long) (lastPerSecond.getOrDefault(load, 0.0) * wantedSeconds));
     long cpuNanos = contender.cpuNanos();

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.benchmark.BenchmarkLoad.Speed;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +33,27 @@ class ClusterWritesTest {
 
   @Test
   void theBusiestNodeIsTheOneThatUsedMostInTheTurns() {
-    assertEquals(0.6, ClusterWrites.largestShare(new long[]{900, 0, 100}, new long[]{920, 60, 120}));
+    assertEquals(new PairedTurns.Turn(SPEEDS.getFirst(), 10, 6), PairedTurns.turn(SPEEDS.getFirst(), 10,
+        new long[]{900_000, 0, 100_000}, new long[]{920_000, 60_000, 120_000}));
+  }
+
+  @Test
+  void thisBuildsTurnIsNextToThoseOfBothOthersAndEachRoundIsReversed() {
+    assertEquals(List.of("other", "ours", "peer"), PairedTurns.order(List.of("ours", "other", "peer"), 0));
+    assertEquals(List.of("peer", "ours", "other"), PairedTurns.order(List.of("ours", "other", "peer"), 1));
+    assertEquals(List.of("other", "ours"), PairedTurns.order(List.of("ours", "other"), 2));
+    assertEquals(List.of("ours", "other"), PairedTurns.order(List.of("ours", "other"), 3));
+    assertEquals(List.of("ours"), PairedTurns.order(List.of("ours"), 0));
+  }
+
+  @Test
+  void aRowShowsTheMedianAndTheRangeOfThePairsAndNotTheRatioOfTheMedians() {
+    StringWriter text = new StringWriter();
+    BenchmarkTable table = new BenchmarkTable(new PrintWriter(text), "",
+        List.of(new BenchmarkTable.Column("other", false)));
+    table.add("SET", BenchmarkTable.Unit.PER_SECOND, List.of(Figure.ofRounds("ours", List.of(20.0, 40.0, 50.0), 1),
+        Figure.ofRounds("other", List.of(10.0, 10.0, 25.0), 1), Figure.ofRounds("peer", List.of(40.0, 80.0, 50.0), 1)));
+    assertEquals("| SET | 40 | 50 | 0.50 [0.50 to 1.00] | 1.0 | 1.0 | peer | 10 (2.00 [2.00 to 4.00]) |",
+        text.toString().lines().toList().getLast().replaceAll(" +", " "));
   }
 }
