@@ -62,7 +62,8 @@ final class LeaderTrial {
 
   /** Busy loops spread the leaders, which stay spread under that load and gather after it. */
   static void busyLoops(ProductionRun run) throws IOException, InterruptedException {
-    check(run, List.of(), LeaderTrial::busyLoops);
+    // Only processor time counts as busy, and on a small machine two loops hardly get enough of it beside the client.
+    check(run, List.of("--server-event-loops", "1"), LeaderTrial::busyLoops);
   }
 
   /** The same for data that outgrows the row cache. */
