@@ -2,6 +2,8 @@ package io.vertikv.proof.chaos.cluster;
 
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.proof.run.Credentials;
+import io.vertikv.proof.run.Poll;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,6 +16,7 @@ public final class AdminPort implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final long GOAL_SECONDS = 60;
   private static final int PAUSE_MILLIS = 200;
+  private static final int CHECK_PAUSE_MILLIS = 50;
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
@@ -91,6 +94,20 @@ public final class AdminPort implements AutoCloseable {
   /** Asks placement once for a change, and returns its answer, which may be a refusal. */
   public String changeOnce(String page) throws IOException, InterruptedException {
     return ask(request("/placement/" + page).POST(HttpRequest.BodyPublishers.noBody()));
+  }
+
+  /**
+   * Compares the replicas of a region, as {@code vertikv ctl check} does, and returns the result, such as {@code equal}.
+   *
+   * @param ticket a number that no earlier check of the region had
+   */
+  public String check(long region, long ticket) throws IOException, InterruptedException {
+    HttpRequest.Builder asked = request("/check?region=" + region + "&ticket=" + ticket)
+        .POST(HttpRequest.BodyPublishers.noBody());
+    JsonObject said = new JsonObject();
+    Poll.until(Duration.ofSeconds(GOAL_SECONDS), CHECK_PAUSE_MILLIS,
+        () -> !said.clear().mergeIn(new JsonObject(ask(asked))).getString("result", "").equals("running"));
+    return said.getString("result", said.encode());
   }
 
   private HttpRequest.Builder request(String path) { return login.request(port, path); }

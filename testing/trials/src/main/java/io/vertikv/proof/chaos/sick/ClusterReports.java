@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,6 +35,7 @@ final class ClusterReports implements AutoCloseable {
   private final ChaosCluster cluster;
   private final List<AdminPort> admins;
   private final List<Long> stores;
+  private final AtomicLong tickets = new AtomicLong();
 
   ClusterReports(ChaosCluster cluster) {
     this.cluster = cluster;
@@ -103,6 +105,14 @@ final class ClusterReports implements AutoCloseable {
   /** Whether every region has three voters that are up to date. */
   boolean hasAllReplicas() throws InterruptedException {
     return PlacementView.of(cluster.nodes(), 3).filter(view -> view.known() && view.whole()).isPresent();
+  }
+
+  /** Checks all regions now. False if one is not found equal, also because its leader changes meanwhile. */
+  boolean areReplicasEqual(ChaosNode asked) throws IOException, InterruptedException {
+    long ticket = tickets.incrementAndGet();
+    for (Group group : groups(List.of(asked)))
+      if (!group.placement && !admin(asked).check(group.id, ticket).equals("equal")) return false;
+    return true;
   }
 
   private List<JsonObject> rows(ChaosNode node, String path, String name) throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** The cases in which a node's data folder is older than it should be, or damaged. */
 final class FolderFaults {
@@ -52,15 +53,32 @@ final class FolderFaults {
     victim.awaitReady();
     run.prepare("the node is ready", () -> run.reports.failedChecks(victim).isEmpty());
     if (run.isAtLeader()) run.prepare("the node leads placement again", () -> leadsPlacement(run));
+    awaitLastingTables(run);
     Path table = TableDamage.flipByte(victim.data());
     run.allMustServe("a byte changes in " + table.getFileName());
     run.outcomes.expect("the background check has found the table, and the node has discarded it", SickRun.RECOVERY_MAX,
-        () -> Files.readString(victim.output()).contains("damaged table " + table.getFileName() + " is discarded"));
+        () -> {
+          run.requireNodesRunning();
+          return Files.readString(victim.output()).contains("damaged table " + table.getFileName() + " is discarded");
+        });
     run.outcomes.awaitExpected();
+    run.requireNodesRunning();
     run.outcomes.expect("all regions have their replicas again", SickRun.RECOVERY_MAX,
         () -> run.reports.failedChecks(victim).isEmpty() && run.reports.hasAllReplicas());
     run.hold();
     run.outcomes.require(data.wrong(victim.redisPort()) == 0, "all values in the table are right");
+  }
+
+  /**
+   * The engine rewrites the tables of a clean stop when the first snapshot is released, which a check does. If that compaction met the
+   * damage, it would end the node before the background check could find anything.
+   */
+  private static void awaitLastingTables(SickRun run) throws InterruptedException {
+    ChaosNode victim = run.victim();
+    run.prepare("all replicas are equal, and the tables outlast that check", () -> {
+      Set<Path> before = TableDamage.tables(victim.data());
+      return run.reports.areReplicasEqual(victim) && before.equals(TableDamage.tables(victim.data()));
+    });
   }
 
   /** Asks for the transfer if it does not. The placement group is the first that a step moves, but returns to gathered leaders unless they all move. */

@@ -1,6 +1,5 @@
 package io.vertikv.proof.chaos.sick;
 
-import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
@@ -54,8 +53,8 @@ final class Overload {
     long beganNanos = System.nanoTime();
     long writtenNanos = beganNanos;
     for (long written = 0; System.nanoTime() - beganNanos < run.limits.overload().toNanos(); Thread.sleep(POLL)) {
+      run.requireNodesRunning();
       for (ChaosNode node : run.cluster.nodes()) {
-        if (node.hasEndedByItself()) throw new ChaosFailed(node.name() + " has ended, see " + node.output());
         try {
           if (!run.reports.failedChecks(node).isEmpty()) seen.merge(node.name() + " unready", 1, Integer::sum);
         } catch (HttpTimeoutException late) {

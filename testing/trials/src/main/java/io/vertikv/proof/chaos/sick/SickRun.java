@@ -158,7 +158,14 @@ final class SickRun {
     return reports.groups(cluster.nodes()).stream().allMatch(group -> group.leaderStore() == reports.store(node));
   }
 
+  /** Ends a wait for something that cannot happen any more. */
+  void requireNodesRunning() {
+    for (ChaosNode node : cluster.nodes())
+      if (node.hasEndedByItself()) throw new ChaosFailed(node.name() + " has ended, see " + node.output());
+  }
+
   private boolean isWell() throws IOException, InterruptedException {
+    requireNodesRunning();
     for (ChaosNode node : cluster.nodes()) {
       if (!node.isExpected()) continue;
       if (!reports.failedChecks(node).isEmpty()) return false;
@@ -240,10 +247,13 @@ final class SickRun {
 
   /** Lets the fault last: for its time, and until the cluster has reacted or is too late. */
   void hold() throws InterruptedException {
-    TimeUnit.NANOSECONDS.sleep(faultNanos + limits.fault().toNanos() - System.nanoTime());
     outcomes.awaitExpected();
-    if (gathered && leadersLeave)
-      outcomes.require(!Outcomes.await(RETURN_WATCHED, this::victimLeads), "no leader returns to the sick node");
+    long endNanos = faultNanos + limits.fault().toNanos();
+    if (gathered && leadersLeave) {
+      Duration watched = Duration.ofNanos(Math.max(RETURN_WATCHED.toNanos(), endNanos - System.nanoTime()));
+      outcomes.require(!Outcomes.await(watched, this::victimLeads), "no leader returns to the sick node");
+    }
+    TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
     outcomes.require(Outcomes.await(limits.gapMax(), this::sentinelNamesReadyNode),
         "Sentinel names a ready node");
     outcomes.require(service.awaitAllServed(limits.gapMax()), "all keys are served while the fault lasts");

@@ -88,6 +88,8 @@ final class SickTrial {
         boolean held = run.run(step, plan);
         if (!held) failed.add(step.toString());
         if (!held || !run.leftNoTrace()) return;
+        // The flushes and deletes of earlier cases could start a compaction that reads the damage.
+        if (!steps.isEmpty() && steps.element().sickCase() == SickCase.DAMAGED_TABLE) return;
       }
     }
   }
