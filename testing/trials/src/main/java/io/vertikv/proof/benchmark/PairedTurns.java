@@ -78,8 +78,8 @@ final class PairedTurns {
     while (IntStream.range(0, sides.size()).anyMatch(i -> secondsLeft[i] > 0)) {
       for (int i = 0; i < sides.size(); i++) {
         for (BenchmarkLoad load : sides.get(i).loads.values()) {
-          if (secondsLeft[i] > 0)
-            secondsLeft[i] -= sides.get(i).sender.send(load, Math.min(settings.turnSeconds(), secondsLeft[i])).seconds();
+          double seconds = Math.min(settings.turnSeconds(), secondsLeft[i]);
+          if (seconds > 0) secondsLeft[i] -= sides.get(i).sender.send(load, seconds).seconds();
         }
       }
     }
