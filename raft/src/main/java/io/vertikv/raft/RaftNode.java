@@ -168,8 +168,8 @@ public final class RaftNode {
   }
 
   /**
-   * For a new node whose predecessor led in that term and was retired by the same process. Voters need not keep their promise to it, since
-   * its lease has ended with it, so this is the election of a transfer. It does nothing in a later term.
+   * Begins a new term for the leader of that term, or for a new node whose predecessor led in it and was retired by the same process. Voters need
+   * not keep their promise, since that leader's lease ends here, so this is the election of a transfer. It does nothing in a later term.
    */
   public void resumeLeadership(long term) {
     if (replica.ballot.term() == term && replica.isElectable()) transitions.becomeCandidate(true);

@@ -15,5 +15,7 @@ public enum DropReason {
   /** A learner to be promoted is not keeping up, so it would weaken the quorum. */
   LEARNER_BEHIND,
   /** The change does not fit the current membership. */
-  INVALID_CHANGE
+  INVALID_CHANGE,
+  /** The host keeps the end of the log for another entry. */
+  RESERVED
 }

@@ -5,6 +5,7 @@ import io.vertikv.raft.log.IndexRange;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.raftlog.GroupLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 /**
  * Hands committed entries to the state machine, in order and each once, and only as many as it may have under way. Those
  * still held go from memory; the others (found at the start, or dropped to save memory) are read from the log by the
- * apply worker. An {@link ApplyGate} can hold an entry back.
+ * apply worker. An {@link ApplyGate} can hold an entry back, and one of the {@link ProvisionalEntries} waits for its next entry.
  *
  * <pre>
  *   applied ≤ handed ≤ committed
@@ -32,7 +33,7 @@ final class ApplyFeed {
   private final ArrayDeque<Task> underWay = new ArrayDeque<>();
   private final Consumer<List<LogEntry>> recorded;
   private final ApplyTarget recorder = new Recorder();
-  private final Replayer replayer = new Replayer();
+  private final Runnable replayStopped;
   private long bytesUnderWay;
   private long committed;
   private long handed;
@@ -44,12 +45,19 @@ final class ApplyFeed {
   /** The next entry, which waits at the gate; null: none does. */
   private LogEntry gated;
   private boolean preparing;
+  private ProvisionalEntries provisional = ProvisionalEntries.NONE;
+  /** The last provisional entry that was found to be the last committed one; 0: none was. */
+  private long provisionalIndex;
   /** Nothing is handed over before this entry is applied: it has passed the gate, or a replay up to it may stop there. */
   private long aloneUntil;
 
-  /** @param recorded hears of committed entries with memberships among them, once these are in the engine; on the loop */
+  /**
+   * @param recorded hears of committed entries with memberships among them, once these are in the engine; on the loop
+   * @param replayStopped runs when a replay has ended early, which may leave the feed {@link #idle} although nothing was applied
+   */
   ApplyFeed(long group, GroupHost host, RaftGroup.Machine machine, ApplyWorker.Past log, HeldEntries held,
-      Consumer<List<LogEntry>> recorded) {
+      Consumer<List<LogEntry>> recorded, Runnable replayStopped) {
+    this.replayStopped = replayStopped;
     this.recorded = recorded;
     this.group = group;
     this.host = host;
@@ -62,7 +70,22 @@ final class ApplyFeed {
 
   void gate(ApplyGate before) { gate = before; }
 
+  void provisional(ProvisionalEntries entries) { provisional = entries; }
+
   long applied() { return applied; }
+
+  /** True while the last committed entry is provisional, and all earlier ones are handed over. */
+  boolean awaitsNextEntry() {
+    return provisionalIndex == committed && handed < committed;
+  }
+
+  /** True for the last entry that {@link #awaitsNextEntry awaited its next one}. */
+  boolean hasWaitedAt(long index) { return provisionalIndex == index; }
+
+  /** The last entry that can be applied without a further commit, as far as is known. */
+  long applicable() {
+    return awaitsNextEntry() ? committed - 1 : committed;
+  }
 
   /** Nothing is under way in the state machine. */
   boolean idle() {
@@ -71,12 +94,12 @@ final class ApplyFeed {
 
   /** The state machine is so far behind that what waits for it should not grow. */
   boolean full() {
-    return handed < committed;
+    return handed < applicable();
   }
 
   /** The committed entries that are not handed over yet. */
   long heldBack() {
-    return committed - handed;
+    return applicable() - handed;
   }
 
   /** Whether committed entries wait for more than the usual delay, in memory or in the log. */
@@ -119,7 +142,7 @@ final class ApplyFeed {
 
   private void feed() {
     GroupLimits limits = host.limits();
-    while (!stopped && handed < committed && gated == null && applied >= aloneUntil
+    while (!stopped && handed < applicable() && gated == null && applied >= aloneUntil
         && underWay.size() < limits.applyTasksMax() && bytesUnderWay < limits.applyBytesMax()) {
       if (handed + 1 < held.firstIndex()) replay(Math.min(committed, held.firstIndex() - 1));
       else handOver(limits.applyBytesMax());
@@ -146,14 +169,16 @@ final class ApplyFeed {
   }
 
   /** A replay has ended before this entry. */
-  private void replayStopped(LogEntry entry) {
+  private void stopReplayAt(LogEntry entry) {
     underWay.clear();
     bytesUnderWay = 0;
     handed = entry.index() - 1;
     hurried = handed;
     aloneUntil = handed;
-    gated = entry;
+    if (provisional.isProvisional(entry)) provisionalIndex = entry.index();
+    else gated = entry;
     feed();
+    replayStopped.run();
   }
 
   private void replay(long last) {
@@ -162,7 +187,19 @@ final class ApplyFeed {
     aloneUntil = last;
     // Read piece by piece by the worker: nothing of it is in memory now.
     underWay.add(new Task(last, 0));
-    host.apply().replay(replayer, host.loop(), log, first, last);
+    host.apply().replay(new Replayer(last, committedTerm(last + 1)), host.loop(), log, first, last);
+  }
+
+  /** {@link GroupLog#NO_TERM}: the entry is not committed. */
+  private long committedTerm(long index) {
+    if (index > committed) return GroupLog.NO_TERM;
+    return index >= held.firstIndex() && index <= held.lastIndex() ? held.at(index).term() : log.log().term(index);
+  }
+
+  /** Returns what to apply for a provisional entry; null: it has no verdict yet. */
+  private LogEntry withVerdict(LogEntry entry, long nextTerm) {
+    if (nextTerm == GroupLog.NO_TERM) return null;
+    return nextTerm == entry.term() ? entry : provisional.inDoubt(entry);
   }
 
   private void handOver(long bytesMax) {
@@ -173,6 +210,11 @@ final class ApplyFeed {
       LogEntry entry = held.at(held.firstIndex());
       if (gate.stopsAt(entry)) {
         gated = entry;
+        break;
+      }
+      if (provisional.isProvisional(entry)) entry = withVerdict(entry, committedTerm(entry.index() + 1));
+      if (entry == null) {
+        provisionalIndex = committed;
         break;
       }
       held.removeFirst();
@@ -194,11 +236,24 @@ final class ApplyFeed {
 
   /** The worker, which has the entries, writes memberships too; who hears of them is told here. */
   private final class Replayer implements ApplyWorker.Replay {
-    @Override
-    public boolean stopsAt(LogEntry entry) { return gate.stopsAt(entry); }
+    private final long last;
+    /** The entry behind the replay may be only in the loop's memory. */
+    private final long termAfterLast;
+
+    Replayer(long last, long termAfterLast) {
+      this.last = last;
+      this.termAfterLast = termAfterLast;
+    }
 
     @Override
-    public void stopped(LogEntry before) { replayStopped(before); }
+    public LogEntry toApply(LogEntry entry) {
+      if (gate.stopsAt(entry)) return null;
+      if (!provisional.isProvisional(entry)) return entry;
+      return withVerdict(entry, entry.index() == last ? termAfterLast : log.log().term(entry.index() + 1));
+    }
+
+    @Override
+    public void stopped(LogEntry before) { stopReplayAt(before); }
 
     @Override
     public void apply(List<LogEntry> entries, EngineBatch batch) { target.apply(entries, batch); }

@@ -93,8 +93,8 @@ public final class ApplyWorker {
 
   /** The target of entries that are read from the log. */
   interface Replay extends ApplyTarget {
-    /** On the apply thread. True: the replay ends before this entry. */
-    boolean stopsAt(LogEntry entry);
+    /** On the apply thread: the entry, or another one in its place. Null: the replay ends before this entry. */
+    LogEntry toApply(LogEntry entry);
 
     /** On the loop, after {@link #applied} for all earlier entries. */
     void stopped(LogEntry before);
@@ -341,11 +341,12 @@ public final class ApplyWorker {
     long last = marks.mark(log.id(), task.next(), task.last());
     for (StoredEntry stored : log.entries(task.next(), last + 1, REPLAY_BYTES)) {
       LogEntry entry = task.past().lost().entry(stored);
-      if (task.target().stopsAt(entry)) {
+      LogEntry applied = task.target().toApply(entry);
+      if (applied == null) {
         stop = entry;
         break;
       }
-      entries.add(entry);
+      entries.add(applied);
     }
     if (!entries.isEmpty()) {
       marks.mark(log.id(), task.next(), entries.getLast().index());

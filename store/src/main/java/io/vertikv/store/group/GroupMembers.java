@@ -176,7 +176,7 @@ public final class GroupMembers {
       case ProposeOutcome.Dropped(DropReason reason) -> switch (reason) {
         case LEARNER_BEHIND -> new Progress.Working("the learner is catching up");
         case INVALID_CHANGE -> new Progress.Refused("the change does not fit the members " + group.membership());
-        case TRANSFERRING, BACKLOG_FULL, LEAVING, CHANGE_IN_PROGRESS, NOT_YET_COMMITTED_IN_TERM ->
+        case TRANSFERRING, BACKLOG_FULL, LEAVING, CHANGE_IN_PROGRESS, NOT_YET_COMMITTED_IN_TERM, RESERVED ->
           new Progress.Working("not yet: " + reason);
       };
     };

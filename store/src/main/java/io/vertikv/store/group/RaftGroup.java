@@ -18,6 +18,7 @@ import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.raft.message.Envelope;
 import io.vertikv.raft.message.RaftMessage;
+import io.vertikv.raft.message.ReadIndexRequest;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.quorum.PeerSet;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -110,11 +112,14 @@ public final class RaftGroup implements AckTarget {
   private final SnapshotPort snapshots;
   private final HeldEntries held = new HeldEntries();
   private final WaitingReads reads = new WaitingReads();
+  private final FollowerReadWaits followerReads = new FollowerReadWaits();
   private final Backlogs backlogs;
   private final HostedLog reader;
   private final LogRetention retention;
   private final LogFeed logFeed;
   private final ApplyFeed applyFeed;
+  private final LongPredicate hasWaitedAt;
+  private final LogReservation reservation;
   private final GroupPeers peers;
   private final RaftNode node;
   private final PeerLiveness liveness;
@@ -137,6 +142,7 @@ public final class RaftGroup implements AckTarget {
   private long loggedNanos;
   private Runnable stirred = () -> {};
   private Supplier<Urgency> urgency = () -> Urgency.NOW;
+  private ProvisionalEntries provisional = ProvisionalEntries.NONE;
   /** Null: nobody waits for copies. */
   private Runnable copied;
   /** Null: nobody watches the turns. */
@@ -157,7 +163,10 @@ public final class RaftGroup implements AckTarget {
         new Backlogs.Environment(host.loop(), host.workers(), host.limits().loadBytesMax(), electionTimeoutNanos()));
     reader = new HostedLog(log, lost, held, backlogs);
     logFeed = new LogFeed(identity.group(), host, reader, held, state, this);
-    applyFeed = new ApplyFeed(identity.group(), host, machine, new ApplyWorker.Past(log, lost), held, peers::committed);
+    applyFeed = new ApplyFeed(identity.group(), host, machine, new ApplyWorker.Past(log, lost), held, peers::committed,
+        () -> host.loop().execute(this::settle));
+    hasWaitedAt = applyFeed::hasWaitedAt;
+    reservation = new LogReservation(host.loop());
     Membership membership = GroupRecord.membership(host.engine(), identity.group()).orElse(identity.founders());
     RestoredState restored = new RestoredState(new HardState(state.term(), state.vote(), state.commit()), membership,
         machine.appliedIndex(), reader);
@@ -199,6 +208,12 @@ public final class RaftGroup implements AckTarget {
   /** Before the start. */
   public void gate(ApplyGate gate) { applyFeed.gate(gate); }
 
+  /** Before the start. */
+  public void provisional(ProvisionalEntries entries) {
+    provisional = entries;
+    applyFeed.provisional(entries);
+  }
+
   /** Before the start: the state machine can keep the membership as it is for a while. */
   public void changeMembersOnly(BooleanSupplier when) {
     mayChangeMembers = when;
@@ -223,8 +238,9 @@ public final class RaftGroup implements AckTarget {
     pump();
   }
 
-  /** Right after the start; see {@link RaftNode#resumeLeadership}. */
+  /** See {@link RaftNode#resumeLeadership}. */
   public void resumeLeadership(long term) {
+    stir();
     node.resumeLeadership(term);
     pump();
   }
@@ -315,12 +331,20 @@ public final class RaftGroup implements AckTarget {
       return;
     peers.heard(message.from(), fromStore);
     node.step(message, host.loop().nanoTime());
-    if (message instanceof AppendAccepted accepted && accepted.term() == node.term())
+    if (message instanceof ReadIndexRequest && node.isLeader()) followerReads.asked(message.from(), node.commitIndex());
+    if (message instanceof AppendAccepted accepted && accepted.term() == node.term()) {
       backlogs.accepted(accepted.from(), accepted.matched());
+      followerReads.accepted(accepted.from(), accepted.matched());
+    }
   }
 
   /** Takes the payload into the log; call {@link #pump} at the end of the turn. */
   public ProposeOutcome propose(Payload payload) {
+    return reservation.refuses() ? new ProposeOutcome.Dropped(DropReason.RESERVED) : proposeReserved(payload);
+  }
+
+  /** The same for the provisional entry of a {@linkplain #reserveLog reservation}. */
+  public ProposeOutcome proposeReserved(Payload payload) {
     if (held.sizeBytes() > host.limits().heldBytesMax() && applyFeed.full()) {
       return new ProposeOutcome.Dropped(DropReason.BACKLOG_FULL);
     }
@@ -330,6 +354,25 @@ public final class RaftGroup implements AckTarget {
     long pauseEndNanos = usedNanos + host.raft().heartbeatNanos() / 2;
     if (pauseEndNanos - activeUntilNanos > 0) activeUntilNanos = pauseEndNanos;
     return node.propose(payload);
+  }
+
+  /**
+   * Keeps the end of the log for a provisional entry, until {@link #releaseLog} or the end of the term. False: the entry might not be committed soon, or
+   * the node might append an entry by itself, as it does to leave a joint membership or to give up a transfer.
+   */
+  public boolean reserveLog() {
+    return leaseValid() && !node.isTransferring() && !node.membership().isJoint()
+        && peers.isCommitted(node.membership()) && !diskFull() && reservation.reserve();
+  }
+
+  /** No provisional entry was proposed, or the next entry may confirm it. */
+  public void releaseLog() {
+    reservation.release();
+  }
+
+  /** Runs the task as soon as the log is not reserved, which may be at once. */
+  public void whenLogIsFree(Runnable task) {
+    reservation.whenFree(task);
   }
 
   /** True if this is the only replica, so that its log alone decides what is committed, and that log takes an entry now. */
@@ -350,6 +393,7 @@ public final class RaftGroup implements AckTarget {
   public ProposeOutcome proposeMembership(List<PeerChange> steps, PeerAddresses after) {
     stir();
     used();
+    if (reservation.refuses()) return new ProposeOutcome.Dropped(DropReason.RESERVED);
     if (node.isLeader() && !(peers.isCommitted(node.membership()) && mayChangeMembers.getAsBoolean()))
       return new ProposeOutcome.Dropped(DropReason.CHANGE_IN_PROGRESS);
     PeerAddresses named = peers.withoutStrangers(after, node.membership(), steps);
@@ -387,7 +431,7 @@ public final class RaftGroup implements AckTarget {
   public boolean transferLeader(long target) {
     stir();
     used();
-    boolean begun = node.transferLeader(target);
+    boolean begun = !reservation.refuses() && node.transferLeader(target);
     pump();
     return begun;
   }
@@ -504,6 +548,11 @@ public final class RaftGroup implements AckTarget {
   public long turns() { return turns; }
 
   public long appliedIndex() { return applyFeed.applied(); }
+
+  /** The commit index, or the one before it while the last committed entry is provisional. */
+  public long applicableIndex() {
+    return applyFeed.awaitsNextEntry() ? applyFeed.applicable() : node.commitIndex();
+  }
 
   /** 0 when it is not known. */
   public long leader() { return node.leader(); }
@@ -630,10 +679,17 @@ public final class RaftGroup implements AckTarget {
   /** Does everything that the node wants done, until it wants nothing more. */
   public void pump() {
     turns++;
+    if (followerReads.takeReady(node.commitIndex(), hasWaitedAt) && leads()) node.readIndex(NOBODY);
     for (publishLease(); !retired && node.hasReady(); publishLease()) handle(node.ready());
     if (!applyFeed.idle()) applyFeed.urge(!reads.isEmpty() || restoring() ? Urgency.NOW : urgency.get());
+    if (applyFeed.awaitsNextEntry() && leads()) askForNextEntry();
     if (copied != null) copied.run();
     if (turned != null) turned.run();
+  }
+
+  private void askForNextEntry() {
+    Urgency wanted = !reads.isEmpty() || followerReads.anyWaitsAt(node.commitIndex()) ? Urgency.NOW : urgency.get();
+    if (wanted != Urgency.NONE) provisional.nextEntryWanted(wanted);
   }
 
   /**
@@ -645,6 +701,7 @@ public final class RaftGroup implements AckTarget {
     retired = true;
     publishLease();
     backlogs.clear();
+    reservation.release();
     whenStill = still;
     applyFeed.stop();
     applyFeed.hurry();
@@ -699,6 +756,8 @@ public final class RaftGroup implements AckTarget {
   private void handle(Ready ready) {
     send(ready.sendNow());
     if (ready.softState().isPresent()) {
+      reservation.release();
+      followerReads.clear();
       if (!node.isLeader()) backlogs.clear();
       if (!node.isCampaigning()) host.wire().elections().over(this);
       listener.roleChanged(ready.softState().get());

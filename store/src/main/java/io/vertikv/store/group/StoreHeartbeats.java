@@ -51,6 +51,7 @@ public final class StoreHeartbeats {
   private final int roundMillis;
   private final int silentRoundsMax;
   private final Map<Long, Asker> askers = new TreeMap<>();
+  private final NearStores near = new NearStores();
   private int awaitedLoops;
   private Loop.Cancellable timer;
 
@@ -63,6 +64,8 @@ public final class StoreHeartbeats {
     silentRoundsMax = Math.ceilDiv(SILENT_TIMEOUTS_MAX * raft.electionTimeoutMillis(), roundMillis);
   }
 
+  public NearStores near() { return near; }
+
   public void start() { round(); }
 
   public void stop() {
@@ -71,6 +74,7 @@ public final class StoreHeartbeats {
 
   private void round() {
     timer = home.schedule(roundMillis, this::round);
+    near.judge(home.nanoTime());
     askers.forEach((store, asker) -> {
       if (asker.silentRounds <= silentRoundsMax && ++asker.silentRounds > silentRoundsMax) withdraw(store);
     });
@@ -95,8 +99,10 @@ public final class StoreHeartbeats {
   public void received(long fromStore, RaftMessage message) {
     if (message instanceof Heartbeat request) grant(fromStore, request);
     // An answer to an earlier incarnation carries a time of another clock.
-    if (message instanceof HeartbeatReply reply && reply.term() == environment.incarnation)
+    if (message instanceof HeartbeatReply reply && reply.term() == environment.incarnation) {
       supports.of(fromStore).received(reply.epoch(), reply.sentNanos() + environment.raft.leaseNanos());
+      near.answered(fromStore, reply.sentNanos(), home.nanoTime());
+    }
   }
 
   private void grant(long store, Heartbeat request) {

@@ -130,7 +130,11 @@ public enum Feature {
   /** An entry tells which rows it creates, so a replica that logs the changes need not look those rows up. */
   CREATED_ROWS(32),
   /** A transaction's read may announce its prewrite, so that the leader requests a timestamp for that prewrite at once. */
-  ANNOUNCED_PREWRITES(32);
+  ANNOUNCED_PREWRITES(32),
+  /** A transaction whose regions one store leads may be logged as provisional entries, without records. */
+  REPLICATED_JOINT_COMMITS(33),
+  /** The entry that commits a transaction may refer to the large values in its record, instead of repeating them. */
+  COPIED_VALUES(33);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

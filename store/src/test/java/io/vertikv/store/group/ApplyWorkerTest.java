@@ -71,7 +71,7 @@ class ApplyWorkerTest {
   private ApplyWorker.Replay target(int value) {
     return new ApplyWorker.Replay() {
       @Override
-      public boolean stopsAt(LogEntry entry) { return false; }
+      public LogEntry toApply(LogEntry entry) { return entry; }
 
       @Override
       public void stopped(LogEntry before) { throw new AssertionError(before); }

@@ -59,6 +59,9 @@ public interface LeaderDuties {
   /** The commit timestamp of a locked key whose value has been evicted, without loading it; 0 for any other key. Only on the loop. */
   long evictedVersion(byte[] key);
 
+  /** A hint before the operation writes the values of this prepared record, which all replicas have already. */
+  default void commitsRecord(byte[] key, int largestValueBytes) {}
+
   /** Later writes of the operation became visible at this timestamp, which precedes that of its batch; 0: with its batch. */
   void writeAsOf(long commitTs);
 

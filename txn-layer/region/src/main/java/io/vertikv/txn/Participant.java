@@ -114,6 +114,12 @@ public interface Participant {
   /** Instead of {@link #hold}: the operation writes the units that are to change, and the transaction's locks are released. */
   void commitAtOnce(List<Held> units);
 
+  /**
+   * Returns the encoded record of a joint commit that the operation acts for, if the region remembers that without a row; otherwise null. The
+   * operation must write the row, and the region then treats the record like any committed one.
+   */
+  byte[] takeUnwrittenRecord();
+
   /** True when no other transaction has written in the region since this one closed it, see {@link LeaderDuties#close}. */
   boolean isClosedSince(long since);
 

@@ -169,6 +169,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
       }
 
       @Override
+      public byte[] takeUnwrittenRecord() { return null; }
+
+      @Override
       public long rangeVersion() { return 1; }
 
       @Override

@@ -15,6 +15,7 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.apply.RegionMachine;
@@ -111,6 +112,9 @@ public interface CoreProbe {
   default Transport routerTransport(Transport transport) { return transport; }
 
   default CrossRegionExecutor coordinator(CrossRegionExecutor coordinator) { return coordinator; }
+
+  /** Called for each part of a commit. The results for one replica must be equal. */
+  default JointRegion jointRegion(RegionHost.Hosted hosted) { return hosted.joint(); }
 
   default ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return rounds; }
 

@@ -4,6 +4,7 @@ import io.vertikv.placement.host.PlacementClient;
 import io.vertikv.placement.tso.TimestampRequest;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.resp.node.DiskRoom;
+import io.vertikv.store.group.NearStores;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
@@ -66,7 +67,7 @@ public final class StoreRouting {
   private final RouteCache routes = new RouteCache();
   private final TransactionCounters counters = new TransactionCounters();
   private final UnitClaims claims = new UnitClaims();
-  private final JointCommits jointCommits = new JointCommits(this::jointReplica);
+  private final JointCommits jointCommits;
   private final TikvMethods tikv;
   private final StoreReplicas replicas;
   /** By loop. */
@@ -83,13 +84,16 @@ public final class StoreRouting {
   private final RelayedLeaders relayedLeaders;
   private Runnable learned = () -> {};
 
-  StoreRouting(SharedStore store, RegionLoops loops, RouteConfig config, ReadTimestamps reads) {
+  StoreRouting(SharedStore store, RegionLoops loops, RouteConfig config, ReadTimestamps reads, NearStores near) {
     this.store = store;
     this.config = config;
     this.loops = loops;
     this.reads = reads;
     ports = store.ports();
     Loop loop = ports.links().home();
+    jointCommits = ports.member().isAlone()
+        ? JointCommits.ofSingleNode(this::jointReplica)
+        : JointCommits.ofCluster(this::jointLeader, near::areMostNear);
     tikv = new TikvMethods(loop::nanoTime);
     lockSurvey = openLockSurvey(loop);
     Transport transport = ports.links().transport(loop);
@@ -183,9 +187,8 @@ public final class StoreRouting {
     coordinator.runLongOperationsOn(ports.storage().wideScriptWorkers(), store.host().work());
     coordinator.shareClaims(claims);
     coordinator.reportChangesTo(store.host().changes());
-    if (ports.member().isAlone()) {
-      coordinator.commitThrough(jointCommits);
-    } else {
+    coordinator.commitThrough(jointCommits);
+    if (!ports.member().isAlone()) {
       coordinator.readQuietRegionsThrough(
           new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at, router)),
           config.busyRegionNanos());
@@ -203,9 +206,17 @@ public final class StoreRouting {
   }
 
   private JointCommits.Replica jointReplica(byte[] key) {
+    return jointReplicaOf(routes.find(key));
+  }
+
+  private JointCommits.Replica jointLeader(byte[] key) {
     RegionRoute route = routes.find(key);
+    return route != null && replicas.leaderStore(route) == ports.store() ? jointReplicaOf(route) : null;
+  }
+
+  private JointCommits.Replica jointReplicaOf(RegionRoute route) {
     RegionHost.Hosted hosted = route == null ? null : store.host().region(route.region());
-    return hosted == null ? null : new JointCommits.Replica(hosted.loop(), hosted.joint());
+    return hosted == null ? null : new JointCommits.Replica(hosted.loop(), ports.probe().jointRegion(hosted));
   }
 
   private void timestamp(Loop at, LongConsumer told) {

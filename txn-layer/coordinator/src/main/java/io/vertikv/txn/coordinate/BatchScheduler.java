@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 final class BatchScheduler {
   private static final int MEMBERS_MAX = 256;
   private static final int UNITS_MAX = 1024;
-  /** A joint commit costs little in each region. With more units than this, it gains less from further members than it loses by leaving other loops idle. */
+  /** A single node's commit costs little in each region. With more units than this, it gains less from further members than it loses by leaving other loops idle. */
   private static final int JOINT_UNITS_ENOUGH = 128;
   /** What a batch should read at most. */
   private static final long READ_BYTES_MAX = 4 << 20;
@@ -150,7 +150,7 @@ final class BatchScheduler {
     if (lineup.members.isEmpty()) return;
     if (claims) {
       clientsInFlight += lineup.claim.clients;
-      boolean full = !waiting.isEmpty() || home.commitsJointly() && lineup.unitCount > JOINT_UNITS_ENOUGH;
+      boolean full = !waiting.isEmpty() || home.appendsJointly() && lineup.unitCount > JOINT_UNITS_ENOUGH;
       offerToCollect(lineup.claim.clients, full);
     }
     lineup.start();

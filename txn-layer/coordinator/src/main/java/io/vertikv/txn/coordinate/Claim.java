@@ -56,6 +56,8 @@ final class Claim {
     units.add(unit);
   }
 
+  boolean hasPredecessors() { return !predecessors.isEmpty(); }
+
   /** Their commits set out before this batch's steps. */
   void hurryPredecessors() {
     predecessors.forEach((unit, before) -> {

@@ -11,6 +11,7 @@ import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.gather.RecentRows;
 import io.vertikv.txn.coordinate.joint.JointCommits;
+import io.vertikv.txn.coordinate.joint.JointDeclines;
 import io.vertikv.txn.coordinate.step.Contention;
 import io.vertikv.txn.coordinate.step.ReadMarks;
 import io.vertikv.txn.coordinate.step.RegionAnswers;
@@ -88,6 +89,7 @@ public final class Coordinator implements CrossRegionExecutor {
   private final Contention contention;
   private final SnapshotDeadlines snapshots;
   private final RegionAnswers answers;
+  private final JointDeclines jointDeclines;
   private final ReturningClients returning;
   private final BatchScheduler scheduler;
   private final Handovers handovers = new Handovers(this);
@@ -130,6 +132,7 @@ public final class Coordinator implements CrossRegionExecutor {
     this.counters = counters;
     this.steps = new StepBatcher(loop, environment.regions, environment.routes, environment.units);
     this.answers = new RegionAnswers(loop, steps);
+    this.jointDeclines = new JointDeclines(loop);
     this.returning = new ReturningClients(loop, answers);
     this.scheduler = new BatchScheduler(this, returning);
     this.contention = new Contention(loop, answers);
@@ -164,7 +167,7 @@ public final class Coordinator implements CrossRegionExecutor {
     changes = ofNode;
   }
 
-  /** Before the first operation, on a single node. */
+  /** Before the first operation. */
   public void commitThrough(JointCommits ofNode) {
     jointCommits = ofNode;
   }
@@ -279,9 +282,23 @@ public final class Coordinator implements CrossRegionExecutor {
 
   RecentRows recentRows() { return recentRows; }
 
-  boolean commitsJointly() { return jointCommits != null; }
+  /** True if a batch whose regions are all led here is likely to commit jointly. With spread leaders that would couple regions of different stores. */
+  boolean commitsJointly() {
+    if (jointCommits == null) return false;
+    return !jointCommits.isReplicated()
+        || supports(Feature.REPLICATED_JOINT_COMMITS) && handovers.isMainStore() && jointCommits.areReplicasNear()
+            && !jointDeclines.isPaused();
+  }
+
+  /** True on a single node, where a joint commit does not wait for the one before it. */
+  boolean appendsJointly() {
+    return jointCommits != null && !jointCommits.isReplicated();
+  }
+
+  JointDeclines jointDeclines() { return jointDeclines; }
 
   JointCommits jointCommits() { return jointCommits; }
+
   DirectReader localRows() { return localRows; }
 
   CommittedChanges changes() { return changes; }

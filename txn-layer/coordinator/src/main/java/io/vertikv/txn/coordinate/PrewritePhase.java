@@ -142,15 +142,18 @@ final class PrewritePhase {
   private boolean commitsJointly() {
     if (!home.commitsJointly() || parts.getFirst().commitsAtOnce()) return false;
     for (Prewrite part : parts) if (!part.mayCommitJointly()) return false;
-    return home.jointCommits().start(parts, settings, Announcement.lastOf(tasks) != null, home.loop(), new Joint());
+    return home.jointCommits()
+        .start(new JointCommits.Request(parts, settings, Announcement.lastOf(tasks) != null, home.loop(), new Joint()));
   }
 
   private final class Joint implements JointCommits.Listener {
     @Override
-    public void committed(long commitTs) {
+    public void committed(long commitTs, Runnable announced) {
       home.counters().joint.increment();
+      home.jointDeclines().committed();
       for (Prewrite part : parts) home.answers().prewritten(part.key(), true);
       afterDelivery(() -> {
+        announced.run();
         told.committedJointly(commitTs);
         committedAtOnce(Verdict.PREPARED, null);
       });
@@ -166,10 +169,19 @@ final class PrewritePhase {
     }
 
     @Override
-    public void declined() { prewriteAll(StepWindow.STEPS_MAX); }
+    public void declined() {
+      home.jointDeclines().declined();
+      prewriteAll(StepWindow.STEPS_MAX);
+    }
 
     @Override
     public void unknown() { rolledBack(null); }
+
+    @Override
+    public void inDoubt() {
+      home.counters().inDoubt.increment();
+      rollBackByPrimary();
+    }
   }
 
   /** The primary's region alone decides about a wide transaction, whose prewrites may take longer than that region waits for a coordinator. */
@@ -203,7 +215,6 @@ final class PrewritePhase {
     if (--open > 0) return;
     heartbeat.cancel();
     byte[] primary = parts.getFirst().key();
-    List<byte[]> others = parts.subList(1, parts.size()).stream().map(Prewrite::key).toList();
     if (conflict || changed) home.counters().conflicts.increment();
     if (all) {
       // The transaction is committed, and holds its units until no later transaction's messages can overtake its own.
@@ -215,8 +226,14 @@ final class PrewritePhase {
       // One record will never be prepared, so no node can commit, and the primary need not be reached.
       home.settlement().rollBackEach(prepared, () -> rolledBack(State.ROLLED_BACK));
     } else {
-      home.settlement().rollBack(primary, others, this::rolledBack);
+      rollBackByPrimary();
     }
+  }
+
+  /** All parts may be prepared, so another node may have committed the transaction. */
+  private void rollBackByPrimary() {
+    List<byte[]> others = parts.subList(1, parts.size()).stream().map(Prewrite::key).toList();
+    home.settlement().rollBack(parts.getFirst().key(), others, this::rolledBack);
   }
 
   private void committedAtOnce(Verdict verdict, RegionFailure failure) {

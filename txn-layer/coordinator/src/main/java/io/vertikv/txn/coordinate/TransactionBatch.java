@@ -75,6 +75,8 @@ final class TransactionBatch {
   private RunPhase runs;
   /** Units that all members need, and for which the last lock or read was late. */
   private Set<Bytes> lateForAll = Set.of();
+  /** Null until it is asked for, since the answer takes a look at each unit's route. */
+  private Boolean expectsJointCommit;
 
   TransactionBatch(Coordinator home, List<Member> lineup, Claim claim) {
     this.home = home;
@@ -161,6 +163,8 @@ final class TransactionBatch {
     if (members.any(member -> member.losses > 0 || !member.operation.is(OperationTrait.ONLY_OVERWRITES)
         || !home.answers().admitsBlind(member.declared)))
       return false;
+    // A read waits until the predecessors have released their units; see unitOfPredecessor.
+    if (claim != null && claim.hasPredecessors() && expectsJointCommit()) return false;
     for (Member member : members.all()) member.declared.forEach(tx.access()::assumeAbsent);
     return true;
   }
@@ -170,9 +174,9 @@ final class TransactionBatch {
     Claim.Held held = claim == null ? null : claim.predecessorOf(start);
     if (held == null) return null;
     held.holder().hurry();
-    // On a single node, a unit is held only after a commit in two phases. Its region declines a joint commit until the unit is released, so this batch
-    // could need two phases too, and so could each later writer of a hot key. A read waits for the release.
-    if (home.commitsJointly()) return null;
+    // A region declines a joint commit until the unit is released, so this batch could need two phases too, and so could each later writer of a hot key.
+    // A read waits for the release.
+    if (expectsJointCommit()) return null;
     if (locks.has(start.array())) return null;
     GatheredUnit unit = held.unit();
     // A blocked client will change the unit before this batch can hold it.
@@ -182,6 +186,14 @@ final class TransactionBatch {
     boolean comparable = unit.commitTs() != Version.UNDECIDED || unit.writer().keepsRecord();
     // An absent unit has no version: it may come and go unnoticed.
     return unit.there() && comparable && !home.contention().isLikely(start) ? unit.carry() : null;
+  }
+
+  private boolean expectsJointCommit() {
+    if (expectsJointCommit == null) {
+      expectsJointCommit = home.commitsJointly()
+          && !members.any(member -> home.handovers().isAnyLedElsewhere(member.declared));
+    }
+    return expectsJointCommit;
   }
 
   /** Reads the units that the members are expected to need, and then runs all members from the start. */

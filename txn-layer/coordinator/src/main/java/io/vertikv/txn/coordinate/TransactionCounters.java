@@ -7,8 +7,10 @@ public final class TransactionCounters {
   public final LongAdder committed = new LongAdder();
   /** Attempts of one or more operations that share their reads and their commit. */
   public final LongAdder batches = new LongAdder();
-  /** Commits that were one append to a single node's log. */
+  /** Commits without records, of regions that this store leads. */
   public final LongAdder joint = new LongAdder();
+  /** Joint commits of a cluster that were given up after their vote. */
+  public final LongAdder inDoubt = new LongAdder();
   /** Operations that were sent to the coordinator of another node. */
   public final LongAdder handedOver = new LongAdder();
   /** Those that had prepared something, or tried to; each attempt counts. */

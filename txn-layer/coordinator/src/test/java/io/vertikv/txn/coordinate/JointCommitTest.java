@@ -48,7 +48,7 @@ class JointCommitTest {
     loop = regions.replicas.loop;
     regions.leader.run(put("a", "0"), put("z", "0"));
     regions.splitKnown("m");
-    regions.coordinator.commitThrough(new JointCommits(key -> key[0] < 'm'
+    regions.coordinator.commitThrough(JointCommits.ofSingleNode(key -> key[0] < 'm'
         ? new JointCommits.Replica(loop, regions.leader.region)
         : new JointCommits.Replica(second, regions.replicas.serving(DividedRegion.CHILD))));
   }

@@ -116,6 +116,7 @@ public final class Decision extends Action {
     Participant region = LeaderDuties.of(tx).participant();
     LeaderDuties.of(tx).actFor(Bytes.of(key));
     TransactionRecord known = TransactionRecord.find(tx, key);
+    if (known == null) known = writeJointRecord(tx, region);
     version = UNKNOWN;
     if (wish == Intent.CHECK && !forAnother) region.hear(List.of(), null);
     TransactionRecord now = switch (wish) {
@@ -132,6 +133,15 @@ public final class Decision extends Action {
     primary = now == null ? NONE : now.primary();
     others = now == null ? List.of() : now.others();
     ts = now == null ? UNKNOWN : now.state() == State.PREPARED ? tx.version(key) : now::commitTs;
+  }
+
+  /** A step comes for a joint commit only if it was given up, or one of its regions is in doubt or late. From then on the records end it, as after two phases. */
+  private TransactionRecord writeJointRecord(Tx tx, Participant region) {
+    byte[] unwritten = region.takeUnwrittenRecord();
+    if (unwritten == null) return null;
+    TransactionRecord committed = TransactionRecord.decode(unwritten);
+    committed.put(tx, key, null);
+    return committed;
   }
 
   /**
@@ -159,6 +169,7 @@ public final class Decision extends Action {
     boolean backdated = commitTs != 0 && LeaderDuties.of(tx).keepsHistory();
     LeaderDuties.of(tx).writeAsOf(backdated ? commitTs : LeaderDuties.LATE);
     if (backdated) region.endEra();
+    LeaderDuties.of(tx).commitsRecord(key, prepared.effects().largestValueBytes());
     prepared.effects().applyTo(tx, region);
     LeaderDuties.of(tx).writeAsOf(0);
     if (forAnother) region.reportChanges();

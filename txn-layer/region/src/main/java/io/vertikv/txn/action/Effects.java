@@ -2,12 +2,14 @@ package io.vertikv.txn.action;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.BufferedTx.Reminder;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * What a transaction is going to write in one region.
@@ -49,7 +51,7 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
     return new Effects(writes, reminders, instead, uniqueId, clearance, requests);
   }
 
-  Effects answering(List<Participant.Request> done) {
+  public Effects answering(List<Participant.Request> done) {
     return new Effects(writes, reminders, counts, uniqueId, clearance, done);
   }
 
@@ -70,6 +72,12 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
     long bytes = 0;
     for (Write write : writes) if (write.value() != null) bytes += write.value().length;
     return bytes;
+  }
+
+  int largestValueBytes() {
+    int largest = 0;
+    for (Write write : writes) if (write.value() != null) largest = Math.max(largest, write.value().length);
+    return largest;
   }
 
   /** About what they take in an entry. */
@@ -106,6 +114,15 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
     ActionCodec.list(reminders, out,
         (each, to) -> to.sized(each.key()).u64(each.oldDueMillis()).u64(each.newDueMillis()));
     ActionCodec.list(counts, out, (each, to) -> to.varint(each.counter()).u64(each.delta()));
+  }
+
+  /** Reads encoded effects as far as their writes, and copies no value. */
+  static void forEachValue(ByteReader in, BiConsumer<byte[], Span> each) {
+    in.u64();
+    for (int left = in.count(); left > 0; left--) {
+      byte[] key = in.sized();
+      if (in.u8() != 0) each.accept(key, in.sized(new Span()));
+    }
   }
 
   static Effects readFrom(ByteReader in) {

@@ -291,14 +291,26 @@ public final class Prewrite extends Action {
     return region;
   }
 
-  /** False if it needs a record: it has closed the region, or answers for another node. */
+  /** False if it needs a record, because it has closed the region. */
   public boolean mayCommitJointly() {
-    return closedSince == 0 && !record.clears() && record.effects().requests().isEmpty();
+    return closedSince == 0 && !record.clears();
   }
+
+  /** The record that it would have stored. Only after {@link #checkOnly} has found it {@link Verdict#PREPARED}. */
+  public TransactionRecord checked() { return checked; }
 
   /** About what its writes take in an entry. Those of a share count only after {@link #checkOnly}. */
   public long writtenBytes() {
     return (checked == null ? record : checked).effects().bytes();
+  }
+
+  /** As {@link #writtenBytes}, with the keys that a record has besides its writes. */
+  public long recordBytes() {
+    TransactionRecord whole = checked == null ? record : checked;
+    long bytes = writtenBytes() + key.length + whole.primary().length;
+    for (Held unit : whole.held()) bytes += unit.key().length;
+    for (byte[] other : whole.others()) bytes += other.length;
+    return bytes;
   }
 
   public boolean changesRegion() { return share != null || !record.effects().isNone(); }

@@ -4,12 +4,14 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.Participant.Reach;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * What a region remembers of a transaction over several regions, under a key of its own among the keys of a unit that the
@@ -104,7 +106,8 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     return new TransactionRecord(State.ROLLED_BACK, ITSELF, List.of(), List.of(), false, null, List.of(), 0);
   }
 
-  TransactionRecord committed(long at) {
+  /** What remains of a prepared record at its commit. */
+  public TransactionRecord committed(long at) {
     return new TransactionRecord(State.COMMITTED, primary, others, List.of(), false, null, List.of(), at);
   }
 
@@ -155,7 +158,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     return TransactionId.read(new ByteReader(key, key.length - TransactionId.BYTES, TransactionId.BYTES));
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     if (effects != null && effects.valueBytes() > ByteWriter.LARGE_BYTES) return ByteWriter.measured(this::encode);
     ByteWriter out = new ByteWriter();
     encode(out);
@@ -180,6 +183,22 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     if (version == WITH_REQUESTS) record = record.answering(ActionCodec.requests(in));
     in.expectEnd();
     return record;
+  }
+
+  /** Passes on each row that an encoded, prepared record will write, with the place of its value in those bytes. */
+  public static void forEachValue(byte[] prepared, BiConsumer<byte[], Span> each) {
+    ByteReader in = new ByteReader(prepared);
+    int version = in.u8();
+    if (State.of(in.u8()) != State.PREPARED) throw new MalformedBytes("a transaction that is not prepared has no values");
+    in.sized();
+    ActionCodec.keys(in);
+    readHeld(in);
+    if (version > WITHOUT_ALL) in.u8();
+    Effects.forEachValue(in, each);
+  }
+
+  private static List<Held> readHeld(ByteReader in) {
+    return ActionCodec.list(in, from -> new Held(from.sized(), from.u8() != 0));
   }
 
   void writeTo(ByteWriter out) {
@@ -207,7 +226,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
       long commitTs = state == State.COMMITTED && version != WITHOUT_COMMIT_TS ? in.u64() : 0;
       return new TransactionRecord(state, primary, others, List.of(), false, null, List.of(), commitTs);
     }
-    List<Held> held = ActionCodec.list(in, from -> new Held(from.sized(), from.u8() != 0));
+    List<Held> held = readHeld(in);
     boolean all = version > WITHOUT_ALL && in.u8() != 0;
     Effects effects = Effects.readFrom(in);
     if (version == CLEARING) effects = effects.after(RegionWideChange.readFrom(in));

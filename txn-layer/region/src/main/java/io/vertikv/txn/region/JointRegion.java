@@ -4,8 +4,8 @@ import io.vertikv.store.raftlog.JointAppend;
 import java.util.function.LongSupplier;
 
 /**
- * A region's part in a commit that is one {@link JointAppend}. Between {@link #prepare} and its end the region runs nothing, so the end must follow
- * within milliseconds. On the region's loop.
+ * A region's leader in a joint commit. Between {@link #prepare} and its end the region runs nothing, so the end must follow within milliseconds. That end
+ * is {@link #commit} on a single node, {@link #propose} in a cluster, or {@link #abort}. On the region's loop.
  */
 public interface JointRegion {
   /**
@@ -33,9 +33,10 @@ public interface JointRegion {
    * Runs a check that writes nothing. If the region loses its leadership before the end, the check is told that it has failed.
    *
    * @param bytes that the commit will write; the check may raise the number
-   * @return null: the region has other replicas, or the check or the commit would have to wait; there is nothing to end then
+   * @param isReplicated the writes will be a {@link JointPart}, and not a part of a {@link JointAppend}
+   * @return null: the region cannot log such a part, or the check or the commit would have to wait; there is nothing to end then
    */
-  Vote prepare(RegionOperation check, LongSupplier bytes);
+  Vote prepare(RegionOperation check, LongSupplier bytes, boolean isReplicated);
 
   /**
    * Runs the writes as an entry of their own.
@@ -44,6 +45,21 @@ public interface JointRegion {
    * @throws IllegalStateException if the region has lost its leadership; the other regions of the append are stuck until the store starts again
    */
   void commit(RegionOperation writes, long commitTs, JointAppend append);
+
+  /**
+   * Runs the writes as a provisional entry. Until {@link #confirm} they count as uncommitted, and the region proposes nothing else. Does nothing if the
+   * check has failed.
+   */
+  void propose(RegionOperation writes, long commitTs, JointPart part);
+
+  /** All parts are logged. */
+  void confirm(JointPart part);
+
+  /** The commit is given up, and no region confirms its part. */
+  void doubt(JointPart part);
+
+  /** A part is {@linkplain JointPart#isHurried hurried}, and may be able to take its next step. */
+  void hurryParts();
 
   void abort();
 }

@@ -27,6 +27,11 @@ public sealed interface RegionLogEntry {
   int CHECK = 0x47;
   int SPLIT_WITH_COUNTERS = 0x4C;
   int TABLE = 0x4D;
+  int JOINT_PART = 0x4E;
+  /** Never in a log: a replica marks a part so before it applies it. */
+  int JOINT_PART_IN_DOUBT = 0x4F;
+  int COPYING_WRITE = 0x50;
+  int CLOSING = 0x51;
 
   /**
    * The effects of a batch ({@code RegionWrite}). Nearly all entries are writes, so they share two instances, and {@link #bytesOf} gives
@@ -38,6 +43,17 @@ public sealed interface RegionLogEntry {
     private static final Write OF_ROWS = new Write(false);
     private static final Write OF_TABLE = new Write(true);
   }
+
+  /** The region's part in a replicated joint commit ({@code PartEntry}). It is applied only when the next entry is committed. */
+  record Part(boolean isInDoubt) implements RegionLogEntry {
+    private static final Part AS_LOGGED = new Part(false);
+  }
+
+  /** Follows a {@link Part} where no write does ({@code ClosingEntry}). */
+  record Closing(Bytes bytes) implements RegionLogEntry {}
+
+  /** A write that copies large values from the records of transactions ({@code CopyingEntry}). */
+  record CopyingWrite() implements RegionLogEntry {}
 
   /** Makes several regions of one ({@code RegionSplit}). */
   record Split(Bytes bytes) implements RegionLogEntry {}
@@ -66,6 +82,11 @@ public sealed interface RegionLogEntry {
     }
   }
 
+  /** True for the kinds that log a batch of the leader. */
+  default boolean isBatch() {
+    return this instanceof Write || this instanceof Part || this instanceof CopyingWrite;
+  }
+
   /** Allocates nothing for a write. */
   static RegionLogEntry of(LogEntry entry) {
     return switch (entry.kind()) {
@@ -80,6 +101,10 @@ public sealed interface RegionLogEntry {
     return switch (command.array()[0] & 0xFF) {
       case WRITE_V1, WRITE_V2, WRITE_V3 -> Write.OF_ROWS;
       case TABLE -> Write.OF_TABLE;
+      case JOINT_PART -> Part.AS_LOGGED;
+      case JOINT_PART_IN_DOUBT -> new Part(true);
+      case CLOSING -> new Closing(command);
+      case COPYING_WRITE -> new CopyingWrite();
       case SPLIT, SPLIT_WITH_COUNTERS -> new Split(command);
       case COUNTED_DIVISION, WEIGHED_DIVISION -> new Division(command);
       case FREEZE, THAW, CANCEL -> new Merge(command, false);

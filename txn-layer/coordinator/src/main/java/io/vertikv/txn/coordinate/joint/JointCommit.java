@@ -4,46 +4,63 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.region.JointPart;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
- * One transaction that is committed by a {@link JointAppend}. Each loop checks the parts in its regions, which then stop their intake. The last loop to vote
- * decides, and all write their entries with one timestamp. Nothing is durable or visible until the log has the last entry.
+ * One transaction whose regions this store leads, committed without records. Each loop checks the parts in its regions, which then stop their intake. The
+ * last loop to vote decides, and all write their entries with one timestamp. Nothing is visible until all entries are committed. On a single node they are
+ * one {@link JointAppend}, and in a cluster a {@link ProvisionalCommit}.
  */
 final class JointCommit {
   /** So long regions wait for a loop that is busy; then the transaction takes two phases, which stop nobody. */
   private static final int WAIT_MILLIS_MAX = 20;
 
-  private final long settings;
-  private final boolean announces;
-  private final Loop caller;
-  private final JointCommits.Listener told;
+  private enum Stage {
+    VOTING,
+    /** Nothing was written, and nothing will be. */
+    DECLINED,
+    WRITING,
+    /** Of a replicated commit: all parts are logged. */
+    CONFIRMED,
+    /** The coordinator has its outcome. */
+    ENDED
+  }
+
+  private final JointCommits.Request request;
+  private final Consumer<JointCommit> onRegionsFree;
   private final List<Share> shares = new ArrayList<>(2);
+  private final List<JointRegion> regions = new ArrayList<>();
+  /** Null on a single node. */
+  private final ProvisionalCommit provisional;
   // Guarded by this object.
-  private boolean decided;
+  private Stage stage = Stage.VOTING;
   private int votes;
   private int entries;
   private int uncommitted;
   private long commitTs;
-  /** The regions hold back their later announcements until the coordinator has the outcome. Fixed by the last vote. */
+  /** The regions hold back their later announcements until the coordinator's are delivered. Fixed by the last vote. */
   private boolean holdsBack;
 
-  JointCommit(long settings, boolean announces, Loop caller, JointCommits.Listener told) {
-    this.settings = settings;
-    this.announces = announces;
-    this.holdsBack = announces;
-    this.caller = caller;
-    this.told = told;
+  /** @param onRegionsFree for a replicated commit: runs once, when its regions can take part in the next one */
+  JointCommit(JointCommits.Request request, boolean isReplicated, Consumer<JointCommit> onRegionsFree) {
+    this.request = request;
+    this.onRegionsFree = onRegionsFree;
+    this.holdsBack = request.announces();
+    this.provisional = isReplicated ? new ProvisionalCommit(this::decided) : null;
   }
 
-  /** Before the start. */
+  /** Before the start, the primary first. */
   synchronized void add(Prewrite prewrite, JointCommits.Replica replica) {
-    shareOf(replica.loop()).parts.add(new Part(prewrite, replica.region()));
+    JointPart logged = provisional == null ? null : provisional.add(prewrite, replica);
+    shareOf(replica.loop()).parts.add(new Part(prewrite, replica.region(), logged));
+    regions.add(replica.region());
     uncommitted++;
   }
 
@@ -55,7 +72,16 @@ final class JointCommit {
 
   List<Share> shares() { return shares; }
 
-  private synchronized boolean isDecided() { return decided; }
+  List<JointRegion> regions() { return regions; }
+
+  private synchronized Stage stage() { return stage; }
+
+  /** False if the commit is in another stage. */
+  private synchronized boolean advance(Stage from, Stage to) {
+    if (stage != from) return false;
+    stage = to;
+    return true;
+  }
 
   /** A later transaction in another of its regions depends on the announcing one through this commit. */
   private synchronized void followsAnnouncement() {
@@ -64,49 +90,70 @@ final class JointCommit {
 
   private synchronized boolean holdsBack() { return holdsBack; }
 
-  /** True for the last vote, unless the commit was given up. */
+  /** True for the last vote, unless the commit was declined. */
   private synchronized boolean vote(long leastTs, int ofShare) {
     commitTs = Math.max(commitTs, leastTs);
     entries += ofShare;
-    if (decided || ++votes < shares.size()) return false;
-    decided = true;
-    return true;
+    return ++votes == shares.size() && advance(Stage.VOTING, Stage.WRITING);
   }
 
-  private void commit(Share last) {
+  private void write(Share last) {
     JointAppend append;
     long ts;
     synchronized (this) {
-      append = new JointAppend(entries);
+      append = provisional == null ? new JointAppend(entries) : null;
       ts = commitTs;
     }
-    for (Share share : shares) if (share != last) share.loop.execute(() -> share.commit(ts, append));
-    last.commit(ts, append);
+    for (Share share : shares) if (share != last) share.loop.execute(() -> share.write(ts, append));
+    last.write(ts, append);
   }
 
-  /** Does nothing once it is decided. */
-  private void giveUp(Runnable outcome) {
-    synchronized (this) {
-      if (decided) return;
-      decided = true;
-    }
+  /** The transaction takes two phases. Does nothing after the last vote. */
+  void decline() { endVoting(request.listener()::declined); }
+
+  private boolean endVoting(Runnable outcome) {
+    if (!advance(Stage.VOTING, Stage.DECLINED)) return false;
     for (Share share : shares) share.loop.execute(share::abort);
-    caller.execute(outcome);
+    if (provisional != null) onRegionsFree.accept(this);
+    request.caller().execute(outcome);
+    return true;
   }
 
-  private synchronized void partCommitted() {
+  private void decided(boolean confirmed) {
+    if (confirmed) advance(Stage.WRITING, Stage.CONFIRMED);
+    else if (advance(Stage.WRITING, Stage.ENDED)) tellFailure(request.listener()::inDoubt);
+    onRegionsFree.accept(this);
+    tellIfCommitted();
+  }
+
+  private void partEnded() {
+    synchronized (this) {
+      uncommitted--;
+    }
+    tellIfCommitted();
+  }
+
+  /** A replicated part that fails after the confirmation is committed all the same. */
+  private void partFailed() {
+    if (endVoting(request.listener()::declined) || stage() == Stage.DECLINED) return;
+    if (provisional != null) provisional.giveUp();
+    else if (advance(Stage.WRITING, Stage.ENDED)) tellFailure(request.listener()::unknown);
+    partEnded();
+  }
+
+  private synchronized void tellIfCommitted() {
+    if (uncommitted > 0 || !advance(provisional == null ? Stage.WRITING : Stage.CONFIRMED, Stage.ENDED)) return;
     long ts = commitTs;
-    if (--uncommitted == 0) tell(() -> told.committed(ts));
+    request.caller().execute(() -> request.listener().committed(ts, this::releaseAnnouncements));
   }
 
-  private synchronized void partUnconfirmed() {
-    if (uncommitted > 0) tell(told::unknown);
-    uncommitted = -1;
+  private void tellFailure(Runnable outcome) {
+    request.caller().execute(outcome);
+    request.caller().execute(this::releaseAnnouncements);
   }
 
-  private void tell(Runnable outcome) {
-    caller.execute(outcome);
-    if (holdsBack()) caller.execute(() -> shares.forEach(share -> share.loop.execute(share::releaseAnnouncements)));
+  private void releaseAnnouncements() {
+    if (holdsBack()) for (Share share : shares) share.loop.execute(() -> share.releases.forEach(Runnable::run));
   }
 
   /** The parts on one loop. Belongs to that loop. */
@@ -123,7 +170,7 @@ final class JointCommit {
 
     /** @param then runs when its regions are open again */
     void prepare(Runnable then) {
-      if (isDecided()) {
+      if (stage() != Stage.VOTING) {
         then.run();
         return;
       }
@@ -131,10 +178,11 @@ final class JointCommit {
       long leastTs = 0;
       int logged = 0;
       for (Part part : parts) {
-        JointRegion.Vote vote = part.region.prepare(part, part.prewrite::writtenBytes);
+        LongSupplier bytes = provisional == null ? part.prewrite::writtenBytes : part.prewrite::recordBytes;
+        JointRegion.Vote vote = part.region.prepare(part, bytes, provisional != null);
         if (vote != null) prepared++;
         if (vote == null || part.prewrite.verdict() != Prewrite.Verdict.PREPARED) {
-          giveUp(vote == null ? told::declined : () -> told.refused(part.prewrite));
+          endVoting(vote == null ? request.listener()::declined : () -> request.listener().refused(part.prewrite));
           return;
         }
         leastTs = Math.max(leastTs, vote.leastTs());
@@ -144,21 +192,25 @@ final class JointCommit {
         part.needsEntry = vote.restsOnLog() || part.prewrite.changesRegion();
         if (part.needsEntry) logged++;
       }
-      if (vote(leastTs, logged)) JointCommit.this.commit(this);
-      else timer = loop.schedule(WAIT_MILLIS_MAX, () -> giveUp(told::declined));
+      if (vote(leastTs, logged)) JointCommit.this.write(this);
+      else timer = loop.schedule(WAIT_MILLIS_MAX, JointCommit.this::decline);
     }
 
-    private void commit(long ts, JointAppend append) {
+    private void write(long ts, JointAppend append) {
+      // A region of a replicated commit has failed since the vote.
+      if (provisional != null && stage() != Stage.WRITING) {
+        abort();
+        return;
+      }
       boolean holds = holdsBack();
       for (Part part : parts) {
         part.committing = true;
-        part.region.commit(part, ts, part.needsEntry ? append : null);
-        if (holds) releases.add(part.announcements.holdBack(announces));
+        if (provisional == null) part.region.commit(part, ts, part.needsEntry ? append : null);
+        else part.region.propose(part, ts, part.logged);
+        if (holds) releases.add(part.announcements.holdBack(request.announces()));
       }
       end();
     }
-
-    private void releaseAnnouncements() { releases.forEach(Runnable::run); }
 
     private void abort() {
       if (ended == null) return;
@@ -178,13 +230,16 @@ final class JointCommit {
   private final class Part implements RegionOperation {
     final Prewrite prewrite;
     final JointRegion region;
+    /** Null on a single node. */
+    final JointPart logged;
     JointRegion.Announcements announcements;
     boolean needsEntry;
     boolean committing;
 
-    Part(Prewrite prewrite, JointRegion region) {
+    Part(Prewrite prewrite, JointRegion region, JointPart logged) {
       this.prewrite = prewrite;
       this.region = region;
+      this.logged = logged;
     }
 
     @Override
@@ -196,16 +251,13 @@ final class JointCommit {
     @Override
     public void run(Tx tx) {
       if (committing) prewrite.commitChecked(tx);
-      else prewrite.checkOnly(tx, settings);
+      else prewrite.checkOnly(tx, request.settings());
     }
 
     @Override
-    public void completed() { partCommitted(); }
+    public void completed() { partEnded(); }
 
     @Override
-    public void failed(RegionFailure failure) {
-      if (committing) partUnconfirmed();
-      else giveUp(told::declined);
-    }
+    public void failed(RegionFailure failure) { partFailed(); }
   }
 }

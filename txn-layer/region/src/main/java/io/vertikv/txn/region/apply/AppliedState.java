@@ -9,7 +9,9 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.RegionKeys;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * How far a region's replica has come, written in the same engine batch as the data, so that a restart goes on from exactly
@@ -24,6 +26,7 @@ import java.util.Arrays;
  * version 5, while unique ids are above the last commit_ts: as 4, and behind that floor: last unique id u64
  * version 6, once there is a safe point: safe point u64 | the rest in one of the versions 1 to 5
  * version 7, once the record of leases concerns the region: generation u64 | floor of versions u64 | the rest in one of the versions 3 to 6
+ * version 8, while joint commits are remembered: count varint, {@link JointRecord}* | the rest in one of the versions 1 to 7
  * </pre>
  */
 public final class AppliedState {
@@ -34,6 +37,7 @@ public final class AppliedState {
   private static final int UNIQUE_IDS = 5;
   private static final int SAFE_POINT = 6;
   private static final int LEASE_RECORD = 7;
+  private static final int JOINT_RECORDS = 8;
 
   public long index;
   public long term;
@@ -61,6 +65,8 @@ public final class AppliedState {
   /** The greatest timestamp in that log; 0: it is empty. */
   public long lastChangeTs;
   public long[] counters = new long[0];
+  /** Of the present term, in the order of their entries. A region has none when it splits or freezes. */
+  public final List<JointRecord> jointRecords = new ArrayList<>(0);
 
   void count(int counter, long delta) {
     if (counter >= counters.length) counters = Arrays.copyOf(counters, counter + 8);
@@ -105,6 +111,8 @@ public final class AppliedState {
   }
 
   void writeTo(ByteWriter out) {
+    if (!jointRecords.isEmpty()) out.u8(JOINT_RECORDS).varint(jointRecords.size());
+    for (JointRecord record : jointRecords) record.writeTo(out);
     boolean ofRecord = leaseGeneration != 0 || storesVersionsFloor;
     if (ofRecord) out.u8(LEASE_RECORD).u64(leaseGeneration).u64(versionsFloor);
     if (safePoint != 0) out.u8(SAFE_POINT).u64(safePoint);
@@ -131,6 +139,10 @@ public final class AppliedState {
     if (bytes == null) return state;
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();
+    if (version == JOINT_RECORDS) {
+      state.jointRecords.addAll(in.list(in.count(), JointRecord::readFrom));
+      version = in.u8();
+    }
     if (version == LEASE_RECORD) {
       state.leaseGeneration = in.u64();
       state.versionsFloor = in.u64();

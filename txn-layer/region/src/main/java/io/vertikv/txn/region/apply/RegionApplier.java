@@ -2,6 +2,7 @@ package io.vertikv.txn.region.apply;
 
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
@@ -19,6 +20,7 @@ import io.vertikv.txn.region.merge.MergeEntry;
 import io.vertikv.txn.region.once.RequestWindow;
 import io.vertikv.txn.region.split.RegionSplit;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +38,7 @@ public final class RegionApplier {
   private final ByteWriter encodedState = new ByteWriter();
   private final WriteApplier writes;
   private final ShapeApplier shapes;
+  private final DerivedWrites derived = new DerivedWrites();
   private volatile AppliedSummary summary;
 
   public RegionApplier(long region, Engine engine, LoadedRegion loaded, RegionConfig config, HistoryHolds holds,
@@ -71,9 +74,16 @@ public final class RegionApplier {
 
   private void apply(LogEntry entry, EngineBatch batch) {
     state.index = entry.index();
+    // The first entry of a term is Raft's own, so it has no other write.
+    if (entry.term() != state.term && !state.jointRecords.isEmpty())
+      derived.add(entry.index(), writes.writeJointRecords(batch));
     state.term = entry.term();
     switch (RegionLogEntry.of(entry)) {
       case RegionLogEntry.Write _ -> writes.apply(RegionLogEntry.bytesOf(entry).array(), batch);
+      case RegionLogEntry.Part part -> applyPart(RegionLogEntry.bytesOf(entry).array(), part.isInDoubt(), batch);
+      case RegionLogEntry.Closing closing -> ClosingEntry.forgottenBy(closing.bytes().array()).forEach(writes::forgetPart);
+      case RegionLogEntry.CopyingWrite _ -> writes.apply(
+          derived.add(entry.index(), CopyingEntry.expand(RegionLogEntry.bytesOf(entry).array(), parts.rows::get)), batch);
       case RegionLogEntry.Split split -> shapes.split(RegionSplit.decode(split.bytes().array()), batch);
       case RegionLogEntry.Division step -> shapes.divideReminders(DueDivision.decode(step.bytes().array()), batch);
       case RegionLogEntry.Merge step -> shapes.merge(MergeEntry.decode(step.bytes().array()), batch);
@@ -82,6 +92,15 @@ public final class RegionApplier {
       case RegionLogEntry.Unknown unknown -> throw new MalformedBytes(
           "entry " + entry.index() + " of region " + parts.shape.region() + " is " + unknown.describe());
     }
+  }
+
+  private void applyPart(byte[] entry, boolean isInDoubt, EngineBatch batch) {
+    if (isInDoubt) {
+      writes.apply(derived.add(state.index, PartEntry.asPrewrite(entry)), batch);
+      return;
+    }
+    writes.apply(entry, batch);
+    state.jointRecords.add(PartEntry.recordOf(entry));
   }
 
   /**
@@ -115,6 +134,11 @@ public final class RegionApplier {
   /** Hands over the requests of the writes up to this index, each write once. */
   public void takeRequests(long upToIndex, Consumer<RequestWindow.Entry> each) {
     parts.requests.take(upToIndex, each);
+  }
+
+  /** Hands over the writes that were applied in place of entries up to this index, by index and each once. */
+  public Map<Long, Bytes> takeDerivedWrites(long upToIndex) {
+    return derived.take(upToIndex);
   }
 
   /** Hands over the outcomes of the splits, merges and changes of peers up to this index, each once. */

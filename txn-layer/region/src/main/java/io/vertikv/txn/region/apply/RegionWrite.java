@@ -38,13 +38,14 @@ import java.util.List;
  *         LEASES       u8 = 7 | {@link RetentionLeases}: all that there are behind this entry
  *         UNIQUE_ID    u8 = 8 | the greatest unique id so far u64, if it is above commit_ts
  *         SAFE_POINT   u8 = 9 | the new safe point u64
+ *         FORGET_PART  u8 = 13 | commit_ts u64 of a {@link JointRecord} that the region drops
  * sized: length varint | bytes
  *
  * table entry: u8 = 0x4D | start sized | end sized | a write as above
  * </pre>
  *
  * In a <em>table entry</em>, the only changes of rows are ROWS with ascending keys. They fill the range, in which the region has no row, and
- * the first key is the range's start. See {@link FilledGap}.
+ * the first key is the range's start. See {@link FilledGap}. The decoder also reads the write of a {@link PartEntry}.
  */
 public final class RegionWrite {
   /** The notice of an entry that seals the region's own leases. Any greater generation is one of the record, and ends them. */
@@ -61,6 +62,7 @@ public final class RegionWrite {
   private static final int LEASES = 7;
   private static final int UNIQUE_ID = 8;
   private static final int SAFE_POINT = 9;
+  private static final int FORGET_PART = 13;
 
   private RegionWrite() {}
 
@@ -100,9 +102,12 @@ public final class RegionWrite {
     default void lastUniqueId(long id) {}
 
     default void raiseSafePoint(long ts) {}
+
+    default void forgetPart(long commitTs) {}
   }
 
   public static void encode(Batch batch, long regionVersion, long clockMillis, KeptHistory kept, ByteWriter out) {
+    if (batch.partPrefix != null) out.raw(batch.partPrefix);
     PackedRows gapRows = batch.bulk.gapRows();
     if (gapRows != null && batch.states.isEmpty() && batch.deletedRanges.isEmpty()) encodeGap(gapRows.range(), out);
     if (regionVersion == RegionEpoch.FIRST.version()) out.u8(RegionLogEntry.WRITE_V2);
@@ -133,6 +138,7 @@ public final class RegionWrite {
     if (batch.leases != null) batch.leases.writeTo(out.u8(LEASES));
     if (batch.lastUniqueId > batch.commitTs) out.u8(UNIQUE_ID).u64(batch.lastUniqueId);
     if (batch.safePoint != 0) out.u8(SAFE_POINT).u64(batch.safePoint);
+    for (int i = 0; i < batch.forgottenParts.size(); i++) out.u8(FORGET_PART).u64(batch.forgottenParts.get(i));
   }
 
   private static void encodeGap(KeyRange gap, ByteWriter out) {
@@ -148,11 +154,19 @@ public final class RegionWrite {
 
   /** Reads only the head of the entry. */
   static LeaseNotice noticeOf(byte[] bytes) {
-    ByteReader in = new ByteReader(bytes);
+    ByteReader in = behindPrefix(bytes);
     if (in.peek() == RegionLogEntry.TABLE) readGap(in);
     if (version(in) == RegionLogEntry.WRITE_V3) in.varint();
     in.skip(2 * Long.BYTES);
     return (in.u8() & HAS_NOTICE) == 0 ? LeaseNotice.NONE : LeaseNotice.readFrom(in);
+  }
+
+  private static ByteReader behindPrefix(byte[] bytes) {
+    ByteReader in = new ByteReader(bytes);
+    if (in.peek() != RegionLogEntry.JOINT_PART && in.peek() != RegionLogEntry.JOINT_PART_IN_DOUBT) return in;
+    in.u8();
+    in.skip(in.count());
+    return in;
   }
 
   private static KeyRange readGap(ByteReader in) {
@@ -171,7 +185,7 @@ public final class RegionWrite {
 
   /** The same with the caller's spans, which point into the entry afterwards. */
   static void decode(byte[] bytes, Visitor to, Span key, Span value) {
-    ByteReader in = new ByteReader(bytes);
+    ByteReader in = behindPrefix(bytes);
     if (in.peek() == RegionLogEntry.TABLE) to.fills(readGap(in));
     int version = version(in);
     to.regionVersion(version == RegionLogEntry.WRITE_V3 ? in.varint() : RegionEpoch.FIRST.version());
@@ -195,6 +209,7 @@ public final class RegionWrite {
         case LEASES -> to.retain(RetentionLeases.readFrom(in));
         case UNIQUE_ID -> to.lastUniqueId(in.u64());
         case SAFE_POINT -> to.raiseSafePoint(in.u64());
+        case FORGET_PART -> to.forgetPart(in.u64());
         default -> throw new MalformedBytes("unknown effect " + effect);
       }
     }

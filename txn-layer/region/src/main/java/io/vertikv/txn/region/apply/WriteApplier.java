@@ -7,10 +7,13 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
+import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.CommitRecord;
+import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.RequestGroup;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +85,31 @@ final class WriteApplier implements RegionWrite.Visitor {
     gap = null;
     parts.rows.publishWrites();
     out = null;
+  }
+
+  /**
+   * Makes rows of the {@link JointRecord}s, which the next leader then finds like those of any committed transaction. They are no changes of a client's
+   * keys, and replace no version. Returns a write of those rows.
+   */
+  byte[] writeJointRecords(EngineBatch batch) {
+    List<OverlayCursor.Entry> rows = state.jointRecords.stream()
+        .map(joint -> new OverlayCursor.Entry(joint.key(), joint.record())).toList();
+    state.jointRecords.clear();
+    asOf(0);
+    parts.rows.beginWrites();
+    for (OverlayCursor.Entry row : rows) {
+      parts.listeners.rowWritten(Span.whole(row.key()), Span.whole(row.value()), true);
+      batch.put(Family.WRITE, Span.whole(row.key()), recordHead, Span.whole(row.value()));
+      parts.reminders.move(row.key(), 0, TransactionRecord.State.COMMITTED.dueMillis(), batch);
+    }
+    parts.rows.publishWrites();
+
+    Batch written = new Batch(0);
+    written.commitTs = state.commitTs;
+    written.bulk = Batch.Bulk.of(rows);
+    ByteWriter write = new ByteWriter();
+    RegionWrite.encode(written, parts.shape.epoch().version(), state.clockMillis, KeptHistory.NOTHING, write);
+    return write.toByteArray();
   }
 
   private void dropLoggedChanges(EngineBatch batch) {
@@ -189,4 +217,7 @@ final class WriteApplier implements RegionWrite.Visitor {
 
   @Override
   public void raiseSafePoint(long ts) { state.safePoint = ts; }
+
+  @Override
+  public void forgetPart(long commitTs) { state.jointRecords.removeIf(record -> record.commitTs() == commitTs); }
 }

@@ -22,15 +22,18 @@ public final class WrittenVersions implements RegionWrite.Visitor {
   private WrittenVersions(BiConsumer<byte[], Versioned> each) { this.each = each; }
 
   /**
-   * Passes on each key that the entry writes or deletes.
+   * Passes on each key that the entry writes or deletes, unless the applier has {@linkplain RegionApplier#takeDerivedWrites derived} a write from it.
    *
    * @return false: the entry may change other rows too, as a deleted range, a table, a split or a merge does
    */
   public static boolean read(LogEntry entry, BiConsumer<byte[], Versioned> each) {
     return switch (RegionLogEntry.of(entry)) {
       case RegionLogEntry.Write write -> !write.isTable() && read(RegionLogEntry.bytesOf(entry), each);
-      case RegionLogEntry.Check _, RegionLogEntry.PeerChange _, RegionLogEntry.NoOp _ -> true;
-      case RegionLogEntry.Split _, RegionLogEntry.Division _, RegionLogEntry.Merge _, RegionLogEntry.Unknown _ -> false;
+      case RegionLogEntry.Part part -> !part.isInDoubt() && read(RegionLogEntry.bytesOf(entry), each);
+      case RegionLogEntry.Closing _, RegionLogEntry.Check _, RegionLogEntry.PeerChange _, RegionLogEntry.NoOp _ -> true;
+      case RegionLogEntry.CopyingWrite _, RegionLogEntry.Split _, RegionLogEntry.Division _, RegionLogEntry.Merge _,
+          RegionLogEntry.Unknown _ ->
+        false;
     };
   }
 

@@ -89,11 +89,17 @@ public final class Batch implements Version, CommitTimes {
   /** Read it later: its commit says nothing about that moment. Null: nobody has. */
   public UnconfirmedReads readLater;
   public long[] counterDeltas = new long[0];
-  /** Null: its entry stands by itself. */
+  /** Of a single node's joint commit; null: its entry stands by itself. */
   public JointAppend joint;
+  /** Of a replicated joint commit: what its entry has before the write. Otherwise null. */
+  public byte[] partPrefix;
+  /** The timestamps of the earlier parts that the region forgets with this batch. */
+  public final ArrayList<Long> forgottenParts = new ArrayList<>(0);
+  /** Records of earlier entries that have values of this batch, so that its entry need not repeat them. */
+  public final ArrayList<OverlayCursor.Entry> committedRecords = new ArrayList<>(0);
   public long commitTs;
   public long index;
-  /** Of its entry, from the proposal until it is applied. */
+  /** Of its entry, from the proposal until it is applied. It has all values, also those that the entry copies. */
   public Bytes payload;
   /** Of the rows that have left the table and are kept for scans. */
   public long retainedBytes;
@@ -131,6 +137,7 @@ public final class Batch implements Version, CommitTimes {
   /** Once it is applied. An idle leader still refers to its last batch, and a thousand of those may have megabytes each. */
   public void releaseRows() {
     payload = null;
+    partPrefix = null;
     bulk = Bulk.NONE;
     states.clear();
     objects.clear();
@@ -152,7 +159,7 @@ public final class Batch implements Version, CommitTimes {
   public boolean isEmpty() {
     // What was written and taken back again has been done all the same.
     if (tellsTime || settings != null || leases != null || sealsLeases || !requests.isEmpty() || !reminders.isEmpty()
-        || safePoint != 0 || bypassesTable())
+        || safePoint != 0 || bypassesTable() || !forgottenParts.isEmpty())
       return false;
     for (KeyState state : states) if (state.batch == this && state.changes()) return false;
     for (long delta : counterDeltas) if (delta != 0) return false;

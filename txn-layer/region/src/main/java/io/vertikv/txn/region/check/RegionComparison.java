@@ -118,7 +118,7 @@ final class RegionComparison {
   }
 
   private void runRound(BiConsumer<Round, CheckVerdict> then) {
-    leader.loop().execute(() -> leader.guard().run(() -> {
+    leader.loop().execute(() -> leader.group().whenLogIsFree(() -> leader.guard().run(() -> {
       // In this order, so that the keys include all writes up to the timestamp, and none after the entry.
       long commitTs = leader.executor().applied().appliedTs();
       UncomparedKeys source = leader.executor().applied().uncompared();
@@ -131,7 +131,7 @@ final class RegionComparison {
             leader.group().addresses(), source, keys);
         home.execute(() -> collect(needsWhole.test(round.epoch) ? round.ofAllKeys() : round, then));
       }
-    }));
+    })));
   }
 
   private void collect(Round round, BiConsumer<Round, CheckVerdict> then) {

@@ -121,14 +121,21 @@ public final class AppliedReads {
   private final class Waiting implements GroupRead {
     private final RegionOperation operation;
     private final long askedNanos;
+    private final long askedTerm;
 
     Waiting(RegionOperation operation) {
       this.operation = operation;
       this.askedNanos = loop.nanoTime();
+      this.askedTerm = group.term();
     }
 
     @Override
     public void readable() {
+      // A read of the past has met no prepared transaction at its leader. In a later term, the last part of a joint commit may have become one.
+      if (operation.asOf() != 0 && group.term() != askedTerm) {
+        failed();
+        return;
+      }
       if (!proven || askedNanos - provenNanos > 0) provenNanos = askedNanos;
       proven = true;
       ready(operation);

@@ -79,8 +79,9 @@ public final class AppliedReplica {
   void apply(List<LogEntry> entries) {
     for (int i = 0; i < entries.size(); i++) {
       LogEntry entry = entries.get(i);
-      // Only writes may be applied late: something waits for the effect of every other entry.
-      if (!(RegionLogEntry.of(entry) instanceof RegionLogEntry.Write)) neededIndex = entry.index();
+      RegionLogEntry kind = RegionLogEntry.of(entry);
+      // Only these may be applied late: something waits for the effect of every other entry.
+      if (!kind.isBatch() && !(kind instanceof RegionLogEntry.Closing)) neededIndex = entry.index();
     }
     applies.accept(machine, entries);
   }

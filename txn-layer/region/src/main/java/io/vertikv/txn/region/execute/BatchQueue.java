@@ -17,6 +17,7 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTimings;
+import io.vertikv.txn.region.apply.CopyingEntry;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.KeptHistory;
 import io.vertikv.txn.region.apply.RegionWrite;
@@ -61,6 +62,7 @@ public final class BatchQueue {
   private final Runnable flush;
   private final Consumer<Batch> onProposed;
   private final Function<Batch, LeaseNotice> noticeOf;
+  private final ProvisionalParts jointParts;
   private ByteWriter encoder = new ByteWriter();
   private RaftGroup group;
   private Batch open;
@@ -92,7 +94,8 @@ public final class BatchQueue {
    */
   BatchQueue(RegionExecutor.Parts parts, RegionBounds bounds, RegionConfig config, ReadConfirmation reads,
       UnappliedBatches pending, PendingIndex index, Runnable flush, Consumer<Batch> onProposed,
-      Function<Batch, LeaseNotice> noticeOf) {
+      Function<Batch, LeaseNotice> noticeOf, ProvisionalParts jointParts) {
+    this.jointParts = jointParts;
     this.noticeOf = noticeOf;
     this.onProposed = onProposed;
     this.pending = pending;
@@ -227,6 +230,7 @@ public final class BatchQueue {
     openOutcomeBytes = 0;
     // The commit was undone. The next writes may come after a snapshot has begun.
     open.commitsLate = false;
+    open.committedRecords.clear();
     for (RegionOperation operation : open.gated) gate(last, operation);
     open.gated.clear();
     if (gateOfNoOps == open) gateOfNoOps = last == null || last.committed ? null : last;
@@ -252,14 +256,18 @@ public final class BatchQueue {
     open = new Batch(++sequence);
   }
 
-  /** Proposes the held batch; it stays held while there is no timestamp or no room. False when leadership is lost. */
+  /** Proposes the held batch; it stays held behind an undecided part, and while there is no timestamp or no room. False when leadership is lost. */
   boolean propose(long clockMillis) {
+    if (jointParts.holdsBack(held)) return true;
     if (held.commitTs == 0 && !stamp()) {
       awaitTimestamp();
       return true;
     }
+    jointParts.addForgettable(held.forgottenParts);
     Bytes payload = encodeHeld(clockMillis);
-    return switch (group.propose(new EntryBytes(payload))) {
+    EntryBytes entry = new EntryBytes(
+        held.committedRecords.isEmpty() ? payload : CopyingEntry.of(payload, held.committedRecords));
+    return switch (held.partPrefix == null ? group.propose(entry) : group.proposeReserved(entry)) {
       case ProposeOutcome.Proposed proposed -> proposed(proposed.index(), payload);
       case ProposeOutcome.NotLeader elsewhere -> false;
       case ProposeOutcome.Dropped dropped -> {
@@ -313,6 +321,7 @@ public final class BatchQueue {
   private boolean proposed(long atIndex, Bytes payload) {
     held.index = atIndex;
     held.payload = payload;
+    held.committedRecords.clear();
     if (held.joint != null) group.join(atIndex, held.joint);
     held.proposedNanos = loop.nanoTime();
     pending.add(held);
@@ -321,6 +330,7 @@ public final class BatchQueue {
       lastReminding = held.sequence;
       break;
     }
+    jointParts.proposed(atIndex, held.forgottenParts);
     early.proposed(held);
     onProposed.accept(held);
     held = null;
@@ -371,7 +381,7 @@ public final class BatchQueue {
     return youngestUncommitted() == null && open.isEmpty() ? progressNanos : nowNanos;
   }
 
-  boolean lacksTimestamp() { return held != null && held.commitTs == 0; }
+  boolean lacksTimestamp() { return held != null && held.commitTs == 0 && !jointParts.holdsBack(held); }
 
   /** Fails the operations that wait for a commit. Their batches stay, and may still commit. */
   void giveUpWaiting(RegionFailure writers, RegionFailure readers) {

@@ -1,11 +1,13 @@
 package io.vertikv.txn.region.execute;
 
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.apply.WrittenVersions;
 import io.vertikv.txn.region.cache.KeyTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -80,10 +82,18 @@ final class FollowerCache {
     });
   }
 
-  /** The engine has these entries. Call it before anything else learns of them. */
-  void applied(List<LogEntry> entries) {
+  /**
+   * The engine has these entries. Call it before anything else learns of them.
+   *
+   * @param derived by index, the writes that were applied in place of some entries
+   */
+  void applied(List<LogEntry> entries, Map<Long, Bytes> derived) {
     for (int i = 0; expiry != null && i < entries.size(); i++) {
-      if (WrittenVersions.read(entries.get(i), table::replace)) table.evict();
+      Bytes write = derived.isEmpty() ? null : derived.get(entries.get(i).index());
+      boolean named = write == null
+          ? WrittenVersions.read(entries.get(i), table::replace)
+          : WrittenVersions.read(write, table::replace);
+      if (named) table.evict();
       else discard();
     }
   }

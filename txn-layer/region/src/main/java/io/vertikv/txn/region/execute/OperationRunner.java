@@ -11,6 +11,7 @@ import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Waiter;
+import io.vertikv.txn.region.JointPart;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -50,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the operations of a region at its leader. A {@link #turn} takes them from the {@link Inbox}, runs them one after the other on the rows in memory,
@@ -96,6 +98,7 @@ public final class OperationRunner implements MergeIntake {
   private final LockWaiters lockWaiters;
   private final ExclusiveRun exclusive;
   private final JointIntake joint;
+  private final ProvisionalParts jointParts;
   private final AppliedReads appliedReads;
   private final HistoricalReads past;
   private final RegionTraffic traffic;
@@ -143,8 +146,10 @@ public final class OperationRunner implements MergeIntake {
     this.tx = new RegionTx(new RegionTx.Layers(bounds, table, index, unapplied, parts.engine(), preload::missed),
         config, memory, parts.version(), parts.random(), parts.holds(), turns, this::isNew, waiters::isAwaited);
     this.detached = new DetachedRuns(parts, bounds, index);
+    this.jointParts = new ProvisionalParts(loop, this);
+    tx.locks().count(jointParts);
     this.batches = new BatchQueue(parts, bounds, config, reads, unapplied, index, flush, this::noteProposed,
-        tx.state()::noticeFor);
+        tx.state()::noticeFor, jointParts);
     this.afterCommit = new AfterCommitQueue(loop, batches, outcomes, this::flushIfFenced);
     this.once = new Deduplicator(batches, outcomes);
     this.parking = new ParkedOperations(tx, loop, parts.coldReader(), config.loadRoundsMax(), outcomes, flush);
@@ -167,6 +172,8 @@ public final class OperationRunner implements MergeIntake {
     reads.bind(raft);
     finisher.bind(raft);
     exclusive.bind(raft);
+    joint.bind(raft);
+    jointParts.bind(raft);
     appliedReads.bind(raft);
     replicationWaiters.bind(raft);
   }
@@ -179,6 +186,8 @@ public final class OperationRunner implements MergeIntake {
   AppliedReads appliedReads() { return appliedReads; }
 
   BatchQueue batches() { return batches; }
+
+  ProvisionalParts jointParts() { return jointParts; }
 
   FollowerCache followerCache() { return followerCache; }
 
@@ -244,6 +253,7 @@ public final class OperationRunner implements MergeIntake {
     active = false;
     fenced = false;
     joint.drop(elsewhere);
+    jointParts.drop();
     waiters.sendBack((_, _) -> true);
     turns.endAll();
     replicationWaiters.refuse(all -> true, elsewhere);
@@ -314,7 +324,7 @@ public final class OperationRunner implements MergeIntake {
 
   /** True while a transaction has locks here. The region must not sleep then, or the locks of a dead coordinator would never expire. */
   boolean isHeld() {
-    return !tx.locks().isIdle() || tx.locks().hasSqlRows();
+    return !tx.locks().isIdle() || tx.locks().hasSqlRows() || jointParts.isOverdue();
   }
 
   boolean remembersManyRequests() { return once.hasMany(); }
@@ -327,10 +337,21 @@ public final class OperationRunner implements MergeIntake {
     endRun();
   }
 
+  /** True between the vote for a joint commit and its writes. */
+  boolean hasVoted() { return joint.isPrepared(); }
+
+  /** The region has forgotten its last part of a joint commit. A split, a transfer or an operation may have waited for that. */
+  void partsEnded() {
+    List<ParkedOperation> woken = tx.locks().unwrittenRecordsEnded();
+    woken.forEach(parking::wake);
+    if (!woken.isEmpty() || tx.locks().isClosedToTransactions()) flush();
+  }
+
   /** The records of the transactions whose coordinators have been silent for longer than this. */
   public List<byte[]> silentTransactions(long nanosMax) {
     long now = loop.nanoTime();
-    return tx.locks().silentSince(now - nanosMax, now);
+    List<byte[]> records = tx.locks().silentSince(now - nanosMax, now);
+    return jointParts.isEmpty() ? records : Stream.concat(records.stream(), jointParts.olderThan(nanosMax).stream()).toList();
   }
 
   /** Refuses the operations that have waited too long for a lock; see {@link LockWaiters#refuse}. */
@@ -388,25 +409,27 @@ public final class OperationRunner implements MergeIntake {
 
   // ---- a turn
 
-  void turn() {
-    turning = true;
-    try {
-      runTurn();
-    } finally {
-      turning = false;
-    }
-  }
+  void turn() { asTurn(this::runTurn); }
 
   /** See {@link JointRegion#prepare}. */
-  JointRegion.Vote prepareJointly(RegionOperation check) {
-    return turning || stalled() || readsOnly() || waiters.hasWork() ? null : joint.prepare(check);
+  JointRegion.Vote prepareJointly(RegionOperation check, boolean isReplicated) {
+    return turning || stalled() || readsOnly() || waiters.hasWork() ? null : joint.prepare(check, isReplicated);
   }
 
   /** See {@link JointRegion#commit}. */
   void commitJointly(RegionOperation writes, long commitTs, JointAppend append) {
+    asTurn(() -> joint.commit(writes, commitTs, append));
+  }
+
+  /** See {@link JointRegion#propose}. */
+  void proposeJointly(RegionOperation writes, long commitTs, JointPart part) {
+    asTurn(() -> joint.propose(writes, commitTs, part));
+  }
+
+  private void asTurn(Runnable work) {
     turning = true;
     try {
-      joint.commit(writes, commitTs, append);
+      work.run();
     } finally {
       turning = false;
     }
@@ -807,7 +830,8 @@ public final class OperationRunner implements MergeIntake {
    * @param appliedTs of the last write that is applied, or {@link RowHandovers#MERGED}
    */
   void leaveRows(List<RegionRoute> successors, long appliedTs) {
-    if (!active || !quiet()) return;
+    // The next term makes rows of the remembered parts, without a new timestamp.
+    if (!active || !quiet() || !jointParts.isEmpty()) return;
     preload.leaveRows(successors, unapplied.isEmpty() ? appliedTs : unapplied.youngest().commitTs);
   }
 
@@ -830,7 +854,8 @@ public final class OperationRunner implements MergeIntake {
   // ---- events of the Raft group
 
   void committed(long commitIndex) {
-    batches.committed(commitIndex, table.shared());
+    batches.committed(jointParts.committedUpTo(commitIndex), table.shared());
+    jointParts.committed(commitIndex);
     if (!tx.run().hasScannedLately()) index.releaseCommitted(table::released);
   }
 
@@ -872,7 +897,7 @@ public final class OperationRunner implements MergeIntake {
   @Override
   public boolean nothingRuns() {
     return batches.open().isEmpty() && !batches.blocked() && !exclusive.busy() && !joint.isPrepared()
-        && afterCommit.isEmpty();
+        && !jointParts.hasUndecided() && afterCommit.isEmpty();
   }
 
   /** True when nothing waits for its commit or for the delivery of its announcements, and nothing is about to be written. */

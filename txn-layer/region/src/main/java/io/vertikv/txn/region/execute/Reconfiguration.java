@@ -188,8 +188,8 @@ public final class Reconfiguration implements ApplyGate {
       case RegionLogEntry.Write write -> write.isTable();
       case RegionLogEntry.Merge merge -> merge.isTakeOver();
       case RegionLogEntry.Check _ -> true;
-      case RegionLogEntry.Split _, RegionLogEntry.Division _, RegionLogEntry.PeerChange _, RegionLogEntry.NoOp _,
-          RegionLogEntry.Unknown _ ->
+      case RegionLogEntry.Part _, RegionLogEntry.Closing _, RegionLogEntry.CopyingWrite _, RegionLogEntry.Split _, RegionLogEntry.Division _,
+          RegionLogEntry.PeerChange _, RegionLogEntry.NoOp _, RegionLogEntry.Unknown _ ->
         false;
     };
   }

@@ -19,6 +19,7 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.CountedReplica;
+import io.vertikv.txn.region.JointPart;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.OutcomeNotifier;
@@ -299,11 +300,12 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   // ---- joint commits
 
   @Override
-  public Vote prepare(RegionOperation check, LongSupplier bytes) {
+  public Vote prepare(RegionOperation check, LongSupplier bytes, boolean isReplicated) {
     // Commits that follow each other would keep the inbox waiting.
     if (role.serving() && runner.hasWork()) drain();
-    boolean steady = role.serving() && !reconfiguration.isClosing() && group.mayJoin();
-    Vote vote = steady && bytes.getAsLong() <= config.batchBytesMax() ? runner.prepareJointly(check) : null;
+    boolean steady = role.serving() && !reconfiguration.isClosing();
+    boolean fits = bytes.getAsLong() <= config.batchBytesMax();
+    Vote vote = steady && fits ? runner.prepareJointly(check, isReplicated) : null;
     if (vote == null || bytes.getAsLong() <= config.batchBytesMax()) return vote;
     abort();
     return null;
@@ -314,6 +316,26 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     runner.commitJointly(writes, commitTs, append);
     reopen();
   }
+
+  @Override
+  public void propose(RegionOperation writes, long commitTs, JointPart part) {
+    runner.proposeJointly(writes, commitTs, part);
+    reopen();
+  }
+
+  @Override
+  public void confirm(JointPart part) {
+    if (!runner.jointParts().confirm(part)) return;
+    committed(group.commitIndex());
+    group.pump();
+    reopen();
+  }
+
+  @Override
+  public void doubt(JointPart part) { runner.jointParts().doubt(part); }
+
+  @Override
+  public void hurryParts() { runner.jointParts().scheduleIfHurried(); }
 
   @Override
   public void abort() {
@@ -354,9 +376,9 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       if (replica.applier().hasDueGarbage()) replica.collectGarbage();
       return;
     }
-    runner.followerCache().applied(entries);
-    onChange.run();
     long appliedIndex = entries.getLast().index();
+    runner.followerCache().applied(entries, replica.applier().takeDerivedWrites(appliedIndex));
+    onChange.run();
     group.applied(appliedIndex);
     replica.applier().takeRequests(appliedIndex, runner::requestsApplied);
     runner.applied(appliedIndex);

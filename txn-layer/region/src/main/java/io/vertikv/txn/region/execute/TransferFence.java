@@ -17,6 +17,7 @@ import io.vertikv.txn.region.RegionConfig;
  */
 final class TransferFence {
   private static final long MOVE_NANOS_MAX = 200_000_000;
+  private static final long PARTS_NANOS_MAX = 100_000_000;
 
   private final Loop loop;
   private final OperationRunner runner;
@@ -69,13 +70,21 @@ final class TransferFence {
       giveUp();
       return;
     }
-    if (asked || close != null && !runner.admitTransactions(false)) return;
+    if (asked || (close == null ? awaitsParts() : !runner.admitTransactions(false))) return;
     runner.fence(true);
     if (!runner.quiet()) return;
     asked = true;
     // The group may be calling, and must not be retired meanwhile.
     if (close != null) loop.execute(this::closeIfQuiet);
     else if (!group.transferLeader(target)) giveUp();
+  }
+
+  /** The next leader would find the parts of joint commits as records, whose keys may stay locked for seconds. */
+  private boolean awaitsParts() {
+    if (runner.jointParts().isEmpty() && !runner.hasVoted() || loop.nanoTime() - sinceNanos >= PARTS_NANOS_MAX) return false;
+    runner.jointParts().hurry();
+    group.stir();
+    return true;
   }
 
   private void closeIfQuiet() {

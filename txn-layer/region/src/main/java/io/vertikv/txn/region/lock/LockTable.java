@@ -75,6 +75,7 @@ public final class LockTable implements Participant {
   /** The table in which the running operation must wait; null: in neither. */
   private NamedLocks<ParkedOperation> awaitedNames;
   private boolean closed;
+  private UnwrittenRecords unwritten = UnwrittenRecords.NONE;
   /** The greatest at which all of the region was read. */
   private long readTs;
 
@@ -111,6 +112,9 @@ public final class LockTable implements Participant {
     this.rows = rows;
     this.uniqueIds = uniqueIds;
   }
+
+  /** Before the first operation. */
+  public void count(UnwrittenRecords records) { unwritten = records; }
 
   // ---- what an operation meets
 
@@ -292,8 +296,8 @@ public final class LockTable implements Participant {
     return others;
   }
 
-  /** Nothing is prepared; there may be locks. */
-  public boolean isEmpty() { return remembered == 0; }
+  /** No transaction is remembered, prepared or committed; there may be locks. */
+  public boolean isEmpty() { return remembered == 0 && unwritten.isEmpty(); }
 
   /** Nothing is held, locked or watched, and no operation waits. */
   public boolean isIdle() {
@@ -348,7 +352,7 @@ public final class LockTable implements Participant {
     }
     // What is prepared may be about to write, and whoever clears the region would take along what is remembered of the others. Until all
     // have ended, no other transaction begins here.
-    if (remembered > 0) throw UnitLocked.INSTANCE;
+    if (!isEmpty()) throw UnitLocked.INSTANCE;
     if (isClosed() && patient) stopAt(region.closer());
     if (isClosed()) return 0;
     // A woken client takes its element with a write, which the closure would keep waiting until the turn has expired.
@@ -437,6 +441,28 @@ public final class LockTable implements Participant {
     region.prepare(hold, reach);
     for (Held unit : units) take(rows.apply(unit.key()), hold, unit.alone() ? Mode.ALONE : Mode.RESTS);
     return hold;
+  }
+
+  @Override
+  public byte[] takeUnwrittenRecord() {
+    Bytes key = actor;
+    byte[] record = unwritten.find(key);
+    if (record == null) return null;
+    LockHolder hold = new LockHolder(key, key.array(), nowNanos);
+    actors = hold;
+    noted.add(() -> {
+      unwritten.written(key);
+      all.put(key, hold);
+      remembered++;
+    });
+    return record;
+  }
+
+  /** Returns the operations that have waited for that, and may run now. */
+  public List<ParkedOperation> unwrittenRecordsEnded() {
+    awake.clear();
+    if (remembered == 0) wakeWantEmpty();
+    return awake;
   }
 
   private void take(LockableKey row, LockHolder hold, Mode mode) {
@@ -661,12 +687,17 @@ public final class LockTable implements Participant {
   public void awaitEmpty(ParkedOperation parked, long nanos) {
     if (parked.heldSinceNanos == 0) parked.heldSinceNanos = nanos;
     wantEmpty.add(parked);
+    unwritten.hurry();
   }
 
   /** No transaction begins here any more, or may again. */
   public void close(boolean closing) {
     closed = closing;
+    if (closing) unwritten.hurry();
   }
+
+  /** See {@link #close(boolean)}. */
+  public boolean isClosedToTransactions() { return closed; }
 
   public boolean anybodyWaits() {
     if (!wantEmpty.isEmpty()) return true;

@@ -233,7 +233,7 @@ public final class ReplicaAbsorber {
 
   /** A committed split must be applied first: its child may have a log here already ({@code SplitRecovery}). */
   static boolean hasCaughtUp(RegionHost.Hosted replica) {
-    return replica.group().appliedIndex() >= replica.group().commitIndex();
+    return replica.group().appliedIndex() >= replica.group().applicableIndex();
   }
 
   private void close(RegionHost.Hosted replica, Runnable then) {

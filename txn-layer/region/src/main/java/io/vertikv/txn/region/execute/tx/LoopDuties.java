@@ -3,7 +3,9 @@ package io.vertikv.txn.region.execute.tx;
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Waiter;
@@ -11,6 +13,7 @@ import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.apply.CopyingEntry;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.RecentDeletes;
@@ -32,6 +35,7 @@ public final class LoopDuties implements LeaderDuties {
   private final LeaderRows rows;
   private final LeaderState state;
   private final LongSupplier uniqueId;
+  private final Predicate<Feature> supports;
   private final int tableBytesMin;
   private final ArrayList<Participant.Request> remembered = new ArrayList<>(0);
   private final RecentDeletes deletes = new RecentDeletes();
@@ -48,6 +52,7 @@ public final class LoopDuties implements LeaderDuties {
     this.rows = tx.rows();
     this.state = tx.state();
     this.uniqueId = tx::uniqueId;
+    this.supports = tx::supports;
     this.bounds = bounds;
     this.holds = holds;
     this.isAwaited = isAwaited;
@@ -136,6 +141,14 @@ public final class LoopDuties implements LeaderDuties {
   public void forceEntry() {
     run.batch().tellsTime = true;
     run.gateOnOpen();
+  }
+
+  @Override
+  public void commitsRecord(byte[] key, int largestValueBytes) {
+    if (largestValueBytes < CopyingEntry.VALUE_BYTES_MIN || !supports.test(Feature.COPIED_VALUES)) return;
+    byte[] record = rows.row(key).value;
+    if (record.length <= CopyingEntry.RECORD_BYTES_MAX && !rows.isWrittenInOpenBatch(key))
+      run.batch().committedRecords.add(new OverlayCursor.Entry(key, record));
   }
 
   @Override
