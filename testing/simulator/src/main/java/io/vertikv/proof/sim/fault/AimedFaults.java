@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * The faults of {@link SimFeature#AIMED_FAULTS}, which strike at moments that are too short for the nemesis to meet often. Each acts
+ * The faults of {@link SimFeature#AIMED_FAULTS} and {@link SimFeature#JOINT_COMMITS}, which strike at moments that are too short for the nemesis to meet often. Each acts
  * only in a run that has its kinds of fault, because the checks decide by those features what they may expect.
  */
 public final class AimedFaults {
@@ -38,6 +38,8 @@ public final class AimedFaults {
   private final SimCluster cluster;
   private final RandomGenerator random;
   private final StoreIsolation isolation;
+  /** Null: the run lacks that feature. */
+  private final JointCommitFaults jointCommits;
   private final List<Runnable> aims = new ArrayList<>();
   private final Set<MergeState.Frozen> seenFreezes = new HashSet<>();
   private long nextLeaseCutNanos;
@@ -49,6 +51,9 @@ public final class AimedFaults {
     this.cluster = cluster;
     random = cluster.profile().swarm().generator(SimFeature.AIMED_FAULTS);
     isolation = new StoreIsolation(cluster);
+    jointCommits = has(SimFeature.JOINT_COMMITS) ? new JointCommitFaults(cluster) : null;
+    if (cluster.profile().aimsAtHandovers() || jointCommits != null && !has(SimFeature.PLACEMENT))
+      aims.add(new LeaderGathering(cluster)::look);
     if (!cluster.has(SimFeature.AIMED_FAULTS)) return;
     // Placement would undo the moves.
     if (has(SimFeature.MERGES, SimFeature.PARTITIONS) && !has(SimFeature.PLACEMENT))
@@ -67,7 +72,6 @@ public final class AimedFaults {
     if (has(SimFeature.REORDERING)) cluster.faultPoints().delayRequests(this::drawRequestDelayNanos);
     if (cluster.profile().aimsAtHandovers()) {
       LostHandoverAnswers answers = new LostHandoverAnswers(cluster, random);
-      aims.add(answers::gatherLeaders);
       cluster.faultPoints().onHandover((receiver, handover) -> gone ? 0 : answers.strike(receiver, handover));
     }
   }
@@ -84,6 +88,7 @@ public final class AimedFaults {
   /** Ends these faults for good; the cuts last until the cluster heals. */
   public void leave() {
     gone = true;
+    if (jointCommits != null) jointCommits.leave();
   }
 
   /** The right region then gets no answer, while the left region's next leader may still commit the merge. */

@@ -2,20 +2,15 @@ package io.vertikv.proof.sim.fault;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
-import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
-import io.vertikv.store.group.RaftGroup;
 import io.vertikv.txn.route.Handover;
 import java.util.random.RandomGenerator;
 
 /**
- * Gathers the leaders on one store, so that the other stores hand their operations over. Then breaks the connections on which handovers have come,
- * before or after their commits. Some handovers also reach the coordinator late, when their senders have asked the region again.
+ * Breaks the connections on which handovers have come, before or after their commits.
+ * Some handovers also reach the coordinator late, when their senders have asked the region again.
  */
 final class LostHandoverAnswers {
-  /** Every run has this store among its founders. */
-  private static final long MAIN_STORE = 1;
-  private static final long GATHERING_INTERVAL_NANOS = 50 * SimScheduler.MILLI;
   private static final int HANDOVERS_PER_BREAK = 3;
   /** A few round trips of a fast network. */
   private static final long BREAK_AFTER_NANOS_MAX = 5 * SimScheduler.MILLI;
@@ -24,22 +19,10 @@ final class LostHandoverAnswers {
 
   private final SimCluster cluster;
   private final RandomGenerator random;
-  private long nextGatheringNanos;
 
   LostHandoverAnswers(SimCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-  }
-
-  void gatherLeaders() {
-    if (cluster.time().nowNanos() < nextGatheringNanos) return;
-    nextGatheringNanos = cluster.time().nowNanos() + GATHERING_INTERVAL_NANOS;
-    for (SimReplica each : cluster.replicas()) {
-      RaftGroup group = each.group();
-      if (!group.leads() || group.isTransferring() || each.store().id() == MAIN_STORE) continue;
-      long peer = group.addresses().peerOn(MAIN_STORE, group.membership());
-      if (peer != 0) group.transferLeader(peer);
-    }
   }
 
   /** Returns how much later the handover reaches the store's coordinator; 0: at once. */

@@ -115,7 +115,7 @@ public final class RegionLedger {
       return false;
     }
     entries.add(entry);
-    if (RegionLogEntry.of(entry) instanceof RegionLogEntry.Write write) mustBeLater(entry, write.isTable(), timeFell);
+    if (RegionLogEntry.of(entry).isBatch()) mustBeLater(entry, timeFell);
     if (entry.kind() == EntryKind.MEMBERSHIP) {
       memberships.put(index, ((MembershipPayload) entry.payload()).membership());
     }
@@ -131,16 +131,9 @@ public final class RegionLedger {
    * R1: log order is timestamp order; and the region's clock, by which keys expire, stands still rather than going back.
    * Every write of a region begins with its version, its commit timestamp and that clock; splits and merges have none.
    */
-  private void mustBeLater(LogEntry entry, boolean isTable, boolean timeFell) {
-    ByteReader in = new ByteReader(RegionLogEntry.bytesOf(entry).array());
-    int version = in.u8();
-    if (isTable) {
-      // The bounds of the gap come before the write.
-      in.sized();
-      in.sized();
-      version = in.u8();
-    }
-    if (version == RegionLogEntry.WRITE_V3) in.varint();
+  private void mustBeLater(LogEntry entry, boolean timeFell) {
+    ByteReader in = headOfWrite(entry);
+    if (in.u8() == RegionLogEntry.WRITE_V3) in.varint();
     long commitTs = in.u64();
     check(commitTs > lastCommitTs, "entry %s has timestamp %s, an earlier one %s", entry.index(), commitTs,
         lastCommitTs);
@@ -149,6 +142,20 @@ public final class RegionLedger {
     check(timeFell || clockMillis >= lastClockMillis, "the region's clock goes back from %s to %s with entry %s",
         lastClockMillis, clockMillis, entry.index());
     lastClockMillis = clockMillis;
+  }
+
+  /** Skips the bounds of a table's gap, the head of a part, or the start of the first literal of an entry that copies. */
+  private static ByteReader headOfWrite(LogEntry entry) {
+    ByteReader in = new ByteReader(RegionLogEntry.bytesOf(entry).array());
+    if (in.peek() <= RegionLogEntry.WRITE_V3) return in;
+    int code = in.u8();
+    if (code == RegionLogEntry.COPYING_WRITE) {
+      in.varint();
+      return new ByteReader(in.sized());
+    }
+    in.sized();
+    if (code == RegionLogEntry.TABLE) in.sized();
+    return in;
   }
 
   /** Who takes part after that many entries; null: the founders, or nobody has applied that far. */

@@ -350,6 +350,18 @@ public enum Mutation {
   TURNS_NOT_RESERVED(REGIONS, QUEUES),
   /** The entries of a single node's transaction are appended one by one. */
   JOINT_APPENDS_DIVIDED(SimFeature.SINGLE_NODE, BANK, POWER_CUTS, AIMED_FAULTS),
+  /** A region confirms its part of a joint commit as soon as its own entry is committed. */
+  PARTS_CONFIRMED_ALONE(Focus.BROKEN_JOINT_COMMITS, BANK),
+  /** A joint commit counts as committed when its parts are proposed. */
+  JOINT_COMMIT_ANSWERED_EARLY(Focus.BROKEN_JOINT_COMMITS, BANK),
+  /** A part whose next entry is of a later term is applied like a confirmed one. */
+  PARTS_IN_DOUBT_CONFIRMED(Focus.BROKEN_JOINT_COMMITS, BANK),
+  /** The primary's region forgets a joint commit while another region may still come to be in doubt. */
+  PRIMARY_PARTS_FORGOTTEN_EARLY(Focus.BROKEN_JOINT_COMMITS, BANK),
+  /** The other regions forget a joint commit while the primary's region may still come to be in doubt. */
+  OTHER_PARTS_FORGOTTEN_EARLY(Focus.BROKEN_JOINT_COMMITS, BANK),
+  /** A check or a change of peers may be proposed behind an undecided part, and so confirms that part. */
+  OTHER_ENTRIES_FOLLOW_PARTS(Focus.BROKEN_JOINT_COMMITS, BANK, SimFeature.CONSISTENCY_CHECKS),
   /** After a lost answer, a region tells a node that the later commands of its pipeline were not run. */
   HANDOVER_INQUIRIES_IGNORED(Focus.STEADY_NODES, REGIONS, SimFeature.JOBS, AIMED_FAULTS),
   /** A prewrite commits a handed-over command although the region has told its node that it was not run. */

@@ -1,11 +1,14 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.Handover;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -21,6 +24,9 @@ public final class FaultPoints {
   /** By region. */
   private final Map<Long, Long> decisionsLateUntilNanos = new HashMap<>();
   private Consumer<SimNode> jointAppendListener = _ -> {};
+  private Consumer<SimReplica> partListener = _ -> {};
+  /** By the store and the group. */
+  private final Map<List<Long>, Long> silentUntilNanos = new HashMap<>();
   private BiConsumer<Long, String> snapshotListener = (_, _) -> {};
   private LongSupplier requestDelayNanos = () -> 0;
   private ToLongBiFunction<SimStore, Handover> handoverListener = (_, _) -> 0;
@@ -33,6 +39,39 @@ public final class FaultPoints {
   }
 
   void appendsJointly(SimNode node) { jointAppendListener.accept(node); }
+
+  /** The listener hears of each leader that is about to propose its part of a replicated joint commit. */
+  public void onJointPart(Consumer<SimReplica> listener) {
+    partListener = listener;
+  }
+
+  void proposesPart(SimReplica leader) { partListener.accept(leader); }
+
+  /** For so long, the Raft messages of this store's replica are lost. Its other groups go on. */
+  public void silence(long store, long group, long nanos) {
+    silentUntilNanos.put(List.of(store, group), time.nowNanos() + nanos);
+  }
+
+  public void endSilences() { silentUntilNanos.clear(); }
+
+  /** The store's transport for Raft, which loses what {@link #silence} names. */
+  Transport silenceable(long self, Transport transport) {
+    return new Transport() {
+      @Override
+      public void send(long store, GroupMessage message) {
+        if (silentUntilNanos.isEmpty() || silentUntilNanos.getOrDefault(List.of(self, message.group()), 0L) <= time.nowNanos())
+          transport.send(store, message);
+      }
+
+      @Override
+      public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
+        transport.request(store, payload, deadlineNanos, reply);
+      }
+
+      @Override
+      public void flush() { transport.flush(); }
+    };
+  }
 
   /** The listener hears the id of a store that is in the middle of a snapshot, and of which part. */
   public void onSnapshotStep(BiConsumer<Long, String> listener) {

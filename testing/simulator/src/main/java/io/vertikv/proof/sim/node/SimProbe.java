@@ -32,6 +32,7 @@ import io.vertikv.txn.lease.KnownLeases;
 import io.vertikv.txn.lease.LeaseRecord;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.OpenTransaction;
@@ -193,7 +194,9 @@ final class SimProbe implements CoreProbe {
   // ---- regions
 
   @Override
-  public Transport raftTransport(Transport transport) { return mutation.transport(transport, store.id(), cluster); }
+  public Transport raftTransport(Transport transport) {
+    return cluster.faultPoints().silenceable(store.id(), mutation.transport(transport, store.id(), cluster));
+  }
 
   /**
    * A quarantine would hide the defects that the simulator looks for, so only a replica with a changed row gets one.
@@ -294,6 +297,12 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public CrossRegionExecutor coordinator(CrossRegionExecutor coordinator) { return new Counted(coordinator); }
+
+  @Override
+  public JointRegion jointRegion(RegionHost.Hosted hosted) {
+    SimReplica replica = store.replicas().all().stream().filter(each -> each.hosted() == hosted).findFirst().orElse(null);
+    return replica == null ? hosted.joint() : new WatchedJointRegion(hosted.joint(), replica);
+  }
 
   @Override
   public ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return mutation.historyRounds(rounds); }

@@ -4,6 +4,7 @@ import io.vertikv.proof.sim.ledger.BatchTimestamps;
 import io.vertikv.proof.sim.mutation.MutatedReplica;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.mutation.Sabotage;
+import io.vertikv.proof.sim.mutation.SabotagedPart;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
@@ -38,6 +39,8 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   private final long region;
   private final BatchTimestamps timestamps;
   private final Map<Bytes, Integer> written = new TreeMap<>();
+  /** The last part of a joint commit that it was given; null: none. */
+  SabotagedPart lastPart;
   private RegionHost.Hosted hosted;
   private long appliedIndex;
   private boolean leaseSeen;
@@ -139,10 +142,13 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   // ---- on the apply lane
 
   @Override
-  public void apply(List<LogEntry> entries, EngineBatch batch) {
+  public void apply(List<LogEntry> given, EngineBatch batch) {
     store.touch(region);
+    List<LogEntry> entries = store.mutation() == Mutation.PARTS_IN_DOUBT_CONFIRMED
+        ? given.stream().map(SabotagedPart::withoutDoubt).toList()
+        : given;
     for (LogEntry entry : entries) {
-      if (RegionLogEntry.of(entry) instanceof RegionLogEntry.Check) store.acts(SimFeature.CONSISTENCY_CHECKS);
+      note(RegionLogEntry.of(entry));
       if (store.keepsLedger()) store.ledger().applied(region, store.id(), entry, store.trueTime().hasFallen());
     }
     if (store.mutation() == Mutation.SPLIT_WITHOUT_REQUESTS) applyWithoutRequests(entries, batch);
@@ -152,6 +158,13 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
     // The other half of the same batch follows as a write of its own.
     EngineBatch late = Sabotage.withoutRegionRecords(batch);
     store.engine().write(late);
+  }
+
+  private void note(RegionLogEntry applied) {
+    if (applied instanceof RegionLogEntry.Check) store.acts(SimFeature.CONSISTENCY_CHECKS);
+    if (applied instanceof RegionLogEntry.CopyingWrite) store.trace("copies values from a record in region", region, 0);
+    if (applied instanceof RegionLogEntry.Part part && part.isInDoubt())
+      store.trace("applies a part in doubt in region", region, 0);
   }
 
   /** Others get nothing of what this region remembers. */
@@ -170,7 +183,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   }
 
   private static LogEntry withoutRows(LogEntry entry) {
-    return RegionLogEntry.of(entry) instanceof RegionLogEntry.Write
+    return RegionLogEntry.of(entry).isBatch()
         ? new LogEntry(entry.index(), entry.term(), EntryKind.NO_OP, Payload.NONE)
         : entry;
   }

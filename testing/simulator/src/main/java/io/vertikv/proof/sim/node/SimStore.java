@@ -446,7 +446,6 @@ public final class SimStore {
     if (placement != null) placement.configure();
     if (front != null && cluster.mutation() == Mutation.SILENT_TRANSACTIONS_ROLLED_BACK)
       front.rollBackAll(core.routing().home());
-    if (front != null && core.routing().counters().joint.sum() > 0) acts(SimFeature.SINGLE_NODE);
     core.everySecond();
     if (front != null) core.collectGarbage();
     if (cluster.profile().isSized()) placement.countVisits();

@@ -156,6 +156,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     placement = new PlacementProfile(random.of("placement"), swarm, isSized());
     boolean storm = has(STORMS);
     boolean cuts = focus == Focus.ISOLATED_LEADERS;
+    // Few commits are joint while leaders are scattered or messages are lost, so that focus has these faults only at the commits.
+    boolean aimed = focus == Focus.BROKEN_JOINT_COMMITS;
     boolean sleep = focus == Focus.SLEEP;
     boolean splits = focus == Focus.CRASHED_SPLITS;
     electionMillis = 60
@@ -169,9 +171,9 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     heal = cuts || deposes() ? 0.01 : between("heal", 0.02, 0.1);
     oneWay = cuts ? 0.7 : between("one way", 0, 0.6);
     pause = swarm.rate(PAUSES, focus == Focus.LONG_PAUSES ? 0.03 : 0.01);
-    transfer = cuts ? 0.05 : swarm.rate(LEADER_TRANSFERS, 0.02);
+    transfer = cuts ? 0.05 : aimed ? 0 : swarm.rate(LEADER_TRANSFERS, has(SimFeature.JOINT_COMMITS) ? 0.004 : 0.02);
     change = placement.alone() ? 0 : swarm.rate(DEMOTIONS, 0.03);
-    campaign = storm ? 0.1 : cuts ? 0.05 : swarm.rate(FALSE_SUSPICIONS, 0.02);
+    campaign = storm ? 0.1 : cuts ? 0.05 : aimed ? 0 : swarm.rate(FALSE_SUSPICIONS, 0.02);
     syncFailure = swarm.rate(SYNC_FAILURES, 0.003);
     slowDisk = swarm.rate(SLOW_DISKS, 0.02);
     flush = between("flush", 0.02, 0.22);
@@ -187,7 +189,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     restMillis = isSized() ? SIZED_REST_MILLIS : drawRestMillis();
     patienceMillis = oneIn("patience", 2) ? IMPATIENT_MILLIS : 5_000;
     clientPatienceMillis = 500 + random.of("client patience").nextInt(6_000);
-    loss = swarm.rate(MESSAGE_LOSS, 0.1);
+    loss = aimed ? 0 : swarm.rate(MESSAGE_LOSS, 0.1);
     doubled = storm ? 0.4 : swarm.rate(DUPLICATES, 0.1);
     delayMicros = drawDelayMicros();
     reset = swarm.rate(BROKEN_CONNECTIONS, 0.1);
@@ -196,7 +198,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     boolean meddles = has(REGIONS) && (!placement.alone() || swarm.isCopySite());
     boolean merges = focus == Focus.CONSTANT_MERGES || focus == Focus.SNAPSHOTS;
     // Transactions over several regions need them from the beginning.
-    boolean early = splits || merges || onlyTransactions() || swarm.focused() && front() || oneIn("early splits", 2);
+    boolean early = splits || merges || onlyTransactions() || swarm.focused() && front()
+        || has(SimFeature.JOINT_COMMITS) || oneIn("early splits", 2);
     split = !meddles ? 0 : early ? 0.2 : between("split", 0.002, 0.022);
     move = meddles ? swarm.rate(REPLICA_MOVES, 0.05) : 0;
     merge = !meddles ? 0 : merges ? 0.2 : swarm.rate(MERGES, onlyTransactions() ? 0.15 : 0.3);
@@ -246,7 +249,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   private long drawDelayMicros() {
     if (hasShortTerms()) return USUAL_DELAY_MICROS_MAX;
     boolean fast = swarm.isCopySite() || focus == Focus.ISOLATED_LEADERS || swarm.snapshotsSurvive()
-        || focus == Focus.LATE_MESSAGES || aimsAtHandovers() || oneIn("delay", 2);
+        || focus == Focus.LATE_MESSAGES || focus == Focus.BROKEN_JOINT_COMMITS || aimsAtHandovers()
+        || oneIn("delay", 2);
     int usual = has(SLOW_NETWORK) ? 60_000 : has(STORMS) && !front() ? 40_000 : fast ? 500 : USUAL_DELAY_MICROS_MAX;
     if (has(PLACEMENT)) return Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX);
     return onlyTransactions() ? Math.min(usual, DELAY_WITH_RANGES_MICROS_MAX) : usual;
@@ -260,7 +264,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     // A forgotten request is tried at each store several times, with rests that do not run faster here as the bound for service does.
     boolean forgets = focus == Focus.FORGETTING
         || (front() || !swarm.focused()) && !has(SimFeature.SERVICE_CHECK) && !oneIn("forgets requests", 3);
-    int batchBytes = 100 + draw.nextInt(3_000);
+    int batchBytes = (has(SimFeature.JOINT_COMMITS) ? 1_000 : 100) + draw.nextInt(3_000);
     return new RegionConfig(draw.nextInt(30_000), batchBytes, ENTRY_BYTES_MAX, batchBytes + draw.nextInt(6_000),
         1 + draw.nextInt(8), 1 + draw.nextInt(3),
         (forService(500) + draw.nextInt(300) * (patienceMillis > IMPATIENT_MILLIS ? 10 : 1)) * SimScheduler.MILLI,

@@ -66,6 +66,9 @@ public enum Focus {
   LATE_MESSAGES(Set.of(SimFeature.REORDERING), Set.of(CRASHES, PARTITIONS, PAUSES, MESSAGE_LOSS, SLOW_NETWORK,
       FALSE_SUSPICIONS, DEMOTIONS, LEADER_TRANSFERS, LOOP_MOVES, SYNC_FAILURES, WRITE_FAILURES, FULL_LOGS,
       SimFeature.SLOW_DISKS, SimFeature.FULL_DISKS, SimFeature.OLDER_COPIES)),
+  /** One store commits jointly on a fast network, and single regions lose their messages or their leader. */
+  BROKEN_JOINT_COMMITS(Set.of(SimFeature.JOINT_COMMITS, MESSAGE_LOSS, FALSE_SUSPICIONS), Set.of(CRASHES, PARTITIONS, PAUSES,
+      STORMS, SLOW_NETWORK, DEMOTIONS, SYNC_FAILURES, WRITE_FAILURES, FULL_LOGS, SimFeature.ORACLE_OUTAGES)),
   /** Leaders are deposed with entries that their successors commit, and no connection fails. */
   DEPOSED_LEADERS(Set.of(FALSE_SUSPICIONS),
       Set.of(CRASHES, PARTITIONS, PAUSES, MESSAGE_LOSS, SYNC_FAILURES, WRITE_FAILURES, FULL_LOGS, SLOW_NETWORK));

@@ -172,6 +172,8 @@ public enum SimFeature {
   /** A node's answers with timestamps come when their requests are overdue. That limit does not run faster here, so long delays miss it. */
   LATE_TIMESTAMPS(Kind.FAULT, 30, PLACEMENT),
   LOST_STORE(Kind.FAULT, 33, PLACEMENT),
+  /** One store leads all regions and commits jointly, and the run's other faults strike single regions of those commits. */
+  JOINT_COMMITS(Kind.CLUSTER, 60, REGIONS, FRONT_END, LEADER_TRANSFERS),
   /** The run's other faults also strike between the steps of splits, merges, commits and subscriptions. Only when it is asked for. */
   AIMED_FAULTS(Kind.FAULT, 0);
 
@@ -185,7 +187,7 @@ public enum SimFeature {
   /** What acts only between nodes, or is corrected only by them: a single node follows its clock, and has no copy of its data. */
   public static final List<SimFeature> NEED_OTHERS = List.of(REPLICA_MOVES, PLACEMENT, CONSISTENCY_CHECKS, BIT_FLIPS,
       OLDER_COPIES, LONG_ABSENCES, PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS, DEMOTIONS, CUT_LINKS, LONG_DELAYS,
-      CLOCK_STEPS, SNAPSHOT_FILES);
+      CLOCK_STEPS, SNAPSHOT_FILES, JOINT_COMMITS);
 
   /** A run that looks for one thing, or is asked for any feature, has these only if they are named. */
   static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES);
@@ -225,7 +227,7 @@ public enum SimFeature {
   public boolean combinesWithAll() {
     return this != WRITE_FENCE && this != SQL && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
         && this != REPLICA_LOWERING && this != AIMED_FAULTS && this != SNAPSHOT_FILES && this != PACED_WRITES
-        && this != CHANGED_ROWS && this != SERVICE_CHECK
+        && this != CHANGED_ROWS && this != SERVICE_CHECK && this != JOINT_COMMITS
         && !prerequisites.contains(SERVICE_CHECK) && !isOfCopies();
   }
 
