@@ -28,6 +28,8 @@ class AimedRunTest {
       is going to lose power in a joint append, SINGLE_NODE BANK POWER_CUTS
       delays a request to a key directory or for quiet regions, CLIENT_CACHES REORDERING
       loses the connection of a handover, JOBS REGIONS
+      applies a part in doubt in region, JOINT_COMMITS BANK MESSAGE_LOSS FALSE_SUSPICIONS CONSISTENCY_CHECKS
+      crashes during a joint commit, JOINT_COMMITS BANK CRASHES POWER_CUTS
       """)
   void seedsHoldInWhichTheFaultStrikes(String event, String features) {
     Set<SimFeature> with = EnumSet.of(SimFeature.AIMED_FAULTS);

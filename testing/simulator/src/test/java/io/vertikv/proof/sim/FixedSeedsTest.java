@@ -54,7 +54,8 @@ class FixedSeedsTest {
       "TiKV client reads commits at a resolved timestamp",
       "etcd client owns the election", "etcd client sees a lease expire", "etcd client resumes its watches",
       "finds an index damaged", "cannot write an index", "resumes an index from its commit",
-      "has compared an index with its rows");
+      "has compared an index with its rows", "applies a part in doubt in region", "gives up a joint commit in region",
+      "copies values from a record in region");
 
   @Test
   void theFirstSeedsHold() throws InterruptedException { allHold(LongStream.rangeClosed(1, QUICK_SEEDS)); }

@@ -156,8 +156,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     placement = new PlacementProfile(random.of("placement"), swarm, isSized());
     boolean storm = has(STORMS);
     boolean cuts = focus == Focus.ISOLATED_LEADERS;
-    // Few commits are joint while leaders are scattered or messages are lost, so that focus has these faults only at the commits.
-    boolean aimed = focus == Focus.BROKEN_JOINT_COMMITS;
+    boolean aimed = aimsAtJointCommits();
     boolean sleep = focus == Focus.SLEEP;
     boolean splits = focus == Focus.CRASHED_SPLITS;
     electionMillis = 60
@@ -229,6 +228,12 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     return has(SimFeature.AIMED_FAULTS) && has(SimFeature.JOBS) && has(REGIONS) && !has(PLACEMENT);
   }
 
+  /** Few commits are joint while leaders are scattered or messages are lost, so such a run has those faults only at the commits. */
+  private boolean aimsAtJointCommits() {
+    return has(SimFeature.JOINT_COMMITS)
+        && (swarm.focused() || has(SimFeature.AIMED_FAULTS) || oneIn("aims at joint commits", 2));
+  }
+
   public boolean hasShortTerms() { return focus == Focus.SHORT_TERMS; }
 
   private double between(String knob, double least, double most) { return random.of(knob).nextDouble(least, most); }
@@ -249,7 +254,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   private long drawDelayMicros() {
     if (hasShortTerms()) return USUAL_DELAY_MICROS_MAX;
     boolean fast = swarm.isCopySite() || focus == Focus.ISOLATED_LEADERS || swarm.snapshotsSurvive()
-        || focus == Focus.LATE_MESSAGES || focus == Focus.BROKEN_JOINT_COMMITS || aimsAtHandovers()
+        || focus == Focus.LATE_MESSAGES || aimsAtJointCommits() || aimsAtHandovers()
         || oneIn("delay", 2);
     int usual = has(SLOW_NETWORK) ? 60_000 : has(STORMS) && !front() ? 40_000 : fast ? 500 : USUAL_DELAY_MICROS_MAX;
     if (has(PLACEMENT)) return Math.min(usual, DELAY_TO_ORACLE_MICROS_MAX);
