@@ -112,12 +112,23 @@ final class SlotLeaderMoves {
   }
 
   private boolean fitsOneStore(List<RegionEntry> slot) {
-    return load(slot) <= loadMax
+    return loadOnceGathered(slot) <= loadMax
         || view.layout().overloads().fitOneStore(ledByStore(slot).keySet().stream().map(view::store).toList(), view);
   }
 
   private boolean mayBeDivided(List<RegionEntry> slot, StoreEntry leading) {
-    return load(slot) > loadMax + loadMax / MARGIN_PART && view.layout().overloads().needsRelief(leading, view);
+    return loadOnceGathered(slot) > loadMax + loadMax / MARGIN_PART
+        && view.layout().overloads().needsRelief(leading, view);
+  }
+
+  /** The slot's load, and that of all else which its store leads if no other store has all its regions. Such a slot cannot make room by moving. */
+  private long loadOnceGathered(List<RegionEntry> slot) {
+    List<Long> common = slot.getFirst().peers().list().stream().map(RegionPeer::store)
+        .filter(store -> slot.stream().allMatch(region -> region.peers().onStore(store) != null)).toList();
+    if (common.size() != 1) return load(slot);
+    long only = common.getFirst();
+    return view.leaderLoad(view.store(only))
+        + load(slot.stream().filter(region -> region.leader().store() != only).toList());
   }
 
   /** The move that makes the slot's core the largest; of equals, the shortest. Null: no move enlarges the core. */
