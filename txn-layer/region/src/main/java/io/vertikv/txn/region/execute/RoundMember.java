@@ -25,6 +25,8 @@ final class RoundMember {
   private boolean joined;
   /** Of the region's writes in flight; 0: there are none. */
   private long era;
+  /** When the last of those writes ran. */
+  private long proposedNanos;
 
   RoundMember(Rounds rounds, Runnable scheduleTurn) {
     this.rounds = rounds;
@@ -63,7 +65,10 @@ final class RoundMember {
 
   /** Call it after each turn of the region. */
   void ran(boolean hasOtherVoters, boolean awaitsCommit) {
-    if (awaitsCommit && writes > 0) era = rounds.order().proposed(era, clientBits);
+    if (awaitsCommit && writes > 0) {
+      era = rounds.order().proposed(era, writes, clientBits);
+      proposedNanos = rounds.nanoTime();
+    }
     replicated = hasOtherVoters;
     writes = 0;
     writesCounted = 0;
@@ -73,7 +78,7 @@ final class RoundMember {
 
   /** All writes of the region are committed, or it does not lead any more. */
   void settled() {
-    if (era != 0) rounds.order().settled(era);
+    if (era != 0) rounds.settled(era, proposedNanos);
     era = 0;
   }
 }

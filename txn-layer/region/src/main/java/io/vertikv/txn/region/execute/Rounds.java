@@ -14,8 +14,6 @@ import java.util.List;
 public final class Rounds {
   /** So many waiting writes start a further round: a larger round would save nothing, and leave the loop idle. */
   static final int WRITES_ENOUGH = 256;
-  /** The longest wait for a round, whose replicas may be far away, slow or lost. */
-  static final int WAIT_MILLIS_MAX = 3;
 
   private final Loop loop;
   private final RoundOrder order;
@@ -41,7 +39,7 @@ public final class Rounds {
   void join(Runnable scheduleTurn) {
     next.add(scheduleTurn);
     if (next.size() > 1) return;
-    timer = loop.schedule(WAIT_MILLIS_MAX, () -> {
+    timer = loop.schedule(order.waitMillisMax(), () -> {
       order.giveUp();
       begin();
     });
@@ -51,7 +49,17 @@ public final class Rounds {
   /** So many further writes wait in a region that has joined. */
   void addWaiting(int writes) {
     waitingWrites += writes;
+    order.addWaiting(writes);
     if (waitingWrites >= WRITES_ENOUGH) begin();
+  }
+
+  long nanoTime() { return loop.nanoTime(); }
+
+  /** A region has nothing uncommitted any more. @param sinceNanos when it last ran writes */
+  void settled(long era, long sinceNanos) {
+    long nowNanos = loop.nanoTime();
+    RoundOrder.Gathering gathering = order.settled(era, nowNanos - sinceNanos, nowNanos);
+    if (gathering != null) loop.schedule(gathering.millisMax(), () -> order.end(gathering));
   }
 
   /** Any thread. */
@@ -60,7 +68,7 @@ public final class Rounds {
   private void begin() {
     if (next.isEmpty()) return;
     timer.cancel();
-    order.leave(this);
+    order.leave(this, waitingWrites);
     waitingWrites = 0;
     List<Runnable> members = next;
     next = new ArrayList<>();

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -129,13 +130,79 @@ class RoundsTest {
     Region stuck = withCrowdInFlight(first);
     Region other = new Region(second, true);
     assertTrue(other.write(1, 1));
-    loop.elapse(Rounds.WAIT_MILLIS_MAX);
+    loop.elapse(RoundOrder.WAIT_MILLIS);
     assertEquals(1, other.turns);
     assertFalse(other.write(CROWD, CROWD));
     other.turn(true);
 
     stuck.member.settled();
     assertTrue(order.isCrowded(), "a late commit does not end a later round");
+  }
+
+  /** The store has had one fast round, and then many that took so much longer. */
+  private void afterRounds(int fastestMillis, int usualMillis) {
+    for (int round = 0; round < 200; round++) {
+      Region lone = new Region(first, true);
+      assertFalse(lone.write(1, 1));
+      lone.turn(true);
+      loop.elapse(round == 0 ? fastestMillis : usualMillis);
+      lone.member.settled();
+    }
+  }
+
+  @Test
+  void whileRoundsQueueTheNextOneWaitsForTheAnsweredClientsAndHasAllLoops() {
+    afterRounds(1, 6);
+    Region ahead = withCrowdInFlight(first);
+    Region other = new Region(second, true);
+    assertTrue(other.write(CROWD, CROWD));
+    ahead.member.settled();
+    loop.elapse(0);
+    assertEquals(0, other.turns);
+
+    assertTrue(ahead.write(CROWD, CROWD));
+    loop.elapse(0);
+    assertEquals(List.of(2, 1), List.of(ahead.turns, other.turns));
+  }
+
+  @Test
+  void clientsThatDoNotReturnEndTheGatheringSoon() {
+    afterRounds(1, 20);
+    Region ahead = withCrowdInFlight(first);
+    Region other = new Region(second, true);
+    assertTrue(other.write(1, 1));
+    ahead.member.settled();
+    loop.elapse(RoundOrder.GATHERING_MILLIS_MAX - 1);
+    assertEquals(0, other.turns);
+    loop.elapse(1);
+    assertEquals(1, other.turns);
+  }
+
+  @Test
+  void aLoneClientDoesNotWaitWhileRoundsQueue() {
+    afterRounds(1, 20);
+    assertFalse(order.isCrowded());
+  }
+
+  @Test
+  void farReplicasCauseNeitherAGatheringNorALongerWait() {
+    afterRounds(40, 40);
+    assertEquals(RoundOrder.WAIT_MILLIS, order.waitMillisMax());
+    Region ahead = withCrowdInFlight(first);
+    loop.elapse(40);
+    ahead.member.settled();
+    assertFalse(order.isCrowded());
+  }
+
+  @Test
+  void theWaitForARoundGrowsWithTheQueuesUpToALimitAndForgetsAnOldFastRound() {
+    afterRounds(1, 100);
+    assertEquals(RoundOrder.WAIT_MILLIS_MAX, order.waitMillisMax());
+    for (int window = 0; window < 2; window++) {
+      loop.elapse(TimeUnit.NANOSECONDS.toMillis(RoundTimes.WINDOW_NANOS));
+      afterRounds(100, 100);
+    }
+    assertEquals(RoundOrder.WAIT_MILLIS, order.waitMillisMax());
   }
 
   @Test
@@ -156,7 +223,7 @@ class RoundsTest {
     order.expectBatch();
     Region region = new Region(first, true);
     assertTrue(region.write(1, 1));
-    loop.elapse(Rounds.WAIT_MILLIS_MAX);
+    loop.elapse(RoundOrder.WAIT_MILLIS);
     assertEquals(1, region.turns);
     assertFalse(region.write(1, 1));
   }
