@@ -67,6 +67,7 @@ public final class StoreRouting {
   private final RouteCache routes = new RouteCache();
   private final TransactionCounters counters = new TransactionCounters();
   private final UnitClaims claims = new UnitClaims();
+  private final NearStores near;
   private final JointCommits jointCommits;
   private final TikvMethods tikv;
   private final StoreReplicas replicas;
@@ -89,6 +90,7 @@ public final class StoreRouting {
     this.config = config;
     this.loops = loops;
     this.reads = reads;
+    this.near = near;
     ports = store.ports();
     Loop loop = ports.links().home();
     jointCommits = ports.member().isAlone()
@@ -192,7 +194,7 @@ public final class StoreRouting {
       coordinator.readQuietRegionsThrough(
           new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at, router)),
           config.busyRegionNanos());
-      coordinator.handOverFrom(ports.store(), replicas);
+      coordinator.handOverFrom(ports.store(), replicas, near::areMostNear);
       coordinator.shareRounds(store.host().roundOrder());
     }
     coordinator.copyRowsThrough(router.directReader());

@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** MSETs at the last store of a simulated cluster with spread leaders. */
 class SpreadHandoversTest {
@@ -36,15 +38,15 @@ class SpreadHandoversTest {
         .collect(Collectors.joining(" ", "MSET ", ""));
   }
 
-  @Test
-  void theWideWritesOfManyClientsGoToAnotherStore() {
-    long handedOver = handedOver(MANY_CLIENTS, 10);
+  /** Most of the narrow writes have no key at the collector. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 10})
+  void theWritesOfManyClientsGoToTheCollector(int keysEach) {
+    long handedOver = handedOver(MANY_CLIENTS, keysEach);
     assertTrue(handedOver >= MANY_CLIENTS / 2, handedOver + " were handed over");
+    assertEquals(handedOver, quiet.cluster().store(1).transactions().committed.sum());
   }
 
   @Test
   void aLoneClientsWideWriteStays() { assertEquals(0, handedOver(1, 10)); }
-
-  @Test
-  void narrowWritesStay() { assertEquals(0, handedOver(MANY_CLIENTS, 2)); }
 }

@@ -45,6 +45,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -190,8 +191,8 @@ public final class Coordinator implements CrossRegionExecutor {
   }
 
   /** Lets operations go to the coordinators of other stores. Call it before the first operation, in a cluster. */
-  public void handOverFrom(long ownStore, Replicas replicas) {
-    handovers.chooseBy(new CoordinatorChoice(ownStore, replicas, environment.routes));
+  public void handOverFrom(long ownStore, Replicas replicas, BooleanSupplier storesAreNear) {
+    handovers.chooseBy(new CoordinatorChoice(ownStore, replicas, environment.routes), storesAreNear);
   }
 
   @Override

@@ -16,7 +16,8 @@ import java.util.Set;
  *
  * <p>A handover costs a round trip, and the transaction then shares a batch with others. It pays only if that whole batch needs no other store. So
  * the choice rests on the <em>main store</em>, which leads most regions of the cluster, and not on two keys that share a store by chance.
- * Under load, wide writers gain from one coordinator even if its batch needs other stores.
+ * Under load, writers gain from one coordinator even if its batch needs other stores. With few spread regions that is the <em>collector</em>, the leader
+ * with the lowest store id, so that all nodes choose the same one.
  */
 final class CoordinatorChoice {
   /** The main store leads at least this percentage of the regions. */
@@ -26,7 +27,6 @@ final class CoordinatorChoice {
   /** Without a main store, it is hardly chance if one store leads all of so many regions. */
   private static final int SAME_LEADER_REGIONS_MIN = 4;
   private static final int SHARED_REGIONS_MAX = 64;
-  private static final int WIDE_UNITS_MIN = 4;
 
   private final long ownStore;
   private final Replicas replicas;
@@ -35,6 +35,8 @@ final class CoordinatorChoice {
   private RouteMap sampled;
   /** 0: the leaders are spread. */
   private long mainStore;
+  /** A region that the collector leads; null: no leader is known. */
+  private RegionRoute collected;
 
   CoordinatorChoice(long ownStore, Replicas replicas, RouteCache routes) {
     this.ownStore = ownStore;
@@ -60,21 +62,15 @@ final class CoordinatorChoice {
     return !isMainStoreHere() && mainStore == 0 && sampled.all().size() <= SHARED_REGIONS_MAX;
   }
 
-  /**
-   * Returns a unit of the leader with the lowest id, so that all nodes prefer the same stores; null: no other store is preferred. One is preferred only
-   * with {@link #hasFewSpreadRegions}, and for so many units that most operations have the same one. Narrower operations would divide into even smaller batches.
-   */
-  Bytes unitOfPreferredLeader(List<Bytes> units) {
-    if (units.size() < WIDE_UNITS_MIN || !hasFewSpreadRegions()) return null;
-    Bytes first = null;
-    long firstLeader = Long.MAX_VALUE;
-    for (Bytes unit : units) {
-      long leader = leaderOf(sampled.find(unit.array()));
-      if (leader >= firstLeader) continue;
-      first = unit;
-      firstLeader = leader;
-    }
-    return firstLeader == 0 || firstLeader == ownStore ? null : first;
+  /** True if this store is the collector. */
+  boolean collectsHere() {
+    return hasFewSpreadRegions() && collected != null && collected.leaderStore() == ownStore;
+  }
+
+  /** Returns a key of a region that the collector leads; null: no other store is the collector. */
+  byte[] keyOfCollector() {
+    boolean exists = hasFewSpreadRegions() && collected != null && leaderOf(collected) == collected.leaderStore();
+    return exists && collected.leaderStore() != ownStore ? collected.range().start() : null;
   }
 
   private Bytes unitOfMainStore(RouteMap map, List<Bytes> units) {
@@ -104,11 +100,14 @@ final class CoordinatorChoice {
   private void findMainStore(RouteMap map) {
     sampled = map;
     mainStore = 0;
+    collected = null;
     List<RegionRoute> all = map.all();
     int samples = Math.min(all.size(), SAMPLED_REGIONS_MAX);
     Map<Long, Integer> ledByStore = new HashMap<>();
     for (int i = 0; i < samples; i++) {
-      long leader = all.get((int) ((long) i * all.size() / samples)).leaderStore();
+      RegionRoute route = all.get((int) ((long) i * all.size() / samples));
+      long leader = route.leaderStore();
+      if (leader != 0 && (collected == null || leader < collected.leaderStore())) collected = route;
       if (100 * ledByStore.merge(leader, 1, Integer::sum) >= MAIN_PERCENT * samples) mainStore = leader;
     }
   }

@@ -7,6 +7,7 @@ import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides which operations go to the coordinator of another store, where they share batches with those of all other nodes. That store is the leader of a
@@ -20,12 +21,14 @@ final class Handovers {
   /** With spread leaders, fewer clients of a node gain more from the saved round trip. More clients fill batches by themselves. */
   private static final int CLIENTS_MIN = 4;
   private static final int CLIENTS_MAX = 64;
-  /** With slower rounds the network is the limit, and not the processors. */
-  private static final long ROUND_NANOS_MAX = 20_000_000;
+
+  /** @param destination a key whose leader coordinates; null: the anchor's leader does */
+  private record Way(Bytes anchor, byte[] destination) {}
 
   private final Coordinator home;
   /** Null: no operation goes to another node. */
   private CoordinatorChoice choice;
+  private BooleanSupplier storesAreNear;
   /** When readers last had to read their units twice; null: never. */
   private Long secondReadingNanos;
   /** When another store last handed a reader back; null: never. */
@@ -33,7 +36,10 @@ final class Handovers {
 
   Handovers(Coordinator home) { this.home = home; }
 
-  void chooseBy(CoordinatorChoice stores) { choice = stores; }
+  void chooseBy(CoordinatorChoice stores, BooleanSupplier areNear) {
+    choice = stores;
+    storesAreNear = areNear;
+  }
 
   /** True if this store leads most regions of the cluster. */
   boolean isMainStore() {
@@ -65,9 +71,9 @@ final class Handovers {
     if (choice == null || pipeline.received != null) return false;
     if (choice.isMainStoreHere() && home.contention().isQuiet()) return false;
     List<Member> members = leavingMembers(pipeline);
-    Bytes anchor = members.isEmpty() ? null : anchorOf(members, pipeline.members.size() == 1);
-    if (anchor == null) return false;
-    new SentHandover(home, pipeline, members, anchor).send();
+    Way way = members.isEmpty() ? null : wayOf(members, pipeline.members.size() == 1);
+    if (way == null) return false;
+    new SentHandover(home, pipeline, members, way.anchor).send(way.destination);
     return true;
   }
 
@@ -93,11 +99,11 @@ final class Handovers {
   }
 
   /**
-   * Returns a unit whose leader should coordinate the members; null: this store should.
+   * Returns the way to the store that should coordinate the members; null: this store should.
    *
    * @param lone the client has sent one command. A pipeline fills a batch by itself, and takes its turn at a contended unit by locks.
    */
-  private Bytes anchorOf(List<Member> members, boolean lone) {
+  private Way wayOf(List<Member> members, boolean lone) {
     List<Bytes> units = new ArrayList<>();
     // The choice prefers the first units. A reader does not wait for the locks on its units, but the holder of an anchor does.
     for (Member member : members) if (!member.onlyReads()) addUnits(member, units);
@@ -105,19 +111,23 @@ final class Handovers {
     boolean writes = members.stream().anyMatch(member -> !member.onlyReads());
     if (writes && lone && !home.contention().isQuiet()) {
       Bytes contended = home.contention().hottest(units, members.getFirst().operation.lane());
-      if (contended != null) return choice.isLedHere(contended) ? null : contended;
+      if (contended != null) return choice.isLedHere(contended) ? null : new Way(contended, null);
     }
     // The coordinator of an earlier release refuses a long reply, and hands a member back after its wait for a lock has timed out.
     if (!home.supports(Feature.PIPELINE_HANDOVERS)) return null;
-    Bytes anchor = writes && hasSmallBatches() ? choice.unitOfPreferredLeader(units) : null;
-    if (anchor == null) anchor = choice.unitOfCoordinator(units);
-    return anchor != null && (writes || readersGain(members, units)) ? anchor : null;
+    if (writes && lone && !units.isEmpty() && hasSmallBatches()) {
+      if (choice.collectsHere()) return null;
+      byte[] destination = choice.keyOfCollector();
+      if (destination != null) return new Way(units.getFirst(), destination);
+    }
+    Bytes anchor = choice.unitOfCoordinator(units);
+    return anchor != null && (writes || readersGain(members, units)) ? new Way(anchor, null) : null;
   }
 
-  /** True if this node's clients form batches that cost more than a handover, since each member needs about one entry of its own. */
+  /** True if this node's clients form batches that cost more than a handover, since each member needs about one entry of its own. Between far stores the network is the limit. */
   private boolean hasSmallBatches() {
     int clients = home.claims().clients.get();
-    return clients >= CLIENTS_MIN && clients <= CLIENTS_MAX && home.answers().roundNanos() <= ROUND_NANOS_MAX;
+    return clients >= CLIENTS_MIN && clients <= CLIENTS_MAX && storesAreNear.getAsBoolean();
   }
 
   private void addUnits(Member member, List<Bytes> units) {

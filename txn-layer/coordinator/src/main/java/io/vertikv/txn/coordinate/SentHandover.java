@@ -33,7 +33,9 @@ final class SentHandover {
     handover = Handover.of(anchor.array(), operations, home.supports(Feature.PIPELINE_HANDOVERS), this::answered);
   }
 
-  void send() {
+  /** @param destination a key whose leader coordinates the members; null: the anchor's leader does */
+  void send(byte[] destination) {
+    handover.sendFirstTo(destination);
     renewContention();
     home.counters().handedOver.add(members.size());
     home.steps().send(handover);

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Consecutive operations of one client, the <em>members</em>, on their way to the coordinator of another store. That store leads the <em>anchor</em>, a
- * unit that a member names. The members have consecutive request ids, which the anchor's region remembers with their commits.
+ * unit that a member names, or the region of the {@link #firstDestination}. The members have consecutive request ids, which the anchor's region remembers with their commits.
  *
  * <p>A handover that is sent again is not coordinated, but runs at the anchor's region. The region recalls the first member's outcome, or remembers that
  * there is none and refuses a prewrite that comes late. An {@link #inquiry} does the same for each further member.
@@ -65,6 +65,7 @@ public final class Handover implements PortableOperation, TracedOperation {
   /** Null: the members have no request ids. */
   private RequestId firstRequest;
   private long fromStore;
+  private byte[] firstDestination;
 
   private Handover(int version, byte[] anchor, List<? extends RegionOperation> members, boolean onlyReads,
       Consumer<RegionFailure> end) {
@@ -116,6 +117,14 @@ public final class Handover implements PortableOperation, TracedOperation {
 
   /** The first key of the unit whose region remembers the request ids. */
   public byte[] anchor() { return anchor; }
+
+  /** Before it is sent: the first sending goes to the leader of this key's region. All later ones go to the anchor's region, which alone knows the outcome. */
+  public void sendFirstTo(byte[] key) {
+    firstDestination = key;
+  }
+
+  /** Null: the first sending goes to the anchor's region too. */
+  byte[] firstDestination() { return firstDestination; }
 
   public List<? extends RegionOperation> members() { return members; }
 

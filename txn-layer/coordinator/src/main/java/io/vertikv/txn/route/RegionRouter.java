@@ -312,7 +312,7 @@ public final class RegionRouter implements RegionGateway {
     RegionRoute[] last = new RegionRoute[1];
     boolean[] unknown = new boolean[1];
     boolean[] several = new boolean[1];
-    pending.routingKeys(key -> {
+    pending.keysOfNextSending(key -> {
       RegionRoute route = map.find(key);
       unknown[0] |= route == null;
       several[0] |= last[0] != null && !isSameRegion(route, last[0]);

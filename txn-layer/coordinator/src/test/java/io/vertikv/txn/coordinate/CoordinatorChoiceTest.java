@@ -58,19 +58,22 @@ class CoordinatorChoiceTest {
   }
 
   @Test
-  void wideOperationsOnFewSpreadRegionsPreferTheLeaderWithTheLowestId() {
-    lead(3, 2, 1, 3, 2, 1);
+  void withFewSpreadRegionsTheLeaderWithTheLowestIdCollects() {
+    lead(3, 2, 3, 2, 3, 2);
     assertTrue(choice.hasFewSpreadRegions());
-    assertEquals(unit(1), choice.unitOfPreferredLeader(units(0, 1, 3, 4)));
-    assertNull(choice.unitOfPreferredLeader(units(0, 1, 2, 3)));
-    assertNull(choice.unitOfPreferredLeader(units(0, 1, 3)));
+    assertFalse(choice.collectsHere());
+    assertEquals(routes.find(unit(1).array()), routes.find(choice.keyOfCollector()));
+
+    lead(3, 2, 1, 3, 2, 1);
+    assertTrue(choice.collectsHere());
+    assertNull(choice.keyOfCollector());
 
     lead(3, 3, 3, 3, 3, 2);
     assertFalse(choice.hasFewSpreadRegions());
-    assertNull(choice.unitOfPreferredLeader(units(0, 1, 2, 5)));
+    assertNull(choice.keyOfCollector());
 
-    lead(IntStream.range(0, 65).mapToLong(region -> 1 + region % 3).toArray());
-    assertNull(choice.unitOfPreferredLeader(units(1, 2, 4, 5)));
+    lead(IntStream.range(0, 65).mapToLong(region -> 2 + region % 2).toArray());
+    assertNull(choice.keyOfCollector());
   }
 
   @Test
