@@ -80,7 +80,9 @@ final class ApplyFeed {
   }
 
   /** True for the last entry that {@link #awaitsNextEntry awaited its next one}. */
-  boolean hasWaitedAt(long index) { return provisionalIndex == index; }
+  boolean hasWaitedAt(long index) {
+    return provisionalIndex == index;
+  }
 
   /** The last entry that can be applied without a further commit, as far as is known. */
   long applicable() {

@@ -59,6 +59,18 @@ class StoreHeartbeatsTest {
   }
 
   @Test
+  void theRoundTripsOfHeartbeatsTellWhetherTheStoresAreNear() {
+    heartbeats.start();
+    rounds(1);
+    heartbeats.received(OTHER, new HeartbeatReply(OTHER, INCARNATION, 0, home.nanoTime() - 11 * MILLI, 7));
+    rounds(1);
+    assertFalse(heartbeats.near().areMostNear());
+    heartbeats.received(OTHER, new HeartbeatReply(OTHER, INCARNATION, 0, home.nanoTime() - 9 * MILLI, 7));
+    rounds(1);
+    assertTrue(heartbeats.near().areMostNear());
+  }
+
+  @Test
   void anAnswerToAnEarlierIncarnationGivesNoSupport() {
     heartbeats.received(OTHER, new HeartbeatReply(OTHER, INCARNATION - 1, 0, home.nanoTime(), 7));
     assertFalse(support.isReceived(7, home.nanoTime()));

@@ -114,7 +114,9 @@ public interface CoreProbe {
   default CrossRegionExecutor coordinator(CrossRegionExecutor coordinator) { return coordinator; }
 
   /** Called for each part of a commit. The results for one replica must be equal. */
-  default JointRegion jointRegion(RegionHost.Hosted hosted) { return hosted.joint(); }
+  default JointRegion jointRegion(RegionHost.Hosted hosted) {
+    return hosted.joint();
+  }
 
   default ReadTimestamps.Rounds historyRounds(ReadTimestamps.Rounds rounds) { return rounds; }
 

@@ -84,7 +84,8 @@ public final class NodeCore {
     heartbeats = openHeartbeats();
     Function<Loop, TimestampSource> timestamps = external.orElseGet(() -> peer::timestampsFor);
     for (StoreLoop each : loops.all()) each.takeTimestampsFrom(timestamps.apply(each.loop()));
-    routing = ports.config().frontEnd().map(front -> new StoreRouting(store, loops, front.route(), reads, heartbeats.near()))
+    routing = ports.config().frontEnd()
+        .map(front -> new StoreRouting(store, loops, front.route(), reads, heartbeats.near()))
         .orElse(null);
     for (StoreLoop each : loops.all()) each.bind(peer, routing == null ? null : routing.replicas());
     history = routing == null ? null : StoreHistory.open(store, loops, routing, reads);

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.store.loop.Loop;
-import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.region.DividedRegion;
@@ -22,7 +20,6 @@ import io.vertikv.txn.region.direct.DirectReader;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -40,52 +37,18 @@ class JointCommitTest {
   Path folder;
   private DividedRegion regions;
   private VirtualRegionLoop loop;
-  private final SecondLoop second = new SecondLoop();
+  private SecondLoop second;
 
   @BeforeEach
   void split() throws IOException {
     regions = new DividedRegion(TestReplicas.single(folder));
     loop = regions.replicas.loop;
+    second = new SecondLoop(loop);
     regions.leader.run(put("a", "0"), put("z", "0"));
     regions.splitKnown("m");
     regions.coordinator.commitThrough(JointCommits.ofSingleNode(key -> key[0] < 'm'
         ? new JointCommits.Replica(loop, regions.leader.region)
         : new JointCommits.Replica(second, regions.replicas.serving(DividedRegion.CHILD))));
-  }
-
-  /** Keeps its tasks while it is busy. */
-  private final class SecondLoop implements Loop {
-    final List<Runnable> waiting = new ArrayList<>();
-    boolean busy;
-
-    void goOn() {
-      busy = false;
-      waiting.forEach(loop::execute);
-    }
-
-    @Override
-    public void execute(Runnable task) {
-      if (busy) waiting.add(task);
-      else loop.execute(task);
-    }
-
-    @Override
-    public void executeAfterIo(Runnable task) { execute(task); }
-
-    @Override
-    public Cancellable schedule(long delayMillis, Runnable task) { return loop.schedule(delayMillis, task); }
-
-    @Override
-    public long nanoTime() { return loop.nanoTime(); }
-
-    @Override
-    public long wallMillis() { return loop.wallMillis(); }
-
-    @Override
-    public TimeTrust timeTrust() { return loop.timeTrust(); }
-
-    @Override
-    public boolean inLoop() { return true; }
   }
 
   private TestOperation start(Function<Tx, Object> body) {

@@ -297,7 +297,9 @@ public final class Prewrite extends Action {
   }
 
   /** The record that it would have stored. Only after {@link #checkOnly} has found it {@link Verdict#PREPARED}. */
-  public TransactionRecord checked() { return checked; }
+  public TransactionRecord checked() {
+    return checked;
+  }
 
   /** About what its writes take in an entry. Those of a share count only after {@link #checkOnly}. */
   public long writtenBytes() {

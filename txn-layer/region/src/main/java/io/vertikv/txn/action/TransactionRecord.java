@@ -189,7 +189,8 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
   public static void forEachValue(byte[] prepared, BiConsumer<byte[], Span> each) {
     ByteReader in = new ByteReader(prepared);
     int version = in.u8();
-    if (State.of(in.u8()) != State.PREPARED) throw new MalformedBytes("a transaction that is not prepared has no values");
+    if (State.of(in.u8()) != State.PREPARED)
+      throw new MalformedBytes("a transaction that is not prepared has no values");
     in.sized();
     ActionCodec.keys(in);
     readHeld(in);

@@ -18,6 +18,7 @@ import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RegionLogEntryTest {
@@ -33,10 +34,20 @@ class RegionLogEntryTest {
         case 0x43, 0x44, 0x46 -> new RegionLogEntry.Merge(bytes, false);
         case 0x45 -> new RegionLogEntry.Merge(bytes, true);
         case 0x47 -> new RegionLogEntry.Check();
+        case 0x4E -> new RegionLogEntry.Part(false);
+        case 0x4F -> new RegionLogEntry.Part(true);
+        case 0x50 -> new RegionLogEntry.CopyingWrite();
+        case 0x51 -> new RegionLogEntry.Closing(bytes);
         default -> new RegionLogEntry.Unknown(bytes);
       };
       assertEquals(expected, RegionLogEntry.of(command(bytes.array())), "code " + code);
     }
+  }
+
+  @Test
+  void theCodesOfBatchesAreThese() {
+    assertEquals(List.of(1, 2, 3, 0x4D, 0x4E, 0x4F, 0x50), IntStream.range(0, 256)
+        .filter(code -> RegionLogEntry.of(command(new byte[]{(byte) code})).isBatch()).boxed().toList());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.vertikv.txn.region;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
+import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.InstallSnapshot;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.SnapshotNeed;
@@ -13,6 +14,8 @@ import io.vertikv.store.group.LogAdoption;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.group.Succession;
+import io.vertikv.store.group.entry.EntryCodec;
+import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.writer.LogWriter;
@@ -34,7 +37,6 @@ import io.vertikv.store.snapshot.SnapshotSender;
 import io.vertikv.store.snapshot.SnapshotStore;
 import io.vertikv.store.snapshot.SnapshotTask;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
-import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.apply.LoadedRegion;
@@ -77,6 +79,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   private final TestReplicas all;
   private final Path folder;
   private final SimLogDevice device;
+  private SegmentedLog log;
   private SnapshotSender sender;
   private SnapshotReceiver receiver;
   /** Where jobs for workers go instead; null: to workers. */
@@ -98,7 +101,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   public void start() throws IOException {
     int mine = ++life;
     up = true;
-    SegmentedLog log = SegmentedLog.open(device, new RaftLogConfig(1 << 20, 1 << 20, 4 << 20, 4, 1 << 20));
+    log = SegmentedLog.open(device, new RaftLogConfig(1 << 20, 1 << 20, 4 << 20, 4, 1 << 20));
     for (long id : RegionHost.found(engine).keySet()) {
       LogAdoption.adopt(log, id, RegionHost.appliedIndex(engine, id), RegionHost.appliedTerm(engine, id));
     }
@@ -117,7 +120,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, this::work, this::work, this::work,
         new ClientWorkers(new ColdReads(engine, this::work, 4, all.loop::nanoTime), this::work, scriptJobs::add),
         TestReplicas.raft(), LIMITS, all.config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
-        ClusterVersion.newest()), ChangeFormat.NOTHING);
+        all.version), ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),
         all.addresses);
     wire = new GroupWire(all.loop, this, ConnectedStores.create(succession));
@@ -154,6 +157,13 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
   public RegionExecutor executor(long id) {
     RegionHost.Hosted hosted = up ? host.region(id) : null;
     return hosted == null ? null : hosted.executor();
+  }
+
+  /** The entries behind this index that the region's log has on its device. */
+  public List<LogEntry> logged(long id, long afterIndex) {
+    GroupLog ofRegion = log.group(id);
+    return ofRegion.entries(afterIndex + 1, ofRegion.lastIndex() + 1, Long.MAX_VALUE).stream().map(EntryCodec::entry)
+        .toList();
   }
 
   private void work(Runnable job) {

@@ -11,6 +11,7 @@ import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.GroupMessage;
+import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.io.IOException;
@@ -44,6 +45,7 @@ public final class TestReplicas {
 
   final RegionConfig config;
   final WriteBehind behind;
+  public final ClusterVersion version;
 
   public TestReplicas(Path folder) throws IOException { this(folder, 0); }
 
@@ -64,20 +66,26 @@ public final class TestReplicas {
   }
 
   public TestReplicas(Path folder, RegionConfig config, WriteBehind behind) throws IOException {
-    this(folder, config, behind, COUNT);
+    this(folder, config, behind, COUNT, ClusterVersion.newest());
+  }
+
+  public TestReplicas(Path folder, RegionConfig config, ClusterVersion version) throws IOException {
+    this(folder, config, WriteBehind.NONE, COUNT, version);
   }
 
   /** Only the first store. */
   public static TestReplicas single(Path folder) throws IOException {
-    return new TestReplicas(folder, RegionConfig.defaults(), WriteBehind.NONE, 1);
+    return new TestReplicas(folder, RegionConfig.defaults(), WriteBehind.NONE, 1, ClusterVersion.newest());
   }
 
-  private TestReplicas(Path folder, RegionConfig config, WriteBehind behind, int count) throws IOException {
+  private TestReplicas(Path folder, RegionConfig config, WriteBehind behind, int count, ClusterVersion version)
+      throws IOException {
     long[] stores = LongStream.rangeClosed(1, count).toArray();
     region = new Region(REGION, KeyRange.ALL, RegionEpoch.FIRST, Membership.of(PeerSet.of(stores)));
     addresses = PeerAddresses.of(Arrays.stream(stores).boxed().collect(Collectors.toMap(id -> id, id -> id)));
     this.config = config;
     this.behind = behind;
+    this.version = version;
     for (long store : stores) replicas.add(new TestReplica(this, store, folder.resolve("s" + store)));
   }
 

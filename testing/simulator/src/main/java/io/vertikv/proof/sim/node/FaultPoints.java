@@ -59,7 +59,8 @@ public final class FaultPoints {
     return new Transport() {
       @Override
       public void send(long store, GroupMessage message) {
-        if (silentUntilNanos.isEmpty() || silentUntilNanos.getOrDefault(List.of(self, message.group()), 0L) <= time.nowNanos())
+        if (silentUntilNanos.isEmpty()
+            || silentUntilNanos.getOrDefault(List.of(self, message.group()), 0L) <= time.nowNanos())
           transport.send(store, message);
       }
 

@@ -300,7 +300,8 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public JointRegion jointRegion(RegionHost.Hosted hosted) {
-    SimReplica replica = store.replicas().all().stream().filter(each -> each.hosted() == hosted).findFirst().orElse(null);
+    SimReplica replica = store.replicas().all().stream().filter(each -> each.hosted() == hosted).findFirst()
+        .orElse(null);
     return replica == null ? hosted.joint() : new WatchedJointRegion(hosted.joint(), replica);
   }
 

@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
 record WatchedJointRegion(JointRegion region, SimReplica replica) implements JointRegion {
   @Override
   public Vote prepare(RegionOperation check, LongSupplier bytes, boolean isReplicated) {
-    return region.prepare(check, bytes, isReplicated);
+    // The mutations of a prewrite's checks also break those of a vote.
+    return region.prepare(replica.store().mutation().operation(check, replica), bytes, isReplicated);
   }
 
   @Override

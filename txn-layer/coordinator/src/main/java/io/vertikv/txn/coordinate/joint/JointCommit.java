@@ -109,7 +109,9 @@ final class JointCommit {
   }
 
   /** The transaction takes two phases. Does nothing after the last vote. */
-  void decline() { endVoting(request.listener()::declined); }
+  void decline() {
+    endVoting(request.listener()::declined);
+  }
 
   private boolean endVoting(Runnable outcome) {
     if (!advance(Stage.VOTING, Stage.DECLINED)) return false;
@@ -259,5 +261,8 @@ final class JointCommit {
 
     @Override
     public void failed(RegionFailure failure) { partFailed(); }
+
+    @Override
+    public String toString() { return Prewrite.class.getSimpleName(); }
   }
 }

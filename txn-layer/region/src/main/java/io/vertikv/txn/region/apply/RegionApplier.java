@@ -81,9 +81,11 @@ public final class RegionApplier {
     switch (RegionLogEntry.of(entry)) {
       case RegionLogEntry.Write _ -> writes.apply(RegionLogEntry.bytesOf(entry).array(), batch);
       case RegionLogEntry.Part part -> applyPart(RegionLogEntry.bytesOf(entry).array(), part.isInDoubt(), batch);
-      case RegionLogEntry.Closing closing -> ClosingEntry.forgottenBy(closing.bytes().array()).forEach(writes::forgetPart);
+      case RegionLogEntry.Closing closing ->
+        ClosingEntry.forgottenBy(closing.bytes().array()).forEach(writes::forgetPart);
       case RegionLogEntry.CopyingWrite _ -> writes.apply(
-          derived.add(entry.index(), CopyingEntry.expand(RegionLogEntry.bytesOf(entry).array(), parts.rows::get)), batch);
+          derived.add(entry.index(), CopyingEntry.expand(RegionLogEntry.bytesOf(entry).array(), parts.rows::get)),
+          batch);
       case RegionLogEntry.Split split -> shapes.split(RegionSplit.decode(split.bytes().array()), batch);
       case RegionLogEntry.Division step -> shapes.divideReminders(DueDivision.decode(step.bytes().array()), batch);
       case RegionLogEntry.Merge step -> shapes.merge(MergeEntry.decode(step.bytes().array()), batch);

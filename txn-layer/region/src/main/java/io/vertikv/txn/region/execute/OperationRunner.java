@@ -351,7 +351,9 @@ public final class OperationRunner implements MergeIntake {
   public List<byte[]> silentTransactions(long nanosMax) {
     long now = loop.nanoTime();
     List<byte[]> records = tx.locks().silentSince(now - nanosMax, now);
-    return jointParts.isEmpty() ? records : Stream.concat(records.stream(), jointParts.olderThan(nanosMax).stream()).toList();
+    return jointParts.isEmpty()
+        ? records
+        : Stream.concat(records.stream(), jointParts.olderThan(nanosMax).stream()).toList();
   }
 
   /** Refuses the operations that have waited too long for a lock; see {@link LockWaiters#refuse}. */

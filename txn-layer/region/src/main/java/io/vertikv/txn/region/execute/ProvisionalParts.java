@@ -151,7 +151,9 @@ final class ProvisionalParts implements ProvisionalEntries, UnwrittenRecords {
     }
   }
 
-  private boolean isForgettable(Part part) { return part.forgottenAt == 0 && part != undecided && part.commit.mayForget(); }
+  private boolean isForgettable(Part part) {
+    return part.forgottenAt == 0 && part != undecided && part.commit.mayForget();
+  }
 
   /** A batch or a closing entry is in the log, and forgets these parts. */
   void proposed(long index, List<Long> forgotten) {

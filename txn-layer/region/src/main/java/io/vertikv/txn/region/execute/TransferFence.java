@@ -81,7 +81,7 @@ final class TransferFence {
 
   /** The next leader would find the parts of joint commits as records, whose keys may stay locked for seconds. */
   private boolean awaitsParts() {
-    if (runner.jointParts().isEmpty() && !runner.hasVoted() || loop.nanoTime() - sinceNanos >= PARTS_NANOS_MAX) return false;
+    if (runner.jointParts().isEmpty() || loop.nanoTime() - sinceNanos >= PARTS_NANOS_MAX) return false;
     runner.jointParts().hurry();
     group.stir();
     return true;

@@ -297,7 +297,9 @@ public final class LockTable implements Participant {
   }
 
   /** No transaction is remembered, prepared or committed; there may be locks. */
-  public boolean isEmpty() { return remembered == 0 && unwritten.isEmpty(); }
+  public boolean isEmpty() {
+    return remembered == 0 && unwritten.isEmpty();
+  }
 
   /** Nothing is held, locked or watched, and no operation waits. */
   public boolean isIdle() {

@@ -3,6 +3,7 @@ package io.vertikv.txn.region.apply;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.placement.lease.LeaseNotice;
@@ -205,6 +206,39 @@ class RegionWriteTest {
   }
 
   @Test
+  void forgottenPartsEndTheEntryAndAreWorthOneByThemselves() {
+    Batch batch = new Batch(1);
+    batch.commitTs = 7;
+    batch.forgottenParts.addAll(List.of(3L, 5L));
+    assertFalse(batch.isEmpty());
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(batch, 1, 9, KeptHistory.NOTHING, out);
+    String hex = "02 0000000000000007 0000000000000009 00 00 00 0d 0000000000000003 0d 0000000000000005";
+    assertEquals(plain(hex), HexFormat.of().formatHex(out.toByteArray()));
+    assertEquals("begin 7 9 false, forget 3, forget 5", read(hex));
+  }
+
+  @Test
+  void theAppliedStateBeginsWithJointRecordsOnlyWhileItHasSome() {
+    AppliedState state = new AppliedState();
+    state.safePoint = 5;
+    state.jointRecords.add(new JointRecord(3, bytes("k"), bytes("v")));
+    state.jointRecords.add(new JointRecord(4, bytes("l"), bytes("w")));
+    String rest = "06 0000000000000005 01 " + "0000000000000000 ".repeat(5) + "00";
+    String hex = plain("08 02 0000000000000003 016b 0176 0000000000000004 016c 0177 " + rest);
+    assertEquals(hex, HexFormat.of().formatHex(state.encode()));
+
+    AppliedState read = AppliedState.decode(state.encode());
+    assertEquals(hex, HexFormat.of().formatHex(read.encode()));
+    read.jointRecords.clear();
+    assertEquals(plain(rest), HexFormat.of().formatHex(read.encode()));
+    for (int end = 0; end < hex.length(); end += 2) {
+      byte[] cut = HexFormat.of().parseHex(hex, 0, end);
+      assertThrows(MalformedBytes.class, () -> AppliedState.decode(cut));
+    }
+  }
+
+  @Test
   void theCodesOfKeptHistoryAreThese() {
     assertEquals(
         List.of(KeptHistory.NOTHING, KeptHistory.RETAINED, KeptHistory.RAW_ON_DEMAND, KeptHistory.ALL_ON_DEMAND),
@@ -328,6 +362,9 @@ class RegionWriteTest {
       public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
         told.add("remind " + text(key) + " " + oldDueMillis + " " + newDueMillis);
       }
+
+      @Override
+      public void forgetPart(long commitTs) { told.add("forget " + commitTs); }
 
       @Override
       public void deleteRange(KeyRange range) {
