@@ -288,14 +288,35 @@ class BlockedClientsTest {
     assertEquals(false, resultSoon(onAllKeys));
   }
 
-  /** Returns the key of the transaction's record. */
+  /** The client of a BLMOVE ends its turn with its reply, which comes before the regions commit. */
+  @Test
+  void theNextClientKeepsItsPlaceWhileTheMoveOfTheFirstIsPrepared() {
+    blockForTurn("q", OLDER);
+    TestOperation second = block("q", tx -> pop(tx, "q"));
+    at("q", put("q", "x"));
+    TransactionId move = new TransactionId(loop.wallMillis(), 9);
+    step("q", new Lock(Lock.Intent.TAKE_IN_TURN, move, List.of(bytes("q"))));
+    byte[] record = prepare(move, "q", "rest", Prewrite.Expected.NOT_READ);
+    TestOperation pop = at("q", tx -> pop(tx, "q"));
+    passTurn("q", OLDER);
+    step("q", new Decision(Decision.Intent.COMMIT, record));
+    step("q", new Decision(Decision.Intent.FORGET, record));
+
+    assertEquals("rest", resultSoon(second));
+    assertNull(resultSoon(pop));
+  }
+
   private byte[] prepare(String key, String value) {
-    TransactionId id = new TransactionId(loop.wallMillis(), 9);
+    return prepare(new TransactionId(loop.wallMillis(), 9), key, value, new Prewrite.Expected(false, 0));
+  }
+
+  /** Returns the key of the transaction's record. */
+  private byte[] prepare(TransactionId id, String key, String value, Prewrite.Expected expected) {
     byte[] record = new ByteWriter().raw(bytes("y")).u8(1).raw(id.toByteArray()).toByteArray();
     Effects effects = new Effects(List.of(new Effects.Write(bytes(key), bytes(value))), List.of(), List.of(), 0);
     Prewrite prewrite = new Prewrite(id, record,
         TransactionRecord.prepared(new byte[0], List.of(), List.of(new Held(bytes(key), true)), effects),
-        List.of(new Prewrite.Expected(false, 0)));
+        List.of(expected));
     step(key, prewrite);
     assertEquals(Prewrite.Verdict.PREPARED, prewrite.verdict());
     return record;

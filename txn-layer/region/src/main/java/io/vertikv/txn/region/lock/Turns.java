@@ -82,9 +82,9 @@ public final class Turns {
     turn.store = store;
   }
 
-  /** Keeps the key for a woken operation that cannot run yet. A key that a transaction has locked is left to that transaction. */
+  /** Keeps the key for a woken operation that cannot run yet. A key with a pessimistic lock is left to that lock's transaction, which has still to write it. */
   public void keepFor(RegionOperation operation, LockableKey row) {
-    if (row.isLocked()) return;
+    if (row.turn != null || row.lock != null && row.lock.mode() == UnitLock.Mode.LOCKED) return;
     Turn turn = begin(row);
     turn.operation = operation;
     byOperation.put(operation, turn);
