@@ -12,7 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Decides, at one moment, which leaders of a slot's regions move together. A cluster client sends all commands of a slot to one node,
@@ -20,7 +23,7 @@ import java.util.TreeMap;
  *
  * <p>A slot that one store can lead is gathered there, whatever the numbers of leaders, and then moves only as a whole. The exception is a
  * slot with more load than one store's share. Such a slot may be divided when its store is overloaded, and is gathered when its load would
- * fit one store easily; see {@link OverloadedStores}. Between those limits it stays as it is.
+ * fit one store easily; see {@link OverloadedStores}. Between those limits it stays as it is. For a slot that only one store can lead, all load of that store counts.
  *
  * <p>Other slots are gathered in part. A slot's <em>core</em> is the largest number of its regions that one store leads.
  * The <em>cost</em> of a transfer is how many more leaders its target has afterwards than its source had before.
@@ -112,8 +115,10 @@ final class SlotLeaderMoves {
   }
 
   private boolean fitsOneStore(List<RegionEntry> slot) {
-    return loadOnceGathered(slot) <= loadMax
-        || view.layout().overloads().fitOneStore(ledByStore(slot).keySet().stream().map(view::store).toList(), view);
+    if (loadOnceGathered(slot) <= loadMax) return true;
+    Set<Long> concerned = new TreeSet<>(ledByStore(slot).keySet());
+    onlyCommonStore(slot).ifPresent(concerned::add);
+    return view.layout().overloads().fitOneStore(concerned.stream().map(view::store).toList(), view);
   }
 
   private boolean mayBeDivided(List<RegionEntry> slot, StoreEntry leading) {
@@ -123,12 +128,17 @@ final class SlotLeaderMoves {
 
   /** The slot's load, and that of all else which its store leads if no other store has all its regions. Such a slot cannot make room by moving. */
   private long loadOnceGathered(List<RegionEntry> slot) {
-    List<Long> common = slot.getFirst().peers().list().stream().map(RegionPeer::store)
-        .filter(store -> slot.stream().allMatch(region -> region.peers().onStore(store) != null)).toList();
-    if (common.size() != 1) return load(slot);
-    long only = common.getFirst();
+    OptionalLong common = onlyCommonStore(slot);
+    if (common.isEmpty()) return load(slot);
+    long only = common.getAsLong();
     return view.leaderLoad(view.store(only))
         + load(slot.stream().filter(region -> region.leader().store() != only).toList());
+  }
+
+  private static OptionalLong onlyCommonStore(List<RegionEntry> slot) {
+    long[] common = slot.getFirst().peers().list().stream().mapToLong(RegionPeer::store)
+        .filter(store -> slot.stream().allMatch(region -> region.peers().onStore(store) != null)).toArray();
+    return common.length == 1 ? OptionalLong.of(common[0]) : OptionalLong.empty();
   }
 
   /** The move that makes the slot's core the largest; of equals, the shortest. Null: no move enlarges the core. */

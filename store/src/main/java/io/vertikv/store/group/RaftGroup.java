@@ -331,11 +331,18 @@ public final class RaftGroup implements AckTarget {
       return;
     peers.heard(message.from(), fromStore);
     node.step(message, host.loop().nanoTime());
-    if (message instanceof ReadIndexRequest && node.isLeader()) followerReads.asked(message.from(), node.commitIndex());
+    if (message instanceof ReadIndexRequest && node.isLeader()) noteReadOf(message.from());
     if (message instanceof AppendAccepted accepted && accepted.term() == node.term()) {
       backlogs.accepted(accepted.from(), accepted.matched());
       followerReads.accepted(accepted.from(), accepted.matched());
     }
+  }
+
+  private void noteReadOf(long peer) {
+    followerReads.asked(peer, node.commitIndex());
+    // The follower may have accepted the next entry before it asked.
+    if (applyFeed.awaitsNextEntry())
+      node.status().peers().forEach(each -> followerReads.accepted(each.peer(), each.matched()));
   }
 
   /** Takes the payload into the log; call {@link #pump} at the end of the turn. */

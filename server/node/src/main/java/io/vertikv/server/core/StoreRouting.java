@@ -194,7 +194,7 @@ public final class StoreRouting {
       coordinator.readQuietRegionsThrough(
           new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at, router)),
           config.busyRegionNanos());
-      coordinator.handOverFrom(ports.store(), replicas, near::areMostNear);
+      coordinator.handOverFrom(ports.store(), replicas, near);
       coordinator.shareRounds(store.host().roundOrder());
     }
     coordinator.copyRowsThrough(router.directReader());

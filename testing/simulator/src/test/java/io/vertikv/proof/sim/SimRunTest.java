@@ -67,6 +67,9 @@ class SimRunTest {
       749751198, PLACEMENT UPGRADE
       219630768, GENERATED_COMMANDS CHANGE_FEED
       862281856, QUEUES REGIONS
+      740486008, SQL REGIONS
+      740486953, QUEUES REGIONS
+      740487843, REGIONS
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

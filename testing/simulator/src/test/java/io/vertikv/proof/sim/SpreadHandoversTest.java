@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.QuietCluster.Pipeline;
+import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.wire.WireReply;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -45,6 +46,23 @@ class SpreadHandoversTest {
     long handedOver = handedOver(MANY_CLIENTS, keysEach);
     assertTrue(handedOver >= MANY_CLIENTS / 2, handedOver + " were handed over");
     assertEquals(handedOver, quiet.cluster().store(1).transactions().committed.sum());
+  }
+
+  /** The connection breaks before, during or after the collector's batch. Most anchors are led by another store, which the sender must ask. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100, 200, 400, 700, 1_000, 1_500, 2_000, 3_000})
+  void aWriteWhoseAnswerFromTheCollectorIsLostRunsOnce(int breakMicros) {
+    List<Pipeline> sent = IntStream.range(0, MANY_CLIENTS).mapToObj(client -> quiet.send(LAST_STORE, List.of(
+        "EVAL return(redis.call('INCR',KEYS[1])+redis.call('INCR',KEYS[2])) 2 a:" + client + " b:" + client))).toList();
+    SimStore sender = quiet.cluster().store(LAST_STORE);
+    quiet.runUntil(() -> sender.transactions().handedOver.sum() > 0);
+    quiet.passMicros(breakMicros);
+    sender.connectionsBroke(1);
+
+    for (Pipeline each : sent) assertEquals(List.of(new WireReply.Number(2)), each.await());
+    quiet.pass(QuietCluster.SETTLING_MILLIS);
+    for (int client = 0; client < MANY_CLIENTS; client++)
+      assertEquals(new WireReply.Text("1"), quiet.ask(LAST_STORE, "GET b:" + client));
   }
 
   @Test

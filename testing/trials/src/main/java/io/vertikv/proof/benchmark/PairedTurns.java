@@ -64,12 +64,12 @@ final class PairedTurns {
     }
   }
 
-  /** Of three, the first takes the middle, so that its turn is next to those of both others. */
+  /** The last of three is the peer. It always comes first, so that each build follows it equally often. */
   static <T> List<T> order(List<T> sides, int round) {
-    List<T> order = new ArrayList<>(sides);
-    T ours = order.removeFirst();
-    order.add(sides.size() / 2, ours);
-    return round % 2 == 0 ? order : order.reversed();
+    List<T> pair = sides.subList(0, Math.min(2, sides.size()));
+    List<T> order = new ArrayList<>(sides.subList(pair.size(), sides.size()));
+    order.addAll(round % 2 == 0 ? pair.reversed() : pair);
+    return order;
   }
 
   /** The servers alternate here too. Otherwise the first would have its code compiled at leisure, and at the others' cost. */

@@ -38,8 +38,8 @@ class ClusterWritesTest {
   }
 
   @Test
-  void thisBuildsTurnIsNextToThoseOfBothOthersAndEachRoundIsReversed() {
-    assertEquals(List.of("other", "ours", "peer"), PairedTurns.order(List.of("ours", "other", "peer"), 0));
+  void thePeerComesFirstAndTheBuildsChangePlaces() {
+    assertEquals(List.of("peer", "other", "ours"), PairedTurns.order(List.of("ours", "other", "peer"), 0));
     assertEquals(List.of("peer", "ours", "other"), PairedTurns.order(List.of("ours", "other", "peer"), 1));
     assertEquals(List.of("other", "ours"), PairedTurns.order(List.of("ours", "other"), 2));
     assertEquals(List.of("ours", "other"), PairedTurns.order(List.of("ours", "other"), 3));

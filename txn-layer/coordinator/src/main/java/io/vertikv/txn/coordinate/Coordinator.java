@@ -1,6 +1,7 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.group.NearStores;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.version.ClusterVersion;
@@ -45,7 +46,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs operations whose keys lie in several regions, on a front-end loop: with the code that runs at a region too, over what was read
- * from the regions' leaders, and committed by two phases as in Percolator (Peng and Dabek, 2010) with TiKV's async commit. There is
+ * from the regions' leaders, and committed jointly or by two phases, as in Percolator (Peng and Dabek, 2010) with TiKV's async commit. There is
  * nothing here that would be missed when the process dies: what regions remember is enough to end every transaction.
  */
 public final class Coordinator implements CrossRegionExecutor {
@@ -191,8 +191,8 @@ public final class Coordinator implements CrossRegionExecutor {
   }
 
   /** Lets operations go to the coordinators of other stores. Call it before the first operation, in a cluster. */
-  public void handOverFrom(long ownStore, Replicas replicas, BooleanSupplier storesAreNear) {
-    handovers.chooseBy(new CoordinatorChoice(ownStore, replicas, environment.routes), storesAreNear);
+  public void handOverFrom(long ownStore, Replicas replicas, NearStores near) {
+    handovers.chooseBy(new CoordinatorChoice(ownStore, replicas, environment.routes), near);
   }
 
   @Override
@@ -227,10 +227,12 @@ public final class Coordinator implements CrossRegionExecutor {
   public boolean collects(Lane lane) { return collecting.containsKey(lane); }
 
   private void scheduleArrived() {
-    // A handover waits for no batch of this node.
-    for (MemberPipeline pipeline : arrived) if (!handovers.takes(pipeline)) scheduler.submit(pipeline);
+    // Sending a handover may let the router adopt new routes, and pass further operations to this coordinator.
+    List<MemberPipeline> due = List.copyOf(arrived);
     arrived.clear();
     collecting.clear();
+    // A handover waits for no batch of this node.
+    for (MemberPipeline pipeline : due) if (!handovers.takes(pipeline)) scheduler.submit(pipeline);
   }
 
   @Override

@@ -62,16 +62,14 @@ final class CoordinatorChoice {
     return !isMainStoreHere() && mainStore == 0 && sampled.all().size() <= SHARED_REGIONS_MAX;
   }
 
-  /** True if this store is the collector. */
-  boolean collectsHere() {
-    return hasFewSpreadRegions() && collected != null && collected.leaderStore() == ownStore;
+  /** Returns a region that the collector leads, which may be this store; null: there is no collector. */
+  RegionRoute regionOfCollector() {
+    return hasFewSpreadRegions() && collected != null && leaderOf(collected) == collected.leaderStore()
+        ? collected
+        : null;
   }
 
-  /** Returns a key of a region that the collector leads; null: no other store is the collector. */
-  byte[] keyOfCollector() {
-    boolean exists = hasFewSpreadRegions() && collected != null && leaderOf(collected) == collected.leaderStore();
-    return exists && collected.leaderStore() != ownStore ? collected.range().start() : null;
-  }
+  boolean isOwnStore(long store) { return store == ownStore; }
 
   private Bytes unitOfMainStore(RouteMap map, List<Bytes> units) {
     Bytes first = null;

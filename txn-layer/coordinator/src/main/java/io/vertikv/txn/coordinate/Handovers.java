@@ -1,13 +1,14 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.group.NearStores;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /**
  * Decides which operations go to the coordinator of another store, where they share batches with those of all other nodes. That store is the leader of a
@@ -28,7 +29,7 @@ final class Handovers {
   private final Coordinator home;
   /** Null: no operation goes to another node. */
   private CoordinatorChoice choice;
-  private BooleanSupplier storesAreNear;
+  private NearStores near;
   /** When readers last had to read their units twice; null: never. */
   private Long secondReadingNanos;
   /** When another store last handed a reader back; null: never. */
@@ -36,9 +37,9 @@ final class Handovers {
 
   Handovers(Coordinator home) { this.home = home; }
 
-  void chooseBy(CoordinatorChoice stores, BooleanSupplier areNear) {
+  void chooseBy(CoordinatorChoice stores, NearStores distances) {
     choice = stores;
-    storesAreNear = areNear;
+    near = distances;
   }
 
   /** True if this store leads most regions of the cluster. */
@@ -109,25 +110,33 @@ final class Handovers {
     for (Member member : members) if (!member.onlyReads()) addUnits(member, units);
     for (Member member : members) if (member.onlyReads()) addUnits(member, units);
     boolean writes = members.stream().anyMatch(member -> !member.onlyReads());
-    if (writes && lone && !home.contention().isQuiet()) {
-      Bytes contended = home.contention().hottest(units, members.getFirst().operation.lane());
-      if (contended != null) return choice.isLedHere(contended) ? null : new Way(contended, null);
+    boolean loneWriter = writes && lone && !units.isEmpty();
+    Bytes contended = loneWriter && !home.contention().isQuiet()
+        ? home.contention().hottest(units, members.getFirst().operation.lane())
+        : null;
+    // A contended unit must have one coordinator, and the nodes with small batches send it to the collector in any case.
+    RegionRoute collected = loneWriter && (contended != null || hasSmallBatches()) ? regionOfNearCollector() : null;
+    if (collected != null) {
+      Bytes anchor = contended == null ? units.getFirst() : contended;
+      return choice.isOwnStore(collected.leaderStore()) ? null : new Way(anchor, collected.range().start());
     }
+    if (contended != null) return choice.isLedHere(contended) ? null : new Way(contended, null);
     // The coordinator of an earlier release refuses a long reply, and hands a member back after its wait for a lock has timed out.
     if (!home.supports(Feature.PIPELINE_HANDOVERS)) return null;
-    if (writes && lone && !units.isEmpty() && hasSmallBatches()) {
-      if (choice.collectsHere()) return null;
-      byte[] destination = choice.keyOfCollector();
-      if (destination != null) return new Way(units.getFirst(), destination);
-    }
     Bytes anchor = choice.unitOfCoordinator(units);
     return anchor != null && (writes || readersGain(members, units)) ? new Way(anchor, null) : null;
   }
 
-  /** True if this node's clients form batches that cost more than a handover, since each member needs about one entry of its own. Between far stores the network is the limit. */
+  /** Null: there is no collector, or the network is the limit and not the processors. */
+  private RegionRoute regionOfNearCollector() {
+    RegionRoute region = home.supports(Feature.PIPELINE_HANDOVERS) ? choice.regionOfCollector() : null;
+    return region != null && near.areMostNear() && near.isNear(region.leaderStore()) ? region : null;
+  }
+
+  /** True if this node's clients form batches that cost more than a handover, since each member needs about one entry of its own. */
   private boolean hasSmallBatches() {
     int clients = home.claims().clients.get();
-    return clients >= CLIENTS_MIN && clients <= CLIENTS_MAX && storesAreNear.getAsBoolean();
+    return clients >= CLIENTS_MIN && clients <= CLIENTS_MAX;
   }
 
   private void addUnits(Member member, List<Bytes> units) {

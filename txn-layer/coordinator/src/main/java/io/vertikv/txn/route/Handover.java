@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /**
  * Consecutive operations of one client, the <em>members</em>, on their way to the coordinator of another store. That store leads the <em>anchor</em>, a
- * unit that a member names, or the region of the {@link #firstDestination}. The members have consecutive request ids, which the anchor's region remembers with their commits.
+ * unit that a member names, or the region of the key of {@link #sendFirstTo}. The members have consecutive request ids, which the anchor's region remembers with their commits.
  *
  * <p>A handover that is sent again is not coordinated, but runs at the anchor's region. The region recalls the first member's outcome, or remembers that
  * there is none and refuses a prewrite that comes late. An {@link #inquiry} does the same for each further member.
@@ -123,8 +123,12 @@ public final class Handover implements PortableOperation, TracedOperation {
     firstDestination = key;
   }
 
-  /** Null: the first sending goes to the anchor's region too. */
-  byte[] firstDestination() { return firstDestination; }
+  /** Returns that key once, so a handover that has not reached its leader goes to the anchor's region next. Null: it goes there now. */
+  byte[] takeFirstDestination() {
+    byte[] key = firstDestination;
+    firstDestination = null;
+    return key;
+  }
 
   public List<? extends RegionOperation> members() { return members; }
 

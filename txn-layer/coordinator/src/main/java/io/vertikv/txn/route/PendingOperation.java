@@ -10,7 +10,6 @@ import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.route.wire.OperationRequest;
 import io.vertikv.txn.route.wire.PortableOperation;
-import java.util.function.Consumer;
 
 /**
  * An operation between its submission and its outcome: in its channel, and perhaps on its way. At the region of this
@@ -133,13 +132,6 @@ public final class PendingOperation extends ForwardingOperation implements Reque
   }
 
   int formBytes() { return formRest == null ? 0 : formStart.length + formRest.length(); }
-
-  /** The keys that decide where an unordered operation goes next. */
-  void keysOfNextSending(Consumer<byte[]> each) {
-    if (!hasSetOut() && operation instanceof Handover handover && handover.firstDestination() != null)
-      each.accept(handover.firstDestination());
-    else routingKeys(each);
-  }
 
   boolean hasSetOut() { return attempt != 0; }
 

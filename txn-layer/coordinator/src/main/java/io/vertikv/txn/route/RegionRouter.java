@@ -308,11 +308,17 @@ public final class RegionRouter implements RegionGateway {
   }
 
   /** An unordered operation waits for no leaving line, so it goes by the newest routes. */
+  private void routingKeysOfUnordered(PendingOperation pending, Consumer<byte[]> each) {
+    byte[] destination = pending.operation() instanceof Handover handover ? handover.takeFirstDestination() : null;
+    if (destination != null && map.find(destination) != null) each.accept(destination);
+    else pending.routingKeys(each);
+  }
+
   private void placeUnordered(PendingOperation pending) {
     RegionRoute[] last = new RegionRoute[1];
     boolean[] unknown = new boolean[1];
     boolean[] several = new boolean[1];
-    pending.keysOfNextSending(key -> {
+    routingKeysOfUnordered(pending, key -> {
       RegionRoute route = map.find(key);
       unknown[0] |= route == null;
       several[0] |= last[0] != null && !isSameRegion(route, last[0]);

@@ -61,19 +61,17 @@ class CoordinatorChoiceTest {
   void withFewSpreadRegionsTheLeaderWithTheLowestIdCollects() {
     lead(3, 2, 3, 2, 3, 2);
     assertTrue(choice.hasFewSpreadRegions());
-    assertFalse(choice.collectsHere());
-    assertEquals(routes.find(unit(1).array()), routes.find(choice.keyOfCollector()));
+    assertEquals(routes.find(unit(1).array()), choice.regionOfCollector());
 
     lead(3, 2, 1, 3, 2, 1);
-    assertTrue(choice.collectsHere());
-    assertNull(choice.keyOfCollector());
+    assertTrue(choice.isOwnStore(choice.regionOfCollector().leaderStore()));
 
     lead(3, 3, 3, 3, 3, 2);
     assertFalse(choice.hasFewSpreadRegions());
-    assertNull(choice.keyOfCollector());
+    assertNull(choice.regionOfCollector());
 
     lead(IntStream.range(0, 65).mapToLong(region -> 2 + region % 2).toArray());
-    assertNull(choice.keyOfCollector());
+    assertNull(choice.regionOfCollector());
   }
 
   @Test

@@ -248,12 +248,9 @@ final class SickRun {
   /** Lets the fault last: for its time, and until the cluster has reacted or is too late. */
   void hold() throws InterruptedException {
     outcomes.awaitExpected();
-    long endNanos = faultNanos + limits.fault().toNanos();
-    if (gathered && leadersLeave) {
-      Duration watched = Duration.ofNanos(Math.max(RETURN_WATCHED.toNanos(), endNanos - System.nanoTime()));
-      outcomes.require(!Outcomes.await(watched, this::victimLeads), "no leader returns to the sick node");
-    }
-    TimeUnit.NANOSECONDS.sleep(endNanos - System.nanoTime());
+    TimeUnit.NANOSECONDS.sleep(faultNanos + limits.fault().toNanos() - System.nanoTime());
+    if (gathered && leadersLeave)
+      outcomes.require(!Outcomes.await(RETURN_WATCHED, this::victimLeads), "no leader returns to the sick node");
     outcomes.require(Outcomes.await(limits.gapMax(), this::sentinelNamesReadyNode),
         "Sentinel names a ready node");
     outcomes.require(service.awaitAllServed(limits.gapMax()), "all keys are served while the fault lasts");

@@ -161,7 +161,12 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     }
     ServedOperation served = new ServedOperation(operation, fromStore, ask, order, bytes, answer);
     served.begin();
-    if (own instanceof Handover handover && !again && replica.leads() && !handover.members().isEmpty()) {
+    if (own instanceof Handover handover && !again && !handover.members().isEmpty()) {
+      // The members may need nothing of this region, so they do not wait for its next leader.
+      if (!replica.leads()) {
+        served.failed(elsewhere(replica));
+        return;
+      }
       handover.cameFrom(fromStore);
       handover.name(ask.request());
       coordinator.takeOver(handover, failure -> {

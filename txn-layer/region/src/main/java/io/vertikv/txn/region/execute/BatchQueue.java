@@ -82,6 +82,7 @@ public final class BatchQueue {
   private Batch awaitsTimestamp;
   /** When the wait for the next commit began. */
   private long progressNanos;
+  private long lastCommitNanos;
   /** The sequence of the youngest batch that the change feed waits for. */
   private long awaitedSequence;
   /** The uncommitted batch that the last request which wrote nothing waits for; null: none. */
@@ -354,6 +355,7 @@ public final class BatchQueue {
     if (gateOfNoOps == done) gateOfNoOps = null;
     done.loggedNanos = group.loggedNanos();
     progressNanos = done.committedNanos;
+    lastCommitNanos = done.committedNanos - done.startedNanos;
     UnconfirmedReads later = done.readLater;
     int readers = later == null ? 0 : later.count();
     timings.committed(done.gated.size() + readers, done.proposedNanos - done.startedNanos,
@@ -369,6 +371,11 @@ public final class BatchQueue {
       reads.add(later.operation(i), later.openBatch(i));
     }
     done.readLater = null;
+  }
+
+  /** The time from the run of the last committed batch until its commit. */
+  long lastCommitNanos() {
+    return lastCommitNanos;
   }
 
   /** For how long batches have waited while none was committed; 0: none waits. */

@@ -354,7 +354,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public void committed(long commitIndex) {
     runner.committed(commitIndex);
     reconfiguration.committed(commitIndex);
-    if (runner.batches().youngestUncommitted() == null) round.settled();
+    if (runner.batches().youngestUncommitted() == null) round.committed(runner.batches().lastCommitNanos());
   }
 
   @Override

@@ -25,8 +25,6 @@ final class RoundMember {
   private boolean joined;
   /** Of the region's writes in flight; 0: there are none. */
   private long era;
-  /** When the last of those writes ran. */
-  private long proposedNanos;
 
   RoundMember(Rounds rounds, Runnable scheduleTurn) {
     this.rounds = rounds;
@@ -65,10 +63,7 @@ final class RoundMember {
 
   /** Call it after each turn of the region. */
   void ran(boolean hasOtherVoters, boolean awaitsCommit) {
-    if (awaitsCommit && writes > 0) {
-      era = rounds.order().proposed(era, writes, clientBits);
-      proposedNanos = rounds.nanoTime();
-    }
+    if (awaitsCommit && writes > 0) era = rounds.order().proposed(era, writes, clientBits);
     replicated = hasOtherVoters;
     writes = 0;
     writesCounted = 0;
@@ -76,9 +71,15 @@ final class RoundMember {
     hasOtherWork = false;
   }
 
-  /** All writes of the region are committed, or it does not lead any more. */
+  /** All writes of the region are committed. @param tookNanos from the run of its last batch until that was committed */
+  void committed(long tookNanos) {
+    if (era != 0) rounds.took(tookNanos);
+    settled();
+  }
+
+  /** The region has no write in flight any more. */
   void settled() {
-    if (era != 0) rounds.settled(era, proposedNanos);
+    if (era != 0) rounds.settled(era);
     era = 0;
   }
 }

@@ -78,6 +78,8 @@ public final class RoundOrder {
     return Math.min(WAIT_MILLIS + WAIT_EXCESSES * times.excessMillis(), WAIT_MILLIS_MAX);
   }
 
+  synchronized void took(long nanos, long nowNanos) { times.add(nanos, nowNanos); }
+
   synchronized void addWaiting(int writes) {
     writesWaiting += writes;
     if (gathering != null && writesWaiting >= gathering.writes) beginAll();
@@ -114,8 +116,7 @@ public final class RoundOrder {
   }
 
   /** A region with writes of this era has nothing uncommitted any more. Returns a gathering that the caller must {@link #end} in time, or null. */
-  synchronized Gathering settled(long ofEra, long tookNanos, long nowNanos) {
-    times.add(tookNanos, nowNanos);
+  synchronized Gathering settled(long ofEra) {
     if (ofEra != era || --regionsInFlight > 0) return null;
     Gathering begun = crowded && !batchExpected && gathering == null ? nextGathering() : null;
     if (begun != null) gathering = begun;

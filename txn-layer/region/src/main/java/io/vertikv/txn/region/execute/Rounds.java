@@ -53,12 +53,14 @@ public final class Rounds {
     if (waitingWrites >= WRITES_ENOUGH) begin();
   }
 
-  long nanoTime() { return loop.nanoTime(); }
+  /** A batch of clients' writes was committed this long after its run. */
+  void took(long nanos) {
+    order.took(nanos, loop.nanoTime());
+  }
 
-  /** A region has nothing uncommitted any more. @param sinceNanos when it last ran writes */
-  void settled(long era, long sinceNanos) {
-    long nowNanos = loop.nanoTime();
-    RoundOrder.Gathering gathering = order.settled(era, nowNanos - sinceNanos, nowNanos);
+  /** A region with writes of this era has nothing uncommitted any more. */
+  void settled(long era) {
+    RoundOrder.Gathering gathering = order.settled(era);
     if (gathering != null) loop.schedule(gathering.millisMax(), () -> order.end(gathering));
   }
 

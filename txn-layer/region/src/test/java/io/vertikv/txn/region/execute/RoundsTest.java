@@ -145,8 +145,7 @@ class RoundsTest {
       Region lone = new Region(first, true);
       assertFalse(lone.write(1, 1));
       lone.turn(true);
-      loop.elapse(round == 0 ? fastestMillis : usualMillis);
-      lone.member.settled();
+      lone.member.committed(TimeUnit.MILLISECONDS.toNanos(round == 0 ? fastestMillis : usualMillis));
     }
   }
 
@@ -189,8 +188,7 @@ class RoundsTest {
     afterRounds(40, 40);
     assertEquals(RoundOrder.WAIT_MILLIS, order.waitMillisMax());
     Region ahead = withCrowdInFlight(first);
-    loop.elapse(40);
-    ahead.member.settled();
+    ahead.member.committed(TimeUnit.MILLISECONDS.toNanos(40));
     assertFalse(order.isCrowded());
   }
 
