@@ -60,7 +60,7 @@ public interface LeaderDuties {
   long evictedVersion(byte[] key);
 
   /** A hint before the operation writes the values of this prepared record, which all replicas have already. */
-  default void commitsRecord(byte[] key, int largestValueBytes) {}
+  void commitsRecord(byte[] key, int largestValueBytes);
 
   /** Later writes of the operation became visible at this timestamp, which precedes that of its batch; 0: with its batch. */
   void writeAsOf(long commitTs);

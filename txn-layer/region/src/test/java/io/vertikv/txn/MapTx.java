@@ -616,6 +616,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public void writeAsOf(long commitTs) {}
 
   @Override
+  public void commitsRecord(byte[] key, int largestValueBytes) {}
+
+  @Override
   public void noteRead(long ts) { readTs = Math.max(readTs, ts); }
 
   @Override

@@ -299,6 +299,7 @@ class BlockedClientsTest {
     byte[] record = prepare(move, "q", "rest", Prewrite.Expected.NOT_READ);
     TestOperation pop = at("q", tx -> pop(tx, "q"));
     passTurn("q", OLDER);
+    assertEquals(true, at("q", tx -> LeaderDuties.of(tx).isTurnOfAnother(bytes("q"))).result);
     step("q", new Decision(Decision.Intent.COMMIT, record));
     step("q", new Decision(Decision.Intent.FORGET, record));
 

@@ -188,9 +188,9 @@ public final class Reconfiguration implements ApplyGate {
       case RegionLogEntry.Write write -> write.isTable();
       case RegionLogEntry.Merge merge -> merge.isTakeOver();
       case RegionLogEntry.Check _ -> true;
-      case RegionLogEntry.Part _, RegionLogEntry.Closing _, RegionLogEntry.CopyingWrite _, RegionLogEntry.Split _, RegionLogEntry.Division _,
-          RegionLogEntry.PeerChange _, RegionLogEntry.NoOp _, RegionLogEntry.Unknown _ ->
-        false;
+      case RegionLogEntry.Part _, RegionLogEntry.Closing _, RegionLogEntry.CopyingWrite _ -> false;
+      case RegionLogEntry.Split _, RegionLogEntry.Division _, RegionLogEntry.PeerChange _ -> false;
+      case RegionLogEntry.NoOp _, RegionLogEntry.Unknown _ -> false;
     };
   }
 

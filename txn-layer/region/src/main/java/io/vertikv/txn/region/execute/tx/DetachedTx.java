@@ -359,6 +359,9 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   public void writeAsOf(long commitTs) { throw onlyOnLoop(); }
 
   @Override
+  public void commitsRecord(byte[] key, int largestValueBytes) { throw onlyOnLoop(); }
+
+  @Override
   public boolean mayHaveDeleted(byte[] key, long afterTs) { throw onlyOnLoop(); }
 
   @Override
