@@ -350,7 +350,7 @@ public final class RaftGroup implements AckTarget {
     return reservation.refuses() ? new ProposeOutcome.Dropped(DropReason.RESERVED) : proposeReserved(payload);
   }
 
-  /** The same for the provisional entry of a {@linkplain #reserveLog reservation}. */
+  /** Takes the provisional entry of a {@linkplain #reserveLog reservation} into the log. */
   public ProposeOutcome proposeReserved(Payload payload) {
     if (held.sizeBytes() > host.limits().heldBytesMax() && applyFeed.full()) {
       return new ProposeOutcome.Dropped(DropReason.BACKLOG_FULL);

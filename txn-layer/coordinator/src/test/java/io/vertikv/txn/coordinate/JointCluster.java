@@ -82,7 +82,7 @@ final class JointCluster {
   private final TransactionCleaner cleaner;
   /** By region: the last index after the setup. */
   private final Map<Long, Long> setupIndex = new HashMap<>();
-  /** The regions whose replicas at {@link #home} nobody reaches. */
+  /** The regions whose replicas at {@link #home} no other store reaches. */
   private final Set<Long> isolated = new HashSet<>();
   private boolean coordinatorIsLost;
 
@@ -221,7 +221,7 @@ final class JointCluster {
         && (message.toPeer() == peer || message.message().from() == peer);
   }
 
-  /** Its coordinator ends with it. */
+  /** The coordinator ends with its store. */
   void crashHome() {
     coordinatorIsLost = true;
     replicas.holds = _ -> false;

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that no transaction commits a row of one replica at a version that already stands for an earlier state of that row. Whoever knows the earlier
+ * Checks that no transaction commits a row of one replica at a version that already stands for an earlier state of that row. A writer with the earlier
  * state would take the row for unchanged, and overwrite the commit. Clients lose a write only if such a writer is under way during a whole blind
  * transaction on the same key, which is too rare for their histories.
  */

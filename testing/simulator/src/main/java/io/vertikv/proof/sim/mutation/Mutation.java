@@ -846,7 +846,7 @@ public enum Mutation {
     return source;
   }
 
-  /** The same timestamps as regions get them, after the check that each was given out. */
+  /** The timestamps as regions get them, after the check that each was given out. */
   public TimestampSource regionTimestamps(TimestampSource source) {
     return source;
   }

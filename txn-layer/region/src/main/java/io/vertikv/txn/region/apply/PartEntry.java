@@ -44,7 +44,7 @@ public final class PartEntry {
         .raw(head.buffer(), 0, head.length()).toByteArray();
   }
 
-  /** The same entry, marked as in doubt. It decodes nothing, so a malformed entry fails where it is applied. */
+  /** Returns the entry marked as in doubt. Nothing is decoded, so a malformed entry fails where it is applied. */
   public static LogEntry inDoubt(LogEntry part) {
     byte[] marked = RegionLogEntry.bytesOf(part).array().clone();
     marked[0] = RegionLogEntry.JOINT_PART_IN_DOUBT;
