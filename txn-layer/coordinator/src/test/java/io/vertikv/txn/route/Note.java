@@ -141,10 +141,10 @@ public class Note implements RegionOperation, OutcomeCodec {
     over = true;
   }
 
-  /** Its text says so. */
+  /** Its text says so. One that ends with a star does need other keys; one with an exclamation mark only stands alone. */
   @Override
   public boolean is(OperationTrait trait) {
-    return trait == OperationTrait.MAY_NEED_OTHER_KEYS && text.endsWith("*")
+    return trait == OperationTrait.MAY_NEED_OTHER_KEYS && (text.endsWith("*") || text.endsWith("!"))
         || trait == OperationTrait.COVERS_RANGE && text.endsWith("~")
         || trait == OperationTrait.PART_OF_FAN_OUT && text.endsWith("+");
   }

@@ -16,7 +16,6 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
-import io.vertikv.txn.region.role.OperationTrait;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,7 +76,7 @@ final class Notebook {
       all[0] &= range.contains(key);
     });
     // A client's that names no key needs all; the store's own looks after what is here.
-    boolean needsOthers = operation.is(OperationTrait.MAY_NEED_OTHER_KEYS) || !names[0] && operation.lane() != null;
+    boolean needsOthers = operation.toString().endsWith("*") || !names[0] && operation.lane() != null;
     return all[0] && (range.equals(KeyRange.ALL) || !needsOthers);
   }
 

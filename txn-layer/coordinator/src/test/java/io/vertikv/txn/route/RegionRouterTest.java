@@ -92,7 +92,8 @@ class RegionRouterTest {
     Note before = write("x.0");
     cluster.run(before);
     cluster.split("m");
-    Note[] notes = {write("x.1"), write("a.1"), write("x.2"), read("x.3")};
+    Note ofOtherLane = Note.on(Mode.WRITE, "a.1", null, 2, false);
+    Note[] notes = {write("x.1"), ofOtherLane, write("x.2"), read("x.3")};
     cluster.run(notes);
     done(notes);
     assertEquals(List.of("x.0", "a.1", "x.1", "x.2", "x.3"), cluster.lines());
@@ -495,6 +496,18 @@ class RegionRouterTest {
     cluster.time.pass(100);
     done(notes);
     assertEquals(List.of("ax.1", "a.2", "x.3"), cluster.lines());
+  }
+
+  /** The first may write a key that it does not name, as a time series does. While the router knows one region, no operation waits for another. */
+  @Test
+  void whatStillLiesInTheRegionDoesNotOvertakeWhatTheFirstSplitHasMovedAway() {
+    cluster.runWide();
+    cluster.split("m");
+    Note[] notes = {writeInLane("x.1"), writeInLane("a.2!"), writeInLane("x.3")};
+    cluster.run(notes);
+    cluster.time.pass(100);
+    done(notes);
+    assertEquals(List.of("x.1", "a.2!", "x.3"), cluster.lines());
   }
 
   /** It names keys that lie in the region still, keys that lie elsewhere, or none. */
