@@ -70,6 +70,8 @@ class SimRunTest {
       740486008, SQL REGIONS
       740486953, QUEUES REGIONS
       740487843, REGIONS
+      94601016, GENERATED_COMMANDS REGIONS
+      94602481, GENERATED_COMMANDS REGIONS
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

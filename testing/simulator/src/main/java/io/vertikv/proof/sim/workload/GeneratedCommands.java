@@ -175,8 +175,8 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
       outcomeUnknown = !audits;
     } else if (command.word(1).startsWith(FADING.toUpperCase(Locale.ROOT))) {
       SimViolation.check(error.isEmpty(), "%s was answered: %s", command, error);
-    } else if (audits && command.word(0).equals("RAW.SCAN")) {
-      comparePage(command, reply);
+    } else if (!inBlock && RawPage.of(command, reply) instanceof RawPage page) {
+      comparePage(page, audits);
     } else {
       compare(command, ends ? withoutRefusedScripts(reply) : reply);
     }
@@ -243,16 +243,11 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
     }
   }
 
-  /** A page ends with its region. It must hold all keys before the next one that it names, and the audit goes on there. */
-  private void comparePage(TestCommand scan, WireReply reply) {
-    if (!(reply instanceof WireReply.Items(List<WireReply> page)
-        && page.getFirst() instanceof WireReply.Text(String next))) {
-      compare(scan, reply);
-      return;
-    }
-    WireReply.Items expected = (WireReply.Items) reference.ask(List.of("RAW.SCAN", scan.words().get(1), next));
-    expectAlike(scan, reply, new WireReply.Items(List.of(page.getFirst(), expected.values().getLast())));
-    unread.add(new Read(0, TestCommand.of("RAW.SCAN", next, scan.words().get(2))));
+  /** The reference has no regions, so it gets only the part of the range that the page covers. An audit goes on behind that part. */
+  private void comparePage(RawPage page, boolean audits) {
+    SimViolation.check(page.advances(), "%.500s goes on at %.300s", page.command(), page.next());
+    expectAlike(page.command(), page.asLastPage(), reference.ask(page.covered().words()));
+    if (audits) unread.add(new Read(0, page.rest()));
   }
 
   /** What the cluster has drawn must exist with the value that it gave, and only a negative count allows repeats. */
