@@ -198,7 +198,11 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     Effects.forEachValue(in, each);
   }
 
-  private static List<Held> readHeld(ByteReader in) {
+  public static void writeHeld(List<Held> held, ByteWriter out) {
+    ActionCodec.list(held, out, (unit, to) -> to.sized(unit.key()).u8(unit.alone() ? 1 : 0));
+  }
+
+  public static List<Held> readHeld(ByteReader in) {
     return ActionCodec.list(in, from -> new Held(from.sized(), from.u8() != 0));
   }
 
@@ -207,7 +211,7 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
     ActionCodec.keys(others, out);
     if (state == State.COMMITTED) out.u64(commitTs);
     if (state != State.PREPARED) return;
-    ActionCodec.list(held, out, (unit, to) -> to.sized(unit.key()).u8(unit.alone() ? 1 : 0));
+    writeHeld(held, out);
     out.u8(all ? 1 : 0);
     effects.writeTo(out);
     if (clears()) effects.clearance().writeTo(out);

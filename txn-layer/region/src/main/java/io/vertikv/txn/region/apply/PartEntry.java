@@ -38,8 +38,7 @@ public final class PartEntry {
   public static byte[] prefix(JointRecord record, List<Held> held) {
     ByteWriter head = new ByteWriter();
     record.writeTo(head);
-    head.varint(held.size());
-    for (Held unit : held) head.sized(unit.key()).u8(unit.alone() ? 1 : 0);
+    TransactionRecord.writeHeld(held, head);
     return new ByteWriter(head.length() + Long.BYTES).u8(RegionLogEntry.JOINT_PART).varint(head.length())
         .raw(head.buffer(), 0, head.length()).toByteArray();
   }
@@ -65,7 +64,7 @@ public final class PartEntry {
   static byte[] asPrewrite(byte[] entry) {
     ByteReader head = headOf(entry);
     JointRecord joint = JointRecord.readFrom(head);
-    List<Held> held = head.list(head.count(), in -> new Held(in.sized(), in.u8() != 0));
+    List<Held> held = TransactionRecord.readHeld(head);
     head.expectEnd();
     PartEffects part = new PartEffects();
     RegionWrite.decode(entry, part);
