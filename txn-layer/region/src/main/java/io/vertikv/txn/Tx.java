@@ -20,6 +20,12 @@ public interface Tx {
    */
   long DUE_MILLIS_MIN = 16;
 
+  /** Sends the operation on to the region of the key, unless that is this region. For an operation that does not read the key. */
+  static void requireInRegion(Tx tx, byte[] key) {
+    // A read outside of the region is refused with the current routes.
+    if (!tx.region().range().contains(key)) tx.get(key);
+  }
+
   /** The value, or null when absent. */
   byte[] get(byte[] key);
 

@@ -49,18 +49,16 @@ public final class Keyspace {
 
   /** Reads a key outside the transaction's range, if there is one. That sends the operation to where it sees all regions. */
   public static void requireAll(Tx tx) {
-    require(tx, RedisKeys.first());
-    require(tx, RedisKeys.last());
+    Tx.requireInRegion(tx, RedisKeys.first());
+    Tx.requireInRegion(tx, RedisKeys.last());
   }
 
   /** The same for the keys of a {@link #slot}. */
   public static void requireSlot(Tx tx, int db, String number) {
     KeyRange slot = slot(db, number);
-    require(tx, slot.start());
-    if (!slot.unbounded()) require(tx, RedisKeys.lastOf(slot));
+    Tx.requireInRegion(tx, slot.start());
+    if (!slot.unbounded()) Tx.requireInRegion(tx, RedisKeys.lastOf(slot));
   }
-
-  private static void require(Tx tx, byte[] key) { if (!tx.region().range().contains(key)) tx.get(key); }
 
   /** The keys of the slot that a client names. If there is no such slot, any region can report that. */
   public static KeyRange slot(int db, String number) {

@@ -42,7 +42,7 @@ public final class RawScan implements AutoCloseable {
 
   /** From one key to before another, which is empty for all that is behind; backwards begins at the end. */
   public static RawScan of(Tx tx, byte[] from, byte[] to, Direction direction) {
-    requireHere(tx, direction == Direction.FORWARD ? OrderedKeys.RAW.place(from) : OrderedKeys.RAW.placeBefore(to));
+    Tx.requireInRegion(tx, direction == Direction.FORWARD ? OrderedKeys.RAW.place(from) : OrderedKeys.RAW.placeBefore(to));
     return new RawScan(tx, from, to, direction);
   }
 
@@ -60,15 +60,10 @@ public final class RawScan implements AutoCloseable {
 
   /** Removes what is in this region of such a range. Only where the operation runs alone. @return as {@link #beyond} */
   public static byte[] clear(Tx tx, byte[] from, byte[] to) {
-    requireHere(tx, OrderedKeys.RAW.place(from));
+    Tx.requireInRegion(tx, OrderedKeys.RAW.place(from));
     KeyRange range = OrderedKeys.RAW.range(from, to);
     if (!range.isEmpty()) tx.region().deleteRange(range);
     return beyond(tx, range, Direction.FORWARD);
-  }
-
-  /** Met outside of the region, it sends the operation to where it is. */
-  private static void requireHere(Tx tx, byte[] place) {
-    if (!tx.region().range().contains(place)) tx.get(place);
   }
 
   /** To the next living key; false when there is none left here, or the scan has ended early. */

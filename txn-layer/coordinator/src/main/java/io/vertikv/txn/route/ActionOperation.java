@@ -96,6 +96,8 @@ public final class ActionOperation implements PortableOperation {
     // A prewrite waits for nobody, not even for who is about to change them.
     if (action instanceof Prewrite) LeaderDuties.of(tx).participant();
     if (action.restsOnSettings()) checkSettings(tx.region());
+    // Not every step reads its keys, and one that came by an old route would act on the locks of another region.
+    action.keys(key -> Tx.requireInRegion(tx, key));
     action.run(tx);
   }
 

@@ -82,8 +82,6 @@ public final class NamedLockStep extends Action {
 
   @Override
   public void run(Tx tx) {
-    // Reading a key outside of the region sends the step to where it is. Another region may have the same version.
-    if (!tx.region().range().contains(key)) tx.get(key);
     LeaderDuties.of(tx).actFor(new TransactionId(0, request.owner()).name());
     Participant region = LeaderDuties.of(tx).participant();
     bounds = key.length == 0 || region.rangeVersion() == version

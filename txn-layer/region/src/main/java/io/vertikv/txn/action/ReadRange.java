@@ -89,8 +89,6 @@ public final class ReadRange extends Action {
 
   @Override
   public void run(Tx tx) {
-    // Reading a key outside of the region sends the step to where it is.
-    if (!tx.region().range().contains(at)) tx.get(at);
     KeyRange here = tx.region().range().intersect(query.range());
     clockMillis = tx.nowMillis();
     rows = new ArrayList<>();

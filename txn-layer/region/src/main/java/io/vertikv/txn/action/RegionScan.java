@@ -113,8 +113,6 @@ public final class RegionScan extends Action {
   public void run(Tx tx) {
     LeaderDuties.of(tx).actFor(surveyor.name());
     region = tx.region().range();
-    // Met outside of the region, it sends the step to where it is.
-    if (!region.contains(wish.range.start())) tx.get(wish.range.start());
     closedSince = LeaderDuties.of(tx).close(wish.closedSince, wish.patient, lasting ? LASTING_EXTRA_NANOS : 0);
     clockMillis = tx.nowMillis();
     heads = List.of();

@@ -38,9 +38,9 @@ public abstract class RegionVisit implements OperationRun {
 
   abstract void readAnswer(ByteReader in);
 
-  /** Returns the end of the region. In another region, reading the key sends the operation on to the right one. */
+  /** Returns the end of the region. Another region sends the operation on to the region of the key. */
   public static byte[] enter(Tx tx, byte[] key) {
-    if (!tx.region().range().contains(key)) tx.get(key);
+    Tx.requireInRegion(tx, key);
     return tx.region().range().end();
   }
 

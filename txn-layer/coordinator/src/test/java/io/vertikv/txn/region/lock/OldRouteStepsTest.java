@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.NamedLockStep;
+import io.vertikv.txn.action.TransactionHeartbeat;
 import io.vertikv.txn.named.NamedLock;
 import io.vertikv.txn.named.NamedLockRequest;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.route.ActionOperation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Requests for SQL's row locks that come by an old route. Both halves of a split have the same version. */
-class RowLockRoutesTest {
+/** Steps that read none of their keys, and come by an old route. Both halves of a split have the same version. */
+class OldRouteStepsTest {
   private static final long UNKNOWN_VERSION = -1;
 
   @TempDir
@@ -41,9 +45,9 @@ class RowLockRoutesTest {
         bytes(key), version);
   }
 
-  private RegionFailure runAt(String place, NamedLockStep step) {
+  private RegionFailure runAt(String place, Action step) {
     TestOperation operation = new TestOperation(Mode.READ, null, tx -> {
-      step.run(tx);
+      new ActionOperation(step, _ -> {}).run(tx);
       return null;
     });
     regions.submitTo(bytes(place), operation);
@@ -68,5 +72,14 @@ class RowLockRoutesTest {
     assertNull(runAt("z", first));
 
     assertInstanceOf(RegionFailure.EpochNotMatch.class, runAt("a", lockRow("z", first.bounds().version())));
+  }
+
+  /** The sender of a heartbeat stops it when it hears that the region knows no such lock. */
+  @Test
+  void aRegionAnswersNoHeartbeatForItsSibling() {
+    Action heartbeat = new TransactionHeartbeat(new TransactionId(1, 1), bytes("z"), List.of(), List.of(), null);
+
+    assertInstanceOf(RegionFailure.EpochNotMatch.class, runAt("a", heartbeat));
+    assertNull(runAt("z", heartbeat));
   }
 }
