@@ -3,6 +3,7 @@ package io.vertikv.proof;
 import io.vertikv.proof.benchmark.BenchmarkCommand;
 import io.vertikv.proof.benchmark.DistanceCommand;
 import io.vertikv.proof.benchmark.GoYcsbCommand;
+import io.vertikv.proof.benchmark.OverloadCommand;
 import io.vertikv.proof.benchmark.SearchBenchCommand;
 import io.vertikv.proof.benchmark.SeriesBenchCommand;
 import io.vertikv.proof.benchmark.VectorRecallCommand;
@@ -102,7 +103,7 @@ public final class ProofMain {
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand(),
         new CopiesCommand(), new SearchChaosCommand(), new SearchBenchCommand(), new SearchScaleCommand(),
-        new VectorRecallCommand(), new SeriesBenchCommand(), new RecordAnswersCommand());
+        new OverloadCommand(), new VectorRecallCommand(), new SeriesBenchCommand(), new RecordAnswersCommand());
   }
 
   private static String alias(String trial) {
