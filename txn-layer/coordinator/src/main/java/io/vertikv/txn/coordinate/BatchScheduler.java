@@ -28,13 +28,15 @@ final class BatchScheduler {
    */
   private static final int MANY_CLIENTS = 4;
   private static final int WAIT_MILLIS_MAX = 5;
-  /** Then a pipeline starts although its units are claimed, and gets its turn at the regions. */
+  /** After so many, a pipeline joins a batch that takes its units over from their present batches, so that no later pipeline can get them first. */
   private static final int DETOURS_MAX = 3;
 
   private final Coordinator home;
   private final ReturningClients returning;
   private final ArrayDeque<MemberPipeline> writers = new ArrayDeque<>();
   private final ArrayDeque<MemberPipeline> readers = new ArrayDeque<>();
+  /** The pipelines that have had too many detours while the present batch was formed. */
+  private final ArrayDeque<MemberPipeline> overdue = new ArrayDeque<>();
   /** Of the batches of writers that have no outcome, and are not late. */
   private int clientsInFlight;
   /** The waiting writers wait neither for those nor for returning clients. */
@@ -71,6 +73,7 @@ final class BatchScheduler {
     // Readers too: among the writers they do not have to find a moment at which their units stand still.
     for (MemberPipeline follower : claim.followers.reversed()) writers.addFirst(follower);
     claim.followers.clear();
+    claim.startSuccessors();
     clientsInFlight -= claim.clients;
     claim.clients = 0;
     if (!writers.isEmpty()) queueTurn();
@@ -143,6 +146,7 @@ final class BatchScheduler {
     while (!waiting.isEmpty() && lineup.hasRoomFor(waiting.element().first()))
       admit(waiting.remove(), lineup, byLateUnit);
     byLateUnit.values().forEach(Lineup::start);
+    startOverdue();
     if (!waiting.isEmpty()) {
       due |= claims;
       queueTurn();
@@ -192,10 +196,40 @@ final class BatchScheduler {
     if (detours(pipeline, lineup)) return;
     pipeline.detours = 0;
     if (lineup.claim != null && lineup.lateUnit == null) lineup.claim.clients++;
+    lineup.add(pipeline.first());
     for (Member member : pipeline.members) {
-      if (member != pipeline.first() && !(lineup.lateUnit == null && lineup.hasRoomFor(member) && shares(member)))
+      if (member == pipeline.first()) continue;
+      if (lineup.lateUnit != null || !lineup.hasRoomFor(member) || !shares(member) || meetsOtherBatch(member, lineup))
         break;
       lineup.add(member);
+    }
+  }
+
+  /** One such member would make its whole batch lose a conflict. A batch of readers can only lose a reading. */
+  private boolean meetsOtherBatch(Member member, Lineup lineup) {
+    if (lineup.claim == null) return false;
+    for (Bytes unit : member.units()) {
+      Claim other = home.claims().byUnit.get(unit);
+      if (other != null && other != lineup.claim && other.isRunning() && !other.isStale(home.loop().nanoTime()))
+        return true;
+    }
+    return false;
+  }
+
+  /** Starts the overdue pipelines in batches of their own, so that no other pipeline waits with them. */
+  private void startOverdue() {
+    while (!overdue.isEmpty()) {
+      Lineup lineup = new Lineup(new Claim(home), null);
+      while (!overdue.isEmpty() && lineup.hasRoomFor(overdue.element().first())) {
+        MemberPipeline pipeline = overdue.remove();
+        pipeline.detours = 0;
+        for (Member member : pipeline.members) {
+          if (member != pipeline.first() && !(lineup.hasRoomFor(member) && shares(member))) break;
+          member.units().forEach(lineup.claim::takeOver);
+          lineup.add(member);
+        }
+      }
+      lineup.claim.afterEarlierBatches(lineup::start);
     }
   }
 
@@ -203,7 +237,7 @@ final class BatchScheduler {
     return member.place == Member.Place.SHARED && !home.answers().delays(member.units());
   }
 
-  /** True if it follows another batch, or has gone to the loop of one. */
+  /** True if the pipeline follows another batch, has gone to the loop of one, or is overdue. */
   private boolean detours(MemberPipeline pipeline, Lineup lineup) {
     Claim own = lineup.claim;
     if (home.claims().byUnit.isEmpty()) return false;
@@ -215,7 +249,8 @@ final class BatchScheduler {
       if (!other.isRunning() && (here || own == null) || other.isStale(home.loop().nanoTime())) continue;
       // Behind a late unit the line may not move, and a follower has no deadline yet.
       boolean stillInLine = here && lineup.lateUnit == null && unit.equals(pipeline.awaited);
-      if (!stillInLine && ++pipeline.detours > DETOURS_MAX) return false;
+      if (!stillInLine && ++pipeline.detours > DETOURS_MAX)
+        return own != null && lineup.lateUnit == null && overdue.add(pipeline);
       pipeline.awaited = unit;
       if (here) other.followers.add(pipeline);
       else other.owner.loop().execute(() -> other.owner.scheduler().submit(pipeline));

@@ -1,12 +1,15 @@
 package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.step.CommitPhase;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,18 +26,25 @@ final class Claim {
   /** The batch's pipelines, while transactions on other units wait for it; then 0. */
   int clients;
   private final Map<Bytes, Claim> table;
-  private final long sinceNanos;
+  /** A batch waits only for batches with lower numbers, so the waits form no cycle. */
+  private final long number;
+  private volatile long sinceNanos;
   /** After so long its loop may be blocked. */
   private final long staleNanos;
   private final List<Bytes> units = new ArrayList<>();
   /** The committed batches from which it has taken units. */
   private final Map<Bytes, Claim> predecessors = new LinkedHashMap<>();
+  /** The running batches from which it has taken units over, until they have their outcomes. */
+  private final Set<Claim> awaited = new LinkedHashSet<>();
+  /** Each tells a batch that has taken units over from this one. */
+  private final List<Runnable> successors = new ArrayList<>(0);
   private Map<Bytes, Held> held = Map.of();
   private volatile boolean running = true;
 
   Claim(Coordinator owner) {
     this.owner = owner;
     this.table = owner.claims().byUnit;
+    this.number = owner.claims().numbers.incrementAndGet();
     this.sinceNanos = owner.loop().nanoTime();
     this.staleNanos = TimeUnit.MILLISECONDS.toNanos(owner.answers().stuckMillis());
   }
@@ -54,6 +64,47 @@ final class Claim {
       if (committed) predecessors.put(unit, other);
     }
     units.add(unit);
+  }
+
+  /** Takes the unit also from an earlier batch that is using it. This batch must then begin {@link #afterEarlierBatches}. */
+  void takeOver(Bytes unit) {
+    Claim other = table.get(unit);
+    boolean isInUse = other != null && other.number < number && other.running && !other.isStale(sinceNanos);
+    if (!isInUse || !table.replace(unit, other, this)) return;
+    awaited.add(other);
+    if (other.owner == owner) predecessors.put(unit, other);
+    units.add(unit);
+  }
+
+  /** Runs the task, perhaps now, when the batches from which this one has taken units over have their outcomes, or are late or stale. */
+  void afterEarlierBatches(Runnable start) {
+    if (awaited.isEmpty()) {
+      start.run();
+      return;
+    }
+    Runnable stopWaiting = () -> {
+      awaited.clear();
+      sinceNanos = owner.loop().nanoTime();
+      start.run();
+    };
+    Loop.Cancellable timer = owner.loop().schedule(TimeUnit.NANOSECONDS.toMillis(staleNanos), stopWaiting);
+    for (Claim other : awaited) {
+      Runnable onOutcome = () -> owner.loop().execute(() -> {
+        if (!awaited.remove(other) || !awaited.isEmpty()) return;
+        timer.cancel();
+        stopWaiting.run();
+      });
+      other.owner.loop().execute(() -> {
+        if (other.running) other.successors.add(onOutcome);
+        else onOutcome.run();
+      });
+    }
+  }
+
+  /** The batch has its outcome, or is late. */
+  void startSuccessors() {
+    successors.forEach(Runnable::run);
+    successors.clear();
   }
 
   boolean hasPredecessors() { return !predecessors.isEmpty(); }

@@ -27,6 +27,8 @@ final class CoordinatorChoice {
   /** Without a main store, it is hardly chance if one store leads all of so many regions. */
   private static final int SAME_LEADER_REGIONS_MIN = 4;
   private static final int SHARED_REGIONS_MAX = 64;
+  /** One node cannot coordinate for more stores than this. */
+  private static final int COLLECTED_STORES_MAX = 5;
 
   private final long ownStore;
   private final Replicas replicas;
@@ -37,6 +39,7 @@ final class CoordinatorChoice {
   private long mainStore;
   /** A region that the collector leads; null: no leader is known. */
   private RegionRoute collected;
+  private int leadingStores;
 
   CoordinatorChoice(long ownStore, Replicas replicas, RouteCache routes) {
     this.ownStore = ownStore;
@@ -62,11 +65,14 @@ final class CoordinatorChoice {
     return !isMainStoreHere() && mainStore == 0 && sampled.all().size() <= SHARED_REGIONS_MAX;
   }
 
-  /** Returns a region that the collector leads, which may be this store; null: there is no collector. */
-  RegionRoute regionOfCollector() {
-    return hasFewSpreadRegions() && collected != null && leaderOf(collected) == collected.leaderStore()
-        ? collected
-        : null;
+  /**
+   * Returns a region that the collector leads, which may be this store; null: there is no collector.
+   *
+   * @param againstConflicts the batches of several coordinators have conflicted, so one coordinator pays with any number of regions
+   */
+  RegionRoute regionOfCollector(boolean againstConflicts) {
+    boolean pays = hasFewSpreadRegions() || againstConflicts && mainStore == 0 && leadingStores <= COLLECTED_STORES_MAX;
+    return pays && collected != null && leaderOf(collected) == collected.leaderStore() ? collected : null;
   }
 
   boolean isOwnStore(long store) { return store == ownStore; }
@@ -108,6 +114,7 @@ final class CoordinatorChoice {
       if (leader != 0 && (collected == null || leader < collected.leaderStore())) collected = route;
       if (100 * ledByStore.merge(leader, 1, Integer::sum) >= MAIN_PERCENT * samples) mainStore = leader;
     }
+    leadingStores = ledByStore.size();
   }
 
   /** 0: the region or its leader is not known. */

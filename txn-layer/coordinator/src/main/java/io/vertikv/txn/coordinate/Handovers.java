@@ -9,6 +9,7 @@ import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides which operations go to the coordinator of another store, where they share batches with those of all other nodes. That store is the leader of a
@@ -22,6 +23,10 @@ final class Handovers {
   /** With spread leaders, fewer clients of a node gain more from the saved round trip. More clients fill batches by themselves. */
   private static final int CLIENTS_MIN = 4;
   private static final int CLIENTS_MAX = 64;
+  /** A conflict of a batch with so many members wastes more than their handovers would cost. */
+  private static final int COSTLY_MEMBERS_MIN = 8;
+  /** The collector's batches meet no others, so only another attempt of this node shows whether the conflicts have ended. */
+  private static final long COLLECTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** @param destination a key whose leader coordinates; null: the anchor's leader does */
   private record Way(Bytes anchor, byte[] destination) {}
@@ -65,6 +70,16 @@ final class Handovers {
   /** The reader was slow or had a long reply. The next ones probably are alike, and would be run twice. */
   void noteDeclinedReader() {
     declinedReaderNanos = home.loop().nanoTime();
+  }
+
+  /** A batch of so many members has lost a conflict. Large batches of two coordinators nearly always share a key. */
+  void noteConflict(int members) {
+    if (members >= COSTLY_MEMBERS_MIN) home.claims().costlyConflictNanos = home.loop().nanoTime();
+  }
+
+  private boolean hasCostlyConflicts() {
+    Long nanos = home.claims().costlyConflictNanos;
+    return nanos != null && home.loop().nanoTime() - nanos < COLLECTED_NANOS;
   }
 
   /** True if the pipeline's first members have left. The pipeline comes back to the scheduler if it has further members then. */
@@ -115,7 +130,10 @@ final class Handovers {
         ? home.contention().hottest(units, members.getFirst().operation.lane())
         : null;
     // A contended unit must have one coordinator, and the nodes with small batches send it to the collector in any case.
-    RegionRoute collected = loneWriter && (contended != null || hasSmallBatches()) ? regionOfNearCollector() : null;
+    boolean conflicts = writes && !units.isEmpty() && hasCostlyConflicts();
+    RegionRoute collected = conflicts || loneWriter && (contended != null || hasSmallBatches())
+        ? regionOfNearCollector(conflicts)
+        : null;
     if (collected != null) {
       Bytes anchor = contended == null ? units.getFirst() : contended;
       return choice.isOwnStore(collected.leaderStore()) ? null : new Way(anchor, collected.range().start());
@@ -128,8 +146,8 @@ final class Handovers {
   }
 
   /** Null: there is no collector, or the network is the limit and not the processors. */
-  private RegionRoute regionOfNearCollector() {
-    RegionRoute region = home.supports(Feature.PIPELINE_HANDOVERS) ? choice.regionOfCollector() : null;
+  private RegionRoute regionOfNearCollector(boolean againstConflicts) {
+    RegionRoute region = home.supports(Feature.PIPELINE_HANDOVERS) ? choice.regionOfCollector(againstConflicts) : null;
     return region != null && near.areMostNear() && near.isNear(region.leaderStore()) ? region : null;
   }
 

@@ -482,6 +482,7 @@ final class TransactionBatch {
       rounds.end();
       // Units that several members use are probably used at other nodes too, and all nodes must choose the same coordinator for them.
       if (conflict) markContended(tx.known().touched().stream().filter(unit -> unit.touchers > 1));
+      if (conflict) home.handovers().noteConflict(members.size());
       retries.retryAfterBackoff(CONTENDED);
     }
 

@@ -15,7 +15,11 @@ public final class UnitClaims {
 
   /** Null: none. */
   volatile Collector collector;
+  /** When a large batch last lost a conflict; null: never. */
+  volatile Long costlyConflictNanos;
   final ConcurrentHashMap<Bytes, Claim> byUnit = new ConcurrentHashMap<>();
+  /** The last number of a {@link Claim}. */
+  final AtomicLong numbers = new AtomicLong();
   final AtomicLong roundNanos = new AtomicLong();
   /** The clients of this node with an operation over several regions under way, here or at another store; see {@link Handovers#countsClients}. */
   final AtomicInteger clients = new AtomicInteger();

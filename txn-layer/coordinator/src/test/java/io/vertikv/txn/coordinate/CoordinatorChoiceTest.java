@@ -61,17 +61,26 @@ class CoordinatorChoiceTest {
   void withFewSpreadRegionsTheLeaderWithTheLowestIdCollects() {
     lead(3, 2, 3, 2, 3, 2);
     assertTrue(choice.hasFewSpreadRegions());
-    assertEquals(routes.find(unit(1).array()), choice.regionOfCollector());
+    assertEquals(routes.find(unit(1).array()), choice.regionOfCollector(false));
 
     lead(3, 2, 1, 3, 2, 1);
-    assertTrue(choice.isOwnStore(choice.regionOfCollector().leaderStore()));
+    assertTrue(choice.isOwnStore(choice.regionOfCollector(false).leaderStore()));
 
     lead(3, 3, 3, 3, 3, 2);
     assertFalse(choice.hasFewSpreadRegions());
-    assertNull(choice.regionOfCollector());
+    assertNull(choice.regionOfCollector(false));
 
     lead(IntStream.range(0, 65).mapToLong(region -> 2 + region % 2).toArray());
-    assertNull(choice.regionOfCollector());
+    assertNull(choice.regionOfCollector(false));
+  }
+
+  @Test
+  void againstConflictsManyRegionsHaveACollectorButNotManyStores() {
+    lead(IntStream.range(0, 100).mapToLong(region -> 2 + region % 5).toArray());
+    assertEquals(2, choice.regionOfCollector(true).leaderStore());
+
+    lead(IntStream.range(0, 100).mapToLong(region -> 2 + region % 7).toArray());
+    assertNull(choice.regionOfCollector(true));
   }
 
   @Test
