@@ -12,6 +12,7 @@ import io.vertikv.txn.fanout.StoreCounters;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -21,39 +22,45 @@ import java.util.function.Supplier;
  * @param supported whether all nodes of the cluster understand a feature
  * @param routes what the node knows of the regions
  * @param storeAccounts the memory that is reported beside the front end's own
+ * @param replicationMillis how long a command may take by distance and disks alone
  */
 public record FrontPorts(Predicate<Feature> supported, DiskRoom diskRoom, Supplier<RouteCache> routes,
     ScriptReport scripts, RedisReplication replication, ClusterClients clusterClients,
     Supplier<List<MemoryAccount>> storeAccounts, Timelines timelines, Function<Loop, StoreCounters> counters,
-    Function<Loop, StoreFeeds> feeds) {
+    Function<Loop, StoreFeeds> feeds, LongSupplier replicationMillis) {
   /** The ports of a store. Features add theirs with the methods below. */
   public static FrontPorts of(Predicate<Feature> supported, DiskRoom diskRoom, Supplier<RouteCache> routes) {
     return new FrontPorts(supported, diskRoom, routes, ScriptReport.NONE, RedisReplication.NONE, ClusterClients.NONE,
-        List::of, Timelines.NONE, _ -> StoreCounters.NONE, _ -> StoreFeeds.NONE);
+        List::of, Timelines.NONE, _ -> StoreCounters.NONE, _ -> StoreFeeds.NONE, () -> 0);
   }
 
   public FrontPorts withTimelines(Timelines record) {
     return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, record,
-        counters, feeds);
+        counters, feeds, replicationMillis);
   }
 
   public FrontPorts withCounters(Function<Loop, StoreCounters> ofStores) {
     return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, timelines,
-        ofStores, feeds);
+        ofStores, feeds, replicationMillis);
   }
 
   public FrontPorts withFeeds(Function<Loop, StoreFeeds> ofStores) {
     return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, timelines,
-        counters, ofStores);
+        counters, ofStores, replicationMillis);
+  }
+
+  public FrontPorts withReplicationTime(LongSupplier millis) {
+    return new FrontPorts(supported, diskRoom, routes, scripts, replication, clusterClients, storeAccounts, timelines,
+        counters, feeds, millis);
   }
 
   public FrontPorts withScripts(ScriptReport report) {
     return new FrontPorts(supported, diskRoom, routes, report, replication, clusterClients, storeAccounts, timelines,
-        counters, feeds);
+        counters, feeds, replicationMillis);
   }
 
   /** Adds the ports that only a server process has. */
   public FrontPorts withServer(RedisReplication redis, ClusterClients clients, Supplier<List<MemoryAccount>> accounts) {
-    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts, timelines, counters, feeds);
+    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts, timelines, counters, feeds, replicationMillis);
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.resp.node;
 
+import io.vertikv.resp.admission.AdmissionLimits;
 import io.vertikv.resp.protocol.RespDecoder;
 
 /**
@@ -76,6 +77,14 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
           outstandingMax, inputBytesMax, outputBytesHigh, outputBytesMax, stranger, load, subscribers);
     }
 
+    public Limits withAdmission(AdmissionLimits admission) {
+      return new Limits(connectionsMax, bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, blockBytesMax,
+          outstandingMax, inputBytesMax, outputBytesHigh, outputBytesMax, stranger,
+          new Load(load.pipelineBytesMax, load.pipelinesBytesMax, load.inputsBytesMax, load.repliesBytesMax,
+              load.socketsBytesMax, admission),
+          subscribers);
+    }
+
     public Limits withSubscribers(Subscribers subscribers) {
       return new Limits(connectionsMax, bulkBytesMax, argumentsMax, inlineBytesMax, requestBytesMax, blockBytesMax,
           outstandingMax, inputBytesMax, outputBytesHigh, outputBytesMax, stranger, load, subscribers);
@@ -95,8 +104,14 @@ public record RespConfig(String host, int port, int backlog, int databases, Stri
    * @param socketsBytesMax of all connections: encoded bytes that the kernel has not taken; then each may have only a few kilobytes of them
    */
   public record Load(long pipelineBytesMax, long pipelinesBytesMax, long inputsBytesMax, long repliesBytesMax,
-      long socketsBytesMax) {
+      long socketsBytesMax, AdmissionLimits admission) {
     public static final Load DEFAULT = new Load(64L << 20, 256L << 20, 256L << 20, 512L << 20, 256L << 20);
+
+    public Load(long pipelineBytesMax, long pipelinesBytesMax, long inputsBytesMax, long repliesBytesMax,
+        long socketsBytesMax) {
+      this(pipelineBytesMax, pipelinesBytesMax, inputsBytesMax, repliesBytesMax, socketsBytesMax,
+          AdmissionLimits.DEFAULT);
+    }
 
     public Load {
       atLeast(1024, pipelineBytesMax, "pipelineBytesMax");

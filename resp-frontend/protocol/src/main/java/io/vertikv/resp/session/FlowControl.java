@@ -15,7 +15,7 @@ import java.util.List;
  * A session's flow control: when commands are taken from the input, and when the socket is read.
  *
  * <p>Commands are taken only while there is room for what they cause. Three things stop it: too many outstanding commands, too
- * many unsent bytes of replies, and a command that holds the connection (WATCH, a paused write, a user's limits, an answer that comes later).
+ * many unsent bytes of replies, and a command that holds the connection (WATCH, a paused write, a user's limits, admission, an answer that comes later).
  * While it is stopped and enough input waits, the socket is not read, so that the client is stopped by TCP; {@link #proceed} is
  * called by whatever may have ended it. Half of each bound must be free again, so that the socket is not switched at every reply;
  * but for unsent bytes: the socket says that it has taken half of them only if they were too many.
@@ -40,7 +40,7 @@ public final class FlowControl {
   private boolean countedAsSmall;
   /** Of the keys of a blocked command, or of a WATCH in flight. */
   private long waitBytes;
-  /** A command that has had to wait for its user's limits, and is the next to run; null: none. */
+  /** A command that has had to wait for its user's limits or for admission, and is the next to run; null: none. */
   private Args delayed;
   private int holds;
   private boolean full;
@@ -106,11 +106,10 @@ public final class FlowControl {
     proceeding = true;
     try {
       while (holds == 0 && !session.isClosing() && !session.isClosed() && hasRoom()) {
+        Throttle throttle = delayed == null ? session.login().throttle() : null;
         Args args = delayed != null ? delayed : decoder.next(session.db());
-        Throttle throttle = session.login().throttle();
-        if (delayed != null) {
-          delayed = null;
-        } else if (throttle != null && !throttle.admits(args)) {
+        delayed = null;
+        if (throttle != null && !throttle.admits(args) || args != null && !session.admission().admits(args)) {
           delayed = args;
           break;
         }
@@ -169,7 +168,7 @@ public final class FlowControl {
     if (holds == 0 && !session.isClosed()) proceed();
   }
 
-  /** Ends the hold of the {@link Throttle}; the caller proceeds. */
+  /** Ends the hold of the {@link Throttle} or the {@link SessionAdmission}; the caller proceeds. */
   void endDelay() { holds--; }
 
   boolean isDelayed() { return delayed != null; }

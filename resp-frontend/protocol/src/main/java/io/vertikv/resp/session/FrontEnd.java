@@ -152,6 +152,8 @@ public final class FrontEnd {
 
   public ClusterClients clusterClients() { return ports.clusterClients(); }
 
+  long replicationMillis() { return ports.replicationMillis().getAsLong(); }
+
   public Timelines timelines() { return ports.timelines(); }
 
   /** Before the start. */

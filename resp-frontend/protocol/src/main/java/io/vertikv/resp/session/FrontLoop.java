@@ -60,6 +60,7 @@ public final class FrontLoop {
   private final Dispatch dispatcher;
   private final TurnBatcher turn;
   private final LoopLoad load;
+  private final LoopAdmission admission;
   private final SubscriberBacklog backlog;
   private final CloseLog closeLog;
   private final Monitors monitors = new Monitors(this);
@@ -86,7 +87,8 @@ public final class FrontLoop {
     dispatcher = frontEnd.dispatchFor(this);
     load = new LoopLoad(frontEnd);
     tracer = new LoopTracer(frontEnd.traces());
-    turn = new TurnBatcher(loop, gateway, stageTimes, tracer);
+    turn = new TurnBatcher(loop, gateway, stageTimes, tracer, () -> admission().admitWaiting());
+    admission = new LoopAdmission(frontEnd, loop, turn);
     backlog = new SubscriberBacklog(frontEnd);
     closeLog = new CloseLog(loop);
     channels = new LoopChannels(frontEnd.channels(), loop, turn::leaving);
@@ -187,6 +189,8 @@ public final class FrontLoop {
   public TurnBatcher turn() { return turn; }
 
   public LoopLoad load() { return load; }
+
+  LoopAdmission admission() { return admission; }
 
   public SubscriberBacklog backlog() { return backlog; }
 

@@ -21,6 +21,9 @@ public abstract class PendingReply {
   public TrackedOperation tracked;
   /** What the command keeps in memory until it is answered. */
   private long bytes;
+  /** What the command counts as in its loop's admission, and since when; 0: it does not count. */
+  private int admittedWeight;
+  private long admittedNanos;
   private RespReply reply;
 
   public PendingReply(Session session, BoundCommand route) {
@@ -48,6 +51,8 @@ public abstract class PendingReply {
     if (pushes != null) silent = false;
     this.reply = pushes == null ? reply : pushes;
     over();
+    if (admittedWeight > 0) session.frontLoop().admission().queueOf(route).finish(admittedWeight, admittedNanos);
+    admittedWeight = 0;
     session.intake().postponed().answers(this);
     session.intake().made(longReplyBytes());
     if (session.isClosed()) session.taken(longReplyBytes());
@@ -68,6 +73,13 @@ public abstract class PendingReply {
   public final void lightens() {
     session.intake().settled(bytes);
     bytes = 0;
+    if (admittedWeight > 0) session.frontLoop().admission().queueOf(route).withdraw(admittedWeight, admittedNanos);
+    admittedWeight = 0;
+  }
+
+  final void admitted(int weight, long nanos) {
+    admittedWeight = weight;
+    admittedNanos = nanos;
   }
 
   public final RespReply reply() { return reply; }

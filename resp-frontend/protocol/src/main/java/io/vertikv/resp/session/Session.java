@@ -42,6 +42,7 @@ public final class Session implements ReplicaConnection.Link {
   private final ReplyWriter delivery;
   private final FlowControl intake;
   private final Login login;
+  private final SessionAdmission admission;
 
   private boolean receiving;
   private boolean closing;
@@ -69,6 +70,7 @@ public final class Session implements ReplicaConnection.Link {
     delivery = new ReplyWriter(this, new OutputBuffer(this, connection, limits.outputBytesHigh()));
     intake = new FlowControl(this, connection, delivery, limits);
     login = new Login(this, frontLoop.frontEnd().access());
+    admission = new SessionAdmission(this);
   }
 
   // What the connection says.
@@ -94,7 +96,7 @@ public final class Session implements ReplicaConnection.Link {
     takeCommands();
   }
 
-  /** The wait for the user's limits is over. It is not counted as a stage of the commands. */
+  /** The wait for the user's limits, or for admission, is over. It is not counted as a stage of the commands. */
   void turnCame() {
     if (closed) return;
     long nowNanos = loop().nanoTime();
@@ -413,6 +415,7 @@ public final class Session implements ReplicaConnection.Link {
     long expected = bytes + (pending.route.repliesWithData ? intake.forecast().next() : 0);
     pending.weighs(expected);
     intake.outstanding(expected);
+    admission.enter(pending, bytes);
     if (state.tracking() != null) pending.follow(state.tracking());
     return enqueue(pending);
   }
@@ -524,18 +527,20 @@ public final class Session implements ReplicaConnection.Link {
 
   /**
    * The connection is gone. Operations under way go on, and whole commands that had come are run, as if they had been a
-   * moment earlier: the client sent them, and cannot know how far the server had come. Those that wait for their user's limits are dropped.
+   * moment earlier: the client sent them, and cannot know how far the server had come. Those that wait for their user's limits are dropped,
+   * and under overload those that wait for admission.
    */
   public void disconnected() {
     if (closed || gone) return;
     gone = true;
     stopListening();
     delivery.mute();
-    boolean ranAll = pausedArgs == null && intake.decoder().pendingBytes() == 0
+    boolean ranAll = pausedArgs == null && !admission.isWaiting() && intake.decoder().pendingBytes() == 0
         && (confirmations == null || !confirmations.hasDeferred())
         && (publishWait == null || !publishWait.isWaiting());
-    if (closing || ranAll || isBlocked() || intake.isDelayed()) end();
+    if (closing || ranAll || isBlocked() || intake.isDelayed() && !admission.isWaiting()) end();
     else drain();
+    admission.dropIfGone();
   }
 
   private void end() {
@@ -545,6 +550,7 @@ public final class Session implements ReplicaConnection.Link {
     if (blocking != null) blocking.leave();
     login.standFor(null);
     login.limitBy(null);
+    admission.end();
     frontLoop.closed(this);
     stopListening();
     delivery.end();
@@ -568,6 +574,8 @@ public final class Session implements ReplicaConnection.Link {
   public SessionState state() { return state; }
 
   public FlowControl intake() { return intake; }
+
+  SessionAdmission admission() { return admission; }
 
   public ReplyWriter delivery() { return delivery; }
 

@@ -1,5 +1,6 @@
 package io.vertikv.resp.session;
 
+import io.vertikv.resp.admission.AdmissionQueue;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.trace.LoopTracer;
@@ -12,7 +13,7 @@ import java.util.ArrayList;
  * leave together, and each session's replies leave in one write. The turn's end is a task behind everything that is queued
  * when the first operation or reply of the turn comes.
  */
-final class TurnBatcher implements Runnable {
+final class TurnBatcher implements Runnable, AdmissionQueue.Turns {
   /** A pipeline that has been read goes from turn to turn without any socket: after so long the others are heard. */
   private static final long DEAF_NANOS_MAX = 1_000_000;
 
@@ -20,6 +21,7 @@ final class TurnBatcher implements Runnable {
   private final RegionGateway gateway;
   private final StageTimes times;
   private final LoopTracer tracer;
+  private final Runnable admitWaiting;
   private ArrayList<Session> replying = new ArrayList<>();
   private ArrayList<Session> spare = new ArrayList<>();
   /** What is published for other loops and stores; null: nothing. */
@@ -28,8 +30,12 @@ final class TurnBatcher implements Runnable {
   private boolean scheduled;
   private boolean yields;
   private long yieldedNanos;
+  private long nowNanos;
+  private boolean clockRead;
 
-  TurnBatcher(Loop loop, RegionGateway gateway, StageTimes times, LoopTracer tracer) {
+  /** @param admitWaiting runs at the end of each turn, and may submit operations that leave with that turn */
+  TurnBatcher(Loop loop, RegionGateway gateway, StageTimes times, LoopTracer tracer, Runnable admitWaiting) {
+    this.admitWaiting = admitWaiting;
     this.loop = loop;
     this.gateway = gateway;
     this.times = times;
@@ -55,7 +61,16 @@ final class TurnBatcher implements Runnable {
     schedule();
   }
 
-  private void schedule() {
+  /** One reading of the clock serves until the end of the turn. */
+  @Override
+  public long nowNanos() {
+    if (!clockRead) nowNanos = loop.nanoTime();
+    clockRead = scheduled;
+    return nowNanos;
+  }
+
+  @Override
+  public void schedule() {
     if (scheduled) return;
     scheduled = true;
     if (yields) loop.executeAfterIo(this);
@@ -65,7 +80,13 @@ final class TurnBatcher implements Runnable {
 
   @Override
   public void run() {
-    scheduled = false;
+    clockRead = false;
+    try {
+      admitWaiting.run();
+    } finally {
+      scheduled = false;
+      clockRead = false;
+    }
     if (submitted) {
       submitted = false;
       gateway.flush();

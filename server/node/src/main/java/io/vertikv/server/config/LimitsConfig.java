@@ -11,7 +11,7 @@ import java.util.List;
 public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, long inlineBytes,
     long unauthenticatedBulkBytes, int unauthenticatedMultibulkCount, int pipelineCommands, long pipelineBytes,
     long outputBytes, long pipelinesBytes, long inputsBytes, long repliesBytes, long searchMillisMax,
-    Subscribers subscribers) {
+    long queueMillis,    Subscribers subscribers) {
   /** How far one subscriber may be behind, and all together. */
   public record Subscribers(long outputBytes, long softOutputBytes, long softMillis, long totalOutputBytes) {}
 
@@ -60,6 +60,9 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       "auto: an eighth of the heap.");
   static final Setting<Long> SEARCH_TIME = Setting.of("limits.search-time", SettingType.time(100, 3_600_000), "30s",
       "Maximum time of a query of an index, including its wait for a build. A query's TIMEOUT limits only its work.");
+  static final Setting<Long> QUEUE_TIME = Setting.of("limits.queue-time", SettingType.time(0, 10_000), "60ms",
+      "How long commands may wait for each other inside the cluster. Further commands wait at their connections.",
+      "A shorter time helps light clients under overload, and makes batches smaller. 0: all commands enter at once.");
   static final Setting<Long> SUBSCRIBER_OUTPUT = Setting.of("limits.subscriber-output-buffer",
       SettingType.size(64 << 10, 1L << 40), "32MiB",
       "A subscriber with more unread bytes is disconnected. CONFIG SET "
@@ -77,7 +80,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       "auto: about 4% of the heap, at most 256MiB.");
   static final List<Setting<?>> SETTINGS = List.of(CONNECTIONS, BULK, MULTIBULK, INLINE, UNAUTHENTICATED_BULK,
       UNAUTHENTICATED_MULTIBULK, PIPELINE, PIPELINE_BYTES, OUTPUT, PIPELINES_BYTES, INPUTS_BYTES, REPLIES_BYTES,
-      SEARCH_TIME, SUBSCRIBER_OUTPUT, SUBSCRIBER_SOFT_OUTPUT, SUBSCRIBER_SOFT_TIME, SUBSCRIBERS_OUTPUT);
+      SEARCH_TIME, QUEUE_TIME, SUBSCRIBER_OUTPUT, SUBSCRIBER_SOFT_OUTPUT, SUBSCRIBER_SOFT_TIME, SUBSCRIBERS_OUTPUT);
 
   public LimitsConfig {
     if (unauthenticatedBulkBytes > bulkBytes)
@@ -94,7 +97,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
     return new LimitsConfig(values.get(CONNECTIONS), values.get(BULK), values.get(MULTIBULK), values.get(INLINE),
         values.get(UNAUTHENTICATED_BULK), values.get(UNAUTHENTICATED_MULTIBULK), values.get(PIPELINE),
         pipelineBytes(values), values.get(OUTPUT), values.get(PIPELINES_BYTES), values.get(INPUTS_BYTES),
-        values.get(REPLIES_BYTES), values.get(SEARCH_TIME),
+        values.get(REPLIES_BYTES), values.get(SEARCH_TIME), values.get(QUEUE_TIME),
         new Subscribers(values.get(SUBSCRIBER_OUTPUT), values.get(SUBSCRIBER_SOFT_OUTPUT),
             values.get(SUBSCRIBER_SOFT_TIME), values.get(SUBSCRIBERS_OUTPUT)));
   }

@@ -59,7 +59,8 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     Map<String, SessionCommand> handlers = new HashMap<>();
     features.forEach(each -> handlers.putAll(each.sessionCommands()));
     FrontPorts frontPorts = FrontPorts.of(ports.version()::supports, routing.room(), routing::routes)
-        .withTimelines(timelines).withCounters(routing::storeCounters).withFeeds(routing.changes()::feeds);
+        .withTimelines(timelines).withCounters(routing::storeCounters).withFeeds(routing.changes()::feeds)
+        .withReplicationTime(store.replicationTime()::millis);
     for (NodeFeature feature : features) frontPorts = feature.addPorts(frontPorts);
     frontEnd = FrontEnds.create(config.resp(), new CommandTable(commands), handlers, databases, frontPorts);
     frontEnd.databases().regionFollowed();

@@ -8,6 +8,7 @@ import io.vertikv.store.group.StoreSupports;
 import io.vertikv.store.group.Succession;
 import io.vertikv.store.group.catchup.CatchUpBudget;
 import io.vertikv.store.group.member.Tombstones;
+import io.vertikv.store.health.ReplicationTime;
 import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.loop.Loop;
@@ -44,6 +45,7 @@ public final class SharedStore {
   private final CatchUpBudget catchUpBudget;
   private final RequestDispatcher dispatcher = new RequestDispatcher();
   private final StoreConditions conditions = new StoreConditions();
+  private final ReplicationTime replicationTime = new ReplicationTime();
 
   /** Completes what a crash interrupted, and then starts the log writer. Blocks. */
   SharedStore(NodePorts ports, boolean withPlacement) {
@@ -120,6 +122,8 @@ public final class SharedStore {
   public ReplicaQuarantine quarantine() { return quarantine; }
 
   public StoreConditions conditions() { return conditions; }
+
+  ReplicationTime replicationTime() { return replicationTime; }
 
   RollbackCheck rollbackCheck() { return rollbackCheck; }
 

@@ -11,6 +11,7 @@ import io.vertikv.store.health.LoopSampler;
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.health.RecentDelay;
+import io.vertikv.store.health.ReplicationTime;
 import io.vertikv.store.health.SlowScore;
 import io.vertikv.store.health.StallCounter;
 import io.vertikv.store.health.StoreCondition;
@@ -45,6 +46,7 @@ public final class StoreHealth {
 
   private final NodePorts ports;
   private final StoreConditions conditions;
+  private final ReplicationTime replicationTime;
   private final Loop home;
   private final PeerProbes probes;
   /** Null if the node has no placement. */
@@ -78,6 +80,7 @@ public final class StoreHealth {
     this.peer = peer;
     ports = store.ports();
     conditions = store.conditions();
+    replicationTime = store.replicationTime();
     home = ports.links().home();
     this.loops = loops;
     succession = store.succession();
@@ -142,6 +145,7 @@ public final class StoreHealth {
     if (peer != null) measureTimestamps(others);
     pace = new ProbedStatus.Pace(Math.max(disk.seconds(), loopStallSeconds()), timestamps.seconds(),
         syncMillis.millis(), lagMillis.millis(), isSlow());
+    replicationTime.everySecond(pace, probes.answers().values());
     if (ports.probe().performs(CoreProbe.Duty.SCORE_SLOWNESS))
       score.everySecond(pace, starvedMillis.millis(), probes.recentPaces());
   }

@@ -37,6 +37,12 @@ public final class ServerMetrics implements MultiCollector {
 
   private static final List<MetricFamily<?>> FRONT_END = List.of(
       gauge("vertikv_connected_clients", "Open client connections.", now -> now.front().connectedClients()),
+      gauge("vertikv_admission_waiting_connections", "Connections that wait because the cluster is at its limit.",
+          now -> now.front().admission().waiting()),
+      counter("vertikv_admission_waits", "Times that a connection has waited for that reason.",
+          now -> now.front().admission().waits()),
+      counter("vertikv_admission_wait_seconds", "The sum of those waits.",
+          now -> now.front().admission().waitNanos() / NANOS_PER_SECOND),
       counter("vertikv_connections_accepted", "Client connections accepted, including those refused afterwards.",
           now -> now.front().connectionsReceived()),
       counter("vertikv_connections_rejected", "Client connections refused because there were too many.",

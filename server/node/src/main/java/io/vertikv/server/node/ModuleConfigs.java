@@ -1,6 +1,7 @@
 package io.vertikv.server.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.vertikv.resp.admission.AdmissionLimits;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespDecoder;
 import io.vertikv.server.config.EngineConfig;
@@ -45,7 +46,8 @@ public final class ModuleConfigs {
         node.server().databases(),
         node.server().requirepass(), (int) (node.server().idleMillis() / 1000), node.server().drainMillis(),
         node.watch().slowlogThresholdMicros(),
-        mapped, node.server().clusterMode() == ClusterMode.TRUE, (int) (node.server().keepAliveMillis() / 1000));
+        mapped.withAdmission(AdmissionLimits.DEFAULT.withQueueMillis(limits.queueMillis())),
+        node.server().clusterMode() == ClusterMode.TRUE, (int) (node.server().keepAliveMillis() / 1000));
   }
 
   private static RespConfig.Subscribers subscribers(LimitsConfig.Subscribers config) {

@@ -14,6 +14,7 @@ public enum CloseReason {
   TOO_MANY_CLIENTS(Level.WARN, "limits.connections is reached"), //
   USER_CONNECTIONS(Level.WARN, "its user's max-connections is reached"), //
   THROTTLED_AND_GONE(Level.INFO, "the client has gone while its commands waited for its user's limits"), //
+  WAITING_AND_GONE(Level.INFO, "the client has gone while its commands waited at an overloaded node"), //
   INPUT_MEMORY(Level.WARN, "unfinished requests fill limits.total-input-bytes"), //
   UNREAD_REPLY(Level.WARN, "it reads nothing, and limits.total-output-buffer or memory.sockets is full"), //
   UNREAD_STREAM(Level.WARN, "it has stopped reading a streamed reply"), //

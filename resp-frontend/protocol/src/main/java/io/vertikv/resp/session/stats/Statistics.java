@@ -14,12 +14,15 @@ import java.util.stream.IntStream;
  */
 public record Statistics(long connectedClients, long connectionsReceived, long connectionsRejected, long commands,
     long changes, Traffic traffic, Lookups lookups, long errorReplies, long protocolErrors, long outputLimitCloses,
-    Rates rates,
+    Rates rates, Admission admission,
     List<CommandStatistics> byCommand, Map<String, Long> byErrorCode) {
   /** Stands for a TRYAGAIN that an index's build has caused. No error has this code, since a code is one word. */
   static final String BUILD_CODE = "TRYAGAIN build";
   private static final String TRY_AGAIN_CODE = "TRYAGAIN";
   private static final String UNKNOWN_CODE = "UNKNOWN";
+
+  /** The connections that wait for admission, the waits that have ended, and their time. */
+  public record Admission(long waiting, long waits, long waitNanos) {}
 
   /** Of all sockets: how often they were read and written, and how much. */
   public record Traffic(long reads, long inputBytes, long writes, long outputBytes) {}
@@ -69,9 +72,12 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
         sum(loops, loop -> loop.expiredKeys) + sweptKeys);
     Rates rates = new Rates(sum(loops, loop -> loop.commandsPerSecond), sum(loops, loop -> loop.inputBytesPerSecond),
         sum(loops, loop -> loop.outputBytesPerSecond));
+    Admission admission = new Admission(sum(loops, loop -> loop.awaitingAdmission),
+        sum(loops, loop -> loop.admissionWaits), sum(loops, loop -> loop.admissionWaitNanos));
     return new Statistics(connected, sum(loops, loop -> loop.connections), refused, sum(loops, loop -> loop.commands),
         sum(loops, loop -> loop.changes), traffic, lookups, sum(loops, loop -> loop.errors),
-        sum(loops, loop -> loop.protocolErrors), sum(loops, loop -> loop.outputLimitCloses), rates, commands, codes);
+        sum(loops, loop -> loop.protocolErrors), sum(loops, loop -> loop.outputLimitCloses), rates, admission,
+        commands, codes);
   }
 
   private static long sum(List<LoopStatistics> loops, ToLongFunction<LoopStatistics> counter) {

@@ -1,0 +1,22 @@
+package io.vertikv.resp.admission;
+
+/**
+ * The bounds of an {@link AdmissionWindow}.
+ *
+ * @param queueMillis how long commands may wait for each other inside the cluster; 0: all commands are admitted at once
+ * @param bytesMin the smallest window. It is added to each window, so that the loops of a cluster get equal shares
+ * @param bytesAtRest the window while nothing has shown that the cluster is at its limit
+ */
+public record AdmissionLimits(long queueMillis, long bytesMin, long bytesAtRest) {
+  public static final AdmissionLimits DEFAULT = new AdmissionLimits(60, 32 << 10, 1 << 20);
+
+  public AdmissionLimits {
+    if (queueMillis < 0 || bytesMin < 1 || bytesAtRest < bytesMin)
+      throw new IllegalArgumentException(
+          "a queue of " + queueMillis + " ms with a window from " + bytesMin + " to " + bytesAtRest + " bytes");
+  }
+
+  public AdmissionLimits withQueueMillis(long millis) {
+    return new AdmissionLimits(millis, bytesMin, bytesAtRest);
+  }
+}

@@ -1,0 +1,121 @@
+package io.vertikv.resp.admission;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Bounds the work that one loop has in flight by the time that it takes. Work is measured in the bytes of commands.
+ *
+ * <p>By Little's law, commands take the <em>target</em> time if as much work is in flight as the cluster finishes in that time. So the window is set to that
+ * amount after each period in which commands were slow and more work was waiting. After any other period it returns towards its size at rest.
+ *
+ * <p>A command that has not ended within its period or the next one leaves the window. It probably waits for a lock or a leader, and must not keep out
+ * the commands on other keys.
+ */
+final class AdmissionWindow {
+  private static final long PERIOD_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+  /** A period spans several batches, whose commands end together. */
+  private static final int TARGETS_PER_PERIOD = 2;
+  /** The window doubles in each period without a queue, and is back at its size at rest after so many. */
+  private static final int DOUBLINGS_MAX = 16;
+  /** In each period, connections that have used little may exceed the window by this part of it. */
+  private static final int RESERVE_DIVISOR = 4;
+
+  private final Supplier<AdmissionLimits> limits;
+  private final LongSupplier replicationMillis;
+  private long bytesMax;
+  private long targetNanos;
+  private long periodNanos;
+  private long periodStartNanos;
+  private long previousStartNanos;
+  /** In flight, of the commands that were admitted in this period, and in the previous one. */
+  private long bytes;
+  private long previousBytes;
+  // Of this period.
+  private long finishedBytes;
+  private long finishedCommands;
+  private long finishedNanos;
+  private long reserveBytes;
+  private boolean hasRefused;
+
+  /** @param replicationMillis how long a command may take by distance and disks alone */
+  AdmissionWindow(Supplier<AdmissionLimits> limits, LongSupplier replicationMillis, long nowNanos) {
+    this.limits = limits;
+    this.replicationMillis = replicationMillis;
+    bytesMax = limits.get().bytesAtRest();
+    periodStartNanos = nowNanos;
+    beginPeriod(nowNanos);
+  }
+
+  boolean hasRoom() { return bytes + previousBytes < bytesMax; }
+
+  boolean hasReserve() { return reserveBytes < bytesMax / RESERVE_DIVISOR; }
+
+  void useReserve(int commandBytes) { reserveBytes += commandBytes; }
+
+  /** True if the window is smaller than at rest, because commands have been slow. */
+  boolean isReduced() {
+    return bytesMax < limits.get().bytesAtRest();
+  }
+
+  long periodMillis() { return TimeUnit.NANOSECONDS.toMillis(periodNanos); }
+
+  /** Notes that a command has to wait. */
+  void refused() {
+    hasRefused = true;
+  }
+
+  void admitted(int commandBytes, long nowNanos) {
+    advance(nowNanos);
+    bytes += commandBytes;
+  }
+
+  /** The command has its outcome. */
+  void finished(int commandBytes, long admittedNanos, long nowNanos) {
+    withdrawn(commandBytes, admittedNanos);
+    finishedBytes += commandBytes;
+    finishedCommands++;
+    // A few commands that have waited long for a lock must not make all seem slow.
+    finishedNanos += Math.min(nowNanos - admittedNanos, periodNanos);
+    advance(nowNanos);
+  }
+
+  /** The command waits for other clients, so its time says nothing about the load. */
+  void withdrawn(int commandBytes, long admittedNanos) {
+    if (admittedNanos - periodStartNanos >= 0) bytes -= commandBytes;
+    else if (admittedNanos - previousStartNanos >= 0) previousBytes -= commandBytes;
+  }
+
+  /** Ends the period if its time is over. */
+  void advance(long nowNanos) {
+    long elapsedNanos = nowNanos - periodStartNanos;
+    if (elapsedNanos < periodNanos) return;
+    bytesMax = nextBytesMax(elapsedNanos);
+    beginPeriod(nowNanos);
+  }
+
+  private long nextBytesMax(long elapsedNanos) {
+    // Commands that are stuck say nothing about the cluster's speed.
+    if (finishedCommands == 0 && hasRefused) return bytesMax;
+    long inTargetTime = limits.get().bytesMin() + (long) ((double) finishedBytes * targetNanos / elapsedNanos);
+    boolean wereSlow = 2 * finishedNanos > finishedCommands * targetNanos;
+    if (wereSlow && (hasRefused || bytes + previousBytes > inTargetTime)) return inTargetTime;
+    long doubled = bytesMax << Math.min(elapsedNanos / periodNanos, DOUBLINGS_MAX);
+    return Math.max(inTargetTime, Math.min(doubled, limits.get().bytesAtRest()));
+  }
+
+  private void beginPeriod(long nowNanos) {
+    targetNanos = TimeUnit.MILLISECONDS.toNanos(limits.get().queueMillis() + replicationMillis.getAsLong());
+    periodNanos = Math.max(PERIOD_NANOS_MIN, TARGETS_PER_PERIOD * targetNanos);
+    previousStartNanos = periodStartNanos;
+    periodStartNanos = nowNanos;
+    previousBytes = bytes;
+    bytes = 0;
+    finishedBytes = 0;
+    finishedCommands = 0;
+    finishedNanos = 0;
+    reserveBytes = 0;
+    hasRefused = false;
+  }
+}

@@ -1,0 +1,121 @@
+package io.vertikv.resp.admission;
+
+import io.vertikv.store.loop.Loop;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
+
+/** A loop in virtual time, with an {@link AdmissionQueue} in front of a server that works off commands in their order. */
+final class QueueingModel implements Loop, AdmissionQueue.Turns {
+  static final int COMMAND_BYTES = 400;
+
+  private record Timer(long millis, long number, Runnable task) {}
+
+  final AdmissionQueue queue;
+  /** How many commands the server finishes in a millisecond. */
+  int capacity = 10;
+  /** What each command takes besides its wait for the server. */
+  long distanceMillis = 1;
+  private final PriorityQueue<Timer> timers = new PriorityQueue<>(
+      Comparator.comparingLong(Timer::millis).thenComparingLong(Timer::number));
+  private final ArrayDeque<Runnable> inside = new ArrayDeque<>();
+  private long millis;
+  private long timerCount;
+  private boolean turnScheduled;
+
+  QueueingModel(long replicationMillis) {
+    queue = new AdmissionQueue(this, this, () -> AdmissionLimits.DEFAULT, () -> replicationMillis);
+  }
+
+  /** A connection that keeps so many commands under way, and pauses after each reply. */
+  final class Client {
+    long served;
+    /** From the arrival of a command to its reply, since the test has last reset it. */
+    long longestMillis;
+    /** Its commands never end. */
+    boolean isStuck;
+    /** It takes a new place for each command. */
+    boolean reconnects;
+    private final ArrayDeque<Long> arrivals = new ArrayDeque<>();
+    private final long pauseMillis;
+    private AdmissionQueue.Place place;
+    private boolean waits;
+
+    Client(int pipeline, long pauseMillis) {
+      this.pauseMillis = pauseMillis;
+      for (int i = 0; i < pipeline; i++) execute(this::arrive);
+    }
+
+    private void arrive() {
+      arrivals.add(millis);
+      if (waits) return;
+      if (place == null || reconnects) place = queue.newPlace(this::proceed);
+      proceed();
+    }
+
+    private void proceed() {
+      while (!arrivals.isEmpty() && queue.admits(place)) send(arrivals.remove());
+      waits = !arrivals.isEmpty();
+    }
+
+    private void send(long arrivalMillis) {
+      long enteredNanos = queue.enter(place, COMMAND_BYTES);
+      if (isStuck) return;
+      inside.add(() -> schedule(distanceMillis, () -> {
+        queue.finish(COMMAND_BYTES, enteredNanos);
+        served++;
+        longestMillis = Math.max(longestMillis, millis - arrivalMillis);
+        schedule(pauseMillis, this::arrive);
+      }));
+    }
+  }
+
+  Client client(int pipeline, long pauseMillis) { return new Client(pipeline, pauseMillis); }
+
+  List<Client> crowd(int clients, int pipeline) {
+    List<Client> all = new ArrayList<>();
+    while (all.size() < clients) all.add(new Client(pipeline, 0));
+    return all;
+  }
+
+  /** Returns the longest time for which the server had work waiting. */
+  long pass(long duration) {
+    long longestQueue = 0;
+    for (long end = millis + duration; millis < end; millis++) {
+      for (int i = 0; i < capacity && !inside.isEmpty(); i++) inside.remove().run();
+      while (!timers.isEmpty() && timers.element().millis <= millis) timers.remove().task.run();
+      if (turnScheduled) queue.admitWaiting();
+      turnScheduled = false;
+      longestQueue = Math.max(longestQueue, inside.size() / capacity);
+    }
+    return longestQueue;
+  }
+
+  @Override
+  public long nowNanos() { return nanoTime(); }
+
+  @Override
+  public void schedule() { turnScheduled = true; }
+
+  @Override
+  public Cancellable schedule(long delayMillis, Runnable task) {
+    Timer timer = new Timer(millis + delayMillis, ++timerCount, task);
+    timers.add(timer);
+    return () -> timers.remove(timer);
+  }
+
+  @Override
+  public void execute(Runnable task) { schedule(0, task); }
+
+  @Override
+  public long nanoTime() { return TimeUnit.MILLISECONDS.toNanos(millis); }
+
+  @Override
+  public long wallMillis() { return millis; }
+
+  @Override
+  public boolean inLoop() { return true; }
+}

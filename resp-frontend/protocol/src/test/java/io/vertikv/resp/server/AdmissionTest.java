@@ -1,0 +1,131 @@
+package io.vertikv.resp.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.resp.admission.AdmissionLimits;
+import io.vertikv.resp.node.RespConfig.Limits;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Connections at a window that one command fills. The target is so long that no command leaves the window by its age. */
+@Timeout(20)
+class AdmissionTest {
+  private static final long HOUR_MILLIS = 3_600_000;
+  private static final int COMMANDS = 100;
+
+  private static TestServer start(long queueMillis) {
+    Limits limits = Limits.defaults().withAdmission(new AdmissionLimits(queueMillis, 1, 1));
+    return TestServer.start(TestServer.config().withLimits(limits), 0, 1);
+  }
+
+  private static void awaitWaiting(TestServer server, int connections) {
+    while (server.frontEnd().statistics().admission().waiting() != connections) Thread.yield();
+  }
+
+  private static void sendIncrements(Wire wire) {
+    for (int i = 0; i < COMMANDS; i++) wire.command("INCR", "n");
+  }
+
+  private static List<String> counts() {
+    return IntStream.rangeClosed(1, COMMANDS).mapToObj(count -> "(integer) " + count).toList();
+  }
+
+  @Test
+  void aPipelineWaitsAtItsConnectionAndKeepsItsOrder() {
+    try (TestServer server = start(HOUR_MILLIS); Wire writer = server.connect(); Wire operator = server.connect()) {
+      server.region().hold(true);
+      sendIncrements(writer);
+      writer.command("GET", "n");
+      awaitWaiting(server, 1);
+
+      assertEquals("PONG", operator.ask("PING"));
+      assertTrue(operator.ask("CLIENT", "LIST").contains(" oll=1 "));
+      server.region().hold(false);
+
+      assertEquals(counts(), writer.replies(COMMANDS));
+      assertEquals("\"" + COMMANDS + "\"", writer.reply());
+      awaitWaiting(server, 0);
+      assertTrue(server.frontEnd().statistics().admission().waits() > 0);
+    }
+  }
+
+  @Test
+  void aBlockWaitsAtItsExecAndAReadForNoWrite() {
+    try (TestServer server = start(HOUR_MILLIS);
+        Wire writer = server.connect();
+        Wire block = server.connect();
+        Wire reader = server.connect();
+        Wire operator = server.connect()) {
+      server.region().hold(true);
+      sendIncrements(writer);
+      awaitWaiting(server, 1);
+
+      assertEquals("OK", block.ask("MULTI"));
+      assertEquals("QUEUED", block.ask("SET", "k", "v"));
+      block.command("EXEC");
+      awaitWaiting(server, 2);
+      reader.command("LRANGE", "list", "0", "-1").command("LRANGE", "list", "0", "-1");
+      awaitWaiting(server, 3);
+      assertTrue(operator.ask("CLIENT", "LIST").matches(".* oll=1 [^\\\\]* cmd=lrange .*"), "the first read has entered");
+      server.region().hold(false);
+
+      assertEquals("1) OK", block.reply());
+    }
+  }
+
+  @Test
+  void aBlockedClientTakesNoRoom() {
+    try (TestServer server = start(HOUR_MILLIS); Wire consumer = server.connect(); Wire producer = server.connect()) {
+      consumer.command("BLPOP", "queue", "0");
+      while (server.frontEnd().clients().blocked() == 0) Thread.yield();
+
+      assertEquals("(integer) 1", producer.ask("RPUSH", "queue", "job"));
+      assertEquals(List.of("1) \"queue\"", "2) \"job\""), consumer.replyLines());
+    }
+  }
+
+  @Test
+  void withoutOverloadTheCommandsOfAClientThatHasGoneAreRun() {
+    try (TestServer server = start(HOUR_MILLIS); Wire reader = server.connect()) {
+      server.region().hold(true);
+      try (Wire writer = server.connect()) {
+        sendIncrements(writer);
+        awaitWaiting(server, 1);
+      }
+      server.region().hold(false);
+
+      while (server.frontEnd().clients().connected() > 1) Thread.yield();
+      assertEquals("\"" + COMMANDS + "\"", reader.ask("GET", "n"));
+    }
+  }
+
+  @Test
+  void aKilledConnectionLeavesTheQueue() {
+    try (TestServer server = start(HOUR_MILLIS); Wire writer = server.connect(); Wire operator = server.connect()) {
+      server.region().hold(true);
+      sendIncrements(writer);
+      awaitWaiting(server, 1);
+
+      assertEquals("(integer) 1", operator.ask("CLIENT", "KILL", "TYPE", "normal"));
+      awaitWaiting(server, 0);
+      server.region().hold(false);
+
+      assertEquals("(integer) 2", operator.ask("INCR", "n"));
+    }
+  }
+
+  @Test
+  void aQueueTimeOfZeroAdmitsAllCommands() {
+    try (TestServer server = start(0); Wire writer = server.connect(); Wire operator = server.connect()) {
+      server.region().hold(true);
+      sendIncrements(writer);
+      while (!operator.ask("CLIENT", "LIST").contains(" oll=" + COMMANDS + " ")) Thread.yield();
+      server.region().hold(false);
+
+      assertEquals(counts(), writer.replies(COMMANDS));
+    }
+  }
+}
