@@ -13,6 +13,7 @@ import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.ClusterSize;
+import io.vertikv.proof.sim.profile.Hardware;
 import io.vertikv.proof.sim.profile.SizedProfile;
 import io.vertikv.proof.sim.workload.ReplyParser;
 import io.vertikv.proof.sim.workload.RespClients;
@@ -43,6 +44,10 @@ public final class QuietCluster implements AutoCloseable {
   public QuietCluster(int regions, RouteConfig route) { this(regions, route, Mutation.NONE); }
 
   public QuietCluster(int regions, RouteConfig route, Mutation mutation) {
+    this(regions, route, mutation, Hardware.UNLIMITED);
+  }
+
+  public QuietCluster(int regions, RouteConfig route, Mutation mutation, Hardware hardware) {
     SimPlan plan = LongStream.iterate(1, seed -> seed + 1)
         .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(), Set.of(),
             Optional.of(new ClusterSize(STORES, regions))))
@@ -50,7 +55,7 @@ public final class QuietCluster implements AutoCloseable {
     SimRandom random = new SimRandom(plan.seed());
     time = new SimScheduler(random.of("ties"));
     cluster = new SimCluster(random, time, new SimTrace(time, false), mutation,
-        new SizedProfile(new SimRandom(plan.seed()), plan.size().orElseThrow(), route));
+        new SizedProfile(new SimRandom(plan.seed()), plan.size().orElseThrow(), route, hardware));
     cluster.network().keepOrder();
     pass(SETTLING_MILLIS);
   }

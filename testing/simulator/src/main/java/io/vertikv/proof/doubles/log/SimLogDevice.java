@@ -30,6 +30,7 @@ public final class SimLogDevice implements LogDevice {
   private boolean failNextSync;
   private boolean failNextWrite;
   private int writes;
+  private long writtenBytes;
   private int syncs;
 
   public SimLogDevice(RandomGenerator random) { this.random = random; }
@@ -71,6 +72,8 @@ public final class SimLogDevice implements LogDevice {
   }
 
   public int writes() { return writes; }
+
+  public long writtenBytes() { return writtenBytes; }
 
   public int syncs() { return syncs; }
 
@@ -243,6 +246,7 @@ public final class SimLogDevice implements LogDevice {
       disk.pending.add(new Write((int) position, bytes));
       System.arraycopy(bytes, 0, disk.view, (int) position, bytes.length);
       writes++;
+      writtenBytes += bytes.length;
       call();
       if (failNextWrite) {
         failNextWrite = false;

@@ -19,6 +19,9 @@ public record PlacementLoop(SimLoop loop, int speed) implements Loop {
   public void execute(Runnable task) { loop.execute(task); }
 
   @Override
+  public void executeAfterIo(Runnable task) { loop.executeAfterIo(task); }
+
+  @Override
   public Cancellable schedule(long delayMillis, Runnable task) { return loop.schedule(delayMillis / speed, task); }
 
   @Override

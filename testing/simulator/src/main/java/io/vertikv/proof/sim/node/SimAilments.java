@@ -77,6 +77,11 @@ public final class SimAilments {
     return intoPeriod < shareNanos ? 0 : periodNanos - intoPeriod;
   }
 
+  /** For how long a thread that runs may go on. */
+  long shareLeftNanos() {
+    return periodNanos == 0 ? Long.MAX_VALUE : Math.max(0, shareNanos - time.nowNanos() % periodNanos);
+  }
+
   /** The part of this work that a thread can have done since that time. A starved one has run only for its share of each period. */
   long workedNanos(long workNanos, long sinceNanos) {
     return periodNanos == 0 ? workNanos : Math.min(workNanos, sharesUntil(time.nowNanos()) - sharesUntil(sinceNanos));

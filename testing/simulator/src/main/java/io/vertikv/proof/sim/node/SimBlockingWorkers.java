@@ -52,6 +52,7 @@ final class SimBlockingWorkers implements BlockingWorkers {
   }
 
   private final SimScheduler time;
+  private final SimCpu cpu;
   private final RandomGenerator random;
   private final Consumer<String> trace;
   private final ArrayDeque<Runnable> queued = new ArrayDeque<>();
@@ -59,8 +60,9 @@ final class SimBlockingWorkers implements BlockingWorkers {
   private Task current;
   private boolean dead;
 
-  SimBlockingWorkers(SimScheduler time, RandomGenerator random, Consumer<String> trace) {
+  SimBlockingWorkers(SimScheduler time, SimCpu cpu, RandomGenerator random, Consumer<String> trace) {
     this.time = time;
+    this.cpu = cpu;
     this.random = random;
     this.trace = trace;
   }
@@ -81,7 +83,7 @@ final class SimBlockingWorkers implements BlockingWorkers {
 
   private void resume(Task task) {
     long nanos = random.nextLong(random.nextInt(LONG_EVERY) == 0 ? LONG_STRETCH_NANOS_MAX : STRETCH_NANOS_MAX);
-    time.after(nanos, () -> { if (!dead) task.runUntilBlocked(); });
+    time.after(nanos, () -> cpu.newThread().execute(() -> { if (!dead) task.runUntilBlocked(); }));
   }
 
   @Override

@@ -171,7 +171,7 @@ public final class SimCluster implements MutatedReplica.Finder {
 
   private SimNode newNode(SimClock clock) {
     long id = nodes.size() + 1;
-    return new SimNode(id, time, clock, random.of("store " + id), random.of("front " + id));
+    return new SimNode(id, time, clock, profile.hardware(), random.of("store " + id), random.of("front " + id));
   }
 
   private void add(SimNode node) {

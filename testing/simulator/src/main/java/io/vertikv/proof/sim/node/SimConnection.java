@@ -34,6 +34,7 @@ public final class SimConnection implements Connection {
   private final SimLoop loop;
   private final RandomGenerator random;
   private final Peer peer;
+  private final SocketInput input;
   private final ByteBuf unsent = Unpooled.buffer();
   private long lastIn;
   private long lastOut;
@@ -46,6 +47,9 @@ public final class SimConnection implements Connection {
     this.loop = loop;
     this.random = random;
     this.peer = peer;
+    input = new SocketInput(loop, bytes -> {
+      if (session != null) session.received(bytes);
+    });
   }
 
   // ---- the client's end
@@ -58,9 +62,7 @@ public final class SimConnection implements Connection {
       int to = left <= 1 ? bytes.length : from + 1 + random.nextInt(bytes.length - from);
       ByteBuf piece = Unpooled.copiedBuffer(bytes, from, to - from);
       lastIn = arrival(lastIn);
-      at(lastIn, () -> loop.execute(() -> {
-        if (session != null) session.received(piece);
-      }));
+      at(lastIn, () -> input.arrived(piece));
       from = to;
     }
   }
@@ -68,7 +70,7 @@ public final class SimConnection implements Connection {
   /** The client sends no more, and goes on listening. */
   public void endInput() {
     lastIn = arrival(lastIn);
-    at(lastIn, () -> loop.execute(() -> {
+    at(lastIn, () -> input.end(() -> {
       if (session != null) session.drain();
     }));
   }
@@ -77,9 +79,14 @@ public final class SimConnection implements Connection {
   public void hangUp() {
     if (broken) return;
     broken = true;
-    time.after(random.nextLong(SimScheduler.MILLI), () -> loop.execute(() -> {
+    time.after(random.nextLong(SimScheduler.MILLI), this::disconnect);
+  }
+
+  private void disconnect() {
+    loop.executeRead(() -> {
+      input.discard();
       if (session != null) session.disconnected();
-    }));
+    });
   }
 
   // ---- the server's end
@@ -105,12 +112,13 @@ public final class SimConnection implements Connection {
     byte[] bytes = ByteBufUtil.getBytes(unsent);
     unsent.clear();
     if (bytes.length == 0) return;
+    loop.cpu().spendOnSocket(CpuCost.SOCKET_WRITE, 0, bytes.length);
     lastOut = arrival(lastOut);
     at(lastOut, () -> peer.received(bytes));
   }
 
   @Override
-  public void reading(boolean on) {}
+  public void reading(boolean on) { input.pause(!on); }
 
   @Override
   public boolean isInternal() { return peer.isInternal(); }
@@ -129,9 +137,7 @@ public final class SimConnection implements Connection {
     at(lastOut, () -> {
       broken = true;
       peer.ended();
-      loop.execute(() -> {
-        if (session != null) session.disconnected();
-      });
+      disconnect();
     });
   }
 

@@ -49,6 +49,8 @@ public final class SimEngine implements Engine {
   private final Swarm swarm;
   private final Mutation mutation;
   private final CostCounter costs;
+  private final SimCpu cpu;
+  private final SimDisk disk;
   private final CheckScope scope;
   private final Set<Bytes> warm = new TreeSet<>();
   private final ChangedRow changedRow;
@@ -65,6 +67,8 @@ public final class SimEngine implements Engine {
     swarm = cluster.profile().swarm();
     mutation = cluster.mutation();
     costs = cluster.costs();
+    cpu = cluster.node(store.id()).cpu();
+    disk = cluster.node(store.id()).disk();
     scope = cluster.scope();
     changedRow = new ChangedRow(engine);
   }
@@ -77,6 +81,7 @@ public final class SimEngine implements Engine {
   @Override
   public byte[] get(Family family, byte[] key, ReadTier tier) {
     costs.visited(VisitKind.ENGINE_READS, 1);
+    cpu.spend(CpuCost.ENGINE_READ, 1);
     if (family == Family.WRITE) touch(key, tier);
     boolean floors = family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 2;
     if (floors && mutation == Mutation.FLOORS_FORGOTTEN) return null;
@@ -107,11 +112,15 @@ public final class SimEngine implements Engine {
   @Override
   public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
     costs.visited(VisitKind.ENGINE_READS, 1);
+    cpu.spend(CpuCost.ENGINE_READ, 1);
     if (tier == ReadTier.MEMORY && random.nextDouble() < cold) throw NotInMemory.INSTANCE;
     boolean requests = family == Family.META && !range.unbounded() && range.start().length > 1;
     boolean hidden = requests && mutation == Mutation.REQUESTS_FORGOTTEN
         || isTransactions(family, range) && mutation == Mutation.HOLDS_FORGOTTEN;
-    return engine.cursor(family, hidden ? NOTHING : range, tier, key -> touch(key, tier));
+    return engine.cursor(family, hidden ? NOTHING : range, tier, key -> {
+      cpu.spend(CpuCost.CURSOR_ROW, 1);
+      touch(key, tier);
+    });
   }
 
   /** Reminders of those that are under way, as {@code TransactionRecord} has them. */
@@ -143,6 +152,7 @@ public final class SimEngine implements Engine {
   @Override
   public void write(EngineBatch batch) {
     skipsFlush = mutation.skipsFlushAfter(batch);
+    charge(batch);
     engine.write(mutation.written(batch));
     scope.written(store, batch);
     changedRow.afterWrite();
@@ -151,9 +161,16 @@ public final class SimEngine implements Engine {
   @Override
   public void writeDurably(EngineBatch batch) {
     skipsFlush = false;
+    charge(batch);
     engine.writeDurably(mutation.writtenDurably(batch));
     scope.written(store, batch);
     changedRow.afterWrite();
+  }
+
+  private void charge(EngineBatch batch) {
+    cpu.spend(CpuCost.ENGINE_WRITE, batch.count());
+    cpu.spend(CpuCost.BYTE, batch.sizeBytes());
+    disk.writeEngine(batch.sizeBytes());
   }
 
   @Override

@@ -46,10 +46,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The Redis port of one incarnation of a store: a loop of its own, and the clients' connections. */
+/** The Redis port of one incarnation of a store: its loops, and the clients' connections. */
 public final class SimFront {
   private static final int USERS_WRITE_MICROS_MAX = 20_000;
   /** So little that the written rows sometimes overflow it. */
@@ -76,27 +75,26 @@ public final class SimFront {
   private final SimStore store;
   private final SimCluster cluster;
   private final SimNode node;
+  private final List<SimLoop> loops;
+  /** The first of the loops, which serves all that is not a Redis connection. */
   private final SimLoop loop;
-  private final SimTransport transport;
   /** Without a clock: no script is slow by time. */
   private final Scripts scripts = new Scripts(() -> 0);
   private final List<SimConnection> connections = new ArrayList<>();
   private final SimSearch search;
-  private FrontLoop frontLoop;
+  /** By loop; empty until the front end is open. */
+  private final List<FrontLoop> frontLoops = new ArrayList<>();
   /** Null: the node has none. */
   private Shell shell;
   /** Null: the run has no clients for it, or the store runs an earlier program. */
   private SimTikvServer tikv;
 
-  SimFront(SimStore store, SimCluster cluster, Consumer<Throwable> failed) {
+  SimFront(SimStore store, SimCluster cluster, List<SimLoop> loops) {
     this.store = store;
     this.cluster = cluster;
     node = cluster.node(store.id());
-    loop = new SimLoop(cluster.time(), node.clock(), node.frontRandom(), failed);
-    loop.runOn(node.ailments());
-    loop.reportTo(cluster, node);
-    loop.useClock(store.wallClock());
-    transport = new SimTransport(store, loop, cluster);
+    this.loops = loops;
+    loop = loops.getFirst();
     search = new SimSearch(store, node);
   }
 
@@ -114,8 +112,10 @@ public final class SimFront {
     frontEnd.eviction().useMemory(EVICTION_BYTES);
     frontEnd.eviction().limit(_ -> cluster.mutation().limit(cluster.sizeLimit()));
     frontEnd.traceTo(cluster.traces().of(store.id()));
-    frontLoop = new FrontLoop(frontEnd, loop, waits.door(withDrawnDirectReads(core.routing().router(loop))),
-        RegionFacts.one());
+    for (SimLoop each : loops) {
+      frontLoops.add(new FrontLoop(frontEnd, each, waits.door(withDrawnDirectReads(core.routing().router(each))),
+          RegionFacts.one()));
+    }
     if (cluster.has(SimFeature.KEYSPACE_EVENTS)) cluster.toldKeys().listen(frontEnd, loop);
     if (cluster.has(SimFeature.USERS)) store.loop().execute(() -> users.users().start(() -> {}));
     if (cluster.has(SimFeature.STORED_CONFIG)) {
@@ -123,8 +123,8 @@ public final class SimFront {
       if (cluster.mutation() == Mutation.STORED_CONFIG_NOT_SHARED) record.stop();
       else store.loop().execute(() -> record.start(() -> {}));
     }
-    loop.execute(frontLoop::start);
-    if (shell != null) loop.execute(() -> shell.start(frontLoop));
+    for (FrontLoop each : frontLoops) each.loop().execute(each::start);
+    if (shell != null) loop.execute(() -> shell.start(frontLoops.getFirst()));
     if (cluster.has(SimFeature.TIKV) || cluster.has(SimFeature.ETCD)) {
       TikvCalls calls = core.routing().tikvCalls(loop, store::reaches);
       tikv = new SimTikvServer(loop, calls, core.routing().resolvedTimestamp(calls.sender()));
@@ -170,37 +170,40 @@ public final class SimFront {
 
   SimLoop loop() { return loop; }
 
-  SimTransport transport() { return transport; }
+  private FrontEnd frontEnd() { return frontLoops.getFirst().frontEnd(); }
 
-  public Eviction eviction() { return frontLoop.frontEnd().eviction(); }
+  public Eviction eviction() { return frontEnd().eviction(); }
 
   Scripts scripts() { return scripts; }
 
   public SimSearch search() { return search; }
 
-  public Statistics statistics() { return frontLoop.frontEnd().statistics(); }
+  public Statistics statistics() { return frontEnd().statistics(); }
 
-  boolean delaysWriters() { return frontLoop.frontEnd().writeDelays().isActive(); }
+  boolean delaysWriters() { return frontEnd().writeDelays().isActive(); }
 
   SimTikvServer tikv() { return tikv; }
 
-  /** A client connects. */
+  /** A client connects. The loops get connections in turns. */
   public SimConnection connect(SimConnection.Peer peer) {
-    SimConnection connection = new SimConnection(cluster.time(), loop, node.frontRandom(), peer);
+    int index = connections.size() % loops.size();
+    SimConnection connection = new SimConnection(cluster.time(), loops.get(index), node.frontRandom(), peer);
     cluster.acts(SimFeature.FRONT_END);
     if (cluster.isGateway(store.id())) cluster.acts(SimFeature.GATEWAY);
     connections.add(connection);
-    connection.open(frontLoop);
+    connection.open(frontLoops.get(index));
     return connection;
   }
 
-  void disconnected(long lost) { loop.execute(() -> transport.disconnected(lost)); }
+  void disconnected(long lost) {
+    for (SimLoop each : loops) each.executeRead(() -> store.transport(each).disconnected(lost));
+  }
 
   void die() {
-    if (frontLoop != null) for (Statistics.CommandStatistics each : frontLoop.frontEnd().statistics().byCommand()) {
+    if (!frontLoops.isEmpty()) for (Statistics.CommandStatistics each : statistics().byCommand()) {
       if (each.calls() > each.failed()) cluster.commands().add(each.name().toUpperCase(Locale.ROOT));
     }
-    loop.die();
+    loops.forEach(SimLoop::die);
     search.die();
     if (shell != null) shell.die();
     connections.forEach(SimConnection::breaks);

@@ -1,24 +1,29 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.profile.Hardware;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.loop.WallClock;
-import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** A loop of one incarnation of a node: a turn is an event in which all that waits runs. After {@link #die} nothing does. */
+/**
+ * A loop of one incarnation of a node. With unlimited hardware, a turn is an event in which all that waits runs, in the order of its arrival. With a
+ * finite processor, a turn runs a few tasks in the order of {@link LoopQueue}, and the next turn waits for their cost. After {@link #die} nothing runs.
+ */
 public final class SimLoop implements Loop {
   private static final int TURN_MICROS_MAX = 30;
-  /** Tasks take no virtual time, but count as so much work. */
+  /** With unlimited hardware, tasks take no virtual time, but count as so much work. */
   private static final long TASK_NANOS = 100 * SimScheduler.MICRO;
+  /** With a finite processor, a turn ends when its tasks have cost so much. An event for each task would slow the simulator down. */
+  private static final long TURN_NANOS = 100 * SimScheduler.MICRO;
 
   private final SimScheduler time;
   private final SimClock clock;
   private final RandomGenerator random;
   private final Consumer<Throwable> failed;
-  private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+  private final LoopQueue queue = new LoopQueue();
   /** Null: the machine's. */
   private WallClock wall;
   private long busyNanos;
@@ -27,6 +32,8 @@ public final class SimLoop implements Loop {
   private long pausedUntil;
   private long turnedNanos;
   private SimAilments machine;
+  private SimCpu cpu;
+  private SimCpu.CpuThread thread;
   private CostCounter costs = new CostCounter();
   private Runnable turns = () -> {};
 
@@ -36,13 +43,21 @@ public final class SimLoop implements Loop {
     this.clock = clock;
     this.random = random;
     this.failed = failed;
-    machine = new SimAilments(time);
+    runOn(new SimAilments(time));
   }
 
   /** Its turns are late while that machine is starved. */
   void runOn(SimAilments machine) {
-    this.machine = machine;
+    runOn(machine, new SimCpu(time, Hardware.UNLIMITED, machine));
   }
+
+  void runOn(SimAilments machine, SimCpu cpu) {
+    this.machine = machine;
+    this.cpu = cpu;
+    thread = cpu.newThread();
+  }
+
+  SimCpu cpu() { return cpu; }
 
   /** The loop is one of that machine's store: its work is counted, and the checks look at the store after each turn. */
   void reportTo(SimCluster cluster, SimNode node) {
@@ -54,7 +69,7 @@ public final class SimLoop implements Loop {
 
   void die() {
     dead = true;
-    tasks.clear();
+    queue.clear();
   }
 
   /** Nothing runs for a while, and then all that piled up: a collector, SIGSTOP. The last word counts: 0 ends it. */
@@ -70,8 +85,32 @@ public final class SimLoop implements Loop {
   @Override
   public void execute(Runnable task) {
     if (dead) return;
-    tasks.add(task);
+    queue.addTask(task);
     scheduleTurn();
+  }
+
+  @Override
+  public void executeAfterIo(Runnable task) {
+    if (dead) return;
+    if (cpu.isFinite()) queue.addTimer(task);
+    else queue.addTask(task);
+    scheduleTurn();
+  }
+
+  /** A socket is ready, and the task handles that. */
+  void executeRead(Runnable task) {
+    if (dead) return;
+    if (cpu.isFinite()) queue.addRead(task);
+    else queue.addTask(task);
+    scheduleTurn();
+  }
+
+  /** A frame from another store has arrived, and the task handles its messages. */
+  void receive(int messages, long bytes, Runnable task) {
+    executeRead(() -> {
+      cpu.spendOnSocket(CpuCost.SOCKET_READ, messages, bytes);
+      task.run();
+    });
   }
 
   @Override
@@ -83,7 +122,7 @@ public final class SimLoop implements Loop {
       if (!cancelled[0]) task.run();
     };
     time.handOverAfter(clock.trueNanos(delayMillis * SimScheduler.MILLI), () -> {
-      if (!cancelled[0]) execute(unlessCancelled);
+      if (!cancelled[0]) executeAfterIo(unlessCancelled);
     });
     return () -> cancelled[0] = true;
   }
@@ -92,6 +131,7 @@ public final class SimLoop implements Loop {
   public long nanoTime() {
     // The checks read clocks too, but between turns.
     if (time.running() != null) costs.visited(VisitKind.CLOCK_READS, 1);
+    cpu.spend(CpuCost.CLOCK_READ, 1);
     return clock.nanoTime();
   }
 
@@ -109,13 +149,15 @@ public final class SimLoop implements Loop {
     if (!inLoop()) throw new IllegalStateException("a task of one loop uses the state of another");
   }
 
-  long busyNanos() { return busyNanos; }
+  long busyNanos() { return cpu.isFinite() ? thread.usedNanos() : busyNanos; }
 
   private void scheduleTurn() {
     if (scheduled) return;
     scheduled = true;
-    long delay = random.nextInt(TURN_MICROS_MAX) * SimScheduler.MICRO + machine.processorWaitNanos();
-    time.after(Math.max(delay, pausedUntil - time.nowNanos()), this::turn);
+    long delay = thread.backlogNanos() > 0
+        ? thread.backlogNanos()
+        : random.nextInt(TURN_MICROS_MAX) * SimScheduler.MICRO + machine.processorWaitNanos();
+    time.after(Math.max(delay, pausedUntil - time.nowNanos()), () -> thread.execute(this::turn));
   }
 
   private void turn() {
@@ -125,18 +167,32 @@ public final class SimLoop implements Loop {
       scheduleTurn();
       return;
     }
-    busyNanos += machine.workedNanos(tasks.size() * TASK_NANOS, turnedNanos);
-    turnedNanos = time.nowNanos();
-    costs.visited(VisitKind.LOOP_TASKS, tasks.size());
     turns.run();
     try {
-      time.runAs(this, () -> {
-        for (int count = tasks.size(); count > 0 && !dead; count--) tasks.poll().run();
-      });
+      time.runAs(this, cpu.isFinite() ? this::runSomeTasks : this::runWaitingTasks);
     } catch (RuntimeException broken) {
       die();
       failed.accept(broken);
     }
-    if (!tasks.isEmpty()) scheduleTurn();
+    if (queue.size() > 0) scheduleTurn();
+  }
+
+  private void runWaitingTasks() {
+    busyNanos += machine.workedNanos(queue.size() * TASK_NANOS, turnedNanos);
+    turnedNanos = time.nowNanos();
+    costs.visited(VisitKind.LOOP_TASKS, queue.size());
+    for (int count = queue.size(); count > 0 && !dead; count--) queue.remove(time.nowNanos()).run();
+  }
+
+  private void runSomeTasks() {
+    // The time of the next turn is known only when this one has ended.
+    scheduled = true;
+    while (queue.size() > 0 && !isPaused()) {
+      costs.visited(VisitKind.LOOP_TASKS, 1);
+      cpu.spend(CpuCost.TASK, 1);
+      queue.remove(time.nowNanos()).run();
+      if (thread.backlogNanos() >= TURN_NANOS) break;
+    }
+    scheduled = false;
   }
 }

@@ -7,6 +7,7 @@ import io.vertikv.proof.doubles.snapshot.PowerSwitch;
 import io.vertikv.proof.sim.kernel.SimRefusal;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.Hardware;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.resp.acl.SharedUsers;
 import io.vertikv.search.naive.NaiveStorage;
@@ -26,6 +27,8 @@ public final class SimNode {
   private final RandomGenerator frontRandom;
   private SimLogDevice device;
   private final SimAilments ailments;
+  private final SimCpu cpu;
+  private final SimDisk disk;
   private MemoryEngine engine = new MemoryEngine();
   private MemorySnapshots snapshots;
   private SimIndexFolder indexes = new SimIndexFolder(new NaiveStorage());
@@ -55,7 +58,8 @@ public final class SimNode {
   private record DamagedBit(long segment, long bit) {}
 
   /** @param frontRandom apart from the rest, which so stays as it is */
-  public SimNode(long id, SimScheduler time, SimClock clock, RandomGenerator random, RandomGenerator frontRandom) {
+  public SimNode(long id, SimScheduler time, SimClock clock, Hardware hardware, RandomGenerator random,
+      RandomGenerator frontRandom) {
     this.id = id;
     this.clock = clock;
     this.random = random;
@@ -63,6 +67,8 @@ public final class SimNode {
     device = new SimLogDevice(random);
     snapshots = new MemorySnapshots(new PowerSwitch(), random);
     ailments = new SimAilments(time);
+    cpu = new SimCpu(time, hardware, ailments);
+    disk = new SimDisk(time, hardware);
   }
 
   public long id() { return id; }
@@ -90,6 +96,15 @@ public final class SimNode {
   boolean slowScriptsEnded() { return slowScriptsEnded; }
 
   public SimAilments ailments() { return ailments; }
+
+  SimCpu cpu() { return cpu; }
+
+  SimDisk disk() { return disk; }
+
+  /** Runs a task of a pool of workers, when the processor and the disk allow it. Call it from an event. */
+  void runOnWorker(Runnable task) {
+    cpu.newThread().execute(() -> ailments.access(false, task));
+  }
 
   public boolean leadsPlacement() {
     return up() && store.placement() != null && store.replicas().oracle().group().leads();

@@ -280,7 +280,16 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public CommandSpec command(CommandSpec command) {
-    return mutation.command(command);
+    return charged(mutation.command(command));
+  }
+
+  private CommandSpec charged(CommandSpec command) {
+    if (!store.cpu().isFinite() || command.handler() == null) return command;
+    CpuCost cost = command.doc().group() == CommandSpec.Group.SCRIPTING ? CpuCost.SCRIPT : CpuCost.COMMAND;
+    return command.onData(command.keys(), (tx, args) -> {
+      store.cpu().spend(cost, 1);
+      return command.handler().run(tx, args);
+    }, command.sessionForm());
   }
 
   @Override
@@ -376,6 +385,7 @@ final class SimProbe implements CoreProbe {
     }
 
     private void pass(RegionOperation operation) {
+      store.cpu().spend(CpuCost.OPERATION, 1);
       SimReplica replica = store.replicas().find(hosted.id());
       hosted.executor().submit(replica == null ? operation : replica.watched(operation, mutation));
     }
@@ -394,6 +404,7 @@ final class SimProbe implements CoreProbe {
     public void run(RegionOperation operation, Consumer<RegionFailure> end) {
       boolean slow = cluster.has(SimFeature.SLOW_SCRIPTS) && !cluster.node(store.id()).slowScriptsEnded()
           && cluster.node(store.id()).frontRandom().nextInt(SLOW_EVERY) == 0;
+      store.cpu().spend(CpuCost.OPERATION, 1);
       if (slow) store.acts(SimFeature.SLOW_SCRIPTS);
       coordinator.run(mutation.member(slow ? new SlowOperation(operation) : operation), failure -> {
         store.trace(
@@ -409,6 +420,7 @@ final class SimProbe implements CoreProbe {
     }
 
     private void takeOverNow(Handover handover, Consumer<RegionFailure> end) {
+      store.cpu().spend(CpuCost.OPERATION, handover.members().size());
       coordinator.takeOver(handover, failure -> {
         store.trace(handover.endedCount() > 0 ? "has coordinated for another node" : "hands an operation back",
             handover.endedCount(), handover.members().size());

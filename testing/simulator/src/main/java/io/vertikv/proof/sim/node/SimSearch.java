@@ -47,7 +47,7 @@ public final class SimSearch {
     int microsMax = store.cluster().isCalm() ? Math.min(workerMicrosMax, HEALED_WORKER_MICROS_MAX) : workerMicrosMax;
     long delayNanos = random.nextLong(microsMax * SimScheduler.MICRO) + node.ailments().processorWaitNanos();
     tasks++;
-    store.cluster().time().after(delayNanos + extraNanos, () -> node.ailments().access(false, () -> {
+    store.cluster().time().after(delayNanos + extraNanos, () -> node.runOnWorker(() -> {
       tasks--;
       if (!dead) store.engine().countSnapshotsOf(task);
     }));

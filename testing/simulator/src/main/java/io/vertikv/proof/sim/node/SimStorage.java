@@ -60,6 +60,8 @@ final class SimStorage implements StoreStorage {
   /** How long the log's next step waits for a processor, and the sum of such waits within syncs. */
   private long stepProcessorWaitNanos;
   private long syncProcessorWaitNanos;
+  /** The count of the log device at the last sync that the disk has queued. */
+  private long syncedBytes;
   private LogSink sink;
   private final Map<Loop, ApplyWorker> applies = new HashMap<>();
   private boolean dead;
@@ -72,10 +74,11 @@ final class SimStorage implements StoreStorage {
     this.loop = loop;
     this.failed = failed;
     log = open(cluster.mutation().device(node.device()), cluster.profile().log(), cluster.mutation());
+    syncedBytes = node.device().writtenBytes();
     clientWorkers = new ClientWorkers(new ColdReads(engine, workers(), READ_DEPTH, loop::nanoTime), workers(),
         workers());
     keeper = new SimLogKeeper(node.id(), cluster, engine, log, workers());
-    wideScripts = new SimBlockingWorkers(cluster.time(), node.frontRandom(),
+    wideScripts = new SimBlockingWorkers(cluster.time(), node.cpu(), node.frontRandom(),
         what -> cluster.trace().note(node.id(), what, 0, 0));
   }
 
@@ -125,23 +128,42 @@ final class SimStorage implements StoreStorage {
   }
 
   private SerialWorker.Factory lanes(boolean ofLog) {
-    SimAilments machine = node.ailments();
     return (_, work, laneFailed) -> {
+      Executor thread = node.cpu().newThread();
       SimWorker lane = new SimWorker(cluster.time(), work, cluster.mutation() != Mutation.SLEEPING_THREAD_NOT_WOKEN,
-          ofLog ? this::logStepNanos : node::diskNanos,
-          step -> machine.access(ofLog, ofLog ? () -> runLogStep(step) : step), laneFailed);
+          ofLog ? this::logStepNanos : this::applyStepNanos,
+          step -> runStep(thread, ofLog, step), laneFailed);
       lanes.add(lane);
       return lane;
     };
   }
 
-  private long logStepNanos() {
-    stepProcessorWaitNanos = node.ailments().processorWaitNanos();
-    return node.diskNanos() + node.ailments().logDelayNanos();
+  private void runStep(Executor thread, boolean ofLog, Runnable step) {
+    long dueNanos = cluster.time().nowNanos();
+    thread.execute(() -> {
+      long coreWaitNanos = cluster.time().nowNanos() - dueNanos;
+      node.ailments().access(ofLog, ofLog ? () -> runLogStep(step, coreWaitNanos) : step);
+    });
   }
 
-  private void runLogStep(Runnable step) {
-    long waitNanos = stepProcessorWaitNanos;
+  private long applyStepNanos() { return node.diskNanos() + node.disk().engineWaitNanos(); }
+
+  private long logStepNanos() {
+    stepProcessorWaitNanos = node.ailments().processorWaitNanos();
+    return node.diskNanos() + node.ailments().logDelayNanos() + (log.unsynced() ? queueSync() : 0);
+  }
+
+  /** The step after a write syncs and acknowledges it, so that step waits for the disk. */
+  private long queueSync() {
+    long bytes = node.device().writtenBytes() - syncedBytes;
+    syncedBytes += bytes;
+    node.cpu().spend(CpuCost.LOG_SYNC, 1);
+    node.cpu().spend(CpuCost.BYTE, bytes);
+    return node.disk().sync(bytes);
+  }
+
+  private void runLogStep(Runnable step, long coreWaitNanos) {
+    long waitNanos = stepProcessorWaitNanos + coreWaitNanos;
     long syncNanos = writer.progress().syncNanos();
     step.run();
     syncProcessorWaitNanos += Math.min(waitNanos, writer.progress().syncNanos() - syncNanos);
@@ -171,7 +193,7 @@ final class SimStorage implements StoreStorage {
 
   @Override
   public Executor workers() {
-    return task -> cluster.time().after(node.diskNanos(), () -> node.ailments().access(false, () -> {
+    return task -> cluster.time().after(node.diskNanos(), () -> node.runOnWorker(() -> {
       if (!dead) task.run();
     }));
   }

@@ -34,6 +34,7 @@ import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.codec.MessageCodec;
 import io.vertikv.store.rpc.link.PeerAuthentication;
 import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.store.version.NodeVersion;
@@ -80,7 +81,7 @@ public final class SimStore {
   private final List<SimLoop> loops = new ArrayList<>();
   /** The home loop. */
   private final SimLoop loop;
-  /** With the timestamp loop, which no fault blocks alone. */
+  /** With the loop of timestamps and that of the front end, which no fault blocks alone. */
   private final List<SimLoop> allLoops = new ArrayList<>();
   /** Null on a single node, and if the run has no placement. */
   private final SimTimestampLink timestampLink;
@@ -114,10 +115,11 @@ public final class SimStore {
         ? null
         : timestampLink(newLoop(random));
     trace("has " + loops.size() + " loops", 0, 0);
+    if (node.cpu().isFinite()) acts(SimFeature.FINITE_HARDWARE);
     loop = loops.getFirst();
     background = new PlacementLoop(loop, cluster.profile().backgroundSpeed());
     storage = new SimStorage(node, cluster, engine, loop, this::fail);
-    front = cluster.profile().front() ? new SimFront(this, cluster, this::fail) : null;
+    front = cluster.profile().front() ? new SimFront(this, cluster, frontLoops()) : null;
     transfers = new SimTransfers(this, node);
     probe = new SimProbe(this, cluster);
     core = new NodeCore(new NodePorts(membership(), cluster.programs().version(id()), storage, new Links(),
@@ -138,9 +140,14 @@ public final class SimStore {
     return loops.size() % 2 == 0 ? 2 : 1;
   }
 
+  /** With a finite processor, clients compete with the regions for the same loops, as on a server. */
+  private List<SimLoop> frontLoops() {
+    return node.cpu().isFinite() ? loops : List.of(newLoop(node.frontRandom()));
+  }
+
   private SimLoop newLoop(RandomGenerator random) {
     SimLoop each = new SimLoop(cluster.time(), node.clock(), random, this::fail);
-    each.runOn(node.ailments());
+    each.runOn(node.ailments(), node.cpu());
     each.reportTo(cluster, node);
     each.useClock(wallClock);
     allLoops.add(each);
@@ -258,6 +265,13 @@ public final class SimStore {
 
   public SimLoop loop() { return loop; }
 
+  /** The processor time that the loops of the regions have used, on average. */
+  public long meanLoopBusyNanos() {
+    return loops.stream().mapToLong(SimLoop::busyNanos).sum() / loops.size();
+  }
+
+  SimCpu cpu() { return node.cpu(); }
+
   public SimEngine engine() { return engine; }
 
   /** What the engine holds, for who must not warm anything by looking. */
@@ -295,10 +309,11 @@ public final class SimStore {
   void received(long fromStore, List<GroupMessage> messages) {
     Map<Integer, List<GroupMessage>> byLoop = messages.stream().collect(
         Collectors.groupingBy(message -> core.loops().loopOfGroup(message.group()), TreeMap::new, Collectors.toList()));
-    byLoop.forEach((index, its) -> deliver(index, mailbox -> {
-      for (GroupMessage message : its) touch(message.group());
-      mailbox.received(fromStore, its);
-    }));
+    byLoop.forEach((index, its) -> loops.get(index).receive(its.size(),
+        its.stream().mapToLong(MessageCodec::sizeBytes).sum(), () -> {
+          for (GroupMessage message : its) touch(message.group());
+          core.mailbox(index).received(fromStore, its);
+        }));
   }
 
   void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
@@ -310,7 +325,7 @@ public final class SimStore {
     if (RequestKind.of(payload) == RequestKind.SNAPSHOT) transfers.asked(fromStore, payload);
     int index = core.loops().loopOfRequest(payload);
     Consumer<byte[]> counted = unanswered.add(loops.get(index), fromStore, answer);
-    deliver(index, mailbox -> mailbox.asked(fromStore, payload, counted));
+    loops.get(index).receive(1, payload.length, () -> core.mailbox(index).asked(fromStore, payload, counted));
     if (blocked != null) blocked.asked(loops.get(index), fromStore);
   }
 
@@ -333,7 +348,7 @@ public final class SimStore {
   }
 
   private void deliver(int index, Consumer<Mailbox> delivery) {
-    loops.get(index).execute(() -> delivery.accept(core.mailbox(index)));
+    loops.get(index).executeRead(() -> delivery.accept(core.mailbox(index)));
   }
 
   private void deliverToAll(Consumer<Mailbox> delivery) {
@@ -369,8 +384,7 @@ public final class SimStore {
 
   /** Every loop's connection to the store has ended: its requests fail, and its mailbox is told. */
   public void connectionsBroke(long store) {
-    for (SimLoop each : allLoops) each.execute(() -> transports.get(each).close(store));
-    if (front != null) front.loop().execute(() -> front.transport().close(store));
+    for (SimLoop each : allLoops) each.executeRead(() -> transports.get(each).close(store));
     disconnected(store);
   }
 
@@ -398,7 +412,6 @@ public final class SimStore {
   public void pause(long nanos) {
     runsSinceNanos = cluster.time().nowNanos() + nanos;
     allLoops.forEach(each -> each.pause(nanos));
-    if (front != null) front.loop().pause(nanos);
   }
 
   /** It has not stood still since then, or will not. */
@@ -471,7 +484,7 @@ public final class SimStore {
     @Override
     public Transport transport(Loop at) {
       if (at instanceof PlacementLoop paced) return paced.over(transport(paced.loop()));
-      return cluster.mutation().links(transports.containsKey(at) ? transports.get(at) : front.transport(), at);
+      return cluster.mutation().links(transports.get(at), at);
     }
 
     @Override

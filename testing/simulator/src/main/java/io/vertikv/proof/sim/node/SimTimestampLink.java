@@ -22,7 +22,7 @@ final class SimTimestampLink implements TimestampLink {
   }
 
   void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
-    loop.execute(() -> handler.asked(fromStore, payload, answer));
+    loop.receive(1, payload.length, () -> handler.asked(fromStore, payload, answer));
   }
 
   @Override

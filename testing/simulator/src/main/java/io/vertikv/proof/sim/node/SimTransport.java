@@ -60,6 +60,7 @@ final class SimTransport implements Transport {
     loop.expectInLoop();
     queued.forEach((store, messages) -> {
       ByteBuf frame = encode(messages);
+      loop.cpu().spendOnSocket(CpuCost.SOCKET_WRITE, messages.size(), frame.writerIndex());
       network.send(self, store, () -> {
         SimStore there = stores.apply(store);
         if (there == null) return;
@@ -90,6 +91,7 @@ final class SimTransport implements Transport {
     }
     Connection connection = connections.computeIfAbsent(store, absent -> new Connection(store));
     connection.carry(pending);
+    loop.cpu().spendOnSocket(CpuCost.SOCKET_WRITE, 1, payload.length);
     SimStore life = stores.apply(store);
     connection.send(self, store, () -> {
       SimStore there = stores.apply(store);
@@ -97,10 +99,13 @@ final class SimTransport implements Transport {
       if (there == null || there != life) return;
       TrafficKind kind = TrafficKind.ofRequest(payload);
       costs.arrived(kind, payload.length);
-      there.asked(self, payload, answer -> connection.send(store, self, () -> {
-        costs.arrived(kind, answer.length);
-        loop.execute(() -> pending.answer(answer));
-      }));
+      there.asked(self, payload, answer -> {
+        there.cpu().spendOnSocket(CpuCost.SOCKET_WRITE, 1, answer.length);
+        connection.send(store, self, () -> {
+          costs.arrived(kind, answer.length);
+          loop.receive(1, answer.length, () -> pending.answer(answer));
+        });
+      });
     });
   }
 

@@ -4,7 +4,7 @@ import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.report.Traffic;
 import java.util.OptionalInt;
 
-/** Simulated work takes no time, so the stores report a drawn load of their loops. Each store bears the share of the regions that it leads. */
+/** The clients of a run seldom overload a store, so at times the stores report a drawn load of their loops. Each store bears the share of the regions that it leads. */
 public final class SimUsage {
   private final SimCluster cluster;
   private OptionalInt fixedPermille = OptionalInt.empty();

@@ -304,6 +304,12 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
 
   public int tickMillis() { return TICK_MILLIS; }
 
+  public Hardware hardware() {
+    return has(SimFeature.FINITE_HARDWARE)
+        ? Hardware.draw(swarm.generator(SimFeature.FINITE_HARDWARE))
+        : Hardware.UNLIMITED;
+  }
+
   /** The number of loops for a store that starts. */
   public int drawLoops(RandomGenerator random) {
     return isPlain() ? 1 : 1 + random.nextInt(swarm.isCopySite() ? COPY_SITE_LOOPS_MAX : LOOPS_MAX);

@@ -142,6 +142,8 @@ public enum SimFeature {
   SLOW_DISKS(Kind.FAULT, 50),
   /** Engines ask for a lower write rate at times, as when their compactions are behind. */
   PACED_WRITES(Kind.FAULT, 5),
+  /** Work takes time on a few cores, the disk has a bandwidth, and clients share the loops with the regions. */
+  FINITE_HARDWARE(Kind.FAULT, 15),
   COLD_READS(Kind.FAULT, 50),
   SYNC_FAILURES(Kind.FAULT, 50),
   WRITE_FAILURES(Kind.FAULT, 50),
@@ -190,7 +192,7 @@ public enum SimFeature {
       CLOCK_STEPS, SNAPSHOT_FILES, JOINT_COMMITS);
 
   /** A run that looks for one thing, or is asked for any feature, has these only if they are named. */
-  static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES);
+  static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES, FINITE_HARDWARE);
 
   /** What relies on three copies, or three clocks, from the first moment. */
   public static final List<SimFeature> NEED_FOUNDERS = List.of(UPGRADE, GATEWAY, REPLICA_LOWERING, BIT_FLIPS,

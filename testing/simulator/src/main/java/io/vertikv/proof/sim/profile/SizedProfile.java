@@ -28,14 +28,21 @@ public final class SizedProfile extends FaultProfile {
   private static final int CLIENT_PATIENCE_MILLIS = 10_000;
 
   private final RouteConfig route;
+  private final Hardware hardware;
 
-  public SizedProfile(SimRandom random, ClusterSize size) { this(random, size, RouteConfig.defaults()); }
+  public SizedProfile(SimRandom random, ClusterSize size) {
+    this(random, size, RouteConfig.defaults(), Hardware.UNLIMITED);
+  }
 
-  public SizedProfile(SimRandom random, ClusterSize size, RouteConfig route) {
+  public SizedProfile(SimRandom random, ClusterSize size, RouteConfig route, Hardware hardware) {
     super(random, new Swarm(random, Focus.SIZED, Set.of(), EnumSet.allOf(SimFeature.class), true), Focus.SIZED,
         Optional.of(size));
     this.route = route;
+    this.hardware = hardware;
   }
+
+  @Override
+  public Hardware hardware() { return hardware; }
 
   @Override
   public int backgroundSpeed() { return 1; }

@@ -1,0 +1,99 @@
+package io.vertikv.proof.sim.crowd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.sim.crowd.Crowd.Leaders;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.profile.Hardware;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("slow")
+class CrowdTest {
+  private static final int REGIONS = 16;
+  /** On a processor that is so much slower, a client is as much load as so many clients are for a server. */
+  private static final int SLOWDOWN = 10;
+  private static final int FEW = 12;
+  private static final int MANY = 300;
+  private static final long DISK_BYTES_PER_SECOND = 200 << 20;
+  private static final long SYNC_NANOS = 500 * SimScheduler.MICRO;
+  private static final long WARM_UP_MILLIS = 400;
+  private static final long MEASURED_MILLIS = 800;
+  private static final Hardware USUAL = processor(2, SLOWDOWN);
+
+  private static Hardware processor(int cores, int slowdown) {
+    return new Hardware(cores, slowdown, DISK_BYTES_PER_SECOND, SYNC_NANOS);
+  }
+
+  private static CrowdFigures measure(Hardware hardware, Leaders leaders, CrowdLoad load, int clients) {
+    try (Crowd crowd = new Crowd(hardware, REGIONS, leaders)) {
+      crowd.join(load, clients);
+      crowd.run(WARM_UP_MILLIS);
+      return crowd.run(MEASURED_MILLIS);
+    }
+  }
+
+  private static void assertRatio(double least, double most, CrowdFigures figures, CrowdFigures base) {
+    double ratio = figures.servedPerSecond() / base.servedPerSecond();
+    assertTrue(ratio >= least && ratio <= most, () -> ratio + " is the ratio of\n" + figures + "\n" + base);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void twiceTheClientsOfASaturatedClusterGetAboutAsManySetsServed(Leaders leaders) {
+    CrowdFigures many = measure(USUAL, leaders, CrowdLoad.SETS, MANY);
+    CrowdFigures more = measure(USUAL, leaders, CrowdLoad.SETS, 2 * MANY);
+    assertRatio(0.9, 1.3, more, many);
+    assertTrue(more.busiestShare() > 0.7 && more.busiestShare() <= 1, more::toString);
+    assertEquals(Map.of(), more.errors());
+    assertEquals(0, more.leaderChanges());
+  }
+
+  @Test
+  void twiceTheProcessorServesAboutTwiceAsMuch() {
+    CrowdFigures base = measure(processor(1, SLOWDOWN), Leaders.GATHERED, CrowdLoad.SETS, MANY);
+    assertRatio(1.7, 2.3, measure(processor(1, SLOWDOWN / 2), Leaders.GATHERED, CrowdLoad.SETS, MANY), base);
+    assertRatio(1.5, 2.3, measure(processor(2, SLOWDOWN), Leaders.GATHERED, CrowdLoad.SETS, MANY), base);
+  }
+
+  @Test
+  void twiceTheBandwidthOfASaturatedDiskServesAboutTwiceAsMuch() {
+    assertRatio(1.7, 2.3, measure(new Hardware(2, 1, 2 << 20, SYNC_NANOS), Leaders.GATHERED, CrowdLoad.SETS, MANY),
+        measure(new Hardware(2, 1, 1 << 20, SYNC_NANOS), Leaders.GATHERED, CrowdLoad.SETS, MANY));
+  }
+
+  @Test
+  void theModestClientIsFastAgainWithinASecondOfTheCrowdsEnd() {
+    try (Crowd crowd = new Crowd(USUAL, REGIONS, Leaders.SPREAD)) {
+      double beforeMillis = crowd.run(MEASURED_MILLIS).modestSets().maxMillis();
+      crowd.join(CrowdLoad.PIPELINED_SETS, MANY);
+      assertTrue(crowd.run(MEASURED_MILLIS).servedPerSecond() > 0);
+      crowd.leave();
+      crowd.run(1_000);
+      CrowdFigures after = crowd.run(MEASURED_MILLIS);
+      assertTrue(after.modestSets().maxMillis() < 2 * beforeMillis, () -> beforeMillis + " ms before, and then " + after);
+    }
+  }
+
+  @Test
+  void theFiguresShowAStoreThatCrashes() {
+    try (Crowd crowd = new Crowd(USUAL, REGIONS, Leaders.SPREAD)) {
+      crowd.join(CrowdLoad.SETS, FEW);
+      crowd.run(WARM_UP_MILLIS);
+      crowd.cluster().crash(crowd.cluster().node(2), false);
+      CrowdFigures figures = crowd.run(3_000);
+      assertTrue(figures.leaderChanges() >= REGIONS / 3, figures::toString);
+      assertTrue(figures.errors().containsKey("DISCONNECTED"), figures::toString);
+    }
+  }
+
+  @Test
+  void aCrowdDoesTheSameAgain() {
+    assertEquals(measure(USUAL, Leaders.SPREAD, CrowdLoad.HOT_SCRIPTS, FEW),
+        measure(USUAL, Leaders.SPREAD, CrowdLoad.HOT_SCRIPTS, FEW));
+  }
+}
