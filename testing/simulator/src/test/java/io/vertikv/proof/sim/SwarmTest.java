@@ -26,7 +26,7 @@ class SwarmTest {
 
   @Test
   void rareFeaturesAreDrawnOnlyByRunsThatAskForNothing() {
-    Set<SimFeature> rare = Set.of(SimFeature.SNAPSHOT_FILES, SimFeature.PACED_WRITES);
+    Set<SimFeature> rare = Set.of(SimFeature.SNAPSHOT_FILES, SimFeature.PACED_WRITES, SimFeature.FINITE_HARDWARE);
     Set<SimFeature> ofFreeRuns = new HashSet<>();
     for (long seed = 1; seed <= 100; seed++) {
       ofFreeRuns.addAll(drawn(SimPlan.of(seed)));

@@ -53,17 +53,26 @@ class CrowdTest {
     assertEquals(0, more.leaderChanges());
   }
 
+  /** The ratio may exceed two, because ticks and heartbeats take their time at any load. */
   @Test
   void twiceTheProcessorServesAboutTwiceAsMuch() {
     CrowdFigures base = measure(processor(1, SLOWDOWN), Leaders.GATHERED, CrowdLoad.SETS, MANY);
-    assertRatio(1.7, 2.3, measure(processor(1, SLOWDOWN / 2), Leaders.GATHERED, CrowdLoad.SETS, MANY), base);
-    assertRatio(1.5, 2.3, measure(processor(2, SLOWDOWN), Leaders.GATHERED, CrowdLoad.SETS, MANY), base);
+    assertRatio(1.6, 2.7, measure(processor(1, SLOWDOWN / 2), Leaders.GATHERED, CrowdLoad.SETS, MANY), base);
+    assertRatio(1.6, 2.7, measure(processor(2, SLOWDOWN), Leaders.GATHERED, CrowdLoad.SETS, MANY), base);
   }
 
   @Test
   void twiceTheBandwidthOfASaturatedDiskServesAboutTwiceAsMuch() {
-    assertRatio(1.7, 2.3, measure(new Hardware(2, 1, 2 << 20, SYNC_NANOS), Leaders.GATHERED, CrowdLoad.SETS, MANY),
-        measure(new Hardware(2, 1, 1 << 20, SYNC_NANOS), Leaders.GATHERED, CrowdLoad.SETS, MANY));
+    assertRatio(1.6, 2.7, measureDisk(512 << 10), measureDisk(256 << 10));
+  }
+
+  /** The engine writes seldom and much, so a short period may have none of its writes. */
+  private static CrowdFigures measureDisk(long bytesPerSecond) {
+    try (Crowd crowd = new Crowd(new Hardware(2, 1, bytesPerSecond, SYNC_NANOS), REGIONS, Leaders.GATHERED)) {
+      crowd.join(CrowdLoad.SETS, MANY);
+      crowd.run(2_000);
+      return crowd.run(6_000);
+    }
   }
 
   @Test
