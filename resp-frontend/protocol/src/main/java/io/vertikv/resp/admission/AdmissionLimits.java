@@ -5,10 +5,10 @@ package io.vertikv.resp.admission;
  *
  * @param queueMillis how long commands may wait for each other inside the cluster; 0: all commands are admitted at once
  * @param bytesMin the smallest window. It is added to each window, so that the loops of a cluster get equal shares
- * @param bytesAtRest the window while nothing has shown that the cluster is at its limit
+ * @param bytesAtRest the window while nothing has shown that the cluster is at its limit. Distance and slow disks enlarge it
  */
 public record AdmissionLimits(long queueMillis, long bytesMin, long bytesAtRest) {
-  public static final AdmissionLimits DEFAULT = new AdmissionLimits(60, 32 << 10, 1 << 20);
+  public static final AdmissionLimits DEFAULT = new AdmissionLimits(60, 32 << 10, 256 << 10);
 
   public AdmissionLimits {
     if (queueMillis < 0 || bytesMin < 1 || bytesAtRest < bytesMin)

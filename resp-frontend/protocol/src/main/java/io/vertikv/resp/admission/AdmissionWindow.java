@@ -43,9 +43,9 @@ final class AdmissionWindow {
   AdmissionWindow(Supplier<AdmissionLimits> limits, LongSupplier replicationMillis, long nowNanos) {
     this.limits = limits;
     this.replicationMillis = replicationMillis;
-    bytesMax = limits.get().bytesAtRest();
     periodStartNanos = nowNanos;
     beginPeriod(nowNanos);
+    bytesMax = bytesAtRest();
   }
 
   boolean hasRoom() { return bytes + previousBytes < bytesMax; }
@@ -102,7 +102,13 @@ final class AdmissionWindow {
     boolean wereSlow = 2 * finishedNanos > finishedCommands * targetNanos;
     if (wereSlow && (hasRefused || bytes + previousBytes > inTargetTime)) return inTargetTime;
     long doubled = bytesMax << Math.min(elapsedNanos / periodNanos, DOUBLINGS_MAX);
-    return Math.max(inTargetTime, Math.min(doubled, limits.get().bytesAtRest()));
+    return Math.max(inTargetTime, Math.min(doubled, bytesAtRest()));
+  }
+
+  /** The size grows with the target, so that a long pipeline to distant replicas needs no further round trips. */
+  private long bytesAtRest() {
+    long queueMillis = Math.max(1, limits.get().queueMillis());
+    return limits.get().bytesAtRest() * (queueMillis + replicationMillis.getAsLong()) / queueMillis;
   }
 
   private void beginPeriod(long nowNanos) {

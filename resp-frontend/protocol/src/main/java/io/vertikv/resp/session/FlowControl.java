@@ -42,6 +42,8 @@ public final class FlowControl {
   private long waitBytes;
   /** A command that has had to wait for its user's limits or for admission, and is the next to run; null: none. */
   private Args delayed;
+  /** What that command keeps in memory if it waits for admission; otherwise 0. */
+  private long unadmittedBytes;
   private int holds;
   private boolean full;
   private boolean reading = true;
@@ -105,11 +107,11 @@ public final class FlowControl {
     if (proceeding) return;
     proceeding = true;
     try {
-      while (holds == 0 && !session.isClosing() && !session.isClosed() && hasRoom()) {
+      while (holds == 0 && !session.isClosing() && !session.isClosed() && (awaitsAdmission() || hasRoom())) {
         Throttle throttle = delayed == null ? session.login().throttle() : null;
         Args args = delayed != null ? delayed : decoder.next(session.db());
         delayed = null;
-        if (throttle != null && !throttle.admits(args) || args != null && !session.admission().admits(args)) {
+        if (throttle != null && !throttle.admits(args) || args != null && !isAdmitted(args)) {
           delayed = args;
           break;
         }
@@ -125,6 +127,19 @@ public final class FlowControl {
     }
     adjustReading();
     count();
+  }
+
+  /** A command that waits counts as outstanding, and not as input: it ends without its client, so it stops sockets instead of causing BUSY. */
+  private boolean isAdmitted(Args args) {
+    boolean admitted = session.admission().admits(args);
+    countUnadmitted(admitted ? 0 : Math.max(args.totalBytes(), decoder.heldBytes() - limits.inputBytesMax()));
+    return admitted;
+  }
+
+  private void countUnadmitted(long bytes) {
+    long change = bytes - unadmittedBytes;
+    unadmittedBytes = bytes;
+    if (change != 0) outstanding(change);
   }
 
   private boolean hasRoom() {
@@ -171,7 +186,9 @@ public final class FlowControl {
   /** Ends the hold of the {@link Throttle} or the {@link SessionAdmission}; the caller proceeds. */
   void endDelay() { holds--; }
 
-  boolean isDelayed() { return delayed != null; }
+  boolean awaitsUserLimits() { return delayed != null && !awaitsAdmission(); }
+
+  boolean awaitsAdmission() { return unadmittedBytes > 0; }
 
   boolean isHeld() { return holds > 0; }
 
@@ -201,6 +218,7 @@ public final class FlowControl {
 
   /** Tells the loop's load what this client has begun and not ended. */
   public void count() {
+    if (session.isClosed()) countUnadmitted(0);
     long bytes = session.isClosed()
         ? 0
         : Math.max(0, heldBytes() - limits.inputBytesMax()) + session.state().bytes() + postponed.bytes()
@@ -211,7 +229,8 @@ public final class FlowControl {
   }
 
   private long heldBytes() {
-    return delayed == null ? decoder.heldBytes() : Math.max(decoder.heldBytes(), delayed.totalBytes());
+    if (delayed == null) return decoder.heldBytes();
+    return awaitsAdmission() ? 0 : Math.max(decoder.heldBytes(), delayed.totalBytes());
   }
 
   /** True: other clients hold so much that this one may not add to its block or transaction. */

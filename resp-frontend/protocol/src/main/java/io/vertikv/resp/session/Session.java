@@ -535,10 +535,10 @@ public final class Session implements ReplicaConnection.Link {
     gone = true;
     stopListening();
     delivery.mute();
-    boolean ranAll = pausedArgs == null && !admission.isWaiting() && intake.decoder().pendingBytes() == 0
+    boolean ranAll = pausedArgs == null && !intake.awaitsAdmission() && intake.decoder().pendingBytes() == 0
         && (confirmations == null || !confirmations.hasDeferred())
         && (publishWait == null || !publishWait.isWaiting());
-    if (closing || ranAll || isBlocked() || intake.isDelayed() && !admission.isWaiting()) end();
+    if (closing || ranAll || isBlocked() || intake.awaitsUserLimits()) end();
     else drain();
     admission.dropIfGone();
   }

@@ -63,9 +63,17 @@ final class SessionAdmission {
     return placeOf(route);
   }
 
+  /** After a defect the command has no reply, and later replies would answer the wrong commands. The loop logs the defect. */
   private void takeTurn() {
     endWait();
-    session.turnCame();
+    try {
+      session.turnCame();
+    } catch (RuntimeException defect) {
+      session.loop().execute(() -> {
+        throw defect;
+      });
+      session.close(CloseReason.DEFECT);
+    }
   }
 
   private void endWait() {
@@ -74,8 +82,6 @@ final class SessionAdmission {
     statistics.admissionWaits++;
     statistics.admissionWaitNanos += session.frontLoop().turn().nowNanos() - waitsSinceNanos;
   }
-
-  boolean isWaiting() { return waiting != null; }
 
   /** Under overload, the commands of a client that has given up would delay the clients that are still there, and its own next attempt. */
   void dropIfGone() {

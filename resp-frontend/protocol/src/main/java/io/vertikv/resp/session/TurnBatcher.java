@@ -84,6 +84,7 @@ final class TurnBatcher implements Runnable, AdmissionQueue.Turns {
     try {
       admitWaiting.run();
     } finally {
+      // Otherwise no later turn would be scheduled.
       scheduled = false;
       clockRead = false;
     }

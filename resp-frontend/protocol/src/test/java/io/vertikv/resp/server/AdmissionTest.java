@@ -11,10 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Connections at a window that one command fills. The target is so long that no command leaves the window by its age. */
-@Timeout(20)
+@Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AdmissionTest {
   private static final long HOUR_MILLIS = 3_600_000;
   private static final int COMMANDS = 100;
+  private static final String LARGE_VALUE = "v".repeat(1 << 20);
 
   private static TestServer start(long queueMillis) {
     Limits limits = Limits.defaults().withAdmission(new AdmissionLimits(queueMillis, 1, 1));
@@ -103,6 +104,23 @@ class AdmissionTest {
   }
 
   @Test
+  void largeCommandsThatWaitAreNoUnfinishedInput() {
+    try (TestServer server = start(HOUR_MILLIS); Wire first = server.connect(); Wire second = server.connect()) {
+      server.region().hold(true);
+      first.command("SET", "k", "v").command("SET", "k", LARGE_VALUE);
+      awaitWaiting(server, 1);
+      second.command("SET", "k", LARGE_VALUE);
+      awaitWaiting(server, 2);
+      while (server.usedBytes("pipelines") < 2L * LARGE_VALUE.length() || server.usedBytes("input") > 0) Thread.yield();
+      server.region().hold(false);
+
+      assertEquals(List.of("OK", "OK"), first.replies(2));
+      assertEquals("OK", second.reply());
+      assertEquals(0, server.usedBytes("pipelines"));
+    }
+  }
+
+  @Test
   void aKilledConnectionLeavesTheQueue() {
     try (TestServer server = start(HOUR_MILLIS); Wire writer = server.connect(); Wire operator = server.connect()) {
       server.region().hold(true);
@@ -114,6 +132,7 @@ class AdmissionTest {
       server.region().hold(false);
 
       assertEquals("(integer) 2", operator.ask("INCR", "n"));
+      assertEquals(0, server.usedBytes("pipelines"));
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
 public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, long inlineBytes,
     long unauthenticatedBulkBytes, int unauthenticatedMultibulkCount, int pipelineCommands, long pipelineBytes,
     long outputBytes, long pipelinesBytes, long inputsBytes, long repliesBytes, long searchMillisMax,
-    long queueMillis,    Subscribers subscribers) {
+    long queueMillis, Subscribers subscribers) {
   /** How far one subscriber may be behind, and all together. */
   public record Subscribers(long outputBytes, long softOutputBytes, long softMillis, long totalOutputBytes) {}
 

@@ -26,7 +26,8 @@ class SwarmTest {
 
   @Test
   void rareFeaturesAreDrawnOnlyByRunsThatAskForNothing() {
-    Set<SimFeature> rare = Set.of(SimFeature.SNAPSHOT_FILES, SimFeature.PACED_WRITES, SimFeature.FINITE_HARDWARE);
+    Set<SimFeature> rare = Set.of(SimFeature.SNAPSHOT_FILES, SimFeature.PACED_WRITES, SimFeature.FINITE_HARDWARE,
+        SimFeature.TIGHT_ADMISSION);
     Set<SimFeature> ofFreeRuns = new HashSet<>();
     for (long seed = 1; seed <= 100; seed++) {
       ofFreeRuns.addAll(drawn(SimPlan.of(seed)));

@@ -210,8 +210,7 @@ final class BatchScheduler {
     if (lineup.claim == null) return false;
     for (Bytes unit : member.units()) {
       Claim other = home.claims().byUnit.get(unit);
-      if (other != null && other != lineup.claim && other.isRunning() && !other.isStale(home.loop().nanoTime()))
-        return true;
+      if (other != null && other != lineup.claim && other.keepsOut(home, home.loop().nanoTime())) return true;
     }
     return false;
   }
@@ -245,10 +244,9 @@ final class BatchScheduler {
       Claim other = home.claims().byUnit.get(unit);
       if (other == null || other == own) continue;
       boolean here = other.owner == home;
-      // A committed batch keeps the next writers on its loop, where its rows are.
-      if (!other.isRunning() && (here || own == null) || other.isStale(home.loop().nanoTime())) continue;
+      if (!other.keepsOut(home, home.loop().nanoTime()) || own == null && !other.isRunning()) continue;
       // Behind a late unit the line may not move, and a follower has no deadline yet.
-      boolean stillInLine = here && lineup.lateUnit == null && unit.equals(pipeline.awaited);
+      boolean stillInLine = here && lineup.lateUnit == null && unit.equals(pipeline.awaited) && !other.hasTakenOver();
       if (!stillInLine && ++pipeline.detours > DETOURS_MAX)
         return own != null && lineup.lateUnit == null && overdue.add(pipeline);
       pipeline.awaited = unit;

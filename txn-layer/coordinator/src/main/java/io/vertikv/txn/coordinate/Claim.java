@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The units of one batch in {@link UnitClaims}, from its start until the regions have released them. Other loops read only {@link #owner},
- * {@link #isRunning} and {@link #isStale}.
+ * the number, and whether the batch is running or stale.
  */
 final class Claim {
   /** A unit as the committed batch has left it. */
@@ -39,6 +39,7 @@ final class Claim {
   /** Each tells a batch that has taken units over from this one. */
   private final List<Runnable> successors = new ArrayList<>(0);
   private Map<Bytes, Held> held = Map.of();
+  private boolean tookOver;
   private volatile boolean running = true;
 
   Claim(Coordinator owner) {
@@ -52,6 +53,16 @@ final class Claim {
   boolean isRunning() { return running; }
 
   boolean isStale(long nowNanos) { return nowNanos - sinceNanos > staleNanos; }
+
+  /** Whether a batch of that coordinator must leave this claim's units alone. A committed batch keeps the next writers on its loop, where its rows are. */
+  boolean keepsOut(Coordinator other, long nowNanos) {
+    return (running || other != owner) && !isStale(nowNanos);
+  }
+
+  /** True if the batch has passed the followers of other batches. */
+  boolean hasTakenOver() {
+    return tookOver;
+  }
 
   /** Does nothing if another batch is using the unit. */
   void take(Bytes unit) {
@@ -69,8 +80,9 @@ final class Claim {
   /** Takes the unit also from an earlier batch that is using it. This batch must then begin {@link #afterEarlierBatches}. */
   void takeOver(Bytes unit) {
     Claim other = table.get(unit);
-    boolean isInUse = other != null && other.number < number && other.running && !other.isStale(sinceNanos);
-    if (!isInUse || !table.replace(unit, other, this)) return;
+    if (other == null || other.number >= number || !other.keepsOut(owner, sinceNanos)) return;
+    if (!table.replace(unit, other, this)) return;
+    tookOver = true;
     awaited.add(other);
     if (other.owner == owner) predecessors.put(unit, other);
     units.add(unit);
@@ -136,6 +148,7 @@ final class Claim {
     running = false;
     for (Bytes unit : units) table.remove(unit, this);
     units.clear();
+    predecessors.clear();
     held = Map.of();
   }
 }

@@ -36,6 +36,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.SYNC_FAILURES;
 import io.vertikv.proof.sim.kernel.SimRandom;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.raft.RaftConfig;
+import io.vertikv.resp.admission.AdmissionLimits;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.config.CleaningConfig;
 import io.vertikv.store.group.GroupLimits;
@@ -398,12 +399,20 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   public RespConfig resp() {
     RespConfig d = RespConfig.defaults();
     RespConfig usual = new RespConfig(d.host(), d.port(), d.backlog(), DATABASES, d.password(), d.idleSeconds(),
-        d.drainMillis(), d.slowMicros(), d.limits());
+        d.drainMillis(), d.slowMicros(), d.limits().withAdmission(admission()));
     if (!limitsReplies()) return usual;
     RespConfig.Limits l = usual.limits();
     return usual.withLimits(new RespConfig.Limits(l.connectionsMax(), l.bulkBytesMax(), l.argumentsMax(),
         l.inlineBytesMax(), l.requestBytesMax(), l.blockBytesMax(), l.outstandingMax(), l.inputBytesMax(),
-        REPLY_BYTES_MAX, REPLY_BYTES_MAX));
+        REPLY_BYTES_MAX, REPLY_BYTES_MAX).withAdmission(admission()));
+  }
+
+  /** A tight window holds one to four small commands at least, and up to eight times as many at rest. */
+  private AdmissionLimits admission() {
+    if (!has(SimFeature.TIGHT_ADMISSION)) return AdmissionLimits.DEFAULT;
+    RandomGenerator draw = swarm.generator(SimFeature.TIGHT_ADMISSION);
+    long bytesMin = 1 + draw.nextInt(1_024);
+    return new AdmissionLimits(1 + draw.nextInt(20), bytesMin, bytesMin * (1 + draw.nextInt(8)));
   }
 
   public RouteConfig route() {

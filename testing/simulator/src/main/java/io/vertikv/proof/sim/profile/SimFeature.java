@@ -144,6 +144,8 @@ public enum SimFeature {
   PACED_WRITES(Kind.FAULT, 5),
   /** Work takes time on a few cores, the disk has a bandwidth, and clients share the loops with the regions. */
   FINITE_HARDWARE(Kind.FAULT, 15),
+  /** A few commands fill a loop's window of admission, so that connections wait for their turns. */
+  TIGHT_ADMISSION(Kind.FAULT, 20, FRONT_END),
   COLD_READS(Kind.FAULT, 50),
   SYNC_FAILURES(Kind.FAULT, 50),
   WRITE_FAILURES(Kind.FAULT, 50),
@@ -192,7 +194,8 @@ public enum SimFeature {
       CLOCK_STEPS, SNAPSHOT_FILES, JOINT_COMMITS);
 
   /** A run that looks for one thing, or is asked for any feature, has these only if they are named. */
-  static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES, FINITE_HARDWARE);
+  static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES, FINITE_HARDWARE,
+      TIGHT_ADMISSION);
 
   /** What relies on three copies, or three clocks, from the first moment. */
   public static final List<SimFeature> NEED_FOUNDERS = List.of(UPGRADE, GATEWAY, REPLICA_LOWERING, BIT_FLIPS,

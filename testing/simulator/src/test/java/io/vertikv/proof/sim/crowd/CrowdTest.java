@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.sim.crowd.Crowd.Leaders;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.profile.Hardware;
+import io.vertikv.resp.session.stats.Statistics;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
@@ -19,6 +22,8 @@ class CrowdTest {
   private static final int SLOWDOWN = 10;
   private static final int FEW = 12;
   private static final int MANY = 300;
+  private static final int CROWD = 1_500;
+  private static final long SETTLING_MILLIS = 1_500;
   private static final long DISK_BYTES_PER_SECOND = 200 << 20;
   private static final long SYNC_NANOS = 500 * SimScheduler.MICRO;
   private static final long WARM_UP_MILLIS = 400;
@@ -51,6 +56,43 @@ class CrowdTest {
     assertTrue(more.busiestShare() > 0.7 && more.busiestShare() <= 1, more::toString);
     assertEquals(Map.of(), more.errors());
     assertEquals(0, more.leaderChanges());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PIPELINED_SETS, GATHERED", "MSETS, GATHERED", "MSETS, SPREAD", "HOT_SCRIPTS, SPREAD"})
+  void aCrowdGetsAsMuchServedAsFewClientsAndAModestClientDoesNotWaitWithIt(CrowdLoad load, Leaders leaders) {
+    CrowdFigures few = measureSettled(leaders, load, 4 * FEW);
+    CrowdFigures crowded = measureSettled(leaders, load, CROWD);
+    assertRatio(0.8, Double.MAX_VALUE, crowded, few);
+    assertEquals(Map.of(), crowded.errors());
+    assertEquals(0, crowded.leaderChanges());
+    assertTrue(3 * crowded.modestSets().percentileMillis(50) < crowded.crowd().percentileMillis(50), crowded::toString);
+  }
+
+  private static CrowdFigures measureSettled(Leaders leaders, CrowdLoad load, int clients) {
+    try (Crowd crowd = new Crowd(USUAL, REGIONS, leaders)) {
+      crowd.join(load, clients);
+      crowd.run(SETTLING_MILLIS);
+      return crowd.run(MEASURED_MILLIS);
+    }
+  }
+
+  @Test
+  void theWaitingCommandsOfACrowdThatHasGoneAreDropped() {
+    try (Crowd crowd = new Crowd(USUAL, REGIONS, Leaders.GATHERED)) {
+      crowd.join(CrowdLoad.PIPELINED_SETS, CROWD);
+      crowd.run(SETTLING_MILLIS);
+      assertTrue(sum(crowd, front -> front.admission().waiting()) > CROWD / 2);
+      long commandsBefore = sum(crowd, Statistics::commands);
+      crowd.leave();
+      crowd.run(1_000);
+      assertEquals(0, sum(crowd, front -> front.admission().waiting()));
+      assertTrue(sum(crowd, Statistics::commands) - commandsBefore < 2 * CROWD, "most of 16 for each client have run");
+    }
+  }
+
+  private static long sum(Crowd crowd, ToLongFunction<Statistics> figure) {
+    return crowd.cluster().nodes().stream().map(node -> node.store().front().statistics()).mapToLong(figure).sum();
   }
 
   /** The ratio may exceed two, because ticks and heartbeats take their time at any load. */
