@@ -113,6 +113,13 @@ class SimRunTest {
     assertEquals(SimRun.run(plan), SimRun.run(plan));
   }
 
+  @Test
+  @Tag("slow")
+  void finiteHardwareRepeatsToo() {
+    SimPlan plan = SimPlan.of(1, SimFeature.FINITE_HARDWARE, SimFeature.FRONT_END, SimFeature.REGIONS);
+    assertEquals(SimRun.run(plan), SimRun.run(plan));
+  }
+
   /** Few random runs of a cluster stay free of the faults after which the order is not promised. */
   @Test
   @Tag("slow")

@@ -16,7 +16,8 @@ final class LoopQueue {
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private boolean reading;
   private int readsLeft;
-  private long tasksEndNanos;
+  /** The tasks that start a store come before the first read. */
+  private long tasksEndNanos = Long.MAX_VALUE;
 
   void addRead(Runnable read) { reads.add(read); }
 

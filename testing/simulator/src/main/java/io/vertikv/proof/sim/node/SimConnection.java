@@ -54,7 +54,10 @@ public final class SimConnection implements Connection {
 
   // ---- the client's end
 
-  void open(FrontLoop frontLoop) { loop.execute(() -> session = frontLoop.open(this)); }
+  /** The session is opened among the reads, because a task could come after the first bytes. */
+  void open(FrontLoop frontLoop) {
+    loop.executeRead(() -> session = frontLoop.open(this));
+  }
 
   public void ask(byte[] bytes) {
     int from = 0;

@@ -44,6 +44,15 @@ class CrowdTest {
 
   @ParameterizedTest
   @EnumSource
+  void aFewClientsAreServedWithoutErrorsOrElections(CrowdLoad load) {
+    CrowdFigures few = measure(USUAL, Leaders.SPREAD, load, FEW);
+    assertTrue(few.servedPerSecond() > 100, few::toString);
+    assertEquals(Map.of(), few.errors());
+    assertEquals(0, few.leaderChanges());
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void twiceTheClientsOfASaturatedClusterGetAboutAsManySetsServed(Leaders leaders) {
     CrowdFigures many = measure(USUAL, leaders, CrowdLoad.SETS, MANY);
     CrowdFigures more = measure(USUAL, leaders, CrowdLoad.SETS, 2 * MANY);
