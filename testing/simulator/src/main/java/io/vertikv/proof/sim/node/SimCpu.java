@@ -62,7 +62,8 @@ final class SimCpu {
 
   private int firstFreeCore() {
     int first = 0;
-    for (int core = 1; core < coreFreeNanos.length; core++) if (coreFreeNanos[core] < coreFreeNanos[first]) first = core;
+    for (int core = 1; core < coreFreeNanos.length; core++)
+      if (coreFreeNanos[core] < coreFreeNanos[first]) first = core;
     return first;
   }
 

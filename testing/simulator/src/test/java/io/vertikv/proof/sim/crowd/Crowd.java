@@ -121,9 +121,10 @@ final class Crowd implements AutoCloseable {
     modest.countUnanswered();
     long busiestNanos = busyNanos().entrySet().stream()
         .mapToLong(each -> each.getValue() - busyBefore.getOrDefault(each.getKey(), 0L)).max().orElseThrow();
-    return new CrowdFigures(served * (TimeUnit.SECONDS.toNanos(1) / nanos), new TreeMap<>(errors), terms() - termsBefore,
-        orderedTransfers() - orderedBefore, busiestNanos / nanos, Latencies.of(crowdNanos),
-        Latencies.of(modest.getNanos), Latencies.of(modest.setNanos));
+    return new CrowdFigures(served * (TimeUnit.SECONDS.toNanos(1) / nanos), new TreeMap<>(errors),
+        terms() - termsBefore,
+        orderedTransfers() - orderedBefore, busiestNanos / nanos, ReplyTimes.of(crowdNanos),
+        ReplyTimes.of(modest.getNanos), ReplyTimes.of(modest.setNanos));
   }
 
   private List<SimStore> stores() { return cluster.nodes().stream().filter(SimNode::up).map(SimNode::store).toList(); }

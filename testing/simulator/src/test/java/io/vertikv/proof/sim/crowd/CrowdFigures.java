@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * @param busiestShare    the busy share of the loops of the busiest store, from 0 to 1
  */
 record CrowdFigures(double servedPerSecond, SortedMap<String, Long> errors, long leaderChanges, long orderedChanges,
-    double busiestShare, Latencies crowd, Latencies modestGets, Latencies modestSets) {
+    double busiestShare, ReplyTimes crowd, ReplyTimes modestGets, ReplyTimes modestSets) {
   @Override
   public String toString() {
     return String.format(Locale.ROOT,

@@ -93,7 +93,8 @@ class CrowdTest {
       crowd.leave();
       crowd.run(1_000);
       CrowdFigures after = crowd.run(MEASURED_MILLIS);
-      assertTrue(after.modestSets().maxMillis() < 2 * beforeMillis, () -> beforeMillis + " ms before, and then " + after);
+      assertTrue(after.modestSets().maxMillis() < 2 * beforeMillis,
+          () -> beforeMillis + " ms before, and then " + after);
     }
   }
 

@@ -4,10 +4,10 @@ import io.vertikv.proof.sim.kernel.SimScheduler;
 import java.util.List;
 
 /** The virtual times from requests to their replies. */
-record Latencies(List<Long> sortedNanos) {
+record ReplyTimes(List<Long> sortedNanos) {
   private static final int PERCENT = 100;
 
-  static Latencies of(List<Long> nanos) { return new Latencies(nanos.stream().sorted().toList()); }
+  static ReplyTimes of(List<Long> nanos) { return new ReplyTimes(nanos.stream().sorted().toList()); }
 
   /** 0 if there was no request. */
   double percentileMillis(int percent) {
