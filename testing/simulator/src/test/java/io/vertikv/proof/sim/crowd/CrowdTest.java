@@ -49,6 +49,15 @@ class CrowdTest {
 
   @ParameterizedTest
   @EnumSource
+  void aFewClientsAreServedWithoutErrorsOrElections(CrowdLoad load) {
+    CrowdFigures few = measure(USUAL, Leaders.SPREAD, load, FEW);
+    assertTrue(few.servedPerSecond() > 100, few::toString);
+    assertEquals(Map.of(), few.errors());
+    assertEquals(0, few.leaderChanges());
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void twiceTheClientsOfASaturatedClusterGetAboutAsManySetsServed(Leaders leaders) {
     CrowdFigures many = measure(USUAL, leaders, CrowdLoad.SETS, MANY);
     CrowdFigures more = measure(USUAL, leaders, CrowdLoad.SETS, 2 * MANY);
@@ -126,7 +135,8 @@ class CrowdTest {
       crowd.leave();
       crowd.run(1_000);
       CrowdFigures after = crowd.run(MEASURED_MILLIS);
-      assertTrue(after.modestSets().maxMillis() < 2 * beforeMillis, () -> beforeMillis + " ms before, and then " + after);
+      assertTrue(after.modestSets().maxMillis() < 2 * beforeMillis,
+          () -> beforeMillis + " ms before, and then " + after);
     }
   }
 
