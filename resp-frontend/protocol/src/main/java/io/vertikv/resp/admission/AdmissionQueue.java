@@ -74,7 +74,7 @@ public final class AdmissionQueue {
 
   /** True if commands have been slow, and not just many. */
   public boolean isOverloaded() {
-    return window.isReduced();
+    return window.isOverloaded();
   }
 
   /** @param onTurn lets the connection go on after a wait */

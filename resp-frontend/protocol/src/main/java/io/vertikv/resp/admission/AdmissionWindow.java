@@ -25,6 +25,7 @@ final class AdmissionWindow {
   private final Supplier<AdmissionLimits> limits;
   private final LongSupplier replicationMillis;
   private long bytesMax;
+  private boolean overloaded;
   private long targetNanos;
   private long periodNanos;
   private long periodStartNanos;
@@ -54,9 +55,9 @@ final class AdmissionWindow {
 
   void useReserve(int commandBytes) { reserveBytes += commandBytes; }
 
-  /** True if the window is smaller than at rest, because commands have been slow. */
-  boolean isReduced() {
-    return bytesMax < limits.get().bytesAtRest();
+  /** True if commands were slow in the last period, and more work was waiting. */
+  boolean isOverloaded() {
+    return overloaded;
   }
 
   long periodMillis() { return TimeUnit.NANOSECONDS.toMillis(periodNanos); }
@@ -91,18 +92,17 @@ final class AdmissionWindow {
   void advance(long nowNanos) {
     long elapsedNanos = nowNanos - periodStartNanos;
     if (elapsedNanos < periodNanos) return;
-    bytesMax = nextBytesMax(elapsedNanos);
+    // Commands that are stuck say nothing about the cluster's speed.
+    if (finishedCommands > 0 || !hasRefused) resize(elapsedNanos);
     beginPeriod(nowNanos);
   }
 
-  private long nextBytesMax(long elapsedNanos) {
-    // Commands that are stuck say nothing about the cluster's speed.
-    if (finishedCommands == 0 && hasRefused) return bytesMax;
+  private void resize(long elapsedNanos) {
     long inTargetTime = limits.get().bytesMin() + (long) ((double) finishedBytes * targetNanos / elapsedNanos);
     boolean wereSlow = 2 * finishedNanos > finishedCommands * targetNanos;
-    if (wereSlow && (hasRefused || bytes + previousBytes > inTargetTime)) return inTargetTime;
+    overloaded = wereSlow && (hasRefused || bytes + previousBytes > inTargetTime);
     long doubled = bytesMax << Math.min(elapsedNanos / periodNanos, DOUBLINGS_MAX);
-    return Math.max(inTargetTime, Math.min(doubled, bytesAtRest()));
+    bytesMax = overloaded ? inTargetTime : Math.max(inTargetTime, Math.min(doubled, bytesAtRest()));
   }
 
   /** The size grows with the target, so that a long pipeline to distant replicas needs no further round trips. */

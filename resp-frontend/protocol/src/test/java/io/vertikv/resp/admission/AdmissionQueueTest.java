@@ -97,7 +97,7 @@ class AdmissionQueueTest {
   void commandsThatAreStuckKeepNobodyOutForLong() {
     Client healthy = model.client(1, 0);
     model.client(10_000, 0).isStuck = true;
-    model.pass(SETTLING_MILLIS);
+    model.pass(2 * SETTLING_MILLIS);
 
     assertTrue(healthy.longestMillis <= 4 * TARGET_MILLIS, healthy.longestMillis + " ms");
     assertTrue(model.queue.isOpen());
