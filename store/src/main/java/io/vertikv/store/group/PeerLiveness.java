@@ -10,6 +10,8 @@ final class PeerLiveness {
   private final RaftNode node;
   private final GroupPeers peers;
   private final OtherStores stores;
+  /** A peer that the leader missed has become reachable, and the group has not been idle since. */
+  private boolean isPeerReturning;
 
   PeerLiveness(RaftGroup group, RaftNode node, GroupPeers peers, OtherStores stores) {
     this.stores = stores;
@@ -50,8 +52,18 @@ final class PeerLiveness {
   void storeFound(long store) {
     if (!node.isLeader() || !hasPeerAt(store)) return;
     group.stir();
-    peersAt(store, node::reportReachable);
+    peersAt(store, peer -> {
+      isPeerReturning |= node.misses(peer);
+      node.reportReachable(peer);
+    });
     group.pump();
+  }
+
+  /** The leader has become idle, so each peer that it does not miss has the whole log. True if that ends the return of a peer. */
+  boolean endsReturn() {
+    boolean ends = isPeerReturning;
+    isPeerReturning = false;
+    return ends;
   }
 
   /**

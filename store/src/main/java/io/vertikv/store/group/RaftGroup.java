@@ -141,6 +141,7 @@ public final class RaftGroup implements AckTarget {
   private long turns;
   private long loggedNanos;
   private Runnable stirred = () -> {};
+  private Runnable peerReturned = () -> {};
   private Supplier<Urgency> urgency = () -> Urgency.NOW;
   private ProvisionalEntries provisional = ProvisionalEntries.NONE;
   /** Null: nobody waits for copies. */
@@ -292,6 +293,11 @@ public final class RaftGroup implements AckTarget {
   /** The task runs whenever somebody has something for this group, which may want ticks then. */
   public void onStir(Runnable task) {
     stirred = task;
+  }
+
+  /** The task runs when this replica leads and becomes idle for the first time after the store of a missed peer has returned. It may only look. */
+  public void onPeerReturned(Runnable task) {
+    peerReturned = task;
   }
 
   /** A request has used the group's lease. If that lease needs the group's own heartbeats, they go on a while longer. */
@@ -865,6 +871,7 @@ public final class RaftGroup implements AckTarget {
     if (!node.isQuiesced() && !mayBecomeIdle(nowNanos)) return;
     if (liveness.checkPeers()) node.quiesce();
     else node.wake();
+    if (node.isQuiesced() && liveness.endsReturn()) peerReturned.run();
   }
 
   /** A lease that rests on the stores lasts through idleness. Any other lease ends with it, and the next read would need a round trip. */

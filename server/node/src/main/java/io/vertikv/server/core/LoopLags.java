@@ -46,6 +46,9 @@ final class LoopLags implements ReplicaObserver {
   }
 
   @Override
+  public void peerReturned(RegionHost.Hosted leader) { look(leader); }
+
+  @Override
   public void gone(StoreLoop loop, RegionHost.Hosted replica) {
     applying.remove(replica);
     forget(replica.id());

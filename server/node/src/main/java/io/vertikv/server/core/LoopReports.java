@@ -85,6 +85,9 @@ final class LoopReports implements RegionReporter.Regions, ReplicaObserver {
   public void visit(StoreLoop of, List<RegionHost.Hosted> replicas) { changed(replicas); }
 
   @Override
+  public void peerReturned(RegionHost.Hosted leader) { reporter.changed(leader.id()); }
+
+  @Override
   public void gone(StoreLoop of, RegionHost.Hosted replica) {
     held.remove(replica.id());
     notLed(replica.id());

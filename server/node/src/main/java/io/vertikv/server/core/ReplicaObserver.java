@@ -8,6 +8,12 @@ public interface ReplicaObserver {
   /** Called once a second, with the replicas that are new or have changed, and a few others in turn. */
   void visit(StoreLoop loop, List<RegionHost.Hosted> replicas);
 
+  /**
+   * A peer of this leader has caught up after an absence. The peer's store is not ready until that is known of all its replicas, and their
+   * visits would take a second for each {@link StoreLoop#GROUPS_PER_SECOND}.
+   */
+  default void peerReturned(RegionHost.Hosted leader) {}
+
   /** The replica has left the loop, for good or in order to move. */
   void gone(StoreLoop loop, RegionHost.Hosted replica);
 }

@@ -186,6 +186,7 @@ public final class StoreLoop {
       clock.wake(ticked);
       changed.run();
     });
+    hosted.group().onPeerReturned(() -> observers.forEach(observer -> observer.peerReturned(hosted)));
     groups.add(hosted.group());
     ports.storage().keep(new LogCompactor.Replica(hosted.group(), loop,
         engine -> RegionHost.flushedIndex(engine, hosted.id()), engine -> stateSize(engine, hosted.region()),

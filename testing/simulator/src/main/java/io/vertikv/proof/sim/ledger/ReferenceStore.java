@@ -91,7 +91,7 @@ public final class ReferenceStore {
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),
               new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()),
               ClusterVersion.newest(), new CommittedChanges(), new RowObservers(), format, Optional.empty()),
-          config, (target, entries) -> {});
+          config, engine, (target, entries) -> {});
       base = RegionHost.appliedIndex(engine, region);
       look();
     }

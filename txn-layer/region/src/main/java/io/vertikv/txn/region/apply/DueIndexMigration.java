@@ -6,6 +6,8 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.region.Region;
@@ -21,6 +23,17 @@ public final class DueIndexMigration {
   private static final byte[] NOTHING = new byte[0];
 
   private DueIndexMigration() {}
+
+  /** False if no region has such reminders. Blocks. */
+  public static boolean mayBeNeeded(EngineReader engine) {
+    try (EngineCursor reminders = engine.cursor(Family.TTL, KeyRange.prefix(new byte[2]), ReadTier.DISK)) {
+      return reminders.next();
+    } catch (EngineFailure failure) {
+      // The move of each region then finds out whose the damage is.
+      if (failure.kind() == EngineFailure.Kind.CORRUPTION) return true;
+      throw failure;
+    }
+  }
 
   /** Blocks. */
   public static void move(Engine engine, Region region) {

@@ -8,6 +8,7 @@ import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.RaftGroup;
@@ -128,9 +129,11 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   /**
    * Reads the replica's applied state: blocks.
    *
+   * @param records has that state, as the engine does
    * @param applies hands entries to the apply thread with their target: this object, or what it is watched by
    */
-  public RegionExecutor(Parts parts, RegionConfig config, BiConsumer<ApplyTarget, List<LogEntry>> applies) {
+  public RegionExecutor(Parts parts, RegionConfig config, EngineReader records,
+      BiConsumer<ApplyTarget, List<LogEntry>> applies) {
     this.loop = parts.loop();
     this.config = config;
     this.engine = parts.engine();
@@ -142,7 +145,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     this.role = new LeaderRole(parts, runner, replica, this::activate);
     this.reconfiguration = new Reconfiguration(parts, config, bounds, runner, role, replica, this::loseLeadership);
     this.merges = reconfiguration.merges();
-    take(replica.reread());
+    take(LoadedRegion.read(records, parts.region(), config.requests()));
   }
 
   private void take(LoadedRegion memory) {

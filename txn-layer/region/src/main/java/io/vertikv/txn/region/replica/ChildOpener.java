@@ -75,7 +75,7 @@ final class ChildOpener implements SplitHandler {
 
   private void open(Region region, ReplicaFactory.Assignment assignment, boolean led) {
     shared.workers().execute(() -> shared.breakdown().admits(region.id(), () -> {
-      RegionHost.Hosted child = host.build(region, assignment.place(), assignment.timings(), assignment.random(), this);
+      RegionHost.Hosted child = host.build(region, assignment, this);
       assignment.place().loop().execute(() -> {
         host.add(child);
         replicaFactory.opened(child);

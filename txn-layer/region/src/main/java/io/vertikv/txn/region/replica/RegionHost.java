@@ -6,6 +6,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.ApplyWorker;
 import io.vertikv.store.group.GroupHost;
@@ -191,11 +192,21 @@ public final class RegionHost {
   public List<Hosted> openFound(ReplicaFactory replicaFactory, ReplicaQuarantine quarantine,
       Consumer<List<Runnable>> runAll) {
     SortedMap<Long, Hosted> opened = new ConcurrentSkipListMap<>();
-    Consumer<Map.Entry<Long, RegionRecord>> open = found -> quarantine.admits(found.getKey(),
-        () -> opened.put(found.getKey(),
-            build(found.getKey(), found.getValue(), replicaFactory::assign, replicaFactory)));
+    boolean migrates = DueIndexMigration.mayBeNeeded(shared.engine());
+    SplitHandler children = new ChildOpener(this, shared, replicaFactory);
+    Consumer<List<Map.Entry<Long, RegionRecord>>> open = some -> {
+      try (RecordScan records = new RecordScan(shared.engine(), some.getLast().getKey())) {
+        for (Map.Entry<Long, RegionRecord> found : some) quarantine.admits(found.getKey(), () -> {
+          records.advanceTo(found.getKey());
+          RaftGroup.Identity identity = identity(records, found.getKey(), replicaFactory.store());
+          Region region = regionOf(found.getValue(), identity);
+          if (migrates) DueIndexMigration.move(shared.engine(), region);
+          opened.put(region.id(), build(records, region, replicaFactory.assign(region, identity), children));
+        });
+      }
+    };
     runAll.accept(found(shared.engine()).entrySet().stream().gather(Gatherers.windowFixed(OPENED_PER_TASK))
-        .<Runnable>map(some -> () -> some.forEach(open)).toList());
+        .<Runnable>map(some -> () -> open.accept(some)).toList());
     opened.values().forEach(index::add);
     return List.copyOf(opened.values());
   }
@@ -204,9 +215,13 @@ public final class RegionHost {
   Hosted build(long id, RegionRecord record, BiFunction<Region, RaftGroup.Identity, ReplicaFactory.Assignment> assign,
       ReplicaFactory replicaFactory) {
     RaftGroup.Identity identity = identity(shared.engine(), id, replicaFactory.store());
-    Region region = new Region(id, record.range(), record.epoch(), identity.founders());
+    Region region = regionOf(record, identity);
     DueIndexMigration.move(shared.engine(), region);
     return build(region, assign.apply(region, identity), replicaFactory);
+  }
+
+  private static Region regionOf(RegionRecord record, RaftGroup.Identity identity) {
+    return new Region(identity.group(), record.range(), record.epoch(), identity.founders());
   }
 
   /** The regions of which the engine holds a replica, as far as they were ever written down. Blocks. */
@@ -215,7 +230,7 @@ public final class RegionHost {
   }
 
   /** This store's part in a region that was {@link #found}. Blocks. */
-  public static RaftGroup.Identity identity(Engine engine, long region, long store) {
+  public static RaftGroup.Identity identity(EngineReader engine, long region, long store) {
     Membership members = GroupRecord.membership(engine, region).orElse(Membership.UNINITIALISED);
     PeerAddresses homes = GroupRecord.addresses(engine, region).orElse(PeerAddresses.NONE);
     long peer = peer(engine, region, store, () -> homes);
@@ -229,7 +244,7 @@ public final class RegionHost {
     return peer(engine, region, store, () -> GroupRecord.addresses(engine, region).orElse(PeerAddresses.NONE));
   }
 
-  private static long peer(Engine engine, long region, long store, Supplier<PeerAddresses> homes) {
+  private static long peer(EngineReader engine, long region, long store, Supplier<PeerAddresses> homes) {
     long peer = ReplicaRecord.peer(engine, region);
     if (peer != 0) return peer;
     for (Map.Entry<Long, Long> assignment : homes.get().storeOfPeer().entrySet()) {
@@ -240,14 +255,20 @@ public final class RegionHost {
 
   /** Blocks. */
   Hosted build(Region founded, ReplicaFactory.Assignment assignment, ReplicaFactory replicaFactory) {
-    return build(founded, assignment.place(), assignment.timings(), assignment.random(),
-        new ChildOpener(this, shared, replicaFactory));
+    return build(founded, assignment, new ChildOpener(this, shared, replicaFactory));
   }
 
   /** Blocks. @param founded what it is unless the engine knows better, which then is told */
-  Hosted build(Region founded, Environment place, RegionTimings timings, RandomGenerator random,
-      SplitHandler splitHandler) {
+  Hosted build(Region founded, ReplicaFactory.Assignment assignment, SplitHandler splitHandler) {
     if (RegionRecord.read(shared.engine(), founded.id()).isEmpty()) record(founded);
+    return build(shared.engine(), founded, assignment, splitHandler);
+  }
+
+  /** Blocks. @param records the engine, or a quicker way to what the engine holds of this region */
+  private Hosted build(EngineReader records, Region founded, ReplicaFactory.Assignment assignment,
+      SplitHandler splitHandler) {
+    Environment place = assignment.place();
+    RandomGenerator random = assignment.random();
     ApplyWorker apply = shared.apply().apply(place.loop());
     ReplicaGuard guard = new ReplicaGuard(founded.id(), place.loop(), shared.breakdown());
     Loop loop = guard.loop();
@@ -256,12 +277,12 @@ public final class RegionHost {
         place.timestamps(), workers, guard.workers(shared.splitWorkers()), coldReader(place.loop()),
         rounds.computeIfAbsent(place.loop(), own -> new Rounds(own, roundOrder)),
         guard.workers(shared.clients().commands()),
-        guard.workers(shared.clients().scripts()), timings, random, cache(place.loop()),
+        guard.workers(shared.clients().scripts()), assignment.timings(), random, cache(place.loop()),
         handovers, work, holds, shared.version(), changes, observers, format, counting),
-        shared.config(), (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
+        shared.config(), records, (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.applied().through(machine);
-    GroupHost host = new GroupHost(loop, guard.log(shared.writer()), apply, shared.engine(), place.wire(), workers,
+    GroupHost host = new GroupHost(loop, guard.log(shared.writer()), apply, records, place.wire(), workers,
         shared.raft(), shared.limits());
     RaftGroup group = new RaftGroup(host, place.identity(),
         new RaftGroup.Machine(machine, machine, place.snapshots(), executor.applied().appliedIndex()),

@@ -9,7 +9,7 @@ public final class TestHosts {
 
   /** The regions that split off it are not opened. */
   public static RegionHost.Hosted open(RegionHost host, Region founded, ReplicaFactory.Assignment at) {
-    return added(host, host.build(founded, at.place(), at.timings(), at.random(), SplitHandler.NONE));
+    return added(host, host.build(founded, at, SplitHandler.NONE));
   }
 
   public static RegionHost.Hosted open(RegionHost host, Region founded, ReplicaFactory.Assignment at,
