@@ -11,12 +11,31 @@ final class ElectionLimiter {
   /** Who finds no majority for so long keeps nobody from his. */
   static final long NANOS_MAX = 1_000_000_000L;
 
+  /** Fewer leaders than this are no sign that others wait for their turns in {@link PeerReturns}. */
+  private static final int FOUND_LEADERS_MIN = PeerReturns.ACTIVE_MAX / 2;
+
   /** When they began, the first ones first. */
   private final LinkedHashMap<RaftGroup, Long> underWay = new LinkedHashMap<>();
+  private long foundLeaders;
+  private long foundNanos;
 
   boolean mayBegin(long nowNanos) {
     while (!underWay.isEmpty() && nowNanos - underWay.firstEntry().getValue() > NANOS_MAX) underWay.pollFirstEntry();
     return underWay.size() < UNDER_WAY_MAX;
+  }
+
+  /** The first message that a reopened replica got has come from its leader. */
+  void leaderFound(long nowNanos) {
+    foundLeaders++;
+    foundNanos = nowNanos;
+  }
+
+  /**
+   * Whether leaders are still reaching this loop's replicas in turn. A reopened replica that has heard nothing does not campaign meanwhile,
+   * because its requests would wake its leader out of turn. Each replica counts once, so the wait ends.
+   */
+  boolean expectsMoreLeaders(long nowNanos) {
+    return foundLeaders >= FOUND_LEADERS_MIN && nowNanos - foundNanos <= NANOS_MAX;
   }
 
   void begun(RaftGroup group, long nowNanos) { underWay.put(group, nowNanos); }

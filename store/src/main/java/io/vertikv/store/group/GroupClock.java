@@ -19,7 +19,7 @@ public final class GroupClock {
 
   /**
    * More groups than these take turns. A leader sends heartbeats only in its ticks, so this also bounds the heartbeats that a loop sends
-   * when thousands wake together, as when a store returns.
+   * when thousands are active.
    */
   private static final int TICKS_PER_TURN = 256;
   /** A group still has a tick after so many turns, which is less than half an election timeout. */

@@ -1,5 +1,6 @@
 package io.vertikv.store.group;
 
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Mailbox;
 import io.vertikv.store.rpc.RequestDispatcher;
@@ -30,6 +31,7 @@ public final class LoopGroups implements Mailbox {
   private final RequestDispatcher requests;
   private final UnknownGroups strangers;
   private final OtherStores stores;
+  private final PeerReturns returns;
   /** Null: nobody is told who has left. */
   private RemovalNotices notices;
   /** Null on all loops but the home loop. */
@@ -41,10 +43,11 @@ public final class LoopGroups implements Mailbox {
   private final LinkedHashMap<Long, RaftGroup> groups = new LinkedHashMap<>();
   private final Set<RaftGroup> touched = new LinkedHashSet<>();
 
-  public LoopGroups(RequestDispatcher requests, UnknownGroups strangers, OtherStores stores) {
+  public LoopGroups(Loop loop, RequestDispatcher requests, UnknownGroups strangers, OtherStores stores) {
     this.stores = stores;
     this.requests = requests;
     this.strangers = strangers;
+    returns = new PeerReturns(loop, groups::get, (group, store) -> guard(group, () -> group.liveness().wakeFor(store)));
   }
 
   /** From now on peers that have left are told so when they send messages. */
@@ -144,6 +147,8 @@ public final class LoopGroups implements Mailbox {
   public void connected(long store) {
     stores.note(store, true);
     notifyGroups(liveness -> liveness.storeFound(store));
+    for (RaftGroup group : groups.values()) if (group.liveness().awaitsWakeFor(store)) returns.add(store, group);
+    returns.advance();
   }
 
   @Override
@@ -154,6 +159,7 @@ public final class LoopGroups implements Mailbox {
 
   private void linkLost(long store) {
     stores.note(store, false);
+    returns.storeLost(store);
     stores.supports().of(store).endEpoch();
     notifyGroups(liveness -> liveness.storeLost(store));
   }

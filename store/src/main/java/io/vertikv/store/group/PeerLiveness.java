@@ -2,6 +2,7 @@ package io.vertikv.store.group;
 
 import io.vertikv.raft.RaftNode;
 import io.vertikv.raft.quorum.PeerSet;
+import java.util.Map;
 import java.util.function.LongConsumer;
 
 /** Turns news of lost and found stores into news of peers for one group's node. On the group's loop. */
@@ -48,14 +49,27 @@ final class PeerLiveness {
     });
   }
 
-  /** There is a connection to the store again. */
+  /** There is a connection to the store again. A leader that {@link #awaitsWakeFor} the store stays idle. */
   void storeFound(long store) {
     if (!node.isLeader() || !hasPeerAt(store)) return;
+    isPeerReturning |= missesPeerAt(store);
+    if (!awaitsWakeFor(store)) wakeFor(store);
+  }
+
+  /** Whether this replica is an idle leader that misses a peer at the store. */
+  boolean awaitsWakeFor(long store) {
+    return group.leads() && node.isQuiesced() && missesPeerAt(store);
+  }
+
+  private boolean missesPeerAt(long store) {
+    for (Map.Entry<Long, Long> home : peers.addresses().storeOfPeer().entrySet())
+      if (home.getValue() == store && node.misses(home.getKey())) return true;
+    return false;
+  }
+
+  void wakeFor(long store) {
     group.stir();
-    peersAt(store, peer -> {
-      isPeerReturning |= node.misses(peer);
-      node.reportReachable(peer);
-    });
+    peersAt(store, node::reportReachable);
     group.pump();
   }
 

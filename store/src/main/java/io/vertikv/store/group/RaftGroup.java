@@ -129,6 +129,8 @@ public final class RaftGroup implements AckTarget {
   private volatile long leaseEndNanos;
   private volatile StoreLease storeLease = StoreLease.NONE;
   private boolean awaitsSnapshot;
+  /** The replica took part before it was opened, and has had no message since. */
+  private boolean awaitsFirstMessage;
   private boolean retired;
   /** What to do once nothing of a retired replica is under way; null: nothing. */
   private Runnable whenStill;
@@ -172,6 +174,7 @@ public final class RaftGroup implements AckTarget {
     RestoredState restored = new RestoredState(new HardState(state.term(), state.vote(), state.commit()), membership,
         machine.appliedIndex(), reader);
     if (state.term() != 0) host.wire().stores().supports().endAbandonedEpochs();
+    awaitsFirstMessage = state.term() != 0;
     openedNanos = host.loop().nanoTime();
     node = new RaftNode(host.raft(), identity.peer(), restored, random, openedNanos, this::supportOf);
     liveness = new PeerLiveness(this, node, peers, host.wire().stores());
@@ -266,7 +269,8 @@ public final class RaftGroup implements AckTarget {
   private void tickNode(long nowNanos) {
     ElectionLimiter elections = host.wire().elections();
     boolean mayBegin = !node.isLeader() && !node.isCampaigning();
-    if (mayBegin && !elections.mayBegin(nowNanos)) return;
+    if (mayBegin && (!elections.mayBegin(nowNanos) || awaitsFirstMessage && elections.expectsMoreLeaders(nowNanos)))
+      return;
     node.takeTurn(electionTurn());
     node.tick(nowNanos);
     if (mayBegin && node.isCampaigning()) elections.begun(this, nowNanos);
@@ -331,6 +335,8 @@ public final class RaftGroup implements AckTarget {
   /** A message of another replica; call {@link #pump} at the end of the turn. */
   public void step(long fromStore, RaftMessage message) {
     stir();
+    if (awaitsFirstMessage && message.isFromLeader()) host.wire().elections().leaderFound(host.loop().nanoTime());
+    awaitsFirstMessage = false;
     if (awaitsSnapshot && message instanceof AppendRequest append && append.previous().index() == 0) return;
     // Heartbeats are still answered, so the leader finds the loss and sends the entries again.
     if (message instanceof AppendRequest append && !append.entries().isEmpty() && host.wire().refused().isFull())

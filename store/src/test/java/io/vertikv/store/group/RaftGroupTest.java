@@ -191,8 +191,9 @@ class RaftGroupTest {
     assertTrue(sent.isEmpty());
     group.tick();
     assertTrue(group.isIdle());
-    stores.note(13, true);
-    group.liveness().storeFound(13);
+    LoopGroups groups = new LoopGroups(loop, new RequestDispatcher(), (_, _) -> null, stores);
+    groups.add(group);
+    groups.connected(13);
     assertFalse(group.isIdle());
     group.tick();
     assertFalse(group.isIdle(), "heartbeats go on until the peer answers");
@@ -429,7 +430,7 @@ class RaftGroupTest {
       loop.advance(TimeUnit.NANOSECONDS.toMillis(LogRetention.FOLLOWER_NANOS));
       assertEquals(1, firstAfterCut());
     }
-    LoopGroups groups = new LoopGroups(new RequestDispatcher(), (_, _) -> null, stores);
+    LoopGroups groups = new LoopGroups(loop, new RequestDispatcher(), (_, _) -> null, stores);
     groups.add(group);
     groups.received(12, List.of(new GroupMessage(GROUP, 1, new Heartbeat(2, 1, 3, 0, 6), 2)));
     assertEquals(3, firstAfterCut());

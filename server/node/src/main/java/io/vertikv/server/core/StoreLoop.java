@@ -124,7 +124,7 @@ public final class StoreLoop {
     raftTransport = ports.probe().raftTransport(awaitsGenerations ? store.rollbackCheck().guard(transport) : transport);
     otherStores = new OtherStores(other -> ports.links().reaches(loop, other), store.supports(), store.succession());
     wire = newWire();
-    groups = new LoopGroups(dispatcher, this::unknownGroup, otherStores);
+    groups = new LoopGroups(loop, dispatcher, this::unknownGroup, otherStores);
     groups.onBreakdown(this::broke);
     if (awaitsGenerations) groups.admit(store.rollbackCheck()::admits);
     snapshots = ports.snapshots().open(loop, groups, this::region);

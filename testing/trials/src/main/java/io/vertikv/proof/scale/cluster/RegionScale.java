@@ -23,6 +23,8 @@ public final class RegionScale {
   static final List<ScaleCost> COSTS = List.of(ScaleCost.GET, ScaleCost.MGET, ScaleCost.SET, ScaleCost.MESSAGES,
       ScaleCost.INFO, ScaleCost.DBSIZE, ScaleCost.IDLE, ScaleCost.GAP, ScaleCost.READY, ScaleCost.GET_RATE,
       ScaleCost.COUNTED_GET_RATE, ScaleCost.ERRORS, ScaleCost.KILL_ERRORS);
+  static final List<ScaleCost> KILL_COSTS = List.of(ScaleCost.GAP, ScaleCost.READY, ScaleCost.ERRORS,
+      ScaleCost.KILL_ERRORS);
 
   private static final List<String> MESSAGE_COUNTERS = List.of("vertikv_wire_messages_sent_total",
       "vertikv_wire_requests_sent_total");
@@ -56,6 +58,10 @@ public final class RegionScale {
     // A node writes canaries up to a minute after its metrics were read, so all CPU time is measured before that.
     trial.countMessages();
     trial.killInTurn();
+  }
+
+  static void measureKills(MeasuredCluster cluster) throws IOException, InterruptedException {
+    new RegionScale(cluster).killInTurn();
   }
 
   /** Reads come first, because the writes leave more old versions behind on the faster cluster. */

@@ -19,16 +19,19 @@ public final class RegionScaleCommand extends ClusterScaleCommand {
   @Option(names = "--large", paramLabel = "N", defaultValue = "10000",
       description = "Regions of the second cluster. Default: ${DEFAULT-VALUE}.")
   private int large;
+  @Option(names = "--kills-only", description = "Measure only the recovery from kill -9.")
+  private boolean killsOnly;
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--small", small, 2, KeyHash.SLOTS - 1);
     checkRange("--large", large, small + 1, KeyHash.SLOTS);
     ScalePlan plan = plan(RegionScale.NODES);
-    CostTable table = new CostTable(RegionScale.COSTS, title(small), title(large));
+    CostTable table = new CostTable(killsOnly ? RegionScale.KILL_COSTS : RegionScale.COSTS, title(small), title(large));
+    MeasuredCluster.Steps steps = killsOnly ? RegionScale::measureKills : RegionScale::measure;
     return report(List.of(table), out, folder -> {
-      new MeasuredCluster.Setup(plan, RegionScale.NODES, small, table.small(), out).run(folder, RegionScale::measure);
-      new MeasuredCluster.Setup(plan, RegionScale.NODES, large, table.large(), out).run(folder, RegionScale::measure);
+      new MeasuredCluster.Setup(plan, RegionScale.NODES, small, table.small(), out).run(folder, steps);
+      new MeasuredCluster.Setup(plan, RegionScale.NODES, large, table.large(), out).run(folder, steps);
     });
   }
 

@@ -6,6 +6,7 @@ import io.vertikv.raft.RaftConfig;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipPayload;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
@@ -60,6 +61,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** A store whose replicas come and go, put together as the server does it. It can die at any moment and start again. */
 final class PeerStore {
@@ -75,6 +77,8 @@ final class PeerStore {
   private final Path folder;
   private final SimLogDevice device;
   MemoryEngine engine = new MemoryEngine();
+  /** What the replicas use of the engine, from the next start on. */
+  UnaryOperator<Engine> engineOfHost = UnaryOperator.identity();
   /** What breaks in its replicas. */
   final FailingMachine.Plan failing = new FailingMachine.Plan();
   /** What waits for the threads of scripts; the test runs it. */
@@ -230,7 +234,7 @@ final class PeerStore {
       ApplyWorker apply = new ApplyWorker(lanes, engine, WriteBehind.NONE, Life::fail);
       apply.start("apply");
       RequestDispatcher dispatcher = new RequestDispatcher();
-      groups = new LoopGroups(dispatcher, (from, message) -> {
+      groups = new LoopGroups(this, dispatcher, (from, message) -> {
         if (tombstones.has(message.group(), message.toPeer()))
           notices().addressed(from, message.group(), message.toPeer());
         if (quarantine.holds(message.group(), message.toPeer()))
@@ -243,7 +247,7 @@ final class PeerStore {
           Life::fail);
       dispatcher.place(RequestKind.SNAPSHOT, snapshots);
       host = new RegionHost(
-          new RegionHost.Shared(engine, log, writer, loop -> apply, workers(), workers(), workers(),
+          new RegionHost.Shared(engineOfHost.apply(engine), log, writer, loop -> apply, workers(), workers(), workers(),
               new ClientWorkers(new ColdReads(engine, workers(), 4, this::nanoTime), workers(), scriptJobs::add),
               RaftConfig.defaults(),
               LIMITS, RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
