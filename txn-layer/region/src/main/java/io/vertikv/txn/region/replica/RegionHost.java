@@ -27,7 +27,6 @@ import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.RegionConfig;
-import io.vertikv.txn.region.RegionTimings;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.DueIndexMigration;
 import io.vertikv.txn.region.apply.HistoryHolds;

@@ -134,8 +134,9 @@ class RecordScanTest {
   private void fillAtRandom() {
     SplittableRandom random = new SplittableRandom(1);
     EngineBatch batch = new EngineBatch();
-    for (long region = 1; region <= REGIONS; region++) for (byte[] key : keysOf(region))
-      if (random.nextBoolean()) batch.put(Family.META, key, new ByteWriter().u64(random.nextLong()).toByteArray());
+    for (long region = 1; region <= REGIONS; region++)
+      for (byte[] key : keysOf(region))
+        if (random.nextBoolean()) batch.put(Family.META, key, new ByteWriter().u64(random.nextLong()).toByteArray());
     engine.write(batch);
   }
 
@@ -146,8 +147,9 @@ class RecordScanTest {
   }
 
   private void assertSameRecords(EngineReader scan, long region) {
-    for (byte[] key : keysOf(region)) for (Family family : List.of(Family.META, Family.WRITE))
-      assertArrayEquals(engine.get(family, key, ReadTier.DISK), scan.get(family, key, ReadTier.DISK));
+    for (byte[] key : keysOf(region))
+      for (Family family : List.of(Family.META, Family.WRITE))
+        assertArrayEquals(engine.get(family, key, ReadTier.DISK), scan.get(family, key, ReadTier.DISK));
     for (KeyRange range : List.of(RegionKeys.requests(region), RegionKeys.records(region), KeyRange.ALL))
       assertEquals(walk(engine, range, region), walk(scan, range, region));
   }
