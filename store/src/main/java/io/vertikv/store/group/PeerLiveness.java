@@ -2,6 +2,7 @@ package io.vertikv.store.group;
 
 import io.vertikv.raft.RaftNode;
 import io.vertikv.raft.quorum.PeerSet;
+import java.util.Map;
 import java.util.function.LongConsumer;
 
 /** Turns news of lost and found stores into news of peers for one group's node. On the group's loop. */
@@ -10,6 +11,8 @@ final class PeerLiveness {
   private final RaftNode node;
   private final GroupPeers peers;
   private final OtherStores stores;
+  /** A peer that the leader missed has become reachable, and the group has not been idle since. */
+  private boolean isPeerReturning;
 
   PeerLiveness(RaftGroup group, RaftNode node, GroupPeers peers, OtherStores stores) {
     this.stores = stores;
@@ -46,12 +49,35 @@ final class PeerLiveness {
     });
   }
 
-  /** There is a connection to the store again. */
+  /** There is a connection to the store again. A leader that {@link #awaitsWakeFor} the store stays idle. */
   void storeFound(long store) {
     if (!node.isLeader() || !hasPeerAt(store)) return;
+    isPeerReturning |= missesPeerAt(store);
+    if (!awaitsWakeFor(store)) wakeFor(store);
+  }
+
+  /** Whether this replica is an idle leader that misses a peer at the store. */
+  boolean awaitsWakeFor(long store) {
+    return group.leads() && node.isQuiesced() && missesPeerAt(store);
+  }
+
+  private boolean missesPeerAt(long store) {
+    for (Map.Entry<Long, Long> home : peers.addresses().storeOfPeer().entrySet())
+      if (home.getValue() == store && node.misses(home.getKey())) return true;
+    return false;
+  }
+
+  void wakeFor(long store) {
     group.stir();
     peersAt(store, node::reportReachable);
     group.pump();
+  }
+
+  /** The leader has become idle, so each peer that it does not miss has the whole log. True if that ends the return of a peer. */
+  boolean endsReturn() {
+    boolean ends = isPeerReturning;
+    isPeerReturning = false;
+    return ends;
   }
 
   /**

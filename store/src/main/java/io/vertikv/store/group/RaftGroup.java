@@ -129,6 +129,8 @@ public final class RaftGroup implements AckTarget {
   private volatile long leaseEndNanos;
   private volatile StoreLease storeLease = StoreLease.NONE;
   private boolean awaitsSnapshot;
+  /** The replica took part before it was opened, and has had no message since. */
+  private boolean awaitsFirstMessage;
   private boolean retired;
   /** What to do once nothing of a retired replica is under way; null: nothing. */
   private Runnable whenStill;
@@ -141,6 +143,7 @@ public final class RaftGroup implements AckTarget {
   private long turns;
   private long loggedNanos;
   private Runnable stirred = () -> {};
+  private Runnable peerReturned = () -> {};
   private Supplier<Urgency> urgency = () -> Urgency.NOW;
   private ProvisionalEntries provisional = ProvisionalEntries.NONE;
   /** Null: nobody waits for copies. */
@@ -171,6 +174,7 @@ public final class RaftGroup implements AckTarget {
     RestoredState restored = new RestoredState(new HardState(state.term(), state.vote(), state.commit()), membership,
         machine.appliedIndex(), reader);
     if (state.term() != 0) host.wire().stores().supports().endAbandonedEpochs();
+    awaitsFirstMessage = state.term() != 0;
     openedNanos = host.loop().nanoTime();
     node = new RaftNode(host.raft(), identity.peer(), restored, random, openedNanos, this::supportOf);
     liveness = new PeerLiveness(this, node, peers, host.wire().stores());
@@ -265,7 +269,8 @@ public final class RaftGroup implements AckTarget {
   private void tickNode(long nowNanos) {
     ElectionLimiter elections = host.wire().elections();
     boolean mayBegin = !node.isLeader() && !node.isCampaigning();
-    if (mayBegin && !elections.mayBegin(nowNanos)) return;
+    if (mayBegin && (!elections.mayBegin(nowNanos) || awaitsFirstMessage && elections.expectsMoreLeaders(nowNanos)))
+      return;
     node.takeTurn(electionTurn());
     node.tick(nowNanos);
     if (mayBegin && node.isCampaigning()) elections.begun(this, nowNanos);
@@ -292,6 +297,11 @@ public final class RaftGroup implements AckTarget {
   /** The task runs whenever somebody has something for this group, which may want ticks then. */
   public void onStir(Runnable task) {
     stirred = task;
+  }
+
+  /** The task runs when this replica leads and becomes idle for the first time after the store of a missed peer has returned. It may only look. */
+  public void onPeerReturned(Runnable task) {
+    peerReturned = task;
   }
 
   /** A request has used the group's lease. If that lease needs the group's own heartbeats, they go on a while longer. */
@@ -325,6 +335,8 @@ public final class RaftGroup implements AckTarget {
   /** A message of another replica; call {@link #pump} at the end of the turn. */
   public void step(long fromStore, RaftMessage message) {
     stir();
+    if (awaitsFirstMessage && message.isFromLeader()) host.wire().elections().leaderFound(host.loop().nanoTime());
+    awaitsFirstMessage = false;
     if (awaitsSnapshot && message instanceof AppendRequest append && append.previous().index() == 0) return;
     // Heartbeats are still answered, so the leader finds the loss and sends the entries again.
     if (message instanceof AppendRequest append && !append.entries().isEmpty() && host.wire().refused().isFull())
@@ -865,6 +877,7 @@ public final class RaftGroup implements AckTarget {
     if (!node.isQuiesced() && !mayBecomeIdle(nowNanos)) return;
     if (liveness.checkPeers()) node.quiesce();
     else node.wake();
+    if (node.isQuiesced() && liveness.endsReturn()) peerReturned.run();
   }
 
   /** A lease that rests on the stores lasts through idleness. Any other lease ends with it, and the next read would need a round trip. */
