@@ -1,6 +1,9 @@
 package io.vertikv.store.group;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * Lets so many groups of a loop ask for votes at a time. After a restart thousands have no leader: if all asked at once, the answers would
@@ -14,10 +17,12 @@ final class ElectionLimiter {
   /** Fewer leaders than this are no sign that others wait for their turns in {@link PeerReturns}. */
   private static final int FOUND_LEADERS_MIN = PeerReturns.ACTIVE_MAX / 2;
 
+  private record FoundLeaders(long count, long lastNanos) {}
+
   /** When they began, the first ones first. */
   private final LinkedHashMap<RaftGroup, Long> underWay = new LinkedHashMap<>();
-  private long foundLeaders;
-  private long foundNanos;
+  /** By the leaders' store. */
+  private final Map<Long, FoundLeaders> found = new HashMap<>();
 
   boolean mayBegin(long nowNanos) {
     while (!underWay.isEmpty() && nowNanos - underWay.firstEntry().getValue() > NANOS_MAX) underWay.pollFirstEntry();
@@ -25,17 +30,20 @@ final class ElectionLimiter {
   }
 
   /** The first message that a reopened replica got has come from its leader. */
-  void leaderFound(long nowNanos) {
-    foundLeaders++;
-    foundNanos = nowNanos;
+  void leaderFound(long store, long nowNanos) {
+    found.merge(store, new FoundLeaders(1, nowNanos), (before, _) -> new FoundLeaders(before.count + 1, nowNanos));
   }
 
   /**
-   * Whether leaders are still reaching this loop's replicas in turn. A reopened replica that has heard nothing does not campaign meanwhile,
+   * Whether the leaders of one of these stores are still reaching this loop's replicas in turn. A reopened replica that has heard nothing does not campaign meanwhile,
    * because its requests would wake its leader out of turn. Each replica counts once, so the wait ends.
    */
-  boolean expectsMoreLeaders(long nowNanos) {
-    return foundLeaders >= FOUND_LEADERS_MIN && nowNanos - foundNanos <= NANOS_MAX;
+  boolean expectsMoreLeaders(Collection<Long> stores, long nowNanos) {
+    for (long store : stores) {
+      FoundLeaders ofStore = found.get(store);
+      if (ofStore != null && ofStore.count >= FOUND_LEADERS_MIN && nowNanos - ofStore.lastNanos <= NANOS_MAX) return true;
+    }
+    return false;
   }
 
   void begun(RaftGroup group, long nowNanos) { underWay.put(group, nowNanos); }

@@ -269,7 +269,8 @@ public final class RaftGroup implements AckTarget {
   private void tickNode(long nowNanos) {
     ElectionLimiter elections = host.wire().elections();
     boolean mayBegin = !node.isLeader() && !node.isCampaigning();
-    if (mayBegin && (!elections.mayBegin(nowNanos) || awaitsFirstMessage && elections.expectsMoreLeaders(nowNanos)))
+    if (mayBegin && !elections.mayBegin(nowNanos)) return;
+    if (mayBegin && awaitsFirstMessage && elections.expectsMoreLeaders(addresses().storeOfPeer().values(), nowNanos))
       return;
     node.takeTurn(electionTurn());
     node.tick(nowNanos);
@@ -335,7 +336,7 @@ public final class RaftGroup implements AckTarget {
   /** A message of another replica; call {@link #pump} at the end of the turn. */
   public void step(long fromStore, RaftMessage message) {
     stir();
-    if (awaitsFirstMessage && message.isFromLeader()) host.wire().elections().leaderFound(host.loop().nanoTime());
+    if (awaitsFirstMessage && message.isFromLeader()) host.wire().elections().leaderFound(fromStore, host.loop().nanoTime());
     awaitsFirstMessage = false;
     if (awaitsSnapshot && message instanceof AppendRequest append && append.previous().index() == 0) return;
     // Heartbeats are still answered, so the leader finds the loss and sends the entries again.
