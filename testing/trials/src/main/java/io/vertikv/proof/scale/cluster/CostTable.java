@@ -54,7 +54,7 @@ final class CostTable {
       double ratio = ratio(small.get(cost), large.get(cost));
       lines.add(LINE.formatted(cost.title(), text(cost.format(), small.get(cost)), text(cost.format(), large.get(cost)),
           Double.isFinite(ratio) ? text("%,.2f", ratio) : "", limitText(limit.floor(), limit),
-          limitText(limit.goal(), limit), verdict(limit, limit.inSeconds() ? large.get(cost) : ratio)));
+          limitText(limit.goal(), limit), verdict(limit, limit.ofFigure() ? large.get(cost) : ratio)));
     }
     return lines;
   }
@@ -73,7 +73,7 @@ final class CostTable {
 
   private static String limitText(double value, ScaleCost.Limit limit) {
     if (Double.isNaN(value)) return "";
-    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString() + (limit.inSeconds() ? " s" : "");
+    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString() + limit.unit();
   }
 
   private static String text(String format, double figure) {

@@ -56,6 +56,11 @@ final class MeasuredCluster {
     void run(MeasuredCluster cluster) throws IOException, InterruptedException;
   }
 
+  /** Reads a figure from the nodes while they are under load. */
+  interface Sampler {
+    void sample() throws IOException;
+  }
+
   /** @param figures where the results of this size go */
   record Setup(ScalePlan plan, int nodes, int regions, CostTable.Column figures, PrintWriter out) {
     /** Starts the cluster in a new folder within this one, runs the steps, and ends the nodes. */
@@ -141,6 +146,11 @@ final class MeasuredCluster {
 
   /** Warms up and measures one load, which runs without a pause between the rounds. */
   List<CostRound> rounds(Request request, ClientKind kind) throws IOException, InterruptedException {
+    return rounds(request, kind, () -> {});
+  }
+
+  /** @param sampler runs after each second of a round */
+  List<CostRound> rounds(Request request, ClientKind kind, Sampler sampler) throws IOException, InterruptedException {
     ErrorTally errors = new ErrorTally();
     List<CostRound> rounds = new ArrayList<>();
     try (RequestLoad load = startLoad(request, kind, errors)) {
@@ -150,7 +160,10 @@ final class MeasuredCluster {
         // Nodes never answer MOVED, so only a new map tells a client that a leader has moved.
         load.follow(routes(kind));
         CostRound before = reading(load.served());
-        TimeUnit.SECONDS.sleep(plan.seconds());
+        for (int second = 0; second < plan.seconds(); second++) {
+          TimeUnit.SECONDS.sleep(1);
+          sampler.sample();
+        }
         load.awaitNextReply();
         rounds.add(reading(load.served()).since(before));
       }

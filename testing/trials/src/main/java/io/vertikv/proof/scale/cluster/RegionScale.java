@@ -15,14 +15,32 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The steps of {@code trial scale regions} at one size. */
 public final class RegionScale {
   static final int NODES = 3;
-  static final List<ScaleCost> COSTS = List.of(ScaleCost.GET, ScaleCost.MGET, ScaleCost.SET, ScaleCost.MESSAGES,
-      ScaleCost.INFO, ScaleCost.DBSIZE, ScaleCost.IDLE, ScaleCost.GAP, ScaleCost.READY, ScaleCost.GET_RATE,
-      ScaleCost.COUNTED_GET_RATE, ScaleCost.ERRORS, ScaleCost.KILL_ERRORS);
+
+  /** The parts of the trial, in the order in which they run, with their rows of the table. */
+  enum Part {
+    COMMANDS(ScaleCost.GET, ScaleCost.MGET, ScaleCost.SET, ScaleCost.IDLE, ScaleCost.GET_RATE),
+    COUNTS(ScaleCost.INFO, ScaleCost.DBSIZE),
+    /** A node writes canaries up to a minute after its metrics were read, so the CPU of reads and of rest is measured before. */
+    MESSAGES(ScaleCost.MESSAGES, ScaleCost.COUNTED_GET_RATE),
+    KILLS(ScaleCost.GAP, ScaleCost.READY, ScaleCost.KILL_ERRORS),
+    /** The cache comes last, because it evicts the keys that the other parts read. */
+    CACHE(ScaleCost.NEW_SET, ScaleCost.CACHE_SET, ScaleCost.CACHE_FACTOR, ScaleCost.CACHE_PEAK);
+
+    private final ScaleCost[] costs;
+
+    Part(ScaleCost... costs) { this.costs = costs; }
+
+    @Override
+    public String toString() { return name().toLowerCase(Locale.ROOT); }
+  }
 
   private static final List<String> MESSAGE_COUNTERS = List.of("vertikv_wire_messages_sent_total",
       "vertikv_wire_requests_sent_total");
@@ -50,16 +68,23 @@ public final class RegionScale {
     nodes = cluster.processes().nodes();
   }
 
-  static void measure(MeasuredCluster cluster) throws IOException, InterruptedException {
+  /** The rows that these parts fill. */
+  static List<ScaleCost> costs(Set<Part> parts) {
+    return Stream.concat(parts.stream().flatMap(part -> Stream.of(part.costs)), Stream.of(ScaleCost.ERRORS)).sorted()
+        .toList();
+  }
+
+  static void measure(MeasuredCluster cluster, Set<Part> parts) throws IOException, InterruptedException {
     RegionScale trial = new RegionScale(cluster);
-    trial.measureCpu();
-    // A node writes canaries up to a minute after its metrics were read, so all CPU time is measured before that.
-    trial.countMessages();
-    trial.killInTurn();
+    if (parts.contains(Part.COMMANDS)) trial.measureCommands();
+    if (parts.contains(Part.COUNTS)) trial.measureCounts();
+    if (parts.contains(Part.MESSAGES)) trial.countMessages();
+    if (parts.contains(Part.KILLS)) trial.killInTurn();
+    if (parts.contains(Part.CACHE)) FullCache.measure(cluster);
   }
 
   /** Reads come first, because the writes leave more old versions behind on the faster cluster. */
-  private void measureCpu() throws IOException, InterruptedException {
+  private void measureCommands() throws IOException, InterruptedException {
     List<CostRound> gets = cluster.rounds(Request.GET, ClientKind.PLAIN);
     figures.put(ScaleCost.GET, CostRound.median(gets, CostRound::cpuMicros));
     figures.put(ScaleCost.GET_RATE, CostRound.median(gets, CostRound::perSecond));
@@ -67,6 +92,9 @@ public final class RegionScale {
     figures.put(ScaleCost.SET, cpuMicros(Request.SET));
     cluster.readBack(nodes.getFirst());
     figures.put(ScaleCost.IDLE, 100 * cluster.idleProcessors() / NODES);
+  }
+
+  private void measureCounts() throws IOException, InterruptedException {
     figures.put(ScaleCost.INFO, cpuMicros(Request.INFO));
     figures.put(ScaleCost.DBSIZE, cpuMicros(Request.DBSIZE));
   }

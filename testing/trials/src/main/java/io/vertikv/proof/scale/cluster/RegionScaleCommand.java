@@ -5,13 +5,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vertikv trial scale regions}. */
 @Command(name = "regions", header = "Measure how costs grow with the number of regions.",
     description = "Runs three nodes with the same keys in few regions and in many. Compares the CPU for commands and at rest, the "
-        + "messages between the nodes, and the recovery from kill -9. " + ClusterScaleCommand.OUTCOME)
+        + "messages between the nodes, the recovery from kill -9, and the CPU for a SET into a full cache. " + ClusterScaleCommand.OUTCOME)
 public final class RegionScaleCommand extends ClusterScaleCommand {
   @Option(names = "--small", paramLabel = "N", defaultValue = "16",
       description = "Regions of the first cluster. Default: ${DEFAULT-VALUE}.")
@@ -19,16 +20,20 @@ public final class RegionScaleCommand extends ClusterScaleCommand {
   @Option(names = "--large", paramLabel = "N", defaultValue = "10000",
       description = "Regions of the second cluster. Default: ${DEFAULT-VALUE}.")
   private int large;
+  @Option(names = "--only", paramLabel = "PARTS", split = ",", defaultValue = "commands,counts,messages,kills,cache",
+      description = "Some of ${COMPLETION-CANDIDATES}. Default: all.")
+  private Set<RegionScale.Part> parts;
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     checkRange("--small", small, 2, KeyHash.SLOTS - 1);
     checkRange("--large", large, small + 1, KeyHash.SLOTS);
     ScalePlan plan = plan(RegionScale.NODES);
-    CostTable table = new CostTable(RegionScale.COSTS, title(small), title(large));
+    CostTable table = new CostTable(RegionScale.costs(parts), title(small), title(large));
+    MeasuredCluster.Steps steps = cluster -> RegionScale.measure(cluster, parts);
     return report(List.of(table), out, folder -> {
-      new MeasuredCluster.Setup(plan, RegionScale.NODES, small, table.small(), out).run(folder, RegionScale::measure);
-      new MeasuredCluster.Setup(plan, RegionScale.NODES, large, table.large(), out).run(folder, RegionScale::measure);
+      new MeasuredCluster.Setup(plan, RegionScale.NODES, small, table.small(), out).run(folder, steps);
+      new MeasuredCluster.Setup(plan, RegionScale.NODES, large, table.large(), out).run(folder, steps);
     });
   }
 

@@ -63,6 +63,10 @@ public final class CheckedClient implements AutoCloseable {
     return unserved;
   }
 
+  boolean setNewKey(int port) {
+    return serves(port, List.of("SET", written.newName(), written.newValue()), OK::equals);
+  }
+
   boolean mget(int port, List<Integer> keys) {
     return serves(port, Stream.concat(Stream.of("MGET"), keys.stream().map(WrittenKeys::name)).toList(), reply -> {
       if (!(reply instanceof WireReply.Items(List<WireReply> values)) || values.size() != keys.size()) return false;

@@ -20,6 +20,8 @@ import java.util.function.Supplier;
 public final class RequestLoad implements AutoCloseable {
   public enum Request {
     GET, MGET, SET,
+    /** A SET of a key that no client has written before. */
+    NEW_SET,
     /** A GET before each SET of that key, so that no later write hides a lost one. */
     GET_AND_SET, INFO, DBSIZE;
 
@@ -145,6 +147,7 @@ public final class RequestLoad implements AutoCloseable {
       switch (request) {
         case GET -> repeat(key, get);
         case SET -> repeat(key, set);
+        case NEW_SET -> repeat(key, client::setNewKey);
         case GET_AND_SET -> {
           if (repeat(key, get)) repeat(key, set);
         }

@@ -15,6 +15,7 @@ public final class WrittenKeys {
   public static final int VALUE_BYTES = 100;
 
   private final AtomicLong writes = new AtomicLong();
+  private final AtomicLong newKeys = new AtomicLong();
   private final AtomicReferenceArray<String> acknowledged;
   /** The key of each value whose write has an unknown outcome. Such a write may take effect even after a later one. */
   private final Map<String, Integer> uncertain = new ConcurrentHashMap<>();
@@ -24,6 +25,9 @@ public final class WrittenKeys {
   public int count() { return acknowledged.length(); }
 
   public static String name(int key) { return "key:" + key; }
+
+  /** The name of a further key, whose value is never checked. */
+  String newName() { return "new:" + newKeys.incrementAndGet(); }
 
   String newValue() {
     String number = "write-" + writes.incrementAndGet();
