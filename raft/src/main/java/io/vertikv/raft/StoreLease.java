@@ -56,6 +56,16 @@ public final class StoreLease {
     return supports(incoming, nowNanos) && supports(outgoing, nowNanos);
   }
 
+  /** Equal leases rest on the same promises, so one call of {@link #holds} answers for all their groups. */
+  @Override
+  public boolean equals(Object other) {
+    return this == other
+        || other instanceof StoreLease lease && incoming.equals(lease.incoming) && outgoing.equals(lease.outgoing);
+  }
+
+  @Override
+  public int hashCode() { return 31 * incoming.hashCode() + outgoing.hashCode(); }
+
   private boolean supports(Voters half, long nowNanos) {
     int missing = half.needed;
     for (int i = 0; i < half.promised.size() && missing > 0; i++) {

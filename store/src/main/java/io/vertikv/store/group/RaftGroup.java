@@ -141,6 +141,7 @@ public final class RaftGroup implements AckTarget {
   private long turns;
   private long loggedNanos;
   private Runnable stirred = () -> {};
+  private Runnable storeLeaseReplaced = () -> {};
   private Supplier<Urgency> urgency = () -> Urgency.NOW;
   private ProvisionalEntries provisional = ProvisionalEntries.NONE;
   /** Null: nobody waits for copies. */
@@ -536,8 +537,16 @@ public final class RaftGroup implements AckTarget {
     long end = retired ? 0 : node.leaseEndNanos();
     if (end != leaseEndNanos) leaseEndNanos = end;
     StoreLease onStores = retired ? StoreLease.NONE : node.storeLease();
-    if (!onStores.equals(storeLease)) storeLease = onStores;
+    if (onStores.equals(storeLease)) return;
+    storeLease = onStores;
+    storeLeaseReplaced.run();
   }
+
+  /** The part of the lease that holds while the group is idle. */
+  public StoreLease storeLease() { return storeLease; }
+
+  /** Before the start. The task runs when {@link #storeLease} changes, before any message that follows from the change is sent. */
+  public void onStoreLeaseChange(Runnable task) { storeLeaseReplaced = task; }
 
   public boolean leads() { return !retired && node.isLeader(); }
 

@@ -134,7 +134,9 @@ public enum Feature {
   /** A transaction whose regions one store leads may be logged as provisional entries, without records. */
   REPLICATED_JOINT_COMMITS(33),
   /** The entry that commits a transaction may refer to the large values in its record, instead of repeating them. */
-  COPIED_VALUES(33);
+  COPIED_VALUES(33),
+  /** A store's answer to a round of eviction proves a lower bound for the size of its idle regions, which the round need not visit. */
+  IDLE_REGION_PROOFS(34);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * <p>Regions are measured at different moments, so the sum of their sizes may exceed the limit although the data never did. But the moment between
  * two rounds lies between the two measurements of every region, and each region reports a lower bound for that whole interval. Only the excess of
  * these bounds is evicted, or makes writers get an error at once. A region that has missed either round counts as empty, so
- * failures delay evictions and cause none. The same holds for idle regions, which a store adds up until a round asks for a sample.
+ * failures delay evictions and cause none. A store adds up its idle regions, and proves one lower bound for them all.
  */
 final class EvictionPlanner {
   /** For so long writers are slowed down while a size is missing, or while nothing is evicted. */
@@ -47,6 +48,7 @@ final class EvictionPlanner {
   private final SizeLimit limit;
   private RoundRequest request;
   private Set<Leader> measuredBefore = Set.of();
+  private Set<Long> answeredBefore = Set.of();
   private long completeMillis;
   private long progressMillis;
   private long pauseMillis;
@@ -74,6 +76,7 @@ final class EvictionPlanner {
   void skip() {
     request = new RoundRequest(request.number() + 1, limit, null, 0, 0, Map.of());
     measuredBefore = Set.of();
+    answeredBefore = Set.of();
     pauseMillis = IDLE_PAUSE_MILLIS;
   }
 
@@ -106,7 +109,10 @@ final class EvictionPlanner {
     request = new RoundRequest(request.number() + 1, limit, grant, wantedBytes, Math.min(1, share), orders);
     long demand = sum(answers.values(), RoundAnswer::demandBytes) + (keys == 0 ? 0 : Math.max(0, excess));
     boolean busy = (grant == null || !grant.full()) && demand > Math.min(limit.percent(1) / 2, BUSY_BYTES);
-    pauseMillis = Math.min((busy ? BUSY_PAUSE_MILLIS : IDLE_PAUSE_MILLIS) + regions.size() / REGIONS_PER_PAUSE_MILLI,
+    // A longer pause lets more writes share the measurement of their region, but must not leave writers without credit.
+    double marginLeft = busy ? Math.max(0, 1 - (double) demand / Math.max(1, limit.percent(MARGIN_PERCENT))) : 1;
+    long sharingMillis = (long) (marginLeft * regions.size() / REGIONS_PER_PAUSE_MILLI);
+    pauseMillis = Math.min((busy ? BUSY_PAUSE_MILLIS : IDLE_PAUSE_MILLIS) + sharingMillis,
         wantedBytes > 0 || !orders.isEmpty() ? EVICTING_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX);
   }
 
@@ -119,13 +125,17 @@ final class EvictionPlanner {
     Set<Leader> measured = new HashSet<>();
     long bytes = 0;
     for (Map.Entry<Long, RoundAnswer> answer : answers.entrySet()) {
+      OptionalLong idleBytes = answer.getValue().idleLeastBytes();
+      boolean vouches = idleBytes.isPresent() && answeredBefore.contains(answer.getKey());
+      if (vouches) bytes += idleBytes.getAsLong();
       for (Measured region : answer.getValue().regions()) {
         Leader leader = new Leader(answer.getKey(), region.region());
         measured.add(leader);
-        if (measuredBefore.contains(leader)) bytes += region.leastBytes();
+        if (vouches || measuredBefore.contains(leader)) bytes += region.leastBytes();
       }
     }
     measuredBefore = measured;
+    answeredBefore = Set.copyOf(answers.keySet());
     return bytes;
   }
 

@@ -36,13 +36,18 @@ final class LiveSize {
   private long keys;
   private long expiringKeys;
   /** A trimmed stream leaves garbage within its generation. */
-  private boolean mayHaveTrimmed = true;
+  private boolean mayHaveTrimmed;
+  /** A large removal hides parts of a value until they are swept. */
+  private boolean mayHaveRemovals;
 
   long bytes() { return bytes; }
 
   long evictableKeys(EvictionPolicy policy) {
     return policy.mayEvict(false) ? keys : policy.mayEvict(true) ? expiringKeys : 0;
   }
+
+  /** False: {@link #bytes} is also the lower bound of the size, until a row is written. */
+  boolean mayHideRows() { return mayHaveTrimmed || mayHaveRemovals; }
 
   /** Ends a scan early, which makes the figures useless. Any thread. */
   void cancel() { cancelled = true; }
@@ -70,6 +75,7 @@ final class LiveSize {
         keptParts = compareHeader(before, after, key, row.getValue());
         continue;
       }
+      mayHaveRemovals = true;
       byte[] header = RedisUnits.INSTANCE.startOf(key);
       if (!Arrays.equals(header, unit)) {
         unit = header;
@@ -103,6 +109,7 @@ final class LiveSize {
     keys += sign;
     if (header.expires()) expiringKeys += sign;
     mayHaveTrimmed |= header.type() == ValueType.STREAM;
+    mayHaveRemovals |= header.encoding().hasParts();
     return partsOf(key, header);
   }
 
@@ -128,12 +135,14 @@ final class LiveSize {
 
   /** How much a large removal has freed is known only after its sweep, so its whole value is left out until then. */
   private long hiddenBytesMax(RegionView view) {
+    if (!mayHaveRemovals) return 0;
     Map<Bytes, Long> known = sweptValueBytes;
     sweptValueBytes = new HashMap<>();
     // By the value's first row: one value may have several removals.
     Map<Bytes, Long> values = new HashMap<>();
     List<byte[]> tasks = new ArrayList<>();
     view.tasks(Removals.DUE_MILLIS, tasks::add);
+    mayHaveRemovals = !tasks.isEmpty();
     for (byte[] task : tasks) {
       List<KeyRange> parts = RedisKeys.parts(RedisKeys.keyOf(task), RedisKeys.generationOf(task));
       Long weighed = known.get(Bytes.of(task));

@@ -6,7 +6,9 @@ import io.vertikv.resp.evict.RoundAnswer.Measured;
 import io.vertikv.resp.evict.VictimSearch.Sample;
 import io.vertikv.resp.evict.VictimSearch.Victim;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
@@ -14,6 +16,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.execute.RegionJournal;
+import io.vertikv.txn.region.execute.SettledWatch;
 import io.vertikv.txn.region.journal.RegionView;
 import io.vertikv.txn.region.journal.WrittenRows;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -31,19 +34,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A region's part in the rounds while it is led here: it evicts what was ordered, takes a view, and has a worker measure that.
- * A region that is neither written nor sampled for {@link #VIEW_NANOS_MAX} becomes idle: it leaves its figures with {@link LedRegions},
- * and holds no view until its next write or visit. On the region's loop.
+ * A measured region is idle until its next write: it leaves its figures with {@link LedRegions}, and releases its view after
+ * {@link #VIEW_NANOS_MAX}. On the region's loop.
  */
 final class RegionEviction {
   private static final Logger LOG = LoggerFactory.getLogger(RegionEviction.class);
   /** An older view is no reason to evict, and is replaced or released so that the engine can drop overwritten rows. */
   static final long VIEW_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
   private static final int LOCKED_KEYS_MAX = 1024;
+  private static final long NEVER = Long.MAX_VALUE;
 
   private final long id;
   private final Loop loop;
   private final RegionGateway gateway;
   private final RegionJournal journal;
+  private final SettledWatch settled;
+  private final Runnable unsettled;
   private final StoreEviction.Ports store;
   private final LedRegions led;
   private final LongAdder evictedBytes;
@@ -52,12 +58,19 @@ final class RegionEviction {
   private final Set<Bytes> locked = new HashSet<>();
   /** Null: the region has to be counted. Read by any thread. */
   private volatile LiveSize size;
+  /** Null also while the region is idle and the engine has all its rows. */
   private RegionView view;
+  private KeyRange range;
   private long viewNanos;
   private WrittenRows written;
   /** In which the view was measured; 0: in none. */
   private long round;
+  /** The store's count of answers when the view was measured and committed; see {@link LedRegions}. */
+  private long measuredAtAnswer = NEVER;
+  /** That of the latest visit, which may be newer than a measurement that is still under way. */
+  private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
   private List<Victim> victims = List.of();
+  private boolean releaseScheduled;
   private boolean suspended;
   private boolean idle;
   private boolean busy;
@@ -68,6 +81,8 @@ final class RegionEviction {
     id = region.id();
     loop = region.loop();
     journal = region.executor().runner().journal();
+    settled = region.executor().settledWatch();
+    unsettled = () -> led.becameUnsettled(id);
     this.gateway = gateway;
     this.store = store;
     this.led = led;
@@ -95,8 +110,9 @@ final class RegionEviction {
   }
 
   /** @param then gets null if the size is not known */
-  void visit(RoundRequest request, Consumer<Measured> then) {
-    becomeActive();
+  void visit(LedRegions.Visit visit, Consumer<Measured> then) {
+    RoundRequest request = visit.request();
+    policy = request.limit().policy();
     if (!busy && !journal.isContinuous()) forget();
     if (busy || size == null) {
       then.accept(null);
@@ -105,35 +121,57 @@ final class RegionEviction {
     int ordered = round == request.number() - 1 ? request.orders().getOrDefault(id, 0) : 0;
     List<Victim> chosen = victims.subList(0, Math.clamp(ordered, 0, victims.size()));
     victims = List.of();
-    if (chosen.isEmpty() && !request.samples() && written.isEmpty() && (isViewRecent() || mayBecomeIdle())) {
+    boolean unchanged = written.isEmpty() && (view == null || isViewRecent());
+    if (unchanged && chosen.isEmpty() && visit.sampleKeys() == 0
+        && (!request.samples() || isSizeLowerBound() && settled.isSettledUnderLease())) {
       round = request.number();
-      Measured unchanged = measured(request, 0, Sample.NONE);
-      if (!isViewRecent() && mayBecomeIdle()) becomeIdle(unchanged);
-      then.accept(unchanged);
+      then.accept(report(request.samples() && isOldEnoughToProve(visit) ? size.bytes() : 0, Sample.NONE));
       return;
     }
+    becomeActive();
     busy = true;
-    evict(chosen, request.limit(), () -> submit(new Measurement(request, then)));
+    evict(chosen, request.limit(), () -> submit(new Measurement(visit, then)));
   }
 
-  /** The end of a suspension writes no row, so only a measurement notices it. */
-  private boolean mayBecomeIdle() {
-    return store.sumsIdle().getAsBoolean() && !suspended && journal.isApplied();
-  }
+  private boolean isSizeLowerBound() { return measuredAtAnswer != NEVER && !size.mayHideRows(); }
 
+  private boolean isOldEnoughToProve(LedRegions.Visit visit) { return measuredAtAnswer < visit.answersSoFar(); }
+
+  /** A transaction that is prepared here may have committed elsewhere, so the lease is given only while the region is settled. */
   private void becomeIdle(Measured figures) {
     idle = true;
-    view.close();
-    view = null;
     journal.onNextChange(this::becomeActive);
-    led.becameIdle(id, SizeSum.of(figures));
+    led.becameIdle(id, SizeSum.of(figures), isSizeLowerBound() ? settled.watch(unsettled) : null);
+    if (view != null) releaseViewLater();
+  }
+
+  private void releaseViewLater() {
+    if (releaseScheduled) return;
+    releaseScheduled = true;
+    long leftNanos = Math.max(0, VIEW_NANOS_MAX - (loop.nanoTime() - viewNanos));
+    loop.schedule(TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1, this::releaseView);
+  }
+
+  /** A view with rows that the engine lacks cannot be taken again later, so the next round has to replace it. */
+  private void releaseView() {
+    releaseScheduled = false;
+    if (!idle || view == null) return;
+    if (isViewRecent()) {
+      releaseViewLater();
+    } else if (journal.isApplied()) {
+      view.close();
+      view = null;
+      victims = List.of();
+    } else {
+      becomeActive();
+    }
   }
 
   /** The engine does not have the write that ends the idle time yet, so its rows are still those that were measured. */
   private void becomeActive() {
     if (!idle) return;
     idle = false;
-    if (journal.isContinuous()) view = journal.appliedView();
+    if (view == null && journal.isContinuous()) view = journal.appliedView();
     led.becameActive(id);
   }
 
@@ -159,10 +197,15 @@ final class RegionEviction {
 
   private boolean isViewRecent() { return loop.nanoTime() - viewNanos < VIEW_NANOS_MAX; }
 
-  private Measured measured(RoundRequest request, long leastBytes, Sample sample) {
-    return new Measured(id, view.range(), size.bytes(), leastBytes,
-        suspended ? 0 : size.evictableKeys(request.limit().policy()), sample.keys(),
-        sample.victims().stream().map(Victim::candidate).toList());
+  /** Returns the figures for the round, and leaves them with the store for later rounds. */
+  private Measured report(long leastBytes, Sample sample) {
+    Measured figures = new Measured(id, range, size.bytes(), leastBytes, suspended ? 0 : size.evictableKeys(policy),
+        sample.keys(), sample.victims().stream().map(Victim::candidate).toList());
+    led.setEvictableKeys(id, figures.evictableKeys());
+    // The end of a suspension writes no row, so only a measurement notices it.
+    if (journal.isContinuous() && written.isEmpty() && !suspended && store.version().supports(Feature.IDLE_REGION_SUMS))
+      becomeIdle(figures);
+    return figures;
   }
 
   private void submit(RegionOperation operation) {
@@ -182,6 +225,7 @@ final class RegionEviction {
     size = null;
     view = null;
     round = 0;
+    measuredAtAnswer = NEVER;
     victims = List.of();
     locked.clear();
   }
@@ -194,6 +238,7 @@ final class RegionEviction {
   /** Takes the next view. Its figures are reported once a worker has them and the view's state is committed. */
   private final class Measurement implements RegionOperation {
     /** Null: this is the first view, which is counted. */
+    private final LedRegions.Visit visit;
     private final RoundRequest request;
     private final Consumer<Measured> then;
     private final LiveSize measuring = size;
@@ -206,8 +251,9 @@ final class RegionEviction {
     private long leastBytes;
     private Sample sample = Sample.NONE;
 
-    Measurement(RoundRequest request, Consumer<Measured> then) {
-      this.request = request;
+    Measurement(LedRegions.Visit visit, Consumer<Measured> then) {
+      this.visit = visit;
+      request = visit == null ? null : visit.request();
       this.then = then;
     }
 
@@ -218,8 +264,8 @@ final class RegionEviction {
     public void keys(Consumer<byte[]> each) {}
 
     /**
-     * Only figures that may lead to an eviction are worth waking a sleeping group. A round has one operation in each region, and needs
-     * them all: the limit on operations would refuse the same regions in every round, and no excess would be proven.
+     * Only figures that may lead to an eviction are worth waking a sleeping group. A round has one operation in each visited region, and
+     * needs them all: the limit on operations would refuse the same regions in every round, and no excess would be proven.
      */
     @Override
     public boolean is(OperationTrait trait) {
@@ -241,6 +287,7 @@ final class RegionEviction {
       WrittenRows rows = written;
       written = new WrittenRows(RedisKeys.chosenDatabases(), store.eviction().freeJournalBytes());
       view = journal.view(written);
+      range = view.range();
       viewNanos = loop.nanoTime();
       RegionView after = view.retain();
       Set<Bytes> leftOut = Set.copyOf(locked);
@@ -256,8 +303,7 @@ final class RegionEviction {
         else measuring.advance(before, after, rows.sorted());
         if (samples()) {
           leastBytes = measuring.leastBytes(after);
-          long keys = suspended ? 0 : measuring.evictableKeys(request.limit().policy());
-          sample = search.sample(after, request, keys, leftOut, wallMillis);
+          if (!suspended) sample = search.sample(after, request, visit.sampleKeys(), leftOut, wallMillis);
         }
         computed = true;
       } catch (RuntimeException failure) {
@@ -269,10 +315,11 @@ final class RegionEviction {
       });
     }
 
+    /** The region can say whether it is settled only between its tasks. */
     @Override
     public void completed() {
       committed = true;
-      step();
+      loop.execute(this::step);
     }
 
     @Override
@@ -287,7 +334,9 @@ final class RegionEviction {
       // After an overflow the last size is reported, so that writers are slowed down if it is above the limit.
       boolean known = request != null && size != null && committed && (computed || overflowed);
       if (known && overflowed) store.eviction().credit().sizeRepeated();
-      Measured result = known ? measured(request, round == request.number() - 1 ? leastBytes : 0, sample) : null;
+      long provenBytes = known && isOldEnoughToProve(visit) ? leastBytes : 0;
+      measuredAtAnswer = size != null && committed && computed ? led.measured(id) : NEVER;
+      Measured result = known ? report(provenBytes, sample) : null;
       round = known ? request.number() : 0;
       victims = sample.victims();
       if (overflowed || view == null) forget();

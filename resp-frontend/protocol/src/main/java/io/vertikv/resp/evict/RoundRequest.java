@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param number      one more than in the planner's last round
  * @param grant       null: the last round has not found the size
  * @param wantedBytes how much will probably have to be evicted next; 0: no sample is wanted
- * @param sampleShare of each region's evictable keys, 0 to 1
+ * @param sampleShare of each store's evictable keys, 0 to 1
  * @param orders      by region: how many of the candidates of the last round to evict
  */
 record RoundRequest(long number, SizeLimit limit, Grant grant, long wantedBytes, double sampleShare,

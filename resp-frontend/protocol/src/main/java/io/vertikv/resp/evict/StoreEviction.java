@@ -6,11 +6,14 @@ import io.vertikv.store.loop.LogThrottle;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -33,15 +36,14 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
    * @param transport of the home loop
    * @param others    the ids of all other stores
    * @param ready     false while the cluster's version lacks eviction, or the node has not read the stored settings
-   * @param sumsIdle  whether the cluster's version lets an answer add up the idle regions; any thread
    */
   public record Ports(long store, Loop home, Transport transport, Supplier<List<Long>> others, Executor workers,
-      BooleanSupplier ready, BooleanSupplier sumsIdle, Eviction eviction, ExpiredKeys expired) {}
+      BooleanSupplier ready, ClusterVersion version, Eviction eviction, ExpiredKeys expired) {}
 
   private final Ports ports;
   private final Eviction eviction;
   private final EvictionRounds rounds;
-  private final LedRegions regions = new LedRegions();
+  private final LedRegions regions;
   /** They are scanned one at a time, to leave workers and disk to the clients. */
   private final SequencedSet<RegionEviction> uncounted = new LinkedHashSet<>();
   private final LongAdder evictedBytes = new LongAdder();
@@ -62,6 +64,7 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
   public StoreEviction(Ports ports) {
     this.ports = ports;
     eviction = ports.eviction();
+    regions = new LedRegions(() -> ports.home().nanoTime());
     rounds = new EvictionRounds(this, ports);
     eviction.onLimitChange(() -> {
       grantedMillis = nowMillis();
@@ -141,20 +144,22 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
   void answer(RoundRequest request, Consumer<RoundAnswer> then) {
     SizeLimit limit = limit();
     if (stopped || !request.limit().equals(limit)) {
-      then.accept(new RoundAnswer(limit, 0, 0, List.of(), SizeSum.NONE));
+      then.accept(new RoundAnswer(limit, 0, 0, List.of(), SizeSum.NONE, OptionalLong.empty()));
       return;
     }
     measuring = true;
     askedMillis = nowMillis();
-    // A sample comes from all regions, and only a visit proves a region's lower bound.
-    LedRegions.Round round = regions.round(request.samples() || !limit.equals(askedLimit));
+    // An older planner takes lower bounds only from the regions that an answer lists.
+    boolean provesIdle = request.samples() && ports.version().supports(Feature.IDLE_REGION_PROOFS);
+    LedRegions.Round round = regions.round(request, request.samples() && !provesIdle || !limit.equals(askedLimit));
     askedLimit = limit;
-    Visits visits = new Visits(request, round.idle(), then);
+    Visits visits = new Visits(request, round.idle(),
+        provesIdle ? OptionalLong.of(round.idleLeastBytes()) : OptionalLong.empty(), then);
     if (request.grant() != null) {
       grantedMillis = askedMillis;
       eviction.follow(request);
     }
-    round.visited().forEach(visits::add);
+    round.visits().forEach(visits::add);
     visits.returned();
   }
 
@@ -172,6 +177,7 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
   private final class Visits {
     private final RoundRequest request;
     private final SizeSum idle;
+    private final OptionalLong idleLeastBytes;
     private final Consumer<RoundAnswer> then;
     private final long demandBytes = eviction.credit().demandBytes();
     private final List<Measured> measured = new ArrayList<>();
@@ -180,15 +186,17 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
     private int awaited = 1;
     private boolean sent;
 
-    Visits(RoundRequest request, SizeSum idle, Consumer<RoundAnswer> then) {
+    Visits(RoundRequest request, SizeSum idle, OptionalLong idleLeastBytes, Consumer<RoundAnswer> then) {
       this.request = request;
       this.idle = idle;
+      this.idleLeastBytes = idleLeastBytes;
       this.then = then;
     }
 
-    void add(RegionEviction region) {
+    void add(LedRegions.Visit visit) {
+      RegionEviction region = visit.region();
       awaited++;
-      region.loop().execute(() -> region.visit(request, figures -> ports.home().execute(() -> {
+      region.loop().execute(() -> region.visit(visit, figures -> ports.home().execute(() -> {
         if (figures != null) measured.add(figures);
         if (measuring && region.needsCount()) uncounted.add(region);
         countNext();
@@ -207,7 +215,8 @@ public final class StoreEviction implements RequestDispatcher.RequestHandler {
       sent = true;
       long bytes = evictedBytes.sumThenReset();
       unreportedBytes += bytes;
-      then.accept(new RoundAnswer(request.limit(), demandBytes, bytes, List.copyOf(measured), idle));
+      regions.answered(request.number());
+      then.accept(new RoundAnswer(request.limit(), demandBytes, bytes, List.copyOf(measured), idle, idleLeastBytes));
     }
   }
 }

@@ -33,16 +33,15 @@ final class VictimSearch {
 
   private final RegionUsage usage;
   private byte[] position = RedisKeys.first();
-  /** Carries fractions over, so that a small region is not sampled more often than its share. */
-  private double keysOwed;
+  private long keysLeft;
   private int rowsLeft;
   private long keyBytesLeft;
 
   VictimSearch(RegionUsage usage) { this.usage = usage; }
 
   /** @param locked keys that are left out */
-  Sample sample(RegionView view, RoundRequest round, long evictableKeys, Set<Bytes> locked, long wallMillis) {
-    keysOwed = keysOwed % 1 + round.sampleShare() * evictableKeys;
+  Sample sample(RegionView view, RoundRequest round, long keys, Set<Bytes> locked, long wallMillis) {
+    keysLeft = keys;
     rowsLeft = ROWS_MAX;
     keyBytesLeft = KEY_BYTES_MAX;
     List<Ranked> found = new ArrayList<>();
@@ -50,7 +49,7 @@ final class VictimSearch {
       if (!round.limit().policy().mayEvict(header.expires()) || locked.contains(Bytes.of(key))) return;
       long rank = header.expiredAt(wallMillis) ? Long.MAX_VALUE : usage.rank(key, header, round);
       found.add(new Ranked(key, rank, LiveSize.rowBytes(key, header.bytes()), LiveSize.partsOf(key, header)));
-      keysOwed--;
+      keysLeft--;
       keyBytesLeft -= key.length;
     };
     byte[] start = position;
@@ -81,7 +80,7 @@ final class VictimSearch {
     return false;
   }
 
-  private boolean wantsMore() { return keysOwed >= 1 && rowsLeft > 0 && keyBytesLeft > 0; }
+  private boolean wantsMore() { return keysLeft > 0 && rowsLeft > 0 && keyBytesLeft > 0; }
 
   /** A value that is too large to weigh counts as all that is wanted, so that nothing more is evicted before the next measurement. */
   private List<Victim> weighBest(RegionView view, List<Ranked> ranked, long wantedBytes) {

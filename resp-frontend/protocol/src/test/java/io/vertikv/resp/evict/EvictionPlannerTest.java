@@ -11,6 +11,7 @@ import io.vertikv.store.bytes.KeyRange;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -23,6 +24,7 @@ class EvictionPlannerTest {
   private static final SizeLimit LIMIT = new SizeLimit(100_000, EvictionPolicy.ALLKEYS_LRU);
   private static final KeyRange LEFT = new KeyRange(new byte[0], new byte[]{9});
   private static final KeyRange RIGHT = new KeyRange(new byte[]{9}, new byte[0]);
+  private static final OptionalLong NO_PROOF = OptionalLong.empty();
 
   private final EvictionPlanner planner = new EvictionPlanner(LIMIT, 1, 0);
   private long nowMillis;
@@ -39,7 +41,7 @@ class EvictionPlannerTest {
   private RoundRequest round(Measured... regions) { return round(SizeSum.NONE, regions); }
 
   private RoundRequest round(SizeSum idle, Measured... regions) {
-    planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 0, List.of(regions), idle)), 5, nowMillis);
+    planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 0, 0, List.of(regions), idle, NO_PROOF)), 5, nowMillis);
     return planner.request();
   }
 
@@ -94,7 +96,7 @@ class EvictionPlannerTest {
   }
 
   @Test
-  void idleRegionsCountForTheSizeButProveNoExcess() {
+  void idleRegionsWithoutAProofCountForTheSizeButForNoExcess() {
     SizeSum idle = SizeSum.of(region(2, RIGHT, 60_000, 60_000));
     for (int i = 0; i < 3; i++) {
       RoundRequest next = round(idle, region(1, LEFT, 50_000, 50_000, 1));
@@ -102,6 +104,30 @@ class EvictionPlannerTest {
       assertTrue(next.samples());
       assertEquals(Map.of(), next.orders());
     }
+  }
+
+  @Test
+  void aStoreProvesRegionsThatItHasNotListedBeforeUnlessItHasMissedTheLastRound() {
+    SizeSum idle = SizeSum.of(region(2, RIGHT, 60_000, 0));
+    RoundAnswer proof = new RoundAnswer(LIMIT, 0, 0, List.of(region(1, LEFT, 41_000, 41_000, 1)), idle,
+        OptionalLong.of(60_000));
+    round(idle.plus(SizeSum.of(region(1, LEFT, 41_000, 0))));
+    planner.plan(Map.of(2L, proof), 5, 0);
+    assertEquals(Map.of(), planner.request().orders());
+
+    round(idle.plus(SizeSum.of(region(1, LEFT, 41_000, 0))));
+    planner.plan(Map.of(1L, proof), 5, 0);
+    assertEquals(Map.of(1L, 1), planner.request().orders());
+  }
+
+  @Test
+  void manyRegionsDoNotLengthenThePauseOfWritersWhoHaveUsedTheMargin() {
+    List<Long> pauses = IntStream.of(10, 4_000).mapToObj(count -> {
+      planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 6_000, 0, List.of(regionsOf(count, 1)), SizeSum.NONE, NO_PROOF)), 5,
+          0);
+      return planner.pauseMillis();
+    }).toList();
+    assertEquals(pauses.getFirst(), pauses.getLast());
   }
 
   @Test
@@ -127,7 +153,7 @@ class EvictionPlannerTest {
   void farAboveTheLimitWritersGetCreditOnlyWhileTheSizeFalls() {
     List<Long> credits = LongStream.of(200_000, 220_000, 210_000, 190_000).mapToObj(bytes -> {
       planner.plan(
-          Map.of(1L, new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)), SizeSum.NONE)), 5, 0);
+          Map.of(1L, new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)), SizeSum.NONE, NO_PROOF)), 5, 0);
       return planner.request().grant().creditBytes();
     }).toList();
     assertEquals(List.of(500L, 0L, 0L, 500L), credits);
@@ -158,11 +184,14 @@ class EvictionPlannerTest {
     assertEquals("18010000000000000007a08d060501020301043fe0000000000000010506",
         HexFormat.of().formatHex(request.encode()));
     assertEquals(request, RoundRequest.decode(request.encode()));
-    RoundAnswer answer = new RoundAnswer(LIMIT, 1, 2, List.of(region(3, LEFT, 5, 4, 6)), SizeSum.NONE);
+    RoundAnswer answer = new RoundAnswer(LIMIT, 1, 2, List.of(region(3, LEFT, 5, 4, 6)), SizeSum.NONE, NO_PROOF);
     assertEquals("01a08d06050102010300010905043232010000000000000006e807", HexFormat.of().formatHex(answer.encode()));
     assertEquals(answer, RoundAnswer.decode(answer.encode()));
-    RoundAnswer summed = new RoundAnswer(LIMIT, 1, 2, List.of(), SizeSum.of(region(3, LEFT, 5, 0)));
+    RoundAnswer summed = new RoundAnswer(LIMIT, 1, 2, List.of(), SizeSum.of(region(3, LEFT, 5, 0)), NO_PROOF);
     assertEquals("02a08d06050102000532a62e9012e6d7417d", HexFormat.of().formatHex(summed.encode()));
     assertEquals(summed, RoundAnswer.decode(summed.encode()));
+    RoundAnswer proven = new RoundAnswer(LIMIT, 1, 2, List.of(), summed.idle(), OptionalLong.of(4));
+    assertEquals("03a08d06050102000532a62e9012e6d7417d04", HexFormat.of().formatHex(proven.encode()));
+    assertEquals(proven, RoundAnswer.decode(proven.encode()));
   }
 }

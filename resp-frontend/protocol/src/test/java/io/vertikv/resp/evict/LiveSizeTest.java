@@ -1,6 +1,7 @@
 package io.vertikv.resp.evict;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.raft.membership.Membership;
@@ -43,16 +44,35 @@ class LiveSizeTest {
         leastBytes(List.of(new Batch.Reminder(task, 0, Removals.DUE_MILLIS))));
   }
 
+  @Test
+  void onlyValuesWithPartsMayHideRowsAndOnlyUntilTheTasksWereRead() {
+    LiveSize size = new LiveSize();
+    size.count(view(List.of()));
+    assertFalse(size.mayHideRows());
+    fill(SWEPT);
+    size.count(view(List.of()));
+    assertTrue(size.mayHideRows());
+    byte[] task = RedisKeys.elements(SWEPT, Header.decode(tx.get(SWEPT.header())).generation()).start();
+    size.leastBytes(view(List.of(new Batch.Reminder(task, 0, Removals.DUE_MILLIS))));
+    assertTrue(size.mayHideRows());
+    size.leastBytes(view(List.of()));
+    assertFalse(size.mayHideRows());
+  }
+
   private void fill(Key key) {
     RedisSet.replace(tx, key,
         IntStream.range(0, 1000).mapToObj(i -> Slice.of(Bytes.utf8("member " + i).array())).toList());
   }
 
-  private long leastBytes(List<Batch.Reminder> tasks) {
+  private RegionView view(List<Batch.Reminder> tasks) {
     List<OverlayCursor.Entry> rows = tx.data().entrySet().stream()
         .map(row -> new OverlayCursor.Entry(row.getKey(), row.getValue())).toList();
-    RegionView view = new RegionView(new Region(2, KeyRange.ALL, RegionEpoch.FIRST, Membership.UNINITIALISED),
+    return new RegionView(new Region(2, KeyRange.ALL, RegionEpoch.FIRST, Membership.UNINITIALISED),
         empty(EngineSnapshot.class), rows, tasks);
+  }
+
+  private long leastBytes(List<Batch.Reminder> tasks) {
+    RegionView view = view(tasks);
     LiveSize size = new LiveSize();
     size.count(view);
     size.advance(view, view, new TreeMap<>());

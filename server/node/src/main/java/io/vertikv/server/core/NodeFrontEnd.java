@@ -19,7 +19,6 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
-import io.vertikv.store.version.Feature;
 import io.vertikv.txn.region.execute.EngineBarrier;
 import io.vertikv.txn.region.replica.RegionHost;
 import java.util.HashMap;
@@ -71,7 +70,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     eviction = new StoreEviction(new StoreEviction.Ports(ports.store(), links.home(), links.transport(links.home()),
         routing::others, ports.storage().workers(),
         () -> frontEnd.hasStoredConfig() && !engineWanted.getAsBoolean(),
-        () -> ports.version().supports(Feature.IDLE_REGION_SUMS), frontEnd.eviction(), frontEnd.expired()));
+        ports.version(), frontEnd.eviction(), frontEnd.expired()));
     store.handle(RequestKind.EVICTION, eviction);
     FeatureHost host = new FeatureHost(ports.member().identity(), ports.member().isAlone(), ports.version(),
         links.home(),

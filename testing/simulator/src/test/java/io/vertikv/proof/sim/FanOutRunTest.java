@@ -14,9 +14,12 @@ import io.vertikv.proof.sim.node.TrafficKind;
 import io.vertikv.proof.sim.node.VisitKind;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.txn.ordered.OrderedKeys;
+import io.vertikv.txn.region.CountedReplica;
+import io.vertikv.txn.region.SharedLease;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -83,6 +86,45 @@ class FanOutRunTest {
     assertEquals(OK, assertOneRequestForEachStore(1, "RETENTION RENEW lease%d"));
     assertEquals(1, WireReply.number(assertOneRequestForEachStore(1, "RETENTION DROP lease%d")));
     assertEquals(List.of(), WireReply.items(assertOneRequestForEachStore(1, "RETENTION LIST")));
+  }
+
+  /** A store's totals check each lease once, and visit a leader again only when it has notified them. */
+  @ParameterizedTest
+  @ValueSource(ints = {8, 64})
+  void settledLeadersShareTheirLeasesAndNotifyOnlyOfTheirOwnChanges(int regions) {
+    start(regions);
+    Set<SharedLease> leases = new HashSet<>();
+    List<SimReplica> notifiers = new ArrayList<>();
+    for (SimReplica replica : cluster.replicas()) {
+      if (!replica.executor().serving()) continue;
+      CountedReplica counters = replica.executor().newCounters();
+      counters.refresh();
+      leases.add(counters.watch(() -> notifiers.add(replica)).lease());
+    }
+    // A lease lists the two other stores, in either order.
+    assertTrue(leases.size() <= 2 * STORES, leases.size() + " leases");
+    quiet.pass(SETTLING_MILLIS);
+    quiet.ask(1, "RAW.SET k v");
+    assertEquals(List.of(quiet.leaderOf(rawPlace("k"))), notifiers);
+  }
+
+  @Test
+  void dbsizeFollowsWritesAndExpiriesOfRegionsThatWereInTotals() {
+    start(16);
+    quiet.send(1, commands("SET k%d v", 40)).await();
+    assertSettledDbsize(40);
+    quiet.send(2, List.of("DEL k1 k2 k3", "SET further v", "EXPIRE k4 20")).await();
+    assertSettledDbsize(38);
+    quiet.pass(15_000);
+    assertEquals(37, WireReply.number(quiet.ask(3, "DBSIZE")));
+    quiet.ask(1, "FLUSHALL");
+    assertSettledDbsize(0);
+  }
+
+  private void assertSettledDbsize(long keys) {
+    assertEquals(keys, WireReply.number(quiet.ask(1, "DBSIZE")));
+    quiet.pass(SETTLING_MILLIS);
+    for (long store = 1; store <= STORES; store++) assertEquals(keys, WireReply.number(quiet.ask(store, "DBSIZE")));
   }
 
   private static List<WireReply> values(int count, String value) {

@@ -7,12 +7,17 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.ExpiryTime;
 import io.vertikv.txn.region.CountedReplica;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A store's side of a {@link CounterSurvey}. Each loop sums up its own replicas, in slices that let other work run between them. */
+/**
+ * A store's side of a {@link CounterSurvey}. Each loop adds the replicas that its {@link LeaderTotals} lack, in slices that let other
+ * work run between them.
+ */
 public final class CounterServer implements RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(CounterServer.class);
   /** The work of one task, in replicas that have not changed: about a millisecond. */
@@ -23,12 +28,12 @@ public final class CounterServer implements RequestDispatcher.RequestHandler {
   static final int SKIPPED_BYTES_MAX = 32 << 10;
   private static final int RANGE_OVERHEAD_BYTES = 32;
 
-  /** The replicas of one loop. The lists are asked for on that loop, and do not change afterwards. */
+  /** The replicas of one loop. They are asked for on that loop, and the list does not change afterwards. */
   public interface LoopReplicas {
     Loop loop();
 
     /** The leaders that serve. */
-    List<CountedReplica> leaders();
+    LeaderTotals leaders();
 
     List<CountedReplica> all();
   }
@@ -71,48 +76,60 @@ public final class CounterServer implements RequestDispatcher.RequestHandler {
       sum.add(ofLoop);
       if (--missing[0] == 0) then.accept(sum);
     });
-    for (LoopReplicas each : loops) each.loop().execute(() -> new Pass(query, each, join).run());
+    for (LoopReplicas each : loops) each.loop().execute(() -> begin(query, each, join));
+  }
+
+  private void begin(CounterQuery query, LoopReplicas ofLoop, Consumer<CounterReport> then) {
+    Loop loop = ofLoop.loop();
+    Pass pass = new Pass(query, loop, then);
+    if (query.isExact())
+      pass.visit(ofLoop.leaders().report(query, ExpiryTime.of(loop), loop.nanoTime(), pass.report).iterator(),
+          pass::countExactly);
+    else pass.visit(ofLoop.all().iterator(), pass::estimate);
   }
 
   /** One loop's pass over its replicas. */
-  private final class Pass implements Runnable {
+  private final class Pass {
     private final CounterQuery query;
     private final Loop loop;
-    private final List<CountedReplica> replicas;
     private final Consumer<CounterReport> then;
     private final CounterReport report;
-    private int next;
+    /** No region changes within a task, so one reading of the clocks holds for the whole slice. */
+    private ExpiryTime time;
+    private long nowNanos;
     private int skippedBytes;
 
-    Pass(CounterQuery query, LoopReplicas ofLoop, Consumer<CounterReport> then) {
+    Pass(CounterQuery query, Loop loop, Consumer<CounterReport> then) {
       this.query = query;
+      this.loop = loop;
       this.then = then;
-      loop = ofLoop.loop();
-      replicas = query.isExact() ? ofLoop.leaders() : ofLoop.all();
       report = new CounterReport(query.sections().size());
     }
 
-    /** No region changes within a task, so one reading of the clocks holds for the whole slice. */
-    @Override
-    public void run() {
-      ExpiryTime time = ExpiryTime.of(loop);
-      long nowNanos = loop.nanoTime();
-      for (int work = 0; work < SLICE_WORK && next < replicas.size(); next++) {
-        CountedReplica replica = replicas.get(next);
-        if (query.isExact()) {
-          work += replica.refresh() ? REFRESH_WORK : 1;
-          count(replica, time, nowNanos);
-        } else {
-          work += REFRESH_WORK;
-          long[] counters = replica.lastKnownCounters(store, query.liveStores());
-          if (counters != null) report.sections().getFirst().count(counters);
-        }
-      }
-      if (next < replicas.size()) loop.executeAfterIo(this);
+    /** @param visitor returns the work that it has done */
+    <T> void visit(Iterator<T> replicas, ToIntFunction<T> visitor) {
+      time = ExpiryTime.of(loop);
+      nowNanos = loop.nanoTime();
+      int work = 0;
+      while (work < SLICE_WORK && replicas.hasNext()) work += visitor.applyAsInt(replicas.next());
+      if (replicas.hasNext()) loop.executeAfterIo(() -> visit(replicas, visitor));
       else then.accept(report);
     }
 
-    private void count(CountedReplica replica, ExpiryTime time, long nowNanos) {
+    int estimate(CountedReplica replica) {
+      long[] counters = replica.lastKnownCounters(store, query.liveStores());
+      if (counters != null) report.sections().getFirst().count(counters);
+      return REFRESH_WORK;
+    }
+
+    int countExactly(LeaderTotals.Leader leader) {
+      boolean hadChanged = leader.replica().refresh();
+      count(leader.replica());
+      leader.sumIfSettled(time, nowNanos);
+      return hadChanged ? REFRESH_WORK : 1;
+    }
+
+    private void count(CountedReplica replica) {
       KeyRange range = replica.range();
       int index = query.sectionOf(range.start());
       if (index < 0) return;

@@ -22,14 +22,17 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.CountedReplica;
 import io.vertikv.txn.region.RangeDigest;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.region.SharedLease;
 import io.vertikv.txn.route.RouteTime;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -45,10 +48,14 @@ class CounterSurveyTest implements Transport {
   private final RouteCache routes = new RouteCache();
   private final List<Leader> leaders = new ArrayList<>();
   private final Set<Long> silent = new HashSet<>();
+  private final Set<Long> withoutLease = new HashSet<>();
+  private final Map<Long, SharedLease> leases = new HashMap<>();
+  private final Map<Long, CounterServer> servers = new HashMap<>();
   private ClusterVersion version = ClusterVersion.newest();
   private int regions;
   private int requests;
   private int bytes;
+  private int refreshes;
   private int refreshesInTask;
   private int refreshesInTaskMax;
   private StoreCounters.Sums sums;
@@ -58,6 +65,9 @@ class CounterSurveyTest implements Transport {
     private final KeyRange range;
     private SharedSettings settings = SharedSettings.NONE;
     private boolean busy;
+    private long keys = 1;
+    private long nextDueMillis = Long.MAX_VALUE;
+    private Runnable watcher = () -> {};
 
     Leader(long store, KeyRange range) {
       this.store = store;
@@ -66,6 +76,7 @@ class CounterSurveyTest implements Transport {
 
     @Override
     public boolean refresh() {
+      refreshes++;
       if (refreshesInTask++ == 0) loop.execute(() -> refreshesInTask = 0);
       refreshesInTaskMax = Math.max(refreshesInTaskMax, refreshesInTask);
       return true;
@@ -81,7 +92,16 @@ class CounterSurveyTest implements Transport {
     public SharedSettings settings() { return settings; }
 
     @Override
-    public long[] exactCounters(ExpiryTime now, long nowNanos) { return busy ? null : new long[]{1}; }
+    public long[] exactCounters(ExpiryTime now, long nowNanos) {
+      return busy || nextDueMillis < now.wallMillis() || !leaseOf(store).holds(nowNanos) ? null : new long[]{keys};
+    }
+
+    @Override
+    public Settled watch(Runnable changed) {
+      if (busy) return null;
+      watcher = changed;
+      return new Settled(new long[]{keys}, nextDueMillis, leaseOf(store));
+    }
 
     @Override
     public long[] lastKnownCounters(long ownStore, Set<Long> live) {
@@ -89,7 +109,7 @@ class CounterSurveyTest implements Transport {
     }
   }
 
-  private record OfLoop(Loop loop, List<CountedReplica> leaders, List<CountedReplica> all)
+  private record OfLoop(Loop loop, LeaderTotals leaders, List<CountedReplica> all)
       implements
         CounterServer.LoopReplicas {}
 
@@ -100,11 +120,19 @@ class CounterSurveyTest implements Transport {
         .mapToObj(i -> new RegionRoute(i + 1, range(i, i + 1), RegionEpoch.FIRST, i % 3 + 1, STORES)).toList());
   }
 
-  private CounterServer server(long store) {
+  private SharedLease leaseOf(long store) {
+    return leases.computeIfAbsent(store, _ -> _ -> !withoutLease.contains(store));
+  }
+
+  private CounterServer server(long store) { return servers.computeIfAbsent(store, this::newServer); }
+
+  private CounterServer newServer(long store) {
     List<OfLoop> loops = new ArrayList<>();
-    for (List<Leader> half : List.of(leaders.subList(0, regions / 2), leaders.subList(regions / 2, leaders.size())))
-      loops.add(new OfLoop(time.loop(), List.copyOf(half.stream().filter(each -> each.store == store).toList()),
-          List.copyOf(half)));
+    for (List<Leader> half : List.of(leaders.subList(0, regions / 2), leaders.subList(regions / 2, leaders.size()))) {
+      LeaderTotals totals = new LeaderTotals();
+      for (int i = 0; i < half.size(); i++) if (half.get(i).store == store) totals.add(i, half.get(i));
+      loops.add(new OfLoop(time.loop(), totals, List.copyOf(half)));
+    }
     return new CounterServer(store, loop, this, loops);
   }
 
@@ -145,6 +173,70 @@ class CounterSurveyTest implements Transport {
     assertEquals(List.of(), sums.gaps());
     assertEquals(2, requests);
     assertEquals(2 * (15 + 22), bytes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {16, 10_000})
+  void aSumVisitsOnlyTheRegionsThatHaveChangedSinceTheLastSum(int count) {
+    regions(count);
+    sum();
+    for (int region : List.of(3, 4, 11)) {
+      leaders.get(region).watcher.run();
+      leaders.get(region).keys = 5;
+    }
+    for (int visited : List.of(3, 0)) {
+      refreshes = 0;
+      sum();
+      assertEquals(count + 12, sums.counter(0));
+      assertEquals(List.of(), sums.gaps());
+      assertEquals(visited, refreshes);
+    }
+  }
+
+  @Test
+  void totalsLeaveOutTheRegionsBeyondTheRange() {
+    regions(100);
+    sum();
+    requests = 0;
+    survey().sum(range(10, 70), 0, found -> sums = found);
+    time.settle();
+    assertEquals(60, sums.counter(0));
+    assertEquals(2, requests);
+    sum();
+    assertEquals(100, sums.counter(0));
+  }
+
+  @Test
+  void totalsAreNotUsedWithoutTheirLease() {
+    regions(6);
+    sum();
+    withoutLease.add(2L);
+    sum();
+    assertEquals(List.of(range(1, 2), range(4, 5)), sums.gaps());
+    assertEquals(4, sums.counter(0));
+  }
+
+  @Test
+  void totalsAreNotUsedForOtherSettings() {
+    regions(6);
+    sum();
+    survey().sum(range(0, 6), 1, found -> sums = found);
+    time.settle();
+    assertEquals(List.of(range(0, 6)), sums.gaps());
+  }
+
+  @Test
+  void aRegionLeavesItsTotalWhenAKeyMayHaveExpired() {
+    regions(6);
+    leaders.get(2).nextDueMillis = loop.wallMillis() + 60_000;
+    sum();
+    refreshes = 0;
+    sum();
+    assertEquals(0, refreshes);
+    time.pass(60_001);
+    sum();
+    assertEquals(List.of(range(2, 3)), sums.gaps());
+    assertEquals(5, sums.counter(0));
   }
 
   @Test

@@ -15,6 +15,7 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.route.RouteConfig;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** {@code maxmemory} on a cluster whose regions are not written for a while. */
@@ -22,6 +23,8 @@ class IdleEvictionTest {
   private static final long LIMIT_BYTES = 200_000;
   private static final String VALUE = "v".repeat(4_000);
   private static final int KEYS = 30;
+  private static final int SMALL_KEYS = 900;
+  private static final String SMALL_VALUE = "v".repeat(100);
   /** After so long without a write, all regions are idle. */
   private static final long IDLE_MILLIS = 5_000;
 
@@ -32,9 +35,9 @@ class IdleEvictionTest {
     assertTrue(few.tasks > 0 && many.tasks <= 1.5 * few.tasks && many.bytes <= 1.5 * few.bytes, many + " and " + few);
   }
 
-  /** What a limit adds to two idle seconds. */
   private record RoundCosts(long tasks, long bytes) {}
 
+  /** What a limit adds to two idle seconds. */
   private static RoundCosts costsOfRounds(int regions) {
     try (Cache cache = new Cache(regions)) {
       CostCounts without = cache.pass(2_000);
@@ -45,6 +48,35 @@ class IdleEvictionTest {
       assertTrue(cache.reportedBytes() > VALUE.length());
       return new RoundCosts(with.visits().get(VisitKind.LOOP_TASKS) - without.visits().get(VisitKind.LOOP_TASKS),
           with.allBytes() - without.allBytes());
+    }
+  }
+
+  @Test
+  void aWriteIntoAFullCacheCostsTheSameAmongMoreRegions() {
+    RoundCosts few = costsOfEvictions(60);
+    RoundCosts many = costsOfEvictions(300);
+    assertTrue(few.tasks > 0 && many.tasks <= 1.5 * few.tasks && many.bytes <= 1.5 * few.bytes, many + " and " + few);
+  }
+
+  /** What ten writes into a full cache add to two idle seconds. */
+  private static RoundCosts costsOfEvictions(int regions) {
+    try (Cache cache = new Cache(regions)) {
+      cache.quiet.send(1, IntStream.range(0, SMALL_KEYS).mapToObj(i -> "SET key" + i + " " + SMALL_VALUE).toList())
+          .await();
+      cache.pass(IDLE_MILLIS);
+      long limitBytes = cache.usedBytes();
+      cache.limit(limitBytes, EvictionPolicy.ALLKEYS_LRU);
+      cache.pass(2 * IDLE_MILLIS);
+      CostCounts idle = cache.pass(2_000);
+      for (int i = 0; i < 10; i++) {
+        cache.quiet.send(1, List.of("SET new" + i + " " + SMALL_VALUE));
+        cache.quiet.pass(150);
+      }
+      CostCounts written = cache.pass(500);
+      long used = cache.usedBytes();
+      assertTrue(used <= limitBytes && used > limitBytes - 3L * SMALL_VALUE.length(), used + " of " + limitBytes);
+      return new RoundCosts(written.visits().get(VisitKind.LOOP_TASKS) - idle.visits().get(VisitKind.LOOP_TASKS),
+          written.allBytes() - idle.allBytes());
     }
   }
 

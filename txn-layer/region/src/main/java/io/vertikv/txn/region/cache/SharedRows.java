@@ -7,6 +7,8 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.batch.KeyState;
 import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
@@ -79,6 +81,8 @@ public final class SharedRows {
   private boolean hasVoted;
   private boolean hasBlockedClients;
   private long lastUniqueId;
+  /** Null: there is none. Only for the region's loop. */
+  private List<Runnable> watchers;
 
   SharedRows(KeyTable table, RowObjects objects, RowCache cache, CacheBudget budget) {
     this.table = table;
@@ -94,6 +98,23 @@ public final class SharedRows {
     if (isOdd(sequence)) return;
     sequence++;
     VarHandle.storeStoreFence();
+    notifyWatchers();
+  }
+
+  /**
+   * While the table is open. The watcher runs once, at the next {@link #close} or {@link #notifyWatchers}. That may be in the middle of a
+   * change, so the watcher must not use the region.
+   */
+  public void watch(Runnable watcher) {
+    if (watchers == null) watchers = new ArrayList<>(2);
+    if (!watchers.contains(watcher)) watchers.add(watcher);
+  }
+
+  public void notifyWatchers() {
+    if (watchers == null) return;
+    List<Runnable> notified = watchers;
+    watchers = null;
+    notified.forEach(Runnable::run);
   }
 
   /**

@@ -104,6 +104,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private RegionWatcher watcher = RegionWatcher.NONE;
   private Runnable onChange = () -> {};
   private RaftGroup group;
+  private SettledWatch settledWatch;
   private boolean drainScheduled;
   private long directReadsSeen;
   private long cachedBytes;
@@ -158,6 +159,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     bounds.bind(raft);
     raft.writeBehind(this::urgency);
     runner.bind(raft);
+    settledWatch = new SettledWatch(runner, raft);
     reconfiguration.bind(raft);
   }
 
@@ -177,6 +179,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   public Reconfiguration reconfiguration() { return reconfiguration; }
 
   public ReplicaMerges merges() { return merges; }
+
+  public SettledWatch settledWatch() { return settledWatch; }
 
   /** A view of the counters, which is to be replaced whenever the replica begins to serve. On the loop. */
   public CountedReplica newCounters() {

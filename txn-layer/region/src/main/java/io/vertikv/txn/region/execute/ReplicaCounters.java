@@ -13,6 +13,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.CountedReplica;
 import io.vertikv.txn.region.RangeDigest;
+import io.vertikv.txn.region.SharedLease;
 import io.vertikv.txn.region.apply.DueCursor;
 import io.vertikv.txn.region.cache.SharedRows;
 import java.util.Arrays;
@@ -97,6 +98,13 @@ final class ReplicaCounters implements CountedReplica {
   public long[] exactCounters(ExpiryTime time, long nowNanos) {
     if (counters == null || nextDueMillis != NEVER && nextDueMillis < rows.advanceClock(time)) return null;
     return group.leaseHolds(nowNanos) ? counters : null;
+  }
+
+  @Override
+  public Settled watch(Runnable changed) {
+    if (sequence == SharedRows.CLOSED || sequence != rows.openSequence()) return null;
+    SharedLease lease = executor.settledWatch().watch(changed);
+    return lease == null ? null : new Settled(counters, nextDueMillis, lease);
   }
 
   @Override
