@@ -59,8 +59,7 @@ public final class StoreLease {
   /** Equal leases rest on the same promises, so one call of {@link #holds} answers for all their groups. */
   @Override
   public boolean equals(Object other) {
-    return this == other
-        || other instanceof StoreLease lease && incoming.equals(lease.incoming) && outgoing.equals(lease.outgoing);
+    return other instanceof StoreLease lease && incoming.equals(lease.incoming) && outgoing.equals(lease.outgoing);
   }
 
   @Override

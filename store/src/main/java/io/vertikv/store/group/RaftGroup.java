@@ -537,7 +537,7 @@ public final class RaftGroup implements AckTarget {
     long end = retired ? 0 : node.leaseEndNanos();
     if (end != leaseEndNanos) leaseEndNanos = end;
     StoreLease onStores = retired ? StoreLease.NONE : node.storeLease();
-    if (onStores.equals(storeLease)) return;
+    if (onStores == storeLease) return;
     storeLease = onStores;
     storeLeaseReplaced.run();
   }
@@ -545,8 +545,10 @@ public final class RaftGroup implements AckTarget {
   /** The part of the lease that holds while the group is idle. */
   public StoreLease storeLease() { return storeLease; }
 
-  /** Before the start. The task runs when {@link #storeLease} changes, before any message that follows from the change is sent. */
-  public void onStoreLeaseChange(Runnable task) { storeLeaseReplaced = task; }
+  /** Before the start. The task runs when {@link #storeLease} is replaced, before any message that follows from the change is sent. */
+  public void onStoreLeaseChange(Runnable task) {
+    storeLeaseReplaced = task;
+  }
 
   public boolean leads() { return !retired && node.isLeader(); }
 

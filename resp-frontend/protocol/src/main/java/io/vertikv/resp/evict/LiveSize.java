@@ -47,7 +47,9 @@ final class LiveSize {
   }
 
   /** False: {@link #bytes} is also the lower bound of the size, until a row is written. */
-  boolean mayHideRows() { return mayHaveTrimmed || mayHaveRemovals; }
+  boolean mayHideRows() {
+    return mayHaveTrimmed || mayHaveRemovals;
+  }
 
   /** Ends a scan early, which makes the figures useless. Any thread. */
   void cancel() { cancelled = true; }

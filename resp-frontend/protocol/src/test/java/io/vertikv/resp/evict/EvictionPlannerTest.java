@@ -123,7 +123,8 @@ class EvictionPlannerTest {
   @Test
   void manyRegionsDoNotLengthenThePauseOfWritersWhoHaveUsedTheMargin() {
     List<Long> pauses = IntStream.of(10, 4_000).mapToObj(count -> {
-      planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 6_000, 0, List.of(regionsOf(count, 1)), SizeSum.NONE, NO_PROOF)), 5,
+      planner.plan(Map.of(1L, new RoundAnswer(LIMIT, 6_000, 0, List.of(regionsOf(count, 1)), SizeSum.NONE, NO_PROOF)),
+          5,
           0);
       return planner.pauseMillis();
     }).toList();
@@ -153,7 +154,9 @@ class EvictionPlannerTest {
   void farAboveTheLimitWritersGetCreditOnlyWhileTheSizeFalls() {
     List<Long> credits = LongStream.of(200_000, 220_000, 210_000, 190_000).mapToObj(bytes -> {
       planner.plan(
-          Map.of(1L, new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)), SizeSum.NONE, NO_PROOF)), 5, 0);
+          Map.of(1L,
+              new RoundAnswer(LIMIT, 0, 1_000, List.of(region(1, KeyRange.ALL, bytes, 0)), SizeSum.NONE, NO_PROOF)),
+          5, 0);
       return planner.request().grant().creditBytes();
     }).toList();
     assertEquals(List.of(500L, 0L, 0L, 500L), credits);

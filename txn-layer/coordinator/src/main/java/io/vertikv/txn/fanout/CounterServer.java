@@ -22,7 +22,7 @@ public final class CounterServer implements RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(CounterServer.class);
   /** The work of one task, in replicas that have not changed: about a millisecond. */
   static final int SLICE_WORK = 4096;
-  /** The work for a replica that is looked into, which may read the engine's memory. */
+  /** The work for a replica that is looked into, which may read the engine's memory, or that enters a total. */
   static final int REFRESH_WORK = 32;
   /** Of the ranges that one loop lists as skipped. Further ones are left out of the digest, so their section is asked for again. */
   static final int SKIPPED_BYTES_MAX = 32 << 10;
@@ -125,8 +125,7 @@ public final class CounterServer implements RequestDispatcher.RequestHandler {
     int countExactly(LeaderTotals.Leader leader) {
       boolean hadChanged = leader.replica().refresh();
       count(leader.replica());
-      leader.sumIfSettled(time, nowNanos);
-      return hadChanged ? REFRESH_WORK : 1;
+      return leader.sumIfSettled(time, nowNanos) || hadChanged ? REFRESH_WORK : 1;
     }
 
     private void count(CountedReplica replica) {

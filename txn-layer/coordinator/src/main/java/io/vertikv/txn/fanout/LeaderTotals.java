@@ -30,7 +30,8 @@ public final class LeaderTotals {
   private final Map<Group, Total> totals = new LinkedHashMap<>();
   /** The summed leaders that have keys with a TTL. */
   private final NavigableSet<Leader> expiring = new TreeSet<>(
-      Comparator.<Leader>comparingLong(leader -> leader.settled.nextDueMillis()).thenComparingLong(leader -> leader.id));
+      Comparator.<Leader>comparingLong(leader -> leader.settled.nextDueMillis())
+          .thenComparingLong(leader -> leader.id));
 
   /** The replica begins to serve. */
   public void add(long region, CountedReplica replica) {
@@ -86,11 +87,11 @@ public final class LeaderTotals {
 
     CountedReplica replica() { return replica; }
 
-    /** After the replica's refresh: enters its counters into a total, if the next query can probably use them. */
-    void sumIfSettled(ExpiryTime time, long nowNanos) {
-      if (!unsummed.contains(this)) return;
+    /** After the replica's refresh: enters its counters into a total, if the next query can probably use them. True: it has done so. */
+    boolean sumIfSettled(ExpiryTime time, long nowNanos) {
+      if (!unsummed.contains(this)) return false;
       settled = replica.watch(changed);
-      if (settled == null || mayHaveExpired(settled, time) || !settled.lease().holds(nowNanos)) return;
+      if (settled == null || mayHaveExpired(settled, time) || !settled.lease().holds(nowNanos)) return false;
       start = replica.range().start();
       digest = replica.digest();
       Group group = new Group(settled.lease(), replica.settings().number(), start.length == 0 ? 0 : start[0]);
@@ -99,6 +100,7 @@ public final class LeaderTotals {
       total.count(this, 1);
       if (settled.nextDueMillis() != Long.MAX_VALUE) expiring.add(this);
       unsummed.remove(this);
+      return true;
     }
 
     private void withdraw() {

@@ -27,7 +27,9 @@ public final class WrittenKeys {
   public static String name(int key) { return "key:" + key; }
 
   /** The name of a further key, whose value is never checked. */
-  String newName() { return "new:" + newKeys.incrementAndGet(); }
+  String newName() {
+    return "new:" + newKeys.incrementAndGet();
+  }
 
   String newValue() {
     String number = "write-" + writes.incrementAndGet();

@@ -27,7 +27,9 @@ public final class SettledWatch {
   }
 
   /** See {@link OperationRunner#isSettledUnderLease}. */
-  public boolean isSettledUnderLease() { return runner.isSettledUnderLease(); }
+  public boolean isSettledUnderLease() {
+    return runner.isSettledUnderLease();
+  }
 
   /**
    * Until the listener runs, the replica stays settled, and leads whenever the returned lease holds.
