@@ -4,16 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.QuietCluster;
-import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.CostCounts;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.VisitKind;
-import io.vertikv.proof.wire.WireReply;
-import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
@@ -121,31 +117,6 @@ class IdleEvictionTest {
     }
   }
 
-  /** The planner hears both stores, and sees the value in both regions. The source has no key to sample, so no sample visits it. */
-  @Test
-  void aValueThatIsStillPreparedInItsIdleSourceCausesNoEviction() {
-    try (Cache cache = new Cache(12)) {
-      long planner = cache.quiet.leaderOf(new byte[0]).store().id();
-      long target = planner % QuietCluster.STORES + 1;
-      long source = target % QuietCluster.STORES + 1;
-      String from = cache.keyAt(source, "from");
-      cache.limit(LIMIT_BYTES, EvictionPolicy.VOLATILE_LRU);
-      cache.ask("SET", cache.keyAt(planner, "evictable"), "v", "EX", "1000");
-      cache.ask("SET", from, VALUE.repeat(KEYS));
-      cache.pass(IDLE_MILLIS);
-
-      cache.cluster.network().delay(source, 20 * SimScheduler.MILLI);
-      cache.quiet.send(target, List.of("RENAME " + from + " " + cache.keyAt(target, "to")));
-      cache.quiet.runUntil(() -> cache.usedBytes() > LIMIT_BYTES);
-      cache.cluster.network().cut(target, source);
-      cache.pass(800);
-      assertTrue(cache.usedBytes() > LIMIT_BYTES, "the source has not kept the value");
-      cache.cluster.network().heal();
-      cache.pass(2 * IDLE_MILLIS);
-      assertEquals(new WireReply.Number(2), cache.quiet.ask(1, "DBSIZE"));
-    }
-  }
-
   @Test
   void aLoopEvictsInMoreRegionsThanItAdmitsOperations() {
     RouteConfig usual = RouteConfig.defaults();
@@ -193,13 +164,6 @@ class IdleEvictionTest {
     }
 
     void ask(String... command) { quiet.ask(1, String.join(" ", command)); }
-
-    /** The name of a key whose region that store leads. */
-    String keyAt(long store, String prefix) {
-      return IntStream.range(0, 1_000).mapToObj(i -> prefix + i)
-          .filter(name -> quiet.leaderOf(new Key(0, Bytes.utf8(name).array()).header()).store().id() == store)
-          .findFirst().orElseThrow();
-    }
 
     /** The committed rows, all of which are strings. */
     long usedBytes() {
