@@ -108,6 +108,22 @@ class FanOutRunTest {
     assertEquals(List.of(quiet.leaderOf(rawPlace("k"))), notifiers);
   }
 
+  /** The lease that a total keeps goes on holding, although another store is about to lead. */
+  @Test
+  void aSettledLeaderNotifiesWhenItBeginsATransfer() {
+    start(8);
+    SimReplica leader = quiet.leaderOf(rawPlace("k"));
+    CountedReplica counters = leader.executor().newCounters();
+    counters.refresh();
+    List<Boolean> ledWhenNotified = new ArrayList<>();
+    counters.watch(() -> ledWhenNotified.add(leader.group().leads()));
+
+    leader.group().transferLeader(
+        leader.group().addresses().peerOn(leader.store().id() % STORES + 1, leader.group().membership()));
+
+    assertEquals(List.of(true), ledWhenNotified);
+  }
+
   @Test
   void dbsizeFollowsWritesAndExpiriesOfRegionsThatWereInTotals() {
     start(16);

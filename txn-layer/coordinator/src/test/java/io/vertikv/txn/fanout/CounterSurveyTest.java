@@ -233,7 +233,11 @@ class CounterSurveyTest implements Transport {
     refreshes = 0;
     sum();
     assertEquals(0, refreshes);
-    time.pass(60_001);
+    // A reader on another loop may have a later time, and may have seen the key expired.
+    time.pass(56_000);
+    sum();
+    assertEquals(1, refreshes);
+    time.pass(4_001);
     sum();
     assertEquals(List.of(range(2, 3)), sums.gaps());
     assertEquals(5, sums.counter(0));

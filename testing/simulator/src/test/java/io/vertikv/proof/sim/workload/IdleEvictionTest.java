@@ -4,16 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.QuietCluster;
+import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.CostCounts;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.VisitKind;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.route.RouteConfig;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -117,6 +123,37 @@ class IdleEvictionTest {
     }
   }
 
+  /** The planner hears both stores, and sees the value in both regions. The source has no key to sample, so no sample visits it. */
+  @Test
+  void aMovedValueThatIsStillPreparedInItsIdleSourceCausesNoEviction() {
+    try (Cache cache = new Cache(12)) {
+      long planner = cache.quiet.leaderOf(new byte[0]).store().id();
+      long target = planner % QuietCluster.STORES + 1;
+      long source = target % QuietCluster.STORES + 1;
+      // The target is the primary, and so commits first.
+      String to = cache.keysAt(target, "b").getFirst();
+      String from = cache.keysAt(source, "a").getLast();
+      cache.ask("SET", cache.keysAt(planner, "evictable").getFirst(), VALUE.repeat(KEYS), "EX", "1000");
+      cache.ask("SET", from, "v".repeat(500));
+      cache.pass(IDLE_MILLIS);
+      long limitBytes = cache.usedBytes() + 200;
+      cache.limit(limitBytes, EvictionPolicy.VOLATILE_LRU);
+      cache.pass(2 * IDLE_MILLIS);
+
+      cache.cluster.network().delay(source, 20 * SimScheduler.MILLI);
+      cache.quiet.send(target, List.of("EVAL redis.call('SET',KEYS[1],'');redis.call('SET',KEYS[1],"
+          + "redis.call('GETDEL',KEYS[2])) 2 " + to + " " + from));
+      cache.quiet.runUntil(() -> cache.has(to));
+      cache.cluster.network().cut(target, source);
+      cache.pass(800);
+      assertTrue(cache.has(from), "the source has not kept the value");
+      cache.cluster.network().heal();
+      cache.pass(2 * IDLE_MILLIS);
+
+      assertEquals(new WireReply.Number(2), cache.quiet.ask(1, "DBSIZE"));
+    }
+  }
+
   @Test
   void aLoopEvictsInMoreRegionsThanItAdmitsOperations() {
     RouteConfig usual = RouteConfig.defaults();
@@ -164,6 +201,19 @@ class IdleEvictionTest {
     }
 
     void ask(String... command) { quiet.ask(1, String.join(" ", command)); }
+
+    /** Names of keys whose regions that store leads, in their stored order. */
+    List<String> keysAt(long store, String prefix) {
+      return IntStream.range(0, 100).mapToObj(i -> prefix + i)
+          .filter(name -> quiet.leaderOf(headerOf(name)).store().id() == store)
+          .sorted(Comparator.comparing(Cache::headerOf, Arrays::compareUnsigned)).toList();
+    }
+
+    private static byte[] headerOf(String name) { return new Key(0, Bytes.utf8(name).array()).header(); }
+
+    boolean has(String name) {
+      return cluster.ledger().reference().engine().get(Family.WRITE, headerOf(name), ReadTier.DISK) != null;
+    }
 
     /** The committed rows, all of which are strings. */
     long usedBytes() {
