@@ -41,7 +41,8 @@ final class ElectionLimiter {
   boolean expectsMoreLeaders(Collection<Long> stores, long nowNanos) {
     for (long store : stores) {
       FoundLeaders ofStore = found.get(store);
-      if (ofStore != null && ofStore.count >= FOUND_LEADERS_MIN && nowNanos - ofStore.lastNanos <= NANOS_MAX) return true;
+      if (ofStore != null && ofStore.count >= FOUND_LEADERS_MIN && nowNanos - ofStore.lastNanos <= NANOS_MAX)
+        return true;
     }
     return false;
   }

@@ -337,7 +337,8 @@ public final class RaftGroup implements AckTarget {
   /** A message of another replica; call {@link #pump} at the end of the turn. */
   public void step(long fromStore, RaftMessage message) {
     stir();
-    if (awaitsFirstMessage && message.isFromLeader()) host.wire().elections().leaderFound(fromStore, host.loop().nanoTime());
+    if (awaitsFirstMessage && message.isFromLeader())
+      host.wire().elections().leaderFound(fromStore, host.loop().nanoTime());
     awaitsFirstMessage = false;
     if (awaitsSnapshot && message instanceof AppendRequest append && append.previous().index() == 0) return;
     // Heartbeats are still answered, so the leader finds the loss and sends the entries again.

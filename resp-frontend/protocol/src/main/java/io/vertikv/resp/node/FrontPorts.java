@@ -61,6 +61,7 @@ public record FrontPorts(Predicate<Feature> supported, DiskRoom diskRoom, Suppli
 
   /** Adds the ports that only a server process has. */
   public FrontPorts withServer(RedisReplication redis, ClusterClients clients, Supplier<List<MemoryAccount>> accounts) {
-    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts, timelines, counters, feeds, replicationMillis);
+    return new FrontPorts(supported, diskRoom, routes, scripts, redis, clients, accounts, timelines, counters, feeds,
+        replicationMillis);
   }
 }

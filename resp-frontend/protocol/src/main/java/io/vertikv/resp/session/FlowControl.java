@@ -184,7 +184,9 @@ public final class FlowControl {
   }
 
   /** Ends the hold of the {@link Throttle} or the {@link SessionAdmission}; the caller proceeds. */
-  void endDelay() { holds--; }
+  void endDelay() {
+    holds--;
+  }
 
   boolean awaitsUserLimits() { return delayed != null && !awaitsAdmission(); }
 

@@ -24,9 +24,7 @@ final class LoopAdmission {
   boolean isEnabled() { return enabled; }
 
   /** True if any command may enter. */
-  boolean isOpen() {
-    return writes.isOpen() && reads.isOpen();
-  }
+  boolean isOpen() { return writes.isOpen() && reads.isOpen(); }
 
   static boolean isRead(BoundCommand route) {
     return route.mode == Mode.READ && route.kind != Kind.EXEC;

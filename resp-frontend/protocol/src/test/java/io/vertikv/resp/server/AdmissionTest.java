@@ -70,7 +70,8 @@ class AdmissionTest {
       awaitWaiting(server, 2);
       reader.command("LRANGE", "list", "0", "-1").command("LRANGE", "list", "0", "-1");
       awaitWaiting(server, 3);
-      assertTrue(operator.ask("CLIENT", "LIST").matches(".* oll=1 [^\\\\]* cmd=lrange .*"), "the first read has entered");
+      assertTrue(operator.ask("CLIENT", "LIST").matches(".* oll=1 [^\\\\]* cmd=lrange .*"),
+          "the first read has entered");
       server.region().hold(false);
 
       assertEquals("1) OK", block.reply());

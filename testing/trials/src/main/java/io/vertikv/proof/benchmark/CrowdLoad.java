@@ -52,7 +52,8 @@ enum CrowdLoad {
       return List.of("EVALSHA", digest, "2", "hot:" + NUMBER, "hot:" + NUMBER);
     }
     List<String> words = new ArrayList<>(List.of(name()));
-    for (int i = 0; i < (this == MSET ? MSET_KEYS : 1); i++) words.addAll(List.of("key:" + NUMBER, BenchmarkLoad.VALUE));
+    for (int i = 0; i < (this == MSET ? MSET_KEYS : 1); i++)
+      words.addAll(List.of("key:" + NUMBER, BenchmarkLoad.VALUE));
     return words;
   }
 }

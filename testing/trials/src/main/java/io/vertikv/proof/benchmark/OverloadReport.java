@@ -23,8 +23,9 @@ final class OverloadReport {
     this.out = out;
     out.println();
     out.println(title);
-    out.println(LINE.formatted("connections x pipeline", "offered/s", "served/s", "share", "errors", "GET p99", "SET p99",
-        "served |"));
+    out.println(
+        LINE.formatted("connections x pipeline", "offered/s", "served/s", "share", "errors", "GET p99", "SET p99",
+            "served |"));
     out.println(LINE.formatted("---", "--:", "--:", "--:", "--:", "--:", "--:", "--- |"));
   }
 

@@ -42,7 +42,8 @@ public final class RawScan implements AutoCloseable {
 
   /** From one key to before another, which is empty for all that is behind; backwards begins at the end. */
   public static RawScan of(Tx tx, byte[] from, byte[] to, Direction direction) {
-    Tx.requireInRegion(tx, direction == Direction.FORWARD ? OrderedKeys.RAW.place(from) : OrderedKeys.RAW.placeBefore(to));
+    Tx.requireInRegion(tx,
+        direction == Direction.FORWARD ? OrderedKeys.RAW.place(from) : OrderedKeys.RAW.placeBefore(to));
     return new RawScan(tx, from, to, direction);
   }
 

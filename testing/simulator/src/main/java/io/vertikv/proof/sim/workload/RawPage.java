@@ -30,7 +30,9 @@ record RawPage(TestCommand command, WireReply reply, String next) {
   }
 
   /** The command for the part of the range that the page covers. */
-  TestCommand covered() { return withNextAs(isBackwards() ? FROM : TO); }
+  TestCommand covered() {
+    return withNextAs(isBackwards() ? FROM : TO);
+  }
 
   /** The command for the rest of the range. */
   TestCommand rest() { return withNextAs(isBackwards() ? TO : FROM); }
