@@ -23,7 +23,7 @@ class AdmissionTest {
   }
 
   private static void awaitWaiting(TestServer server, int connections) {
-    while (server.frontEnd().statistics().admission().waiting() != connections) Thread.yield();
+    while (server.frontEnd().statistics().admission().waiting() != connections) Thread.onSpinWait();
   }
 
   private static void sendIncrements(Wire wire) {
@@ -82,7 +82,7 @@ class AdmissionTest {
   void aBlockedClientTakesNoRoom() {
     try (TestServer server = start(HOUR_MILLIS); Wire consumer = server.connect(); Wire producer = server.connect()) {
       consumer.command("BLPOP", "queue", "0");
-      while (server.frontEnd().clients().blocked() == 0) Thread.yield();
+      while (server.frontEnd().clients().blocked() == 0) Thread.onSpinWait();
 
       assertEquals("(integer) 1", producer.ask("RPUSH", "queue", "job"));
       assertEquals(List.of("1) \"queue\"", "2) \"job\""), consumer.replyLines());
@@ -99,7 +99,7 @@ class AdmissionTest {
       }
       server.region().hold(false);
 
-      while (server.frontEnd().clients().connected() > 1) Thread.yield();
+      while (server.frontEnd().clients().connected() > 1) Thread.onSpinWait();
       assertEquals("\"" + COMMANDS + "\"", reader.ask("GET", "n"));
     }
   }
@@ -112,7 +112,8 @@ class AdmissionTest {
       awaitWaiting(server, 1);
       second.command("SET", "k", LARGE_VALUE);
       awaitWaiting(server, 2);
-      while (server.usedBytes("pipelines") < 2L * LARGE_VALUE.length() || server.usedBytes("input") > 0) Thread.yield();
+      while (server.usedBytes("pipelines") < 2L * LARGE_VALUE.length() || server.usedBytes("input") > 0)
+        Thread.onSpinWait();
       server.region().hold(false);
 
       assertEquals(List.of("OK", "OK"), first.replies(2));
@@ -142,7 +143,7 @@ class AdmissionTest {
     try (TestServer server = start(0); Wire writer = server.connect(); Wire operator = server.connect()) {
       server.region().hold(true);
       sendIncrements(writer);
-      while (!operator.ask("CLIENT", "LIST").contains(" oll=" + COMMANDS + " ")) Thread.yield();
+      while (!operator.ask("CLIENT", "LIST").contains(" oll=" + COMMANDS + " ")) Thread.onSpinWait();
       server.region().hold(false);
 
       assertEquals(counts(), writer.replies(COMMANDS));

@@ -122,7 +122,7 @@ class CrowdTest {
     try (Crowd crowd = new Crowd(new Hardware(2, 1, bytesPerSecond, SYNC_NANOS), REGIONS, Leaders.GATHERED)) {
       crowd.join(CrowdLoad.SETS, MANY);
       crowd.run(2_000);
-      return crowd.run(6_000);
+      return crowd.run(18_000);
     }
   }
 
