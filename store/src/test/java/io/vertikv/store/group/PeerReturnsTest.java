@@ -205,7 +205,7 @@ class PeerReturnsTest {
 
     @Override
     public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
-      throw new AssertionError("nobody asks here");
+      throw new AssertionError("the test sends no request");
     }
 
     @Override

@@ -715,7 +715,7 @@ class RaftGroupTest {
 
     @Override
     public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
-      throw new AssertionError("nobody asks here");
+      throw new AssertionError("the test sends no request");
     }
 
     @Override

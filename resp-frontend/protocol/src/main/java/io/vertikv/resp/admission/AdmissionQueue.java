@@ -55,7 +55,7 @@ public final class AdmissionQueue {
       Comparator.comparingLong((Place place) -> place.waitingTag).thenComparingLong(place -> place.arrival));
   private long virtualTime;
   private long arrivals;
-  /** The connection whose turn it is; null: none's. */
+  /** The connection whose turn it is; null between turns. */
   private Place served;
   private long turnBytesLeft;
   private boolean hasTimer;

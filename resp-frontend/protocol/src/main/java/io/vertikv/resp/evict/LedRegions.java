@@ -65,7 +65,7 @@ final class LedRegions {
 
   synchronized void setEvictableKeys(long id, long keys) { rotation.set(id, keys); }
 
-  /** These figures hold until {@link #becameActive}. @param lease see {@link IdleRegions}; valid until {@link #becameUnsettled} */
+  /** The figures hold until {@link #becameActive}. @param lease see {@link IdleRegions}; valid until {@link #becameUnsettled} */
   synchronized void becameIdle(long id, SizeSum figures, SharedLease lease) {
     active.remove(id);
     idle.put(id, figures, lease);

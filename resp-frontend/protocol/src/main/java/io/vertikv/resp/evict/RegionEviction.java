@@ -67,7 +67,7 @@ final class RegionEviction {
   private long round;
   /** The store's count of answers when the view was measured and committed; see {@link LedRegions}. */
   private long measuredAtAnswer = NEVER;
-  /** That of the latest visit, which may be newer than a measurement that is still under way. */
+  /** The policy of the latest visit, which may be newer than a measurement that is still under way. */
   private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
   private List<Victim> victims = List.of();
   private boolean releaseScheduled;

@@ -8,7 +8,7 @@ import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.table.BoundCommand.Kind;
 
-/** One connection's part in the {@link LoopAdmission}. Its commands wait before any check of the dispatcher, and so before their deadlines begin. */
+/** One connection's part in the {@link LoopAdmission}. Commands wait before any check of the dispatcher, and so before their deadlines begin. */
 final class SessionAdmission {
   private final Session session;
   private final LoopAdmission admission;

@@ -35,9 +35,9 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
     long served;
     /** From the arrival of a command to its reply, since the test has last reset it. */
     long longestMillis;
-    /** Its commands never end. */
+    /** The client's commands never end. */
     boolean isStuck;
-    /** It takes a new place for each command. */
+    /** The client takes a new place for each command. */
     boolean reconnects;
     private final ArrayDeque<Long> arrivals = new ArrayDeque<>();
     private final long pauseMillis;

@@ -41,7 +41,7 @@ public final class OverloadCommand extends TrialCommand {
       description = "Size of the key space. Default: ${DEFAULT-VALUE}.")
   private int keys;
   @Option(names = "--seconds", paramLabel = "S", defaultValue = "10",
-      description = "Length of each of a load's seven steps. Default: ${DEFAULT-VALUE}.")
+      description = "Length of each of a load's steps. Default: ${DEFAULT-VALUE}.")
   private double seconds;
   @Option(names = "--warm-up", paramLabel = "S", defaultValue = "20",
       description = "Seconds of each load before its steps. Default: ${DEFAULT-VALUE}.")

@@ -141,7 +141,7 @@ public class Note implements RegionOperation, OutcomeCodec {
     over = true;
   }
 
-  /** Its text says so. One that ends with a star does need other keys; one with an exclamation mark only stands alone. */
+  /** The text says so. A note that ends with a star does need other keys; one with an exclamation mark only stands alone. */
   @Override
   public boolean is(OperationTrait trait) {
     return trait == OperationTrait.MAY_NEED_OTHER_KEYS && (text.endsWith("*") || text.endsWith("!"))
