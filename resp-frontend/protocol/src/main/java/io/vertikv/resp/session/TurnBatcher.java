@@ -64,8 +64,10 @@ final class TurnBatcher implements Runnable, AdmissionQueue.Turns {
   /** One reading of the clock serves until the end of the turn. */
   @Override
   public long nowNanos() {
-    if (!clockRead) nowNanos = loop.nanoTime();
-    clockRead = scheduled;
+    if (clockRead) return nowNanos;
+    nowNanos = loop.nanoTime();
+    clockRead = true;
+    schedule();
     return nowNanos;
   }
 

@@ -189,6 +189,7 @@ class StageTimesTest {
     int before = loop.readings();
     send(session, reads);
     loop.runAll();
-    assertEquals(2 * reads.length + 3, loop.readings() - before, "a read of the socket, its end, a turn's end");
+    assertEquals(2 * reads.length + 5, loop.readings() - before,
+        "a read of the socket, its end, a turn's end, and the first entry into admission and the first exit");
   }
 }
