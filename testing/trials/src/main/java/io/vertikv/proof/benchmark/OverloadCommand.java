@@ -49,7 +49,7 @@ public final class OverloadCommand extends TrialCommand {
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
-    List<CrowdLoad> chosen = loads.stream().map(this::named).toList();
+    List<CrowdRequest> chosen = loads.stream().map(this::named).toList();
     for (String layout : leaders)
       check(List.of(GATHERED, SPREAD).contains(layout), "--leaders = " + layout + ": must be gathered or spread");
     for (int count : regions) checkAtLeast("--regions", count, ClusterWrites.NODES);
@@ -74,7 +74,7 @@ public final class OverloadCommand extends TrialCommand {
   }
 
   /** The layouts share a cluster, whose code is then compiled. */
-  private boolean measure(Contenders servers, Competitor build, int regionCount, List<CrowdLoad> chosen,
+  private boolean measure(Contenders servers, Competitor build, int regionCount, List<CrowdRequest> chosen,
       PrintWriter out) throws IOException, InterruptedException {
     Contender cluster = servers.established(build, Shape.PRODUCTION.withRegions(regionCount), List.of());
     OverloadTrial trial = new OverloadTrial(servers, cluster,
@@ -85,7 +85,7 @@ public final class OverloadCommand extends TrialCommand {
       if (watch.gathers()) watch.configure("spread-after-millis", TimeUnit.HOURS.toMillis(1));
       for (String layout : Stream.of(GATHERED, SPREAD).filter(leaders::contains).toList()) {
         if (layout.equals(SPREAD)) watch.forceSpread();
-        for (CrowdLoad load : chosen)
+        for (CrowdRequest load : chosen)
           held &= trial.measure(load, regionCount + " regions, leaders " + watch.awaitSettled());
       }
     }
@@ -93,8 +93,8 @@ public final class OverloadCommand extends TrialCommand {
     return held;
   }
 
-  private CrowdLoad named(String name) {
-    Optional<CrowdLoad> found = Stream.of(CrowdLoad.values()).filter(each -> each.option().equals(name)).findAny();
+  private CrowdRequest named(String name) {
+    Optional<CrowdRequest> found = Stream.of(CrowdRequest.values()).filter(each -> each.option().equals(name)).findAny();
     check(found.isPresent(), "--loads = " + name + ": must be set, mset or hot");
     return found.orElseThrow();
   }

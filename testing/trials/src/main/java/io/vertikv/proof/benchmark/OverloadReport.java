@@ -13,7 +13,7 @@ final class OverloadReport {
    *
    * @param errors by their texts, those of the modest clients too
    */
-  record Step(Crowd.Size size, double perSecond, Map<String, Long> errors, double getMillis, double setMillis) {
+  record Step(CrowdClients.Size size, double perSecond, Map<String, Long> errors, double getMillis, double setMillis) {
     long errorCount() { return errors.values().stream().mapToLong(Long::longValue).sum(); }
   }
 

@@ -1,6 +1,6 @@
 package io.vertikv.proof.benchmark;
 
-import io.vertikv.proof.benchmark.Crowd.Size;
+import io.vertikv.proof.benchmark.CrowdClients.Size;
 import io.vertikv.proof.benchmark.ModestClients.Sample;
 import io.vertikv.proof.benchmark.OverloadReport.Step;
 import io.vertikv.proof.chaos.cluster.AdminPort;
@@ -45,11 +45,11 @@ final class OverloadTrial {
   }
 
   /** Returns false after an error reply, or a change of leaders that placement has not ordered. */
-  boolean measure(CrowdLoad load, String layout) throws IOException, InterruptedException {
+  boolean measure(CrowdRequest load, String layout) throws IOException, InterruptedException {
     Consumer<ByteBuffer> requests = load.requestsTo(cluster, settings.keys);
     try (ModestClients modest = new ModestClients(cluster)) {
       for (int pipeline : List.of(PIPELINE, 1))
-        step(new Size(ClusterWrites.CLIENTS, pipeline, Crowd.UNLIMITED), settings.warmUpSeconds / 2, requests, modest);
+        step(new Size(ClusterWrites.CLIENTS, pipeline, CrowdClients.UNLIMITED), settings.warmUpSeconds / 2, requests, modest);
       long changesBefore = unorderedLeaderChanges();
       List<Step> steps = steps(new OverloadReport(out, load.title() + ", " + layout), requests, modest);
       double recoverySeconds = awaitRecovery(modest, SLOWDOWN_MAX * steps.getFirst().setMillis());
@@ -71,10 +71,10 @@ final class OverloadTrial {
     for (int pipeline : List.of(1, PIPELINE)) {
       List<Step> few = new ArrayList<>();
       for (int clients : pipeline == 1 ? List.of(ClusterWrites.CLIENTS, SOME_CLIENTS) : List.of(ClusterWrites.CLIENTS))
-        few.add(step(new Size(clients, pipeline, Crowd.UNLIMITED), settings.stepSeconds, requests, modest));
+        few.add(step(new Size(clients, pipeline, CrowdClients.UNLIMITED), settings.stepSeconds, requests, modest));
       peak = Math.max(peak, few.stream().mapToDouble(Step::perSecond).max().orElseThrow());
       if (pipeline == 1)
-        few.add(step(new Size(settings.connections, 1, Crowd.UNLIMITED), settings.stepSeconds, requests, modest));
+        few.add(step(new Size(settings.connections, 1, CrowdClients.UNLIMITED), settings.stepSeconds, requests, modest));
       for (Step step : few) report.add(step, "", peak);
       steps.addAll(few);
     }
@@ -87,7 +87,7 @@ final class OverloadTrial {
 
   private Step step(Size size, double seconds, Consumer<ByteBuffer> requests, ModestClients modest)
       throws IOException, InterruptedException {
-    try (Crowd crowd = new Crowd(cluster, size, requests)) {
+    try (CrowdClients crowd = new CrowdClients(cluster, size, requests)) {
       TimeUnit.NANOSECONDS.sleep(SustainedTurns.nanos(LEAD_SHARE * seconds));
       List<Sample> all = new ArrayList<>(modest.take());
       long startNanos = System.nanoTime();

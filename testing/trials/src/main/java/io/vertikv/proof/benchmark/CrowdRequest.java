@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What a {@link Crowd} sends. */
-enum CrowdLoad {
+/** What {@link CrowdClients} send. */
+enum CrowdRequest {
   SET("SET"), MSET("MSET of 10 random keys"), HOT("a script on two of 8 hot keys");
 
   private static final int MSET_KEYS = 10;
@@ -24,7 +24,7 @@ enum CrowdLoad {
 
   private final String title;
 
-  CrowdLoad(String title) { this.title = title; }
+  CrowdRequest(String title) { this.title = title; }
 
   String title() { return title; }
 

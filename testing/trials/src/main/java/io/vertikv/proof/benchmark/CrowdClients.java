@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  *
  * <p>Requests arise at a fixed rate, and take a connection that has room. If none has, the request is lost, as at an application whose pool is exhausted.
  */
-final class Crowd implements AutoCloseable {
+final class CrowdClients implements AutoCloseable {
   /** The rate of clients that send their next request as soon as they have a reply. */
   static final double UNLIMITED = Double.POSITIVE_INFINITY;
   private static final int BUFFER_BYTES = 64 << 10;
@@ -53,7 +53,7 @@ final class Crowd implements AutoCloseable {
   private final Map<String, Long> errors = new ConcurrentHashMap<>();
 
   /** Connects, logs in and starts. @param requests appends one request to the buffer; a pipeline of them must fit into 64 KiB */
-  Crowd(Contender cluster, Size size, Consumer<ByteBuffer> requests) throws IOException {
+  CrowdClients(Contender cluster, Size size, Consumer<ByteBuffer> requests) throws IOException {
     this.size = size;
     this.requests = requests;
     for (int i = 0; i < size.connections; i++)
