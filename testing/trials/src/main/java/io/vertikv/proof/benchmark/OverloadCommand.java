@@ -94,7 +94,8 @@ public final class OverloadCommand extends TrialCommand {
   }
 
   private CrowdRequest named(String name) {
-    Optional<CrowdRequest> found = Stream.of(CrowdRequest.values()).filter(each -> each.option().equals(name)).findAny();
+    Optional<CrowdRequest> found = Stream.of(CrowdRequest.values()).filter(each -> each.option().equals(name))
+        .findAny();
     check(found.isPresent(), "--loads = " + name + ": must be set, mset or hot");
     return found.orElseThrow();
   }

@@ -49,7 +49,8 @@ final class OverloadTrial {
     Consumer<ByteBuffer> requests = load.requestsTo(cluster, settings.keys);
     try (ModestClients modest = new ModestClients(cluster)) {
       for (int pipeline : List.of(PIPELINE, 1))
-        step(new Size(ClusterWrites.CLIENTS, pipeline, CrowdClients.UNLIMITED), settings.warmUpSeconds / 2, requests, modest);
+        step(new Size(ClusterWrites.CLIENTS, pipeline, CrowdClients.UNLIMITED), settings.warmUpSeconds / 2, requests,
+            modest);
       long changesBefore = unorderedLeaderChanges();
       List<Step> steps = steps(new OverloadReport(out, load.title() + ", " + layout), requests, modest);
       double recoverySeconds = awaitRecovery(modest, SLOWDOWN_MAX * steps.getFirst().setMillis());
@@ -74,7 +75,8 @@ final class OverloadTrial {
         few.add(step(new Size(clients, pipeline, CrowdClients.UNLIMITED), settings.stepSeconds, requests, modest));
       peak = Math.max(peak, few.stream().mapToDouble(Step::perSecond).max().orElseThrow());
       if (pipeline == 1)
-        few.add(step(new Size(settings.connections, 1, CrowdClients.UNLIMITED), settings.stepSeconds, requests, modest));
+        few.add(
+            step(new Size(settings.connections, 1, CrowdClients.UNLIMITED), settings.stepSeconds, requests, modest));
       for (Step step : few) report.add(step, "", peak);
       steps.addAll(few);
     }
