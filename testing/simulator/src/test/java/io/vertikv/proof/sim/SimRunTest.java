@@ -72,6 +72,7 @@ class SimRunTest {
       740487843, REGIONS
       94601016, GENERATED_COMMANDS REGIONS
       94602481, GENERATED_COMMANDS REGIONS
+      160342252, TRANSACTIONS REGIONS
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

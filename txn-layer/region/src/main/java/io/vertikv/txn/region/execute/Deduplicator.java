@@ -48,7 +48,7 @@ final class Deduplicator {
     batches.remembers(outcome);
   }
 
-  boolean isNew(RequestId request) { return requests.look(request) instanceof RequestMemory.New; }
+  boolean isNew(Participant.Request request) { return requests.isNewForHandover(request.stream(), request.sequence()); }
 
   /** True when the request was done before, or may have been: then the operation has its outcome, or a gate. */
   boolean isKnown(RequestId request, RegionOperation operation) {

@@ -9,6 +9,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.ExpiryTime;
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.JointPart;
@@ -742,7 +743,7 @@ public final class OperationRunner implements MergeIntake {
         : waiters.add(waiter, operation, loop.nanoTime());
   }
 
-  private boolean isNew(RequestId request) { return once.isNew(request); }
+  private boolean isNew(Participant.Request request) { return once.isNew(request); }
 
   /** After a split, sends the waiting clients back whose keys are in another region. */
   void parted() {

@@ -4,7 +4,6 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.RequestGroup;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,12 +54,16 @@ public final class RequestMemory {
     long highest = Long.MIN_VALUE;
     /** It may have been known before and forgotten as a whole. Until then what may have been done, and is not known, may be of that time. */
     long doubtedUntilMillis = Long.MIN_VALUE;
+    /** Until then the stream stays here, even if the window drops its floor: the first copy of a forgotten request may still arrive. */
+    long keptUntilMillis = Long.MIN_VALUE;
 
     Stream(long id) { this.id = id; }
   }
 
   private final RequestWindow window;
   private final Map<Long, Stream> streams = new HashMap<>();
+  /** True if the window had dropped floors before this object was made, so that they are missing here too. */
+  private final boolean loadedUnsure;
   /** Of the last entry. */
   private long clockMillis;
   /** At least so much time has passed since this object was made. */
@@ -72,7 +75,8 @@ public final class RequestMemory {
   public RequestMemory(RequestWindow window) {
     this.window = window;
     this.clockMillis = window.newestMillis();
-    window.floors().forEach((id, floor) -> forgotten(stream(id, floor), floor));
+    this.loadedUnsure = window.unsure();
+    window.floors().forEach(this::keepFloor);
     for (RequestWindow.Entry done : window.entries()) remember(done);
   }
 
@@ -112,6 +116,15 @@ public final class RequestMemory {
     return doubted || request.sequence() <= stream.floor ? FORGOTTEN : NEW;
   }
 
+  /**
+   * True if a request that a coordinator wants to commit was certainly not done or answered here. The coordinator cannot know whether the sender has asked
+   * again in the meantime, and has then run the operation itself.
+   */
+  public boolean isNewForHandover(long stream, long sequence) {
+    boolean answerMayBeLost = loadedUnsure && passedMillis < DOUBT_MILLIS;
+    return look(new RequestId(stream, sequence, answerMayBeLost)) instanceof New;
+  }
+
   /** The request was done by this batch, which is still being filled. @param outcome null: nobody knows it */
   public void pending(RequestId request, byte[] outcome, Batch batch) {
     Stream stream = stream(request.stream(), request.sequence());
@@ -143,8 +156,10 @@ public final class RequestMemory {
     clockMillis = done.clockMillis();
     remember(done);
     List<RequestWindow.Entry> old = window.next(done);
+    if (old.isEmpty()) return false;
     old.forEach(this::forget);
-    return !old.isEmpty();
+    if (streams.size() > 2 * window.limits().streamsMax()) List.copyOf(streams.values()).forEach(this::dropIfUnknown);
+    return true;
   }
 
   /** True when it takes memory that is worth a log entry to be rid of. */
@@ -183,19 +198,19 @@ public final class RequestMemory {
   }
 
   private void forget(RequestWindow.Entry old) {
-    for (RequestGroup group : old.groups()) {
-      Stream stream = stream(group.stream(), group.highest());
-      stream.applied.removeOldest();
-      forgotten(stream, group.highest());
-    }
-    if (streams.size() > 2 * window.limits().streamsMax()) {
-      for (Stream stream : new ArrayList<>(streams.values())) dropIfUnknown(stream);
-    }
+    for (RequestGroup group : old.groups()) keepFloor(group.stream(), group.highest()).applied.removeOldest();
+  }
+
+  private Stream keepFloor(long id, long sequence) {
+    Stream stream = stream(id, sequence);
+    forgotten(stream, sequence);
+    stream.keptUntilMillis = passedMillis + DOUBT_MILLIS;
+    return stream;
   }
 
   private void dropIfUnknown(Stream stream) {
     boolean known = !stream.applied.isEmpty() || !stream.pending.isEmpty() || window.floors().containsKey(stream.id);
-    if (known) return;
+    if (known || passedMillis < stream.keptUntilMillis) return;
     streams.remove(stream.id);
     if (latest == stream) latest = null;
   }

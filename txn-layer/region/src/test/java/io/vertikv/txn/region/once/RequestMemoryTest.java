@@ -4,6 +4,7 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -278,6 +279,39 @@ class RequestMemoryTest {
       assertNew(100 + RequestLimits.DEFAULT.streamsMax(), 2);
       reopen();
     }
+  }
+
+  private void forgetManyStreamsFrom(int first) {
+    for (int i = 0; i < 3 * RequestLimits.DEFAULT.streamsMax(); i++) apply(first + i, 1, bytes("x"));
+    forgetEverythingBut(first - 1);
+  }
+
+  /** Found by the simulator, seed 160342252: a coordinator committed a block that its sender had taken back and run. */
+  @Test
+  void aRequestOfAForgottenStreamIsNotNewForItsLateFirstCopyOrItsCoordinator() {
+    apply(7, 91, null);
+    forgetManyStreamsFrom(100);
+    assertFalse(memory.isNewForHandover(7, 91));
+    assertInstanceOf(RequestMemory.Forgotten.class, memory.look(new RequestId(7, 91, false)));
+    assertTrue(memory.isNewForHandover(7, 92));
+    assertTrue(memory.isNewForHandover(8, 1));
+
+    reopen();
+    assertFalse(memory.isNewForHandover(7, 91));
+    apply(7, 90, bytes("late"));
+    assertFalse(memory.isNewForHandover(7, 91));
+    aMinutePasses();
+    assertTrue(memory.isNewForHandover(7, 92));
+    assertTrue(memory.isNewForHandover(8, 1));
+  }
+
+  @Test
+  void aStreamThatHasRestedForAMinuteTakesNoMemory() {
+    apply(7, 91, bytes("done"));
+    forgetManyStreamsFrom(100);
+    aMinutePasses();
+    forgetManyStreamsFrom(10_000);
+    assertInstanceOf(RequestMemory.New.class, memory.look(new RequestId(7, 91, false)));
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.vertikv.txn.Waiter;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.RegionBounds;
-import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.CopyingEntry;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.batch.KeyState;
@@ -29,7 +28,7 @@ public final class LoopDuties implements LeaderDuties {
   private final RegionBounds bounds;
   private final LockTable locks;
   private final Predicate<byte[]> isAwaited;
-  private final Predicate<RequestId> isNew;
+  private final Predicate<Participant.Request> isNew;
   private final HistoryHolds holds;
   private final OpenRun run;
   private final LeaderRows rows;
@@ -44,7 +43,7 @@ public final class LoopDuties implements LeaderDuties {
   private long readTs;
   private long issuedTs;
 
-  LoopDuties(RegionTx tx, RegionBounds bounds, HistoryHolds holds, Predicate<RequestId> isNew,
+  LoopDuties(RegionTx tx, RegionBounds bounds, HistoryHolds holds, Predicate<Participant.Request> isNew,
       Predicate<byte[]> isAwaited, int tableBytesMin) {
     this.tableBytesMin = tableBytesMin;
     this.locks = tx.locks();
@@ -155,9 +154,7 @@ public final class LoopDuties implements LeaderDuties {
   public void writeAsOf(long commitTs) { run.writeAsOf(commitTs); }
 
   @Override
-  public boolean isNew(Participant.Request request) {
-    return isNew.test(new RequestId(request.stream(), request.sequence(), false));
-  }
+  public boolean isNew(Participant.Request request) { return isNew.test(request); }
 
   @Override
   public void remember(Participant.Request request) { remembered.add(request); }

@@ -11,6 +11,7 @@ import io.vertikv.txn.Draft;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.PackedRows;
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Version;
@@ -21,7 +22,6 @@ import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionBounds;
 import io.vertikv.txn.region.RegionConfig;
-import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
@@ -82,7 +82,7 @@ public final class RegionTx extends AbstractTx {
   private List<Runnable> following;
 
   public RegionTx(Layers layers, RegionConfig config, WorkMemory memory, ClusterVersion version, RandomGenerator random,
-      HistoryHolds holds, Turns turns, Predicate<RequestId> isNew, Predicate<byte[]> isAwaited) {
+      HistoryHolds holds, Turns turns, Predicate<Participant.Request> isNew, Predicate<byte[]> isAwaited) {
     this.bounds = layers.bounds();
     this.table = layers.table();
     this.memory = memory;
