@@ -1,7 +1,7 @@
 package io.vertikv.resp.node;
 
-import io.vertikv.resp.admission.AdmissionLimits;
 import io.vertikv.resp.protocol.RespDecoder;
+import io.vertikv.store.admission.AdmissionLimits;
 
 /**
  * What the front end can be told. Immutable; CONFIG SET replaces it as a whole ({@code FrontEnd.configure}).

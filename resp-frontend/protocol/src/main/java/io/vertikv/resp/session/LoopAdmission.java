@@ -1,9 +1,9 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.admission.AdmissionLimits;
-import io.vertikv.resp.admission.AdmissionQueue;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.table.BoundCommand.Kind;
+import io.vertikv.store.admission.AdmissionLimits;
+import io.vertikv.store.admission.AdmissionQueue;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.function.Supplier;

@@ -1,12 +1,12 @@
 package io.vertikv.resp.session;
 
 import io.vertikv.redis.command.Args;
-import io.vertikv.resp.admission.AdmissionQueue;
-import io.vertikv.resp.admission.AdmissionQueue.Place;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.table.BoundCommand.Kind;
+import io.vertikv.store.admission.AdmissionQueue;
+import io.vertikv.store.admission.AdmissionQueue.Place;
 
 /** One connection's part in the {@link LoopAdmission}. Commands wait before any check of the dispatcher, and so before their deadlines begin. */
 final class SessionAdmission {

@@ -1,9 +1,9 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.admission.AdmissionQueue;
 import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.trace.LoopTracer;
+import io.vertikv.store.admission.AdmissionQueue;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionGateway;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.vertikv.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.admission.AdmissionLimits;
 import io.vertikv.resp.node.RespConfig.Limits;
+import io.vertikv.store.admission.AdmissionLimits;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

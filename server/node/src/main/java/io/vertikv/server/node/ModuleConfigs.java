@@ -1,7 +1,6 @@
 package io.vertikv.server.node;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.vertikv.resp.admission.AdmissionLimits;
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.protocol.RespDecoder;
 import io.vertikv.server.config.EngineConfig;
@@ -9,6 +8,7 @@ import io.vertikv.server.config.LimitsConfig;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.config.StorageConfig;
 import io.vertikv.server.config.choice.ClusterMode;
+import io.vertikv.store.admission.AdmissionLimits;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;

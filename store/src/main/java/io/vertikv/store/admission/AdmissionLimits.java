@@ -1,4 +1,4 @@
-package io.vertikv.resp.admission;
+package io.vertikv.store.admission;
 
 /**
  * The bounds of an {@link AdmissionWindow}.

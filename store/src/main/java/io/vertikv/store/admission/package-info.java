@@ -1,2 +1,2 @@
 /** How much work a loop lets in, and which connection goes next when more is asked. */
-package io.vertikv.resp.admission;
+package io.vertikv.store.admission;

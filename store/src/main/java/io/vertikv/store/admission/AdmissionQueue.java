@@ -1,4 +1,4 @@
-package io.vertikv.resp.admission;
+package io.vertikv.store.admission;
 
 import io.vertikv.store.loop.Loop;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
-package io.vertikv.resp.admission;
+package io.vertikv.store.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.resp.admission.QueueingModel.Client;
+import io.vertikv.store.admission.QueueingModel.Client;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Test;

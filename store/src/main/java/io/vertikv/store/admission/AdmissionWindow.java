@@ -1,4 +1,4 @@
-package io.vertikv.resp.admission;
+package io.vertikv.store.admission;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
