@@ -4,7 +4,7 @@ package io.vertikv.store.admission;
  * The bounds of an {@link AdmissionWindow}.
  *
  * @param queueMillis how long commands may wait for each other inside the cluster; 0: all commands are admitted at once
- * @param bytesMin the smallest window. It is added to each window, so that the loops of a cluster get equal shares
+ * @param bytesMin added to each window, or less if commands are short, so that the loops of a cluster get equal shares
  * @param bytesAtRest the window while nothing has shown that the cluster is at its limit. Distance and slow disks enlarge it
  */
 public record AdmissionLimits(long queueMillis, long bytesMin, long bytesAtRest) {

@@ -2,7 +2,11 @@ package io.vertikv.store.admission;
 
 import io.vertikv.store.loop.Loop;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -12,7 +16,10 @@ import java.util.function.Supplier;
  *
  * <p>Each connection has a <em>tag</em>, which grows by the bytes of its commands while any connection waits. The lowest tag is served next, and becomes the
  * queue's <em>virtual time</em>. The tag of a connection that rests falls behind that time by a limited credit. A connection with credit, and a new one for its
- * first command, passes the queue while the window's reserve lasts.
+ * first command, passes the queue while the window's reserve lasts. A command counts once for each waiting connection of its user, so users get equal shares.
+ *
+ * <p>Among thousands of connections, an equal share is less than even a modest client needs. So a connection that has <em>paused</em> may send a little beyond
+ * its share, as a sparse flow may in {@code fq_codel}. It passes the queue too, or else waits in a second one, which gets at most half of the bytes.
  */
 public final class AdmissionQueue {
   /** A command counts as at most this large, so that a window holds several large values. */
@@ -23,6 +30,10 @@ public final class AdmissionQueue {
   private static final int CREDIT_BYTES = 2 * TURN_BYTES;
   /** A new connection begins so far ahead of the virtual time, or clients that always reconnect would keep that time from advancing. */
   private static final int NEWCOMER_BYTES = 256;
+  /** A client that sends as fast as it can needs less than this to answer a reply. */
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  /** A pause earns so much for each {@link #PAUSE_NANOS}, up to a turn's bytes. */
+  private static final int BYTES_PER_PAUSE = 256;
 
   /** What the queue needs of its loop. */
   public interface Turns {
@@ -36,15 +47,32 @@ public final class AdmissionQueue {
   /** One connection's place in the order. */
   public static final class Place {
     private final Runnable onTurn;
+    /** Null: unknown. */
+    private Object user;
     private long tag;
     private boolean isNew = true;
+    /** When a command of the connection last asked, or ended. */
+    private long activeNanos;
+    /** What the last pause has earned, less the commands since. */
+    private long earnedBytes;
     /** The order in the queue: the tag when the wait began, and then the number of the wait. */
     private long waitingTag;
     private long arrival;
 
-    private Place(Runnable onTurn, long tag) {
+    private Place(Runnable onTurn, long nowNanos) {
       this.onTurn = onTurn;
-      this.tag = tag;
+      activeNanos = nowNanos;
+    }
+
+    /** Names the user with whose other connections this one shares. Not while the connection waits. */
+    public void belongTo(Object name) {
+      user = name;
+    }
+
+    private void becomeActive(long nowNanos) {
+      long pauses = (nowNanos - activeNanos) / PAUSE_NANOS;
+      if (pauses > 0) earnedBytes = Math.min(TURN_BYTES, pauses * BYTES_PER_PAUSE);
+      activeNanos = nowNanos;
     }
   }
 
@@ -53,6 +81,11 @@ public final class AdmissionQueue {
   private final AdmissionWindow window;
   private final TreeSet<Place> waiting = new TreeSet<>(
       Comparator.comparingLong((Place place) -> place.waitingTag).thenComparingLong(place -> place.arrival));
+  /** The waiting connections that have earned bytes by a pause, in the order of their arrival. */
+  private final LinkedHashSet<Place> waitingAfterPause = new LinkedHashSet<>();
+  private final Map<Object, Integer> waitingOfUser = new HashMap<>();
+  /** The earned bytes that were admitted, less the bytes of turns since. */
+  private long earnedLeadBytes;
   private long virtualTime;
   private long arrivals;
   /** The connection whose turn it is; null between turns. */
@@ -79,27 +112,40 @@ public final class AdmissionQueue {
 
   /** @param onTurn lets the connection go on after a wait */
   public Place newPlace(Runnable onTurn) {
-    return new Place(onTurn, virtualTime + NEWCOMER_BYTES);
+    return new Place(onTurn, turns.nowNanos());
   }
 
   /** Whether the connection's next command may enter. If not, the connection waits for its turn. */
   public boolean admits(Place place) {
     if (place == served && turnBytesLeft > 0) return true;
-    window.advance(turns.nowNanos());
+    long nowNanos = turns.nowNanos();
+    place.becomeActive(nowNanos);
+    window.advance(nowNanos);
     if (isOpen()) return true;
-    place.tag = Math.max(place.tag, virtualTime - CREDIT_BYTES);
-    if ((place.isNew || place.tag < virtualTime) && window.hasReserve()) return true;
+    place.tag = place.isNew
+        ? virtualTime + NEWCOMER_BYTES * sharers(place)
+        : Math.max(place.tag, virtualTime - CREDIT_BYTES * sharers(place));
+    if ((place.isNew || place.tag < virtualTime || place.earnedBytes > 0) && window.hasReserve()) return true;
     place.waitingTag = place.tag;
     place.arrival = ++arrivals;
     waiting.add(place);
+    if (place.earnedBytes > 0) waitingAfterPause.add(place);
+    waitingOfUser.merge(place.user, 1, Integer::sum);
     window.refused();
     turns.schedule();
     return false;
   }
 
+  /** The connection, and the waiting ones of its user. */
+  private long sharers(Place place) {
+    return 1L + waitingOfUser.getOrDefault(place.user, 0);
+  }
+
   /** Takes a connection out of the queue. */
   public void cancel(Place place) {
-    waiting.remove(place);
+    if (!waiting.remove(place)) return;
+    waitingAfterPause.remove(place);
+    waitingOfUser.computeIfPresent(place.user, (_, count) -> count == 1 ? null : count - 1);
   }
 
   /** What a command of this size counts as. */
@@ -120,15 +166,27 @@ public final class AdmissionQueue {
   }
 
   private void charge(Place place, int weight) {
-    place.tag += weight;
+    if (place.earnedBytes > 0) {
+      place.earnedBytes -= weight;
+      if (place == served) earnedLeadBytes += weight;
+    } else {
+      place.tag += weight * sharers(place);
+      if (place == served) earnedLeadBytes = Math.max(0, earnedLeadBytes - weight);
+    }
     place.isNew = false;
     if (place == served) turnBytesLeft -= weight;
     else window.useReserve(weight);
   }
 
-  /** A command has its outcome. */
-  public void finish(int weight, long enteredNanos) {
-    window.finished(weight, enteredNanos, turns.nowNanos());
+  /**
+   * A command has its outcome.
+   *
+   * @param place null: the connection has never had to ask
+   */
+  public void finish(Place place, int weight, long enteredNanos) {
+    long nowNanos = turns.nowNanos();
+    if (place != null) place.activeNanos = nowNanos;
+    window.finished(weight, enteredNanos, nowNanos);
     if (!waiting.isEmpty()) turns.schedule();
   }
 
@@ -142,7 +200,7 @@ public final class AdmissionQueue {
   public void admitWaiting() {
     if (waiting.isEmpty()) return;
     window.advance(turns.nowNanos());
-    while (!waiting.isEmpty() && window.hasRoom()) serve(waiting.removeFirst());
+    while (!waiting.isEmpty() && window.hasRoom()) serveNext();
     if (waiting.isEmpty()) return;
     window.refused();
     if (hasTimer) return;
@@ -154,10 +212,22 @@ public final class AdmissionQueue {
     });
   }
 
-  private void serve(Place place) {
-    virtualTime = Math.max(virtualTime, place.waitingTag);
+  private void serveNext() {
+    if (!waitingAfterPause.isEmpty() && earnedLeadBytes < TURN_BYTES) {
+      serve(waitingAfterPause.getFirst(), waitingAfterPause.getFirst().earnedBytes);
+      return;
+    }
+    Place first = waiting.getFirst();
+    virtualTime = Math.max(virtualTime, first.waitingTag);
+    first.earnedBytes = 0;
+    serve(first, TURN_BYTES);
+  }
+
+  private void serve(Place place, long bytes) {
+    cancel(place);
+    place.activeNanos = turns.nowNanos();
     served = place;
-    turnBytesLeft = TURN_BYTES;
+    turnBytesLeft = bytes;
     try {
       place.onTurn.run();
     } finally {

@@ -21,6 +21,8 @@ final class AdmissionWindow {
   private static final int DOUBLINGS_MAX = 16;
   /** In each period, connections that have used little may exceed the window by this part of it. */
   private static final int RESERVE_DIVISOR = 4;
+  /** What is added to each window is at most so many commands, since short commands can be as slow as long ones. */
+  private static final int ADDED_COMMANDS_MAX = 64;
 
   private final Supplier<AdmissionLimits> limits;
   private final LongSupplier replicationMillis;
@@ -98,17 +100,22 @@ final class AdmissionWindow {
   }
 
   private void resize(long elapsedNanos) {
-    long inTargetTime = limits.get().bytesMin() + (long) ((double) finishedBytes * targetNanos / elapsedNanos);
+    long inTargetTime = addedBytes() + (long) ((double) finishedBytes * targetNanos / elapsedNanos);
     boolean wereSlow = 2 * finishedNanos > finishedCommands * targetNanos;
     overloaded = wereSlow && (hasRefused || bytes + previousBytes > inTargetTime);
     long doubled = bytesMax << Math.min(elapsedNanos / periodNanos, DOUBLINGS_MAX);
     bytesMax = overloaded ? inTargetTime : Math.max(inTargetTime, Math.min(doubled, bytesAtRest()));
   }
 
+  private long addedBytes() {
+    long bytesMin = limits.get().bytesMin();
+    return finishedCommands == 0 ? bytesMin : Math.min(bytesMin, ADDED_COMMANDS_MAX * finishedBytes / finishedCommands);
+  }
+
   /** The size grows with the target, so that a long pipeline to distant replicas needs no further round trips. */
   private long bytesAtRest() {
-    long queueMillis = Math.max(1, limits.get().queueMillis());
-    return limits.get().bytesAtRest() * (queueMillis + replicationMillis.getAsLong()) / queueMillis;
+    AdmissionLimits now = limits.get();
+    return now.bytesAtRest() * Math.max(1, TimeUnit.NANOSECONDS.toMillis(targetNanos)) / Math.max(1, now.queueMillis());
   }
 
   private void beginPeriod(long nowNanos) {

@@ -65,6 +65,49 @@ class AdmissionQueueTest {
     assertTrue(light.served > before && light.longestMillis <= 3 * TARGET_MILLIS, light.longestMillis + " ms");
   }
 
+  /** An equal share would be one command in a second and a half. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 16})
+  void aClientThatPausesGetsMoreThanAnEqualShare(int pipeline) {
+    model.capacity = 1;
+    model.crowd(1_500, pipeline);
+    Client modest = model.client(1, 20);
+    model.pass(2 * SETTLING_MILLIS);
+    modest.longestMillis = 0;
+
+    model.pass(MEASURED_MILLIS);
+
+    assertTrue(modest.longestMillis <= 3 * TARGET_MILLIS, modest.longestMillis + " ms");
+  }
+
+  @Test
+  void aCrowdThatPausesStarvesNobody() {
+    for (int i = 0; i < 5_000; i++) model.client(1, 20);
+    List<Client> bulk = model.crowd(1_000, 16);
+    model.pass(SETTLING_MILLIS);
+    long before = served(bulk);
+
+    model.pass(MEASURED_MILLIS);
+
+    double equalShare = model.capacity * MEASURED_MILLIS / 6.0;
+    assertTrue(served(bulk) - before > equalShare / 3, served(bulk) - before + " commands");
+  }
+
+  @Test
+  void usersShareTheServerWhateverTheirConnections() {
+    List<Client> many = model.crowd(1_000, 16);
+    List<Client> few = model.crowd(10, 100);
+    for (Client each : few) each.user = "reports";
+    model.pass(SETTLING_MILLIS);
+    long manyBefore = served(many);
+    long fewBefore = served(few);
+
+    model.pass(4 * MEASURED_MILLIS);
+
+    double ratio = (double) (served(few) - fewBefore) / (served(many) - manyBefore);
+    assertTrue(ratio > 0.5 && ratio < 2, "the user with few connections got " + ratio + " of the other's share");
+  }
+
   @Test
   void aNewConnectionPassesTheQueue() {
     model.crowd(1_500, 16);

@@ -39,6 +39,7 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
     boolean isStuck;
     /** The client takes a new place for each command. */
     boolean reconnects;
+    String user = "app";
     private final ArrayDeque<Long> arrivals = new ArrayDeque<>();
     private final long pauseMillis;
     private AdmissionQueue.Place place;
@@ -53,6 +54,7 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
       arrivals.add(millis);
       if (waits) return;
       if (place == null || reconnects) place = queue.newPlace(this::proceed);
+      place.belongTo(user);
       proceed();
     }
 
@@ -65,7 +67,7 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
       long enteredNanos = queue.enter(place, COMMAND_BYTES);
       if (isStuck) return;
       inside.add(() -> schedule(distanceMillis, () -> {
-        queue.finish(COMMAND_BYTES, enteredNanos);
+        queue.finish(place, COMMAND_BYTES, enteredNanos);
         served++;
         longestMillis = Math.max(longestMillis, millis - arrivalMillis);
         schedule(pauseMillis, this::arrive);

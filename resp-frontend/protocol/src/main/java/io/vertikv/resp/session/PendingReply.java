@@ -51,7 +51,7 @@ public abstract class PendingReply {
     if (pushes != null) silent = false;
     this.reply = pushes == null ? reply : pushes;
     over();
-    if (admittedWeight > 0) session.frontLoop().admission().queueOf(route).finish(admittedWeight, admittedNanos);
+    if (admittedWeight > 0) session.admission().finish(route, admittedWeight, admittedNanos);
     admittedWeight = 0;
     session.intake().postponed().answers(this);
     session.intake().made(longReplyBytes());

@@ -60,6 +60,7 @@ final class SessionAdmission {
       if (LoopAdmission.isRead(route)) ofReads = queue.newPlace(this::takeTurn);
       else ofWrites = queue.newPlace(this::takeTurn);
     }
+    placeOf(route).belongTo(session.login().user().name());
     return placeOf(route);
   }
 
@@ -94,6 +95,10 @@ final class SessionAdmission {
     if (isExempt()) return;
     int weight = AdmissionQueue.weightOf(commandBytes);
     pending.admitted(weight, admission.queueOf(pending.route).enter(placeOf(pending.route), weight));
+  }
+
+  void finish(BoundCommand route, int weight, long enteredNanos) {
+    admission.queueOf(route).finish(placeOf(route), weight, enteredNanos);
   }
 
   /** The connection has ended. */
