@@ -2,6 +2,7 @@ package io.vertikv.store.health;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,31 +15,24 @@ public final class ReplicationTime {
   private static final int SYNCS = 3;
   /** A disk that takes longer is stalled, and more work in flight would not help. */
   private static final long MILLIS_MAX = 2_000;
-  private static final int SAMPLES = 15;
+  private static final int SAMPLES = 5;
 
-  private final ArrayDeque<Long> roundTripsMillis = new ArrayDeque<>();
-  private final ArrayDeque<Long> syncsMillis = new ArrayDeque<>();
+  private final ArrayDeque<Long> samples = new ArrayDeque<>();
   private volatile long millis;
 
+  /** The lag of the stores' loops is taken off round trips and syncs, because that lag is a queue for the processors. */
   public void everySecond(ProbedStatus.Pace own, Collection<PeerProbes.Answer> others) {
     long roundTripMillis = 0;
-    long syncMillis = own.syncMillis();
+    long syncMillis = Math.max(0, own.syncMillis() - own.lagMillis());
     for (PeerProbes.Answer other : others) {
-      roundTripMillis = Math.max(roundTripMillis, TimeUnit.NANOSECONDS.toMillis(other.roundTripNanos()));
-      syncMillis = Math.max(syncMillis, other.status().pace().syncMillis());
+      ProbedStatus.Pace pace = other.status().pace();
+      roundTripMillis = Math.max(roundTripMillis,
+          TimeUnit.NANOSECONDS.toMillis(other.roundTripNanos()) - own.lagMillis() - pace.lagMillis());
+      syncMillis = Math.max(syncMillis, pace.syncMillis() - pace.lagMillis());
     }
-    if (!others.isEmpty()) add(roundTripsMillis, roundTripMillis);
-    if (syncMillis > 0) add(syncsMillis, syncMillis);
-    millis = Math.min(MILLIS_MAX, ROUND_TRIPS * least(roundTripsMillis) + SYNCS * least(syncsMillis));
-  }
-
-  private static void add(ArrayDeque<Long> samples, long sample) {
     if (samples.size() == SAMPLES) samples.remove();
-    samples.add(sample);
-  }
-
-  private static long least(ArrayDeque<Long> samples) {
-    return samples.stream().mapToLong(Long::longValue).min().orElse(0);
+    samples.add(ROUND_TRIPS * roundTripMillis + SYNCS * syncMillis);
+    millis = Math.min(MILLIS_MAX, Collections.min(samples));
   }
 
   /** Any thread. */

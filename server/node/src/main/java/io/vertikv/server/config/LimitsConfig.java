@@ -60,7 +60,7 @@ public record LimitsConfig(int connections, long bulkBytes, int multibulkCount, 
       "auto: an eighth of the heap.");
   static final Setting<Long> SEARCH_TIME = Setting.of("limits.search-time", SettingType.time(100, 3_600_000), "30s",
       "Maximum time of a query of an index, including its wait for a build. A query's TIMEOUT limits only its work.");
-  static final Setting<Long> QUEUE_TIME = Setting.of("limits.queue-time", SettingType.time(0, 10_000), "60ms",
+  static final Setting<Long> QUEUE_TIME = Setting.of("limits.queue-time", SettingType.time(0, 10_000), "20ms",
       "How long commands may wait for each other inside the cluster. Further commands wait at their connections.",
       "A shorter time helps light clients under overload, and makes batches smaller. 0: all commands enter at once.");
   static final Setting<Long> SUBSCRIBER_OUTPUT = Setting.of("limits.subscriber-output-buffer",
