@@ -33,6 +33,7 @@ final class BatchScheduler {
 
   private final Coordinator home;
   private final ReturningClients returning;
+  private final ConflictWindow window = new ConflictWindow();
   private final ArrayDeque<MemberPipeline> writers = new ArrayDeque<>();
   private final ArrayDeque<MemberPipeline> readers = new ArrayDeque<>();
   /** The pipelines that have had too many detours while the present batch was formed. */
@@ -63,7 +64,11 @@ final class BatchScheduler {
   void resubmit(MemberPipeline pipeline) {
     due = true;
     submit(pipeline);
+    // The pipeline's deadline runs, unlike those of the writers that wait for the window.
+    if (window.isLimited() && writers.peekLast() == pipeline) writers.addFirst(writers.removeLast());
   }
+
+  ConflictWindow window() { return window; }
 
   /** The batch has its outcome, or is late. Returns the milliseconds within which the next batch should prewrite; 0: no batch is expected. */
   long passed(Claim claim) {
@@ -76,6 +81,8 @@ final class BatchScheduler {
     claim.startSuccessors();
     clientsInFlight -= claim.clients;
     claim.clients = 0;
+    window.passed(claim.members);
+    claim.members = 0;
     if (!writers.isEmpty()) queueTurn();
     // The next batch reads and runs in about as much time again. A reader of this batch's units must not become late by that.
     return Math.min(2 * millis, home.answers().lateMillis() / 2);
@@ -95,7 +102,7 @@ final class BatchScheduler {
   private void turn() {
     turnQueued = false;
     startAll(readers, false);
-    if (writers.isEmpty()) return;
+    if (writers.isEmpty() || window.room() <= 0) return;
     if (due || clientsInFlight == 0 && !returning.areAwaited()) {
       if (timer != null) timer.cancel();
       timer = null;
@@ -142,6 +149,7 @@ final class BatchScheduler {
   private void startAll(ArrayDeque<MemberPipeline> waiting, boolean claims) {
     if (waiting.isEmpty()) return;
     Lineup lineup = new Lineup(claims ? new Claim(home) : null, null);
+    if (claims) lineup.membersMax = Math.min(MEMBERS_MAX, window.room());
     Map<Bytes, Lineup> byLateUnit = new LinkedHashMap<>(0);
     while (!waiting.isEmpty() && lineup.hasRoomFor(waiting.element().first()))
       admit(waiting.remove(), lineup, byLateUnit);
@@ -154,6 +162,8 @@ final class BatchScheduler {
     if (lineup.members.isEmpty()) return;
     if (claims) {
       clientsInFlight += lineup.claim.clients;
+      lineup.claim.members = lineup.members.size();
+      window.started(lineup.claim.members);
       boolean full = !waiting.isEmpty() || home.appendsJointly() && lineup.unitCount > JOINT_UNITS_ENOUGH;
       offerToCollect(lineup.claim.clients, full);
     }

@@ -25,6 +25,8 @@ final class Claim {
   final List<MemberPipeline> followers = new ArrayList<>(0);
   /** The batch's pipelines, while transactions on other units wait for it; then 0. */
   int clients;
+  /** The batch's members, while they count in the {@link ConflictWindow}; then 0. */
+  int members;
   private final Map<Bytes, Claim> table;
   /** A batch waits only for batches with lower numbers, so the waits form no cycle. */
   private final long number;

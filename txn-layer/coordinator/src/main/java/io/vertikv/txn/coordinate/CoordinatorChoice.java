@@ -111,7 +111,8 @@ final class CoordinatorChoice {
     for (int i = 0; i < samples; i++) {
       RegionRoute route = all.get((int) ((long) i * all.size() / samples));
       long leader = route.leaderStore();
-      if (leader != 0 && (collected == null || leader < collected.leaderStore())) collected = route;
+      if (leader == 0) continue;
+      if (collected == null || leader < collected.leaderStore()) collected = route;
       if (100 * ledByStore.merge(leader, 1, Integer::sum) >= MAIN_PERCENT * samples) mainStore = leader;
     }
     leadingStores = ledByStore.size();

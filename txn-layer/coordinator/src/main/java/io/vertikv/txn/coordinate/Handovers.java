@@ -23,8 +23,6 @@ final class Handovers {
   /** With spread leaders, fewer clients of a node gain more from the saved round trip. More clients fill batches by themselves. */
   private static final int CLIENTS_MIN = 4;
   private static final int CLIENTS_MAX = 64;
-  /** A conflict of a batch with so many members wastes more than their handovers would cost. */
-  private static final int COSTLY_MEMBERS_MIN = 8;
   /** The collector's batches meet no others, so only another attempt of this node shows whether the conflicts have ended. */
   private static final long COLLECTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -74,7 +72,7 @@ final class Handovers {
 
   /** A batch of so many members has lost a conflict. Large batches of two coordinators nearly always share a key. */
   void noteConflict(int members) {
-    if (members >= COSTLY_MEMBERS_MIN) home.claims().costlyConflictNanos = home.loop().nanoTime();
+    if (members >= ConflictWindow.COSTLY_MEMBERS_MIN) home.claims().costlyConflictNanos = home.loop().nanoTime();
   }
 
   private boolean hasCostlyConflicts() {

@@ -447,6 +447,7 @@ final class TransactionBatch {
       }
       // The prewrite has counted the batch as one transaction.
       home.counters().committed.add(Math.max(0, writers - 1));
+      home.scheduler().window().committed();
       members.reportChanges(tx);
       endMembers(_ -> true);
     }
@@ -482,7 +483,10 @@ final class TransactionBatch {
       rounds.end();
       // Units that several members use are probably used at other nodes too, and all nodes must choose the same coordinator for them.
       if (conflict) markContended(tx.known().touched().stream().filter(unit -> unit.touchers > 1));
-      if (conflict) home.handovers().noteConflict(members.size());
+      if (conflict) {
+        home.handovers().noteConflict(members.size());
+        home.scheduler().window().lost(members.size());
+      }
       retries.retryAfterBackoff(CONTENDED);
     }
 
