@@ -25,8 +25,8 @@ public final class OverloadCommand extends TrialCommand {
 
   @Parameters(arity = "0..1", paramLabel = "OTHER", description = "Measure the bin/vertikv of another build instead.")
   private Path other;
-  @Option(names = "--loads", paramLabel = "LOAD", split = ",", defaultValue = "set,mset,hot",
-      description = "SETs, MSETs of 10 keys, or a script on hot keys. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--loads", paramLabel = "LOAD", split = ",", defaultValue = "set,mset,hot,tpcb",
+      description = "SETs, MSETs of 10 keys, a script on hot keys, or pgbench's TPC-B. Default: ${DEFAULT-VALUE}.")
   private List<String> loads;
   @Option(names = "--leaders", paramLabel = "LAYOUT", split = ",", defaultValue = GATHERED + "," + SPREAD,
       description = "Where the leaders are kept. Default: ${DEFAULT-VALUE}.")
@@ -49,7 +49,7 @@ public final class OverloadCommand extends TrialCommand {
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
-    List<CrowdRequest> chosen = loads.stream().map(this::named).toList();
+    List<CrowdRequest> chosen = loads.stream().filter(name -> !name.equals(TpcbOverload.OPTION)).map(this::named).toList();
     for (String layout : leaders)
       check(List.of(GATHERED, SPREAD).contains(layout), "--leaders = " + layout + ": must be gathered or spread");
     for (int count : regions) checkAtLeast("--regions", count, ClusterWrites.NODES);
@@ -76,9 +76,12 @@ public final class OverloadCommand extends TrialCommand {
   /** The layouts share a cluster, whose code is then compiled. */
   private boolean measure(Contenders servers, Competitor build, int regionCount, List<CrowdRequest> chosen,
       PrintWriter out) throws IOException, InterruptedException {
-    Contender cluster = servers.established(build, Shape.PRODUCTION.withRegions(regionCount), List.of());
-    OverloadTrial trial = new OverloadTrial(servers, cluster,
-        new OverloadTrial.Settings(connections, keys, seconds, warmUp), out);
+    OverloadTrial.Settings settings = new OverloadTrial.Settings(connections, keys, seconds, warmUp);
+    TpcbOverload tpcb = loads.contains(TpcbOverload.OPTION) ? new TpcbOverload(settings) : null;
+    Shape shape = Shape.PRODUCTION.withRegions(regionCount);
+    Contender cluster = servers.launch(build, ClusterWrites.NODES, shape, tpcb == null ? _ -> List.of() : tpcb::flags);
+    servers.establish(build, cluster, shape);
+    OverloadTrial trial = new OverloadTrial(servers, cluster, settings, out);
     boolean held = true;
     try (LeaderWatch watch = new LeaderWatch(servers.admin(cluster, 0))) {
       // Placement would spread the leaders of an overloaded store in the middle of a load.
@@ -87,6 +90,7 @@ public final class OverloadCommand extends TrialCommand {
         if (layout.equals(SPREAD)) watch.forceSpread();
         for (CrowdRequest load : chosen)
           held &= trial.measure(load, regionCount + " regions, leaders " + watch.awaitSettled());
+        if (tpcb != null) held &= tpcb.measure(trial, cluster, regionCount + " regions, leaders " + watch.awaitSettled());
       }
     }
     servers.stopAll();
@@ -96,7 +100,7 @@ public final class OverloadCommand extends TrialCommand {
   private CrowdRequest named(String name) {
     Optional<CrowdRequest> found = Stream.of(CrowdRequest.values()).filter(each -> each.option().equals(name))
         .findAny();
-    check(found.isPresent(), "--loads = " + name + ": must be set, mset or hot");
+    check(found.isPresent(), "--loads = " + name + ": must be set, mset, hot or tpcb");
     return found.orElseThrow();
   }
 }

@@ -22,7 +22,7 @@ final class OverloadTrial {
   private static final int PIPELINE = 16;
   private static final int SOME_CLIENTS = 255;
   /** So much of a step's time passes before it is measured. Its errors count from the start. */
-  private static final double LEAD_SHARE = 0.25;
+  static final double LEAD_SHARE = 0.25;
   private static final int RECOVERY_SECONDS_MAX = 15;
   /** A modest client is as fast as before once its requests have taken less than twice its earlier p99 for a second. */
   private static final double SLOWDOWN_MAX = 2;
@@ -51,17 +51,27 @@ final class OverloadTrial {
       for (int pipeline : List.of(PIPELINE, 1))
         step(new Size(ClusterWrites.CLIENTS, pipeline, CrowdClients.UNLIMITED), settings.warmUpSeconds / 2, requests,
             modest);
-      long changesBefore = unorderedLeaderChanges();
-      List<Step> steps = steps(new OverloadReport(out, load.title() + ", " + layout), requests, modest);
-      double recoverySeconds = awaitRecovery(modest, SLOWDOWN_MAX * steps.getFirst().setMillis());
-      long changes = Math.max(0, unorderedLeaderChanges() - changesBefore);
-      out.println(BenchmarkTable.text("The modest clients are as fast as before %.1f s after the crowd has gone. ",
-          recoverySeconds) + "Changes of leaders that placement has not ordered: " + changes + ".");
-      Map<String, Long> errors = new TreeMap<>();
-      for (Step step : steps) step.errors().forEach((text, count) -> errors.merge(text, count, Long::sum));
-      errors.forEach((text, count) -> out.println(count + " times: " + text));
-      return errors.isEmpty() && changes == 0;
+      return judge(load.title() + ", " + layout, modest, report -> steps(report, requests, modest));
     }
+  }
+
+  /** The steps of one load, from few clients to the crowd. */
+  interface Steps {
+    List<Step> run(OverloadReport report) throws IOException, InterruptedException;
+  }
+
+  /** Runs the steps, and prints what follows their table. Returns as {@link #measure} does. */
+  boolean judge(String title, ModestClients modest, Steps load) throws IOException, InterruptedException {
+    long changesBefore = unorderedLeaderChanges();
+    List<Step> steps = load.run(new OverloadReport(out, title));
+    double recoverySeconds = awaitRecovery(modest, SLOWDOWN_MAX * steps.getFirst().setMillis());
+    long changes = Math.max(0, unorderedLeaderChanges() - changesBefore);
+    out.println(BenchmarkTable.text("The modest clients are as fast as before %.1f s after the crowd has gone. ",
+        recoverySeconds) + "Changes of leaders that placement has not ordered: " + changes + ".");
+    Map<String, Long> errors = new TreeMap<>();
+    for (Step step : steps) step.errors().forEach((text, count) -> errors.merge(text, count, Long::sum));
+    errors.forEach((text, count) -> out.println(count + " times: " + text));
+    return errors.isEmpty() && changes == 0;
   }
 
   /** A crowd without pipelines is compared with few clients without pipelines, and the offered rates with the best of all few clients. */
