@@ -150,8 +150,8 @@ public final class BenchmarkCommand extends TrialCommand {
     BenchmarkTable table = new BenchmarkTable(out, preface, columns(competitors));
     boolean measured = ScratchFolder.use("vertikv-compare", out, folder -> {
       Contenders servers = new Contenders(folder, port, connections);
-      return measure(parts, new BenchmarkParts(settings, competitors, servers, turns, table, out),
-          new Thread(servers::abort), out);
+      BenchmarkParts run = new BenchmarkParts(settings, competitors, servers, turns, table, out);
+      return servers.stoppingAfter(() -> measure(parts, run, out));
     });
     if (json != null)
       Files.writeString(json,
@@ -164,9 +164,8 @@ public final class BenchmarkCommand extends TrialCommand {
   }
 
   /** A part that fails is reported, and the others still run. */
-  private static boolean measure(List<Part> parts, BenchmarkParts run, Thread onSignal, PrintWriter out)
+  private static boolean measure(List<Part> parts, BenchmarkParts run, PrintWriter out)
       throws IOException, InterruptedException {
-    Runtime.getRuntime().addShutdownHook(onSignal);
     boolean measured = true;
     try {
       for (Part part : parts) {
@@ -180,7 +179,6 @@ public final class BenchmarkCommand extends TrialCommand {
       }
     } finally {
       run.stopServers();
-      Runtime.getRuntime().removeShutdownHook(onSignal);
     }
     return measured;
   }

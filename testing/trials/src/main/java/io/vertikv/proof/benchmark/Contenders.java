@@ -381,8 +381,20 @@ final class Contenders {
     nodes.getLast().terminate();
   }
 
+  /** Runs a measurement and returns its result. The servers stop afterwards, and also if a signal ends this process. */
+  boolean stoppingAfter(Poll.Condition<IOException> measurement) throws IOException, InterruptedException {
+    Thread onSignal = new Thread(this::abort);
+    Runtime.getRuntime().addShutdownHook(onSignal);
+    try {
+      return measurement.holds();
+    } finally {
+      stopAll();
+      Runtime.getRuntime().removeShutdownHook(onSignal);
+    }
+  }
+
   /** Ends all child processes and deletes the data. No server starts afterwards. Any thread. */
-  void abort() {
+  private void abort() {
     ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     synchronized (this) {
       aborted = true;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
@@ -80,9 +81,24 @@ final class CrowdClients implements AutoCloseable {
     return served.sum();
   }
 
-  /** The number of error replies, by their texts. */
-  Map<String, Long> errors() {
-    return new TreeMap<>(errors);
+  /** Blocks for this time, and returns the rate of the replies that were no errors. */
+  double perSecondFor(double seconds) throws InterruptedException {
+    long startNanos = System.nanoTime();
+    long servedBefore = served();
+    TimeUnit.NANOSECONDS.sleep(SustainedTurns.nanos(seconds));
+    return (served() - servedBefore) / SustainedTurns.secondsSince(startNanos);
+  }
+
+  /** The error replies that have not been taken. */
+  long errorCount() {
+    return errors.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Removes and returns the number of error replies, by their texts. */
+  Map<String, Long> takeErrors() {
+    Map<String, Long> taken = new TreeMap<>();
+    for (String text : List.copyOf(errors.keySet())) taken.put(text, errors.remove(text));
+    return taken;
   }
 
   private void run() {

@@ -68,12 +68,13 @@ abstract class EtcdComparison extends TrialCommand {
     check(seconds > 0, "--seconds = " + seconds + ": must be above 0");
     check(warmUp >= 0, "--warm-up = " + warmUp + ": must be at least 0");
     etcd = installed("etcd", etcd);
-    return ScratchFolder.use("vertikv-ycsb", out, folder -> measureAndStop(new Contenders(folder, 0, 0), out));
+    return ScratchFolder.use("vertikv-ycsb", out, folder -> {
+      Contenders servers = new Contenders(folder, 0, 0);
+      return servers.stoppingAfter(() -> measureAndReport(servers, out));
+    });
   }
 
-  private boolean measureAndStop(Contenders servers, PrintWriter out) throws IOException, InterruptedException {
-    Thread onSignal = new Thread(servers::abort);
-    Runtime.getRuntime().addShutdownHook(onSignal);
+  private boolean measureAndReport(Contenders servers, PrintWriter out) throws IOException, InterruptedException {
     Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     try {
       measure(vertx, servers, out);
@@ -83,8 +84,6 @@ abstract class EtcdComparison extends TrialCommand {
       return false;
     } finally {
       vertx.close().await();
-      servers.stopAll();
-      Runtime.getRuntime().removeShutdownHook(onSignal);
     }
   }
 

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 
 /** Offers one cluster a load from few clients and then from a crowd, beside {@link ModestClients}. All methods block. */
 final class OverloadTrial {
-  private static final int PIPELINE = 16;
+  static final int PIPELINE = 16;
   private static final int SOME_CLIENTS = 255;
   /** So much of a step's time passes before it is measured. Its errors count from the start. */
   static final double LEAD_SHARE = 0.25;
@@ -102,13 +102,10 @@ final class OverloadTrial {
     try (CrowdClients crowd = new CrowdClients(cluster, size, requests)) {
       TimeUnit.NANOSECONDS.sleep(SustainedTurns.nanos(LEAD_SHARE * seconds));
       List<Sample> all = new ArrayList<>(modest.take());
-      long startNanos = System.nanoTime();
-      long servedBefore = crowd.served();
-      TimeUnit.NANOSECONDS.sleep(SustainedTurns.nanos((1 - LEAD_SHARE) * seconds));
-      double perSecond = (crowd.served() - servedBefore) / SustainedTurns.secondsSince(startNanos);
+      double perSecond = crowd.perSecondFor((1 - LEAD_SHARE) * seconds);
       List<Sample> measured = modest.take();
       all.addAll(measured);
-      Map<String, Long> errors = crowd.errors();
+      Map<String, Long> errors = crowd.takeErrors();
       for (Sample sample : all) if (sample.error() != null) errors.merge(sample.error(), 1L, Long::sum);
       return new Step(size, perSecond, errors, ModestClients.p99Millis(measured, "GET"),
           ModestClients.p99Millis(measured, "SET"));
