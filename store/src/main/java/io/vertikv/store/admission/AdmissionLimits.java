@@ -8,7 +8,7 @@ package io.vertikv.store.admission;
  * @param bytesAtRest the window while nothing has shown that the cluster is at its limit. Distance and slow disks enlarge it
  */
 public record AdmissionLimits(long queueMillis, long bytesMin, long bytesAtRest) {
-  public static final AdmissionLimits DEFAULT = new AdmissionLimits(20, 32 << 10, 256 << 10);
+  public static final AdmissionLimits DEFAULT = new AdmissionLimits(20, 32 << 10, 128 << 10);
 
   public AdmissionLimits {
     if (queueMillis < 0 || bytesMin < 1 || bytesAtRest < bytesMin)

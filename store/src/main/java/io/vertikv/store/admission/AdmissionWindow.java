@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * amount after each period in which commands were slow and more work was waiting. After any other period it returns towards its size at rest.
  *
  * <p>A command that has not ended within its period or the next one leaves the window. It probably waits for a lock or a leader, and must not keep out
- * the commands on other keys.
+ * the commands on other keys. But while most commands that end are so old, the queue inside is simply long, and they all count.
  */
 final class AdmissionWindow {
   private static final long PERIOD_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
@@ -35,9 +35,13 @@ final class AdmissionWindow {
   /** In flight, of the commands that were admitted in this period, and in the previous one. */
   private long bytes;
   private long previousBytes;
+  /** In flight since earlier periods. */
+  private long oldBytes;
+  private boolean countsOld;
   // Of this period.
   private long finishedBytes;
   private long finishedCommands;
+  private long finishedOldCommands;
   private long finishedNanos;
   private long reserveBytes;
   private boolean hasRefused;
@@ -51,7 +55,7 @@ final class AdmissionWindow {
     bytesMax = bytesAtRest();
   }
 
-  boolean hasRoom() { return bytes + previousBytes < bytesMax; }
+  boolean hasRoom() { return bytes + previousBytes + (countsOld ? oldBytes : 0) < bytesMax; }
 
   boolean hasReserve() { return reserveBytes < bytesMax / RESERVE_DIVISOR; }
 
@@ -79,6 +83,7 @@ final class AdmissionWindow {
     withdrawn(commandBytes, admittedNanos);
     finishedBytes += commandBytes;
     finishedCommands++;
+    if (admittedNanos - previousStartNanos < 0) finishedOldCommands++;
     // A few commands that have waited long for a lock must not make all seem slow.
     finishedNanos += Math.min(nowNanos - admittedNanos, periodNanos);
     advance(nowNanos);
@@ -88,6 +93,7 @@ final class AdmissionWindow {
   void withdrawn(int commandBytes, long admittedNanos) {
     if (admittedNanos - periodStartNanos >= 0) bytes -= commandBytes;
     else if (admittedNanos - previousStartNanos >= 0) previousBytes -= commandBytes;
+    else oldBytes -= commandBytes;
   }
 
   /** Ends the period if its time is over. */
@@ -96,6 +102,7 @@ final class AdmissionWindow {
     if (elapsedNanos < periodNanos) return;
     // Commands that are stuck say nothing about the cluster's speed.
     if (finishedCommands > 0 || !hasRefused) resize(elapsedNanos);
+    countsOld = 2 * finishedOldCommands > finishedCommands;
     beginPeriod(nowNanos);
   }
 
@@ -123,10 +130,12 @@ final class AdmissionWindow {
     periodNanos = Math.max(PERIOD_NANOS_MIN, TARGETS_PER_PERIOD * targetNanos);
     previousStartNanos = periodStartNanos;
     periodStartNanos = nowNanos;
+    oldBytes += previousBytes;
     previousBytes = bytes;
     bytes = 0;
     finishedBytes = 0;
     finishedCommands = 0;
+    finishedOldCommands = 0;
     finishedNanos = 0;
     reserveBytes = 0;
     hasRefused = false;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The window and the order of admission, in virtual time. */
 class AdmissionQueueTest {
-  private static final long TARGET_MILLIS = AdmissionLimits.DEFAULT.queueMillis();
+  private static final long TARGET_MILLIS = QueueingModel.LIMITS.queueMillis();
   private static final long SETTLING_MILLIS = 3_000;
   private static final long MEASURED_MILLIS = 5_000;
 
@@ -34,6 +34,19 @@ class AdmissionQueueTest {
 
     assertTrue(queueMillis <= 2 * TARGET_MILLIS, queueMillis + " ms of work were inside");
     assertEquals(capacity * MEASURED_MILLIS, served(crowd) - before);
+  }
+
+  /** Each command takes longer than two periods here, so none may be taken for one that is stuck. */
+  @Test
+  void theQueueOfAVerySlowServerDoesNotGrow() {
+    model.capacity = 1;
+    model.slowdown = 10;
+    model.crowd(1_500, 16);
+    model.pass(2 * MEASURED_MILLIS);
+
+    long queueMillis = model.pass(4 * MEASURED_MILLIS);
+
+    assertTrue(queueMillis < 1_000, queueMillis + " ms of work were inside");
   }
 
   @Test
@@ -140,7 +153,7 @@ class AdmissionQueueTest {
   void commandsThatAreStuckKeepNobodyOutForLong() {
     Client healthy = model.client(1, 0);
     model.client(10_000, 0).isStuck = true;
-    model.pass(2 * SETTLING_MILLIS);
+    model.pass(4 * SETTLING_MILLIS);
 
     assertTrue(healthy.longestMillis <= 4 * TARGET_MILLIS, healthy.longestMillis + " ms");
     assertTrue(model.queue.isOpen());

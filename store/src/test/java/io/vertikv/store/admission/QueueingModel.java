@@ -11,12 +11,16 @@ import java.util.concurrent.TimeUnit;
 /** A loop in virtual time, with an {@link AdmissionQueue} in front of a server that works off commands in their order. */
 final class QueueingModel implements Loop, AdmissionQueue.Turns {
   static final int COMMAND_BYTES = 400;
+  /** The tests' bounds are multiples of this time, so it is not far below the shortest period. */
+  static final AdmissionLimits LIMITS = AdmissionLimits.DEFAULT.withQueueMillis(60);
 
   private record Timer(long millis, long number, Runnable task) {}
 
   final AdmissionQueue queue;
   /** How many commands the server finishes in a millisecond. */
   int capacity = 10;
+  /** The server works only in one of so many milliseconds. */
+  int slowdown = 1;
   /** What each command takes besides its wait for the server. */
   long distanceMillis = 1;
   private final PriorityQueue<Timer> timers = new PriorityQueue<>(
@@ -27,7 +31,7 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
   private boolean turnScheduled;
 
   QueueingModel(long replicationMillis) {
-    queue = new AdmissionQueue(this, this, () -> AdmissionLimits.DEFAULT, () -> replicationMillis);
+    queue = new AdmissionQueue(this, this, () -> LIMITS, () -> replicationMillis);
   }
 
   /** A connection that keeps so many commands under way, and pauses after each reply. */
@@ -87,11 +91,11 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
   long pass(long duration) {
     long longestQueue = 0;
     for (long end = millis + duration; millis < end; millis++) {
-      for (int i = 0; i < capacity && !inside.isEmpty(); i++) inside.remove().run();
+      for (int i = 0; i < capacity && millis % slowdown == 0 && !inside.isEmpty(); i++) inside.remove().run();
       while (!timers.isEmpty() && timers.element().millis <= millis) timers.remove().task.run();
       if (turnScheduled) queue.admitWaiting();
       turnScheduled = false;
-      longestQueue = Math.max(longestQueue, inside.size() / capacity);
+      longestQueue = Math.max(longestQueue, (long) inside.size() * slowdown / capacity);
     }
     return longestQueue;
   }
