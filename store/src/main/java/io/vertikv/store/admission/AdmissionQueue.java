@@ -125,7 +125,8 @@ public final class AdmissionQueue {
     place.tag = place.isNew
         ? virtualTime + NEWCOMER_BYTES * sharers(place)
         : Math.max(place.tag, virtualTime - CREDIT_BYTES * sharers(place));
-    if ((place.isNew || place.tag < virtualTime || place.earnedBytes > 0) && window.hasReserve()) return true;
+    boolean isLight = place.isNew || place.tag < virtualTime || place.earnedBytes > 0;
+    if (isLight && waitingAfterPause.isEmpty() && window.hasReserve()) return true;
     place.waitingTag = place.tag;
     place.arrival = ++arrivals;
     waiting.add(place);
@@ -201,6 +202,11 @@ public final class AdmissionQueue {
     if (waiting.isEmpty()) return;
     window.advance(turns.nowNanos());
     while (!waiting.isEmpty() && window.hasRoom()) serveNext();
+    while (!waitingAfterPause.isEmpty() && window.hasReserve()) {
+      long earnedBytes = waitingAfterPause.getFirst().earnedBytes;
+      serve(waitingAfterPause.getFirst(), earnedBytes);
+      window.useReserve(earnedBytes - turnBytesLeft);
+    }
     if (waiting.isEmpty()) return;
     window.refused();
     if (hasTimer) return;

@@ -38,6 +38,7 @@ final class AdmissionWindow {
   /** In flight since earlier periods. */
   private long oldBytes;
   private boolean countsOld;
+  private long previousFinishedBytes;
   // Of this period.
   private long finishedBytes;
   private long finishedCommands;
@@ -57,9 +58,12 @@ final class AdmissionWindow {
 
   boolean hasRoom() { return bytes + previousBytes + (countsOld ? oldBytes : 0) < bytesMax; }
 
-  boolean hasReserve() { return reserveBytes < bytesMax / RESERVE_DIVISOR; }
+  /** A long queue inside would never shrink if the reserve let in more than has ended. */
+  boolean hasReserve() {
+    return reserveBytes < (countsOld ? Math.min(bytesMax, previousFinishedBytes) : bytesMax) / RESERVE_DIVISOR;
+  }
 
-  void useReserve(int commandBytes) { reserveBytes += commandBytes; }
+  void useReserve(long commandBytes) { reserveBytes += commandBytes; }
 
   /** True if commands were slow in the last period, and more work was waiting. */
   boolean isOverloaded() {
@@ -133,6 +137,7 @@ final class AdmissionWindow {
     oldBytes += previousBytes;
     previousBytes = bytes;
     bytes = 0;
+    previousFinishedBytes = finishedBytes;
     finishedBytes = 0;
     finishedCommands = 0;
     finishedOldCommands = 0;
