@@ -4,6 +4,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertikv.client.ClientOptions;
 import io.vertikv.client.tcp.TcpOptions;
+import io.vertikv.server.SqlGate;
 import io.vertikv.server.config.Variables;
 import io.vertikv.server.metrics.SqlMeters;
 import io.vertikv.server.node.Ports;
@@ -12,6 +13,8 @@ import io.vertikv.server.shell.ExitCode;
 import io.vertikv.sql.login.RemoteCluster;
 import io.vertikv.sql.pg.SqlOptions;
 import io.vertikv.sql.pg.SqlServer;
+import io.vertikv.store.admission.AdmissionLimits;
+import io.vertikv.store.admission.AdmissionPolicy;
 import io.vertikv.store.bytes.Printable;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -76,6 +79,9 @@ final class SqlServerCommand implements Callable<Integer> {
   @Option(names = "--statement-timeout", paramLabel = "SECONDS", defaultValue = "" + SqlOptions.STATEMENT_SECONDS_MAX,
       description = "A statement is stopped after this time, by default ${DEFAULT-VALUE}.")
   private int statementSeconds;
+  @Option(names = "--queue-millis", paramLabel = "N", defaultValue = "" + AdmissionLimits.QUEUE_MILLIS,
+      description = "As a node's limits.queue-time, by default ${DEFAULT-VALUE}. 0: all statements run at once.")
+  private int queueMillis;
   @Option(names = "--read-committed",
       description = "READ COMMITTED is the default, and requested isolation levels count. Else all transactions are serializable.")
   private boolean readCommitted;
@@ -115,6 +121,7 @@ final class SqlServerCommand implements Callable<Integer> {
       throw refused("--admin-port must be from 0 to " + PORT_MAX);
     if (connectionsMax < 1 || statementSeconds < 1)
       throw refused("--connections-max and --statement-timeout must be at least 1");
+    if (queueMillis < 0) throw refused("--queue-millis = " + queueMillis + ": must not be negative");
     TcpOptions cluster = cluster();
     Vertx vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true)
         .setEventLoopPoolSize(Runtime.getRuntime().availableProcessors()));
@@ -134,7 +141,10 @@ final class SqlServerCommand implements Callable<Integer> {
     });
     ClientOptions account = ClientOptions.defaults().withUser(user)
         .withPassword(System.getenv().getOrDefault(Variables.CTL_PASSWORD, ""));
-    SqlServer server = new SqlServer(options, new RemoteCluster(vertx, secured, account), meters, new SecureRandom());
+    AdmissionPolicy admission = AdmissionPolicy.of(AdmissionLimits.DEFAULT.withQueueMillis(queueMillis));
+    SqlServer server = new SqlServer(options, new RemoteCluster(vertx, secured, account), meters, new SecureRandom(),
+        loop -> SqlGate.on(loop, admission));
+    meters.watch(admission.waits());
     meters.watch(server);
     String metrics = adminPort == null ? "" : "; metrics on " + Ports.reachable(bind, serveMetrics(vertx, registry));
     String deployment = Ports.explain(vertx.deployVerticle(server), "port", bind, port).await();

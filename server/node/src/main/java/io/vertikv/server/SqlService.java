@@ -11,6 +11,7 @@ import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.Service;
 import io.vertikv.sql.pg.SqlOptions;
 import io.vertikv.sql.pg.SqlServer;
+import io.vertikv.store.admission.AdmissionPolicy;
 import io.vertx.core.Future;
 import io.vertx.core.net.ServerSSLOptions;
 import java.nio.charset.StandardCharsets;
@@ -60,9 +61,10 @@ final class SqlService implements Service {
     SqlOptions options = new SqlOptions(config.listen().bind(), sql.port(), sql.connectionsMax(),
         sql.statementMillisMax(),
         sql.memoryBytes(), tls, !config.tls().plainPort(), sql.clearText(), sql.readCommitted());
+    AdmissionPolicy admission = clients.loops().getFirst().frontEnd().admission();
     SecureRandom random = new SecureRandom();
     SqlServer server = new SqlServer(options, new OwnNodeAccess(context.vertx(), clients.loops(), random), meters,
-        random);
+        random, loop -> SqlGate.on(loop, admission));
     meters.watch(server);
     return Ports.explain(context.vertx().deployVerticle(server).onSuccess(id -> deployment = id), "sql-port",
         options.host(), sql.port());

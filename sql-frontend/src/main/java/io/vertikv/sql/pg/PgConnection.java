@@ -205,7 +205,7 @@ final class PgConnection implements ListedSession.Client, NotificationClient {
   private void serve(SqlSession session, StatementMeter meter) {
     long timer = loop.owner().setPeriodic(KEEP_ALIVE_MILLIS, _ -> session.keepAlive());
     try {
-      new QueryProtocol(in, out, session, watched, meter).serve();
+      new QueryProtocol(in, out, session, watched, meter, server.admission()).serve();
     } finally {
       loop.owner().cancelTimer(timer);
     }

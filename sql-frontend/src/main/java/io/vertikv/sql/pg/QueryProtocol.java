@@ -1,13 +1,15 @@
 package io.vertikv.sql.pg;
 
-import io.vertikv.sql.text.StatementShape;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.ConnectionMemory;
+import io.vertikv.sql.session.SessionEntry;
+import io.vertikv.sql.session.SqlAdmission;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.session.StatementResult;
 import io.vertikv.sql.text.SqlParser;
 import io.vertikv.sql.text.SqlStatement;
+import io.vertikv.sql.text.StatementShape;
 import io.vertikv.sql.type.BinaryForm;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
@@ -15,6 +17,7 @@ import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import io.vertikv.sql.type.SqlValues;
 import io.vertikv.sql.type.TextForm;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -43,6 +46,7 @@ final class QueryProtocol {
   private final StatementWatch.Watched watched;
   private final StatementMeter meter;
   private final StatementTurns turns;
+  private final SessionEntry entry;
   private final ConnectionMemory memory;
   private final NamedStatements named;
   private final CopyProtocol copies;
@@ -59,13 +63,14 @@ final class QueryProtocol {
   private PreparedQuery justParsed;
 
   QueryProtocol(MessageInbox in, MessageOutbox out, SqlSession session, StatementWatch.Watched watched,
-      StatementMeter meter) {
+      StatementMeter meter, SqlAdmission admission) {
     this.in = in;
     this.out = out;
     this.session = session;
     this.watched = watched;
     this.meter = meter;
     turns = new StatementTurns(meter.login(), session, out);
+    entry = new SessionEntry(session, admission, this::awaitAdmission);
     memory = meter.context().memory();
     named = new NamedStatements(session, memory);
     copies = new CopyProtocol(in, out, session, turns);
@@ -190,10 +195,20 @@ final class QueryProtocol {
       boolean last = i == all.size() - 1;
       SqlStatement statement = all.get(i);
       long parsedBytes = memory.current().held();
-      turns.before(statement);
-      meter.time(statement, () -> answer(statement, parameters, last));
+      runInTurn(statement, () -> answer(statement, parameters, last));
       memory.current().resize(parsedBytes);
     }
+  }
+
+  private void runInTurn(SqlStatement statement, Runnable work) {
+    turns.before(statement);
+    entry.run(statement, () -> meter.time(statement, work));
+  }
+
+  private void awaitAdmission(Future<Void> turn) {
+    watched.queued();
+    meter.context().waits().await(turn);
+    watched.begin(session.settings().timeoutMillis());
   }
 
   private void answer(SqlStatement statement, BoundParameters parameters, boolean last) {
@@ -328,8 +343,7 @@ final class QueryProtocol {
       portal.isLimited = rowsMax > 0;
       // The wait for the next message is not the statement's.
       in.peek();
-      turns.before(portal.prepared.statement);
-      meter.time(portal.prepared.statement, () -> {
+      runInTurn(portal.prepared.statement, () -> {
         start(portal);
         send(portal, rowsMax);
       });

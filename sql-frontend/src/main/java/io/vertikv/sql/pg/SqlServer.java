@@ -7,8 +7,10 @@ import io.vertikv.sql.login.ClusterAccess;
 import io.vertikv.sql.memory.SqlMemory;
 import io.vertikv.sql.notify.NotificationHub;
 import io.vertikv.sql.session.CatalogCache;
+import io.vertikv.sql.session.SqlAdmission;
 import io.vertikv.sql.store.ProcessTransactions;
 import io.vertikv.sql.store.StoredCounters;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.net.NetServer;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,6 +43,8 @@ public final class SqlServer extends VerticleBase {
   private final Shared shared;
   /** Those that have a thread, by a number of this server. It is their process id at a node of an older release. */
   private final Map<Integer, PgConnection> connections = new ConcurrentHashMap<>();
+  private final Function<Context, SqlAdmission> admissionOn;
+  private SqlAdmission admission;
   private StatementWatch watch;
   private CancelRelay cancels;
   private NotificationHub notifications;
@@ -47,8 +52,13 @@ public final class SqlServer extends VerticleBase {
   private int lastId;
   private boolean stopping;
 
-  /** @param random an unpredictable one; any thread */
-  public SqlServer(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random) {
+  /**
+   * @param random an unpredictable one; any thread
+   * @param admissionOn is given the server's event loop
+   */
+  public SqlServer(SqlOptions options, ClusterAccess cluster, SqlMonitor monitor, RandomGenerator random,
+      Function<Context, SqlAdmission> admissionOn) {
+    this.admissionOn = admissionOn;
     SqlMemory memory = new SqlMemory(
         Math.max(options.memoryBytes(), Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS));
     int budget = Math.clamp(memory.limit() / MESSAGES_PART, MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
@@ -59,6 +69,7 @@ public final class SqlServer extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    admission = admissionOn.apply(context);
     watch = new StatementWatch(vertx, shared.options);
     cancels = new CancelRelay(context, shared.cluster, shared.preferredNode);
     notifications = new NotificationHub(context, shared.options.memoryBytes());
@@ -99,6 +110,8 @@ public final class SqlServer extends VerticleBase {
     }
     return cancels.pass(processId, secret);
   }
+
+  SqlAdmission admission() { return admission; }
 
   NotificationHub notifications() { return notifications; }
 

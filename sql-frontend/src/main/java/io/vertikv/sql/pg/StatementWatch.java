@@ -59,6 +59,11 @@ final class StatementWatch {
       phase = (phase + 1) | 1;
     }
 
+    /** The statement waits for admission. It can be stopped, but has no limit of time until {@link #begin}. */
+    synchronized void queued() {
+      limitMillis = 0;
+    }
+
     synchronized void end() {
       phase += phase & 1;
       limitMillis = 0;

@@ -84,6 +84,9 @@ public final class SqlSession {
 
   public boolean holdsLocks() { return locks.areHeldByTransaction(); }
 
+  /** True if it has begun to work in a transaction, or has any lock. */
+  boolean holdsAnything() { return current != null || locks.areHeld(); }
+
   public SessionSettings settings() { return context.settings(); }
 
   public SessionChannels channels() { return context.channels(); }

@@ -110,6 +110,8 @@ public final class SessionLocks {
 
   int count() { return spare.size() + ofTransaction.size() + ofSession.size(); }
 
+  public boolean areHeld() { return count() > 0; }
+
   /** A query's locks on its tables do not count, nor do the session's locks, which a program may hold for as long as it runs. */
   public boolean areHeldByTransaction() {
     for (Set<LockClaim> claims : List.of(spare, ofTransaction))

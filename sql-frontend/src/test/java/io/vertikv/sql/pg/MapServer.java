@@ -4,6 +4,7 @@ import io.vertikv.client.ClientOptions;
 import io.vertikv.client.Reply;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.login.ClusterAccess;
+import io.vertikv.sql.session.SqlAdmission;
 import io.vertikv.sql.storage.MapStorage;
 import io.vertikv.sql.storage.Storage;
 import io.vertx.core.Future;
@@ -32,7 +33,7 @@ public final class MapServer implements AutoCloseable {
 
   public MapServer(boolean readCommitted) {
     server = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, true, readCommitted),
-        new MapAccess(new MapStorage(vertx), new AtomicInteger()), new NoMonitor(), new Random(1));
+        new MapAccess(new MapStorage(vertx), new AtomicInteger()), new NoMonitor(), new Random(1), _ -> SqlAdmission.NONE);
     vertx.deployVerticle(server).await();
   }
 

@@ -8,12 +8,21 @@ package io.vertikv.store.admission;
  * @param bytesAtRest the window while nothing has shown that the cluster is at its limit. Distance and slow disks enlarge it
  */
 public record AdmissionLimits(long queueMillis, long bytesMin, long bytesAtRest) {
-  public static final AdmissionLimits DEFAULT = new AdmissionLimits(20, 32 << 10, 128 << 10);
+  public static final int QUEUE_MILLIS = 20;
+  public static final AdmissionLimits DEFAULT = new AdmissionLimits(QUEUE_MILLIS, 32 << 10, 128 << 10);
+  /** What a query of an index or a statement of SQL counts as, because its length says little about its cost. */
+  public static final int COSTLY_WORK_BYTES = 4 << 10;
+  private static final int COSTLY_REST_DIVISOR = 4;
 
   public AdmissionLimits {
     if (queueMillis < 0 || bytesMin < 1 || bytesAtRest < bytesMin)
       throw new IllegalArgumentException(
           "a queue of " + queueMillis + " ms with a window from " + bytesMin + " to " + bytesAtRest + " bytes");
+  }
+
+  /** The window at rest is smaller, because a sudden crowd fills it before anything is known about the cost of its work. */
+  public AdmissionLimits forCostlyWork() {
+    return new AdmissionLimits(queueMillis, bytesMin, Math.max(bytesMin, bytesAtRest / COSTLY_REST_DIVISOR));
   }
 
   public AdmissionLimits withQueueMillis(long millis) {

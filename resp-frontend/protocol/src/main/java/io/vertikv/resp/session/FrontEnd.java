@@ -31,6 +31,8 @@ import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.table.BoundCommands;
 import io.vertikv.resp.trace.TraceSink;
 import io.vertikv.resp.tracking.Tracking;
+import io.vertikv.store.admission.AdmissionPolicy;
+import io.vertikv.store.admission.AdmissionWaits;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.fanout.StoreCounters;
@@ -53,6 +55,7 @@ import org.HdrHistogram.Histogram;
 /** What all loops of one node's front end share. {@code FrontEnds} builds it. Any thread. */
 public final class FrontEnd {
   private final AtomicReference<RespConfig> config;
+  private final AdmissionPolicy admission;
   private final CommandTable table;
   private final BoundCommands routes;
   private final Access access;
@@ -82,6 +85,8 @@ public final class FrontEnd {
   public FrontEnd(RespConfig config, CommandTable table, Map<String, SessionCommand> sessionCommands,
       Function<FrontLoop, Dispatch> dispatch, Databases databases, FrontPorts ports) {
     this.config = new AtomicReference<>(config);
+    admission = new AdmissionPolicy(() -> config().limits().load().admission(), ports.replicationMillis(),
+        new AdmissionWaits());
     this.table = table;
     this.dispatch = dispatch;
     this.ports = ports;
@@ -152,7 +157,8 @@ public final class FrontEnd {
 
   public ClusterClients clusterClients() { return ports.clusterClients(); }
 
-  long replicationMillis() { return ports.replicationMillis().getAsLong(); }
+  /** Shared with the node's other protocols. */
+  public AdmissionPolicy admission() { return admission; }
 
   public Timelines timelines() { return ports.timelines(); }
 
@@ -276,7 +282,7 @@ public final class FrontEnd {
   /** Sums of all loops, for INFO: a moment's view, not a snapshot. */
   public Statistics statistics() {
     return Statistics.of(routes, clients.loops().stream().map(FrontLoop::statistics).toList(), clients.connected(),
-        clients.refused(), expired.count());
+        clients.refused(), expired.count(), admission.waits());
   }
 
   /** CONFIG RESETSTAT: everything but what the stages took, which nobody but a metrics system reads. */

@@ -88,7 +88,7 @@ public final class FrontLoop {
     load = new LoopLoad(frontEnd);
     tracer = new LoopTracer(frontEnd.traces());
     turn = new TurnBatcher(loop, gateway, stageTimes, tracer, () -> admission().admitWaiting());
-    admission = new LoopAdmission(frontEnd, loop, turn);
+    admission = new LoopAdmission(frontEnd.admission(), loop, turn);
     backlog = new SubscriberBacklog(frontEnd);
     closeLog = new CloseLog(loop);
     channels = new LoopChannels(frontEnd.channels(), loop, turn::leaving);

@@ -200,6 +200,9 @@ public final class Login {
     sql = client;
   }
 
+  /** True if the connection stands for a client of SQL, or reads and writes for one. */
+  boolean worksForSql() { return sql != null || role != Throttle.Role.CLIENT; }
+
   boolean isSqlSession() { return sql != null && sql.isOpen(); }
 
   public void dismissSqlClient() { if (sql != null) sql.dismiss(); }

@@ -3,38 +3,43 @@ package io.vertikv.resp.session;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.table.BoundCommand.Kind;
 import io.vertikv.store.admission.AdmissionLimits;
+import io.vertikv.store.admission.AdmissionPolicy;
 import io.vertikv.store.admission.AdmissionQueue;
+import io.vertikv.store.admission.LongWork;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.RegionOperation.Mode;
-import java.util.function.Supplier;
 
-/** The admission of one loop's commands on data. Reads and writes have a queue each, so that a crowd of writers keeps no reader waiting. */
+/** The admission of one loop's commands. Reads, writes and queries of indexes have a queue each, so that a crowd of one kind keeps no other waiting. */
 final class LoopAdmission {
-  private final AdmissionQueue reads;
-  private final AdmissionQueue writes;
+  final AdmissionQueue reads;
+  final AdmissionQueue writes;
+  final AdmissionQueue queries;
+  final LongWork longQueries;
   private final boolean enabled;
 
-  LoopAdmission(FrontEnd frontEnd, Loop loop, AdmissionQueue.Turns turns) {
-    Supplier<AdmissionLimits> limits = () -> frontEnd.config().limits().load().admission();
-    reads = new AdmissionQueue(loop, turns, limits, frontEnd::replicationMillis);
-    writes = new AdmissionQueue(loop, turns, limits, frontEnd::replicationMillis);
-    enabled = limits.get().queueMillis() > 0;
+  LoopAdmission(AdmissionPolicy policy, Loop loop, AdmissionQueue.Turns turns) {
+    reads = policy.newQueue(loop, turns);
+    writes = policy.newQueue(loop, turns);
+    queries = policy.with(AdmissionLimits::forCostlyWork).newQueue(loop, turns);
+    longQueries = new LongWork(loop);
+    enabled = policy.isEnabled();
   }
 
   boolean isEnabled() { return enabled; }
 
   /** True if any command may enter. */
-  boolean isOpen() { return writes.isOpen() && reads.isOpen(); }
+  boolean isOpen() { return writes.isOpen() && reads.isOpen() && queries.isOpen(); }
 
-  static boolean isRead(BoundCommand route) {
-    return route.mode == Mode.READ && route.kind != Kind.EXEC;
+  /** Of a command outside of a transaction. */
+  AdmissionQueue queueOf(BoundCommand route) {
+    if (route.queriesIndex) return queries;
+    return route.mode == Mode.READ && route.kind != Kind.EXEC ? reads : writes;
   }
-
-  AdmissionQueue queueOf(BoundCommand route) { return isRead(route) ? reads : writes; }
 
   /** At the end of a turn, before its operations leave. */
   void admitWaiting() {
     reads.admitWaiting();
     writes.admitWaiting();
+    queries.admitWaiting();
   }
 }

@@ -5,6 +5,7 @@ import io.vertikv.resp.session.output.ReplyMode;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.table.BoundCommand.Kind;
+import io.vertikv.store.admission.AdmissionTicket;
 import io.vertikv.txn.region.Lane;
 
 /** A place in a session's line of replies; the link is its own, so that waiting costs no further object. */
@@ -21,9 +22,8 @@ public abstract class PendingReply {
   public TrackedOperation tracked;
   /** What the command keeps in memory until it is answered. */
   private long bytes;
-  /** What the command counts as in its loop's admission, and since when; 0: it does not count. */
-  private int admittedWeight;
-  private long admittedNanos;
+  /** Null: the command does not count in its loop's admission. */
+  private AdmissionTicket ticket;
   private RespReply reply;
 
   public PendingReply(Session session, BoundCommand route) {
@@ -51,8 +51,7 @@ public abstract class PendingReply {
     if (pushes != null) silent = false;
     this.reply = pushes == null ? reply : pushes;
     over();
-    if (admittedWeight > 0) session.admission().finish(route, admittedWeight, admittedNanos);
-    admittedWeight = 0;
+    if (ticket != null) ticket.finish();
     session.intake().postponed().answers(this);
     session.intake().made(longReplyBytes());
     if (session.isClosed()) session.taken(longReplyBytes());
@@ -73,14 +72,10 @@ public abstract class PendingReply {
   public final void lightens() {
     session.intake().settled(bytes);
     bytes = 0;
-    if (admittedWeight > 0) session.frontLoop().admission().queueOf(route).withdraw(admittedWeight, admittedNanos);
-    admittedWeight = 0;
+    if (ticket != null) ticket.withdraw();
   }
 
-  final void admitted(int weight, long nanos) {
-    admittedWeight = weight;
-    admittedNanos = nanos;
-  }
+  final void admitted(AdmissionTicket admitted) { ticket = admitted; }
 
   public final RespReply reply() { return reply; }
 

@@ -21,6 +21,7 @@ import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.OpenTransaction;
+import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.List;
@@ -313,6 +314,7 @@ public final class Session implements ReplicaConnection.Link {
 
   public void open(OpenTransaction begun) {
     state.open(begun);
+    admission.transactionBegins();
     // It may have waited for its timestamp for longer than its client for it.
     if (closed) state.dropTransaction();
   }
@@ -513,6 +515,19 @@ public final class Session implements ReplicaConnection.Link {
     close();
   }
 
+  /**
+   * Runs a step of a task that serves many sessions, so that the others get their turns after a defect. The loop logs the defect. The connection is
+   * closed, because a command may lack its reply, and later replies would answer the wrong commands.
+   */
+  void closeOnDefect(Consumer<Session> step) {
+    try {
+      step.accept(this);
+    } catch (RuntimeException defect) {
+      OutcomeNotifier.throwLater(loop(), defect);
+      close(CloseReason.DEFECT);
+    }
+  }
+
   /** More replies than the connection can hold: closes at once. */
   public void outputExceeded(CloseReason reason) {
     frontLoop.statistics().outputLimitCloses++;
@@ -575,7 +590,7 @@ public final class Session implements ReplicaConnection.Link {
 
   public FlowControl intake() { return intake; }
 
-  SessionAdmission admission() { return admission; }
+  public SessionAdmission admission() { return admission; }
 
   public ReplyWriter delivery() { return delivery; }
 

@@ -2,109 +2,153 @@ package io.vertikv.resp.session;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.resp.session.client.CloseReason;
-import io.vertikv.resp.session.stats.LoopStatistics;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.resp.table.BoundCommand.Kind;
+import io.vertikv.store.admission.AdmissionLimits;
 import io.vertikv.store.admission.AdmissionQueue;
 import io.vertikv.store.admission.AdmissionQueue.Place;
+import io.vertikv.store.admission.AdmissionTicket;
+import io.vertikv.store.admission.AdmissionWaits;
+import io.vertikv.store.admission.TransactionPass;
+import io.vertikv.store.admission.TransactionPass.Entry;
+import java.util.IdentityHashMap;
+import java.util.Map;
 
-/** One connection's part in the {@link LoopAdmission}. Commands wait before any check of the dispatcher, and so before their deadlines begin. */
-final class SessionAdmission {
+/**
+ * One connection's part in the {@link LoopAdmission}. Commands wait before any check of the dispatcher, and so before their deadlines begin.
+ *
+ * <p>A transaction waits at its first command on data, and then has a {@link TransactionPass}. BEGIN itself takes no room, so if transactions
+ * waited there, all would enter as soon as one could.
+ */
+public final class SessionAdmission {
+  /** What a command of a transaction counts as at least, because it joins no batch. */
+  private static final int STEP_BYTES = 1 << 10;
+
   private final Session session;
   private final LoopAdmission admission;
-  private final LoopStatistics statistics;
-  /** Null until a read, or a write, has found its queue closed. */
-  private Place ofReads;
-  private Place ofWrites;
-  /** The command that waits; null: none does. */
-  private BoundCommand waiting;
+  private final AdmissionWaits waits;
+  private final TransactionPass pass = new TransactionPass();
+  /** In the queues that the connection has found closed. */
+  private Map<AdmissionQueue, Place> places = Map.of();
+  /** The queue in which a command waits; null: none does. */
+  private AdmissionQueue waiting;
   private long waitsSinceNanos;
+  /** Of the session command that holds the connection; null: none counts. */
+  private AdmissionTicket ticket;
 
   SessionAdmission(Session session) {
     this.session = session;
     admission = session.frontLoop().admission();
-    statistics = session.frontLoop().statistics();
+    waits = session.frontEnd().admission().waits();
   }
 
   /** False: the connection is held until its turn, or is closed. */
   boolean admits(Args args) {
     if (admission.isOpen() || isExempt()) return true;
-    BoundCommand route = session.frontEnd().routes().find(args);
-    if (route != null && !route.subcommands.isEmpty() && args.count() > 1) route = route.subcommand(args);
-    if (route == null || !reachesData(route)) return true;
-    AdmissionQueue queue = admission.queueOf(route);
-    if (queue.isOpen() || queue.admits(placeIn(queue, route))) return true;
-    waiting = route;
+    BoundCommand route = session.frontEnd().routes().resolve(args);
+    if (route == null || !isNewWork(route)) return true;
+    AdmissionQueue queue = queueOf(route);
+    if (queue.isOpen() || queue.admits(placeIn(queue))) return true;
+    waiting = queue;
     waitsSinceNanos = session.frontLoop().turn().nowNanos();
-    statistics.awaitingAdmission++;
+    waits.begin();
     session.intake().hold();
     dropIfGone();
     return false;
   }
 
-  /** An open transaction may hold locks for which admitted commands wait, and so may a session of SQL. */
+  /** A session of SQL may hold locks, and its statements have waited in its own process. */
   private boolean isExempt() {
-    return !admission.isEnabled() || session.state().transaction() != null || session.isInternal()
-        || session.isOfSqlLayer() || session.login().sql() != null;
+    return !admission.isEnabled() || session.isInternal() || session.isOfSqlLayer() || session.login().worksForSql();
   }
 
-  private boolean reachesData(BoundCommand route) {
-    boolean inBlock = session.state().block() != null;
-    return session.login().isAuthenticated() && (route.kind == Kind.EXEC ? inBlock : !inBlock && route.handler != null);
+  private boolean isNewWork(BoundCommand route) {
+    if (!session.login().isAuthenticated()) return false;
+    if (isInTransaction()) return (route.handler != null || isLock(route)) && nextStep() == Entry.WAITS;
+    if (session.state().block() != null) return route.kind == Kind.EXEC;
+    return route.handler != null || route.queriesIndex;
   }
 
-  private Place placeOf(BoundCommand route) { return LoopAdmission.isRead(route) ? ofReads : ofWrites; }
+  private static boolean isLock(BoundCommand route) { return route.name.equals("lock"); }
 
-  private Place placeIn(AdmissionQueue queue, BoundCommand route) {
-    if (placeOf(route) == null) {
-      if (LoopAdmission.isRead(route)) ofReads = queue.newPlace(this::takeTurn);
-      else ofWrites = queue.newPlace(this::takeTurn);
-    }
-    placeOf(route).belongTo(session.login().user().name());
-    return placeOf(route);
+  private boolean isInTransaction() { return session.state().transaction() != null; }
+
+  private Entry nextStep() { return pass.next(pass.hasBegun() && session.state().mayHoldLocks()); }
+
+  /** The cost of a transaction is in its commit, also if it begins with a read. */
+  private AdmissionQueue queueOf(BoundCommand route) {
+    if (!isInTransaction()) return admission.queueOf(route);
+    return session.state().transaction().onlyReads() ? admission.reads : admission.writes;
   }
 
-  /** After a defect the command has no reply, and later replies would answer the wrong commands. The loop logs the defect. */
+  private Place placeIn(AdmissionQueue queue) {
+    if (places.isEmpty()) places = new IdentityHashMap<>(2);
+    Place place = places.computeIfAbsent(queue, _ -> queue.newPlace(this::takeTurn));
+    place.belongTo(session.login().user().name());
+    return place;
+  }
+
+  /** Null: the connection has never had to ask there. */
+  private Place knownPlace(AdmissionQueue queue) { return places.isEmpty() ? null : places.get(queue); }
+
   private void takeTurn() {
     endWait();
-    try {
-      session.turnCame();
-    } catch (RuntimeException defect) {
-      session.loop().execute(() -> {
-        throw defect;
-      });
-      session.close(CloseReason.DEFECT);
-    }
+    session.closeOnDefect(Session::turnCame);
   }
 
   private void endWait() {
     waiting = null;
-    statistics.awaitingAdmission--;
-    statistics.admissionWaits++;
-    statistics.admissionWaitNanos += session.frontLoop().turn().nowNanos() - waitsSinceNanos;
+    waits.end(session.frontLoop().turn().nowNanos() - waitsSinceNanos);
   }
 
   /** Under overload, the commands of a client that has given up would delay the clients that are still there, and its own next attempt. */
   void dropIfGone() {
-    if (waiting != null && session.delivery().isMuted() && admission.queueOf(waiting).isOverloaded())
+    if (waiting != null && session.delivery().isMuted() && waiting.isOverloaded())
       session.close(CloseReason.WAITING_AND_GONE);
   }
 
-  /** Counts a command as work in flight. */
+  void transactionBegins() { pass.reset(); }
+
+  /** Counts a command on data as work in flight. */
   void enter(PendingReply pending, long commandBytes) {
     if (isExempt()) return;
-    int weight = AdmissionQueue.weightOf(commandBytes);
-    pending.admitted(weight, admission.queueOf(pending.route).enter(placeOf(pending.route), weight));
+    AdmissionQueue queue = queueOf(pending.route);
+    pending.admitted(isInTransaction()
+        ? enterStep(queue, nextStep(), commandBytes)
+        : new AdmissionTicket(queue, knownPlace(queue), AdmissionQueue.weightOf(commandBytes)));
   }
 
-  void finish(BoundCommand route, int weight, long enteredNanos) {
-    admission.queueOf(route).finish(placeOf(route), weight, enteredNanos);
+  /** Null: the step does not count. One that passes is not charged, since it would use up the reserve for light connections. */
+  private AdmissionTicket enterStep(AdmissionQueue queue, Entry entry, long commandBytes) {
+    pass.count();
+    if (entry == Entry.UNCOUNTED) return null;
+    return new AdmissionTicket(queue, entry == Entry.WAITS ? knownPlace(queue) : null,
+        AdmissionQueue.weightOf(Math.max(STEP_BYTES, commandBytes)));
+  }
+
+  /** Counts a query, a LOCK or a COMMIT as work in flight, until {@link #answered}. Call it before any session command runs. */
+  public void enter(BoundCommand route) {
+    if (isInTransaction()) {
+      if (isLock(route) && !isExempt()) ticket = enterStep(queueOf(route), nextStep(), 0);
+      else if (route.name.equals("commit") && !isExempt()) ticket = enterStep(queueOf(route), pass.next(true), 0);
+    } else if (route.queriesIndex && !isExempt()) {
+      ticket = new AdmissionTicket(admission.queries, knownPlace(admission.queries), AdmissionLimits.COSTLY_WORK_BYTES);
+      admission.longQueries.add(ticket, () -> true);
+    }
+  }
+
+  /** The session command has its reply. */
+  public void answered(BoundCommand route) {
+    if (ticket == null) return;
+    if (route.queriesIndex) admission.longQueries.finish(ticket);
+    else ticket.finish();
+    ticket = null;
   }
 
   /** The connection has ended. */
   void end() {
     if (waiting == null) return;
-    admission.queueOf(waiting).cancel(placeOf(waiting));
+    waiting.cancel(places.get(waiting));
     endWait();
   }
 }

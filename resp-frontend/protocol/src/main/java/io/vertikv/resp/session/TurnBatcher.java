@@ -1,6 +1,5 @@
 package io.vertikv.resp.session;
 
-import io.vertikv.resp.session.client.CloseReason;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.trace.LoopTracer;
 import io.vertikv.store.admission.AdmissionQueue;
@@ -103,7 +102,7 @@ final class TurnBatcher implements Runnable, AdmissionQueue.Turns {
     ArrayList<Session> now = replying;
     replying = spare;
     spare = now;
-    for (int i = 0, n = now.size(); i < n; i++) flush(now.get(i));
+    for (int i = 0, n = now.size(); i < n; i++) now.get(i).closeOnDefect(Session::flush);
     long leftNanos = loop.nanoTime();
     for (int i = 0, n = now.size(); i < n; i++) now.get(i).delivery().pace().left(leftNanos, times);
     tracer.left(leftNanos);
@@ -111,17 +110,5 @@ final class TurnBatcher implements Runnable, AdmissionQueue.Turns {
     if (leftNanos - yieldedNanos < DEAF_NANOS_MAX) return;
     yields = true;
     yieldedNanos = leftNanos;
-  }
-
-  /** The sessions behind a failing one would never get another turn. The loop logs the defect. */
-  private void flush(Session session) {
-    try {
-      session.flush();
-    } catch (RuntimeException defect) {
-      loop.execute(() -> {
-        throw defect;
-      });
-      session.close(CloseReason.DEFECT);
-    }
   }
 }

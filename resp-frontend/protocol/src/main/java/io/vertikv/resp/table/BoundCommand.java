@@ -83,6 +83,8 @@ public final class BoundCommand {
   public final BoundCommand inSession;
   /** See {@link Trait#FOLLOWS_BLOCK}. */
   public final boolean followsBlock;
+  /** A query of an index, such as FT.SEARCH or TS.MRANGE. */
+  public final boolean queriesIndex;
   private final Set<IncompleteCopy> refusedDuring;
 
   BoundCommand(CommandSpec command, String name, int index, String codeName, CommandSpec.Handler handler,
@@ -113,6 +115,7 @@ public final class BoundCommand {
         ? new BoundCommand(command, name, index, codeName, null, subcommands)
         : null;
     followsBlock = handler == null && command.is(Trait.FOLLOWS_BLOCK);
+    queriesIndex = followsBlock && command.is(Flag.READONLY);
     refusedDuring = LoadingCommands.refusedDuring(this.name, command, space);
   }
 

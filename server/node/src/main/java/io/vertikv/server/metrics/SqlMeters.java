@@ -1,12 +1,14 @@
 package io.vertikv.server.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.pg.SqlMonitor;
 import io.vertikv.sql.pg.SqlServer;
+import io.vertikv.store.admission.AdmissionWaits;
 import io.vertikv.store.loop.SystemClock;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.stream.IntStream;
 
 /** The metrics of a SQL server, on a node or alone, and its slow statements. Any thread. */
 public final class SqlMeters implements SqlMonitor {
+  private static final double NANOS_PER_SECOND = 1e9;
   /** From 0.1 ms to 26 s. */
   private static final List<Duration> BOUNDS = IntStream.range(0, 19)
       .mapToObj(doublings -> Duration.ofNanos(100_000L << doublings)).toList();
@@ -50,6 +53,16 @@ public final class SqlMeters implements SqlMonitor {
   }
 
   public void watch(SqlServer running) { server = running; }
+
+  /** For a server without a node, whose metrics would include these. */
+  public void watch(AdmissionWaits waits) {
+    Gauge.builder("vertikv.admission.waiting.connections", waits::waiting)
+        .description("Connections that wait because the cluster is at its limit.").register(registry);
+    FunctionCounter.builder("vertikv.admission.waits", waits, AdmissionWaits::ended)
+        .description("Times that a connection has waited for that reason.").register(registry);
+    FunctionCounter.builder("vertikv.admission.wait.seconds", waits, all -> all.nanos() / NANOS_PER_SECOND)
+        .description("The sum of those waits.").register(registry);
+  }
 
   private void gauge(String name, String help, ToLongFunction<SqlServer> figure) {
     Gauge.builder(name, () -> server == null ? 0 : figure.applyAsLong(server)).description(help).register(registry);

@@ -14,10 +14,13 @@ import io.vertikv.embedded.Vertikv;
 import io.vertikv.embedded.VertikvOptions;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Poll;
+import io.vertikv.server.SqlGate;
 import io.vertikv.server.metrics.SqlMeters;
 import io.vertikv.sql.login.RemoteCluster;
 import io.vertikv.sql.pg.SqlOptions;
 import io.vertikv.sql.pg.SqlServer;
+import io.vertikv.store.admission.AdmissionLimits;
+import io.vertikv.store.admission.AdmissionPolicy;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,7 +70,8 @@ final class SqlNode implements AutoCloseable {
   static int startServer(Vertx vertx, ClientOptions account, RandomGenerator random, String... nodes) {
     SqlServer server = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, true, false),
         new RemoteCluster(vertx, TcpOptions.of(nodes), account),
-        new SqlMeters(new SimpleMeterRegistry(), () -> -1, _ -> {}), random);
+        new SqlMeters(new SimpleMeterRegistry(), () -> -1, _ -> {}), random,
+        loop -> SqlGate.on(loop, AdmissionPolicy.of(AdmissionLimits.DEFAULT)));
     vertx.deployVerticle(server).await();
     return server.port();
   }

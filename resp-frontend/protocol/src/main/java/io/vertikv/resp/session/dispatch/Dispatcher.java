@@ -74,17 +74,10 @@ final class Dispatcher implements Dispatch {
   public void dispatch(Session session, Args args) {
     Login login = session.login();
     if (!login.follow()) return;
-    BoundCommand route = routes.find(args);
+    BoundCommand route = routes.resolve(args);
     if (route == null) {
       refuseUnknown(session, args);
       return;
-    }
-    if (!route.subcommands.isEmpty() && args.count() > 1) {
-      route = route.subcommand(args);
-      if (route == null) {
-        refuse(session, null, args, Errors.unknownSubcommand(args));
-        return;
-      }
     }
     if (route.inSession != null && needsSession(route.command.sessionForm(), args)) route = route.inSession;
     if (session.defers(route, args)) return;
@@ -253,7 +246,9 @@ final class Dispatcher implements Dispatch {
   }
 
   private void answer(Session session, BoundCommand route, Args args) {
+    session.admission().enter(route);
     RespReply reply = session.run(route, args);
+    if (reply != SessionCommand.LATER) session.admission().answered(route);
     if (reply == SessionCommand.IN_LINE) return;
     if (reply != SessionCommand.LATER) {
       session.reply(reply);
@@ -262,6 +257,7 @@ final class Dispatcher implements Dispatch {
     SessionReply later = session.enqueue(new SessionReply(session, route));
     session.intake().hold();
     session.takeAnswer().then(answered -> {
+      session.admission().answered(route);
       session.delivery().keepMessagesBehind(later);
       later.answer(answered);
       session.intake().release();
@@ -296,7 +292,7 @@ final class Dispatcher implements Dispatch {
       session.close(CloseReason.HTTP_REQUEST);
       return;
     }
-    refuse(session, null, args, Errors.unknownCommand(args));
+    refuse(session, null, args, routes.find(args) == null ? Errors.unknownCommand(args) : Errors.unknownSubcommand(args));
   }
 
   /** A missing permission has its own line. */

@@ -40,10 +40,6 @@ public final class LoopStatistics {
   long errors;
   public long protocolErrors;
   public long outputLimitCloses;
-  /** The connections that wait for admission, the waits that have ended, and their time. Never reset. */
-  public long awaitingAdmission;
-  public long admissionWaits;
-  public long admissionWaitNanos;
   /** As they were at the end of the last second, and what that second had. */
   private long commandsBefore;
   private long inputBytesBefore;

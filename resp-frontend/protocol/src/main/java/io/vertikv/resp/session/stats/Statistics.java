@@ -1,6 +1,7 @@
 package io.vertikv.resp.session.stats;
 
 import io.vertikv.resp.table.BoundCommands;
+import io.vertikv.store.admission.AdmissionWaits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,7 +58,7 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
   }
 
   public static Statistics of(BoundCommands routes, List<LoopStatistics> loops, long connected, long refused,
-      long sweptKeys) {
+      long sweptKeys, AdmissionWaits waits) {
     Map<String, Long> codes = new TreeMap<>();
     for (LoopStatistics loop : loops)
       loop.errorCodes().forEach((code, count) -> codes.merge(code, count[0], Long::sum));
@@ -72,8 +73,7 @@ public record Statistics(long connectedClients, long connectionsReceived, long c
         sum(loops, loop -> loop.expiredKeys) + sweptKeys);
     Rates rates = new Rates(sum(loops, loop -> loop.commandsPerSecond), sum(loops, loop -> loop.inputBytesPerSecond),
         sum(loops, loop -> loop.outputBytesPerSecond));
-    Admission admission = new Admission(sum(loops, loop -> loop.awaitingAdmission),
-        sum(loops, loop -> loop.admissionWaits), sum(loops, loop -> loop.admissionWaitNanos));
+    Admission admission = new Admission(waits.waiting(), waits.ended(), waits.nanos());
     return new Statistics(connected, sum(loops, loop -> loop.connections), refused, sum(loops, loop -> loop.commands),
         sum(loops, loop -> loop.changes), traffic, lookups, sum(loops, loop -> loop.errors),
         sum(loops, loop -> loop.protocolErrors), sum(loops, loop -> loop.outputLimitCloses), rates, admission,

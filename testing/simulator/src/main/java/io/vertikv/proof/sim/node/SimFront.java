@@ -189,8 +189,7 @@ public final class SimFront {
     int index = connections.size() % loops.size();
     SimConnection connection = new SimConnection(cluster.time(), loops.get(index), node.frontRandom(), peer);
     cluster.acts(SimFeature.FRONT_END);
-    if (cluster.has(SimFeature.TIGHT_ADMISSION)
-        && frontLoops.stream().anyMatch(each -> each.statistics().admissionWaits > 0))
+    if (cluster.has(SimFeature.TIGHT_ADMISSION) && frontEnd().admission().waits().ended() > 0)
       cluster.acts(SimFeature.TIGHT_ADMISSION);
     if (cluster.isGateway(store.id())) cluster.acts(SimFeature.GATEWAY);
     connections.add(connection);
