@@ -1,8 +1,7 @@
 package io.vertikv.server.tikv;
 
-import io.vertikv.resp.acl.Access;
-import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.resp.session.FrontEnd;
+import io.vertikv.resp.session.stats.MemoryAccount;
 import io.vertikv.server.config.TikvConfig;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.metrics.TikvReadings;
@@ -33,10 +32,9 @@ public final class TikvPorts {
   public List<Service> services(NodeCore core, FrontEnd redis) {
     core.routing().longPlans().limit(Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
         () -> redis.commandsPerSecond() >= BUSY_COMMANDS_PER_SECOND);
-    Access access = redis.access();
     List<Service> all = new ArrayList<>();
-    if (config.port() != 0) all.add(new TikvService(TikvApi.TXN, context, core, access, readings));
-    if (config.rawPort() != 0) all.add(new TikvService(TikvApi.RAW, context, core, access, readings));
+    if (config.port() != 0) all.add(new TikvService(TikvApi.TXN, context, core, redis, readings));
+    if (config.rawPort() != 0) all.add(new TikvService(TikvApi.RAW, context, core, redis, readings));
     return all;
   }
 

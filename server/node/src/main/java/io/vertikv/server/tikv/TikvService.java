@@ -1,6 +1,6 @@
 package io.vertikv.server.tikv;
 
-import io.vertikv.resp.acl.Access;
+import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.server.cluster.ClientAddress;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.core.NodeCore;
@@ -11,6 +11,7 @@ import io.vertikv.server.node.OpenPort;
 import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.Service;
 import io.vertikv.server.node.StartRefused;
+import io.vertikv.store.admission.AdmissionPolicy;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
@@ -19,6 +20,7 @@ import io.vertikv.tikv.grpc.GrpcPort;
 import io.vertikv.tikv.grpc.TikvRpcs;
 import io.vertikv.tikv.pd.PdService;
 import io.vertikv.tikv.pd.TidbSetupWatch;
+import io.vertikv.tikv.service.CallGate;
 import io.vertikv.tikv.service.TikvCalls;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -42,6 +44,7 @@ final class TikvService implements Service {
   private final NodeCore core;
   private final TikvReadings readings;
   private final TikvGuard guard;
+  private final AdmissionPolicy admission;
   private final NodeAsPd cluster;
   private final Map<Context, GrpcPort> ports = new ConcurrentHashMap<>();
   /** For the home loop; null: none runs. */
@@ -49,13 +52,14 @@ final class TikvService implements Service {
   /** Set before the other loops open their ports; null: none runs. */
   private TidbSetupWatch setup;
 
-  TikvService(TikvApi api, NodeContext context, NodeCore core, Access access, TikvReadings readings) {
+  TikvService(TikvApi api, NodeContext context, NodeCore core, FrontEnd frontEnd, TikvReadings readings) {
     this.api = api;
     this.context = context;
     this.core = core;
     this.readings = readings;
     config = context.config();
-    guard = new TikvGuard(access, config.tikv().allowAnonymous());
+    admission = frontEnd.admission();
+    guard = new TikvGuard(frontEnd.access(), config.tikv().allowAnonymous());
     cluster = new NodeAsPd(api, core, ClientAddress.of(config, ClientAddress.hostOf(config), port()));
   }
 
@@ -95,7 +99,7 @@ final class TikvService implements Service {
     if (api == TikvApi.TXN && at.equals(context.loops().getFirst())) collect(calls.sender());
     if (setup != null) calls.sender().onMissingSetup(setup::refused);
     PdService pd = new PdService(api, cluster, calls.sender(), core.routing().resolvedTimestamp(calls.sender()));
-    GrpcPort port = new GrpcPort(new GrpcPort.Environment(loop, readings.budget(), guard, readings.newMeter()),
+    GrpcPort port = new GrpcPort(new GrpcPort.Environment(loop, readings.budget(), new CallGate(loop, admission), guard, readings.newMeter()),
         new TikvRpcs(api, calls, cluster.view().cluster(), cluster.view().self()), pd.rpcs(), pd::page);
     HttpServerOptions options = new HttpServerOptions().setHost(config.listen().bind()).setPort(port());
     Optional<Certificates> tls = context.certificates().filter(_ -> config.tls().port() != 0);

@@ -2,6 +2,8 @@ package io.vertikv.proof.tikvport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.vertikv.store.admission.AdmissionLimits;
+import io.vertikv.store.admission.AdmissionPolicy;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.VertxLoop;
@@ -13,6 +15,7 @@ import io.vertikv.tikv.call.TikvApi;
 import io.vertikv.tikv.grpc.GrpcPort;
 import io.vertikv.tikv.grpc.PortBudget;
 import io.vertikv.tikv.grpc.TikvRpcs;
+import io.vertikv.tikv.service.CallGate;
 import io.vertikv.tikv.service.TikvCalls;
 import io.vertikv.tikv.service.TikvMethods;
 import io.vertikv.txn.region.RegionFailure;
@@ -60,7 +63,8 @@ class UndeterminedCallTest implements RegionGateway {
     routes.put(List.of(new RegionRoute(2, KeyRange.ALL, RegionEpoch.FIRST, 1, List.of(1L))));
     RegionSender sender = new RegionSender(
         new RegionSender.Environment(loop, this, routes, null, null, ClusterVersion.newest(), _ -> null));
-    return new GrpcPort(new GrpcPort.Environment(loop, new PortBudget(1 << 20, 1), _ -> null, (_, _, _) -> {}),
+    return new GrpcPort(new GrpcPort.Environment(loop, new PortBudget(1 << 20, 1),
+        new CallGate(loop, AdmissionPolicy.of(AdmissionLimits.DEFAULT)), _ -> null, (_, _, _) -> {}),
         new TikvRpcs(TikvApi.RAW, new TikvCalls(new TikvMethods(System::nanoTime), sender, _ -> false), 1, 1),
         List.of(),
         _ -> null)

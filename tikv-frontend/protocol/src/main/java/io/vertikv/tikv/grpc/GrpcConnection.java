@@ -1,15 +1,19 @@
 package io.vertikv.tikv.grpc;
 
+import io.vertikv.store.admission.AdmissionGate;
+import io.vertikv.store.admission.AdmissionTicket;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.PagedResponse;
+import io.vertikv.tikv.service.CallGate;
 import io.vertikv.tikv.wait.LockWaits;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.grpc.common.GrpcStatus;
 import java.net.InetAddress;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's streams, and its calls that wait for memory. A call runs when room for its response is reserved. The size of a response
+ * One client's streams, and its calls that wait for admission or for memory. An admitted call runs when room for its response is reserved. The size of a response
  * is not known in advance, so a call begins with little room, and runs again with more if that was too little. A client that reads
  * nothing thus stops its own calls, and then the reading of its requests. For one loop.
  */
@@ -53,6 +57,11 @@ final class GrpcConnection {
   private final boolean local;
   private final Set<GrpcStream> streams = new HashSet<>();
   private final Set<GrpcStream> parked = new LinkedHashSet<>();
+  private final CallGate.Lines lines;
+  /** The calls that wait for admission. */
+  private final Map<GrpcStream, Set<QueuedCall>> unadmitted = new HashMap<>();
+  /** The calls that were admitted since {@link #runCalls}. */
+  private final List<QueuedCall> newlyAdmitted = new ArrayList<>();
   /** Two queues, so that commits and heartbeats do not wait behind scans. */
   private final Deque<QueuedCall> small = new ArrayDeque<>();
   private final Deque<QueuedCall> large = new ArrayDeque<>();
@@ -72,6 +81,7 @@ final class GrpcConnection {
     requests = environment.budget().requests.new Holding();
     responses = environment.budget().responses.new Holding();
     ofStreams = environment.budget().streams.new Holding();
+    lines = environment.gate().new Lines();
     subject = subject(http);
     local = isLocal(http.remoteAddress().hostAddress(), http.localAddress().hostAddress());
   }
@@ -105,6 +115,12 @@ final class GrpcConnection {
   void forget(GrpcStream stream) {
     if (streams.remove(stream)) ofStreams.add(-STREAM_BYTES);
     parked.remove(stream);
+    Set<QueuedCall> dropped = unadmitted.remove(stream);
+    if (dropped == null) return;
+    for (QueuedCall call : dropped) {
+      call.line.remove(call);
+      call.release();
+    }
   }
 
   /** Its next message waits for memory. */
@@ -123,12 +139,22 @@ final class GrpcConnection {
 
   private void queue(QueuedCall call) {
     requests.add((long) call.request.length + CALL_BYTES);
-    (call.room > Rpc.USUAL_ROOM ? large : small).add(call);
+    if (call.line == null) {
+      awaitMemory(call);
+      return;
+    }
+    call.line.add(call);
+    if (call.ticket == null) unadmitted.computeIfAbsent(call.stream, _ -> new HashSet<>()).add(call);
   }
+
+  private void awaitMemory(QueuedCall call) { (call.room > Rpc.USUAL_ROOM ? large : small).add(call); }
 
   void runCalls() {
     run(small, this::admitsSmall);
     if (!yielding) run(large, responses::takeForLarge);
+    // A client that reads no responses must not take room from the others.
+    for (QueuedCall call : newlyAdmitted) if (!call.hasRun) call.ticket.withdraw();
+    newlyAdmitted.clear();
     if (nothingWaits() || retryScheduled) return;
     retryScheduled = true;
     yielding = responses.isAboveLimit();
@@ -193,7 +219,7 @@ final class GrpcConnection {
     runCallsSoon();
   }
 
-  private final class QueuedCall implements Consumer<CallResult> {
+  private final class QueuedCall implements Consumer<CallResult>, AdmissionGate.Work {
     private final GrpcStream stream;
     private final Rpc rpc;
     private final byte[] request;
@@ -202,6 +228,11 @@ final class GrpcConnection {
     /** Gets the result instead of the stream; null: the call has its id. */
     private final Consumer<CallResult> early;
     private final long arrivedNanos = loop().nanoTime();
+    /** Null: the call needs no admission. */
+    private final AdmissionGate.Line line;
+    /** Null unless the call has been admitted. */
+    private AdmissionTicket ticket;
+    private boolean hasRun;
     private int room;
 
     QueuedCall(GrpcStream stream, Rpc rpc, byte[] request, long id, int field, Consumer<CallResult> early) {
@@ -211,11 +242,25 @@ final class GrpcConnection {
       this.id = id;
       this.field = field;
       this.early = early;
+      line = lines.of(rpc.name(), request);
       if (early != null) room = Rpc.USUAL_ROOM;
       else room = rooms.isEmpty() ? rpc.room() : rooms.getOrDefault(rpc.name(), rpc.room());
     }
 
+    @Override
+    public int weight() { return CallGate.weightOf(request); }
+
+    @Override
+    public void admitted(AdmissionTicket granted) {
+      ticket = granted;
+      newlyAdmitted.add(this);
+      awaitMemory(this);
+      Set<QueuedCall> ofStream = unadmitted.get(stream);
+      if (ofStream != null && ofStream.remove(this)) runCallsSoon();
+    }
+
     void run() {
+      hasRun = true;
       if (room <= Rpc.USUAL_ROOM) smallBytes += room;
       try {
         rpc.call(request, room, this);
@@ -231,6 +276,7 @@ final class GrpcConnection {
     @Override
     public void accept(CallResult result) {
       if (room == 0) return;
+      if (ticket != null) ticket.finish();
       int reserved = room;
       if (room <= Rpc.USUAL_ROOM) smallBytes -= room;
       if (early != null && result instanceof CallResult.NeedsRoom) {

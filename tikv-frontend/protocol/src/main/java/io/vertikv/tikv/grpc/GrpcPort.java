@@ -2,6 +2,7 @@ package io.vertikv.tikv.grpc;
 
 import io.vertikv.store.loop.Loop;
 import io.vertikv.tikv.call.CallResult;
+import io.vertikv.tikv.service.CallGate;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -53,7 +54,7 @@ public final class GrpcPort {
     void ended(Rpc rpc, CallResult result, long nanos);
   }
 
-  public record Environment(Loop loop, PortBudget budget, Guard guard, Meter meter) {}
+  public record Environment(Loop loop, PortBudget budget, CallGate gate, Guard guard, Meter meter) {}
 
   private final Environment environment;
   private final TikvRpcs tikv;

@@ -32,6 +32,7 @@ import java.util.function.Function;
  */
 final class PrewriteCall implements RegionCall {
   static final int START_VERSION = 4;
+  static final int FOR_UPDATE_TS = 9;
   private static final int DO_PESSIMISTIC_CHECK = 1;
   private static final int DO_CONSTRAINT_CHECK = 2;
   private static final int STRICT_ASSERTIONS = 2;
@@ -69,7 +70,7 @@ final class PrewriteCall implements RegionCall {
     skipsConstraints = request.flag(6);
     actions = request.numbers(7);
     txnSize = request.number(8);
-    forUpdateTs = ClientTimestamps.capped(request, 9);
+    forUpdateTs = ClientTimestamps.capped(request, FOR_UPDATE_TS);
     minCommitTs = ClientTimestamps.capped(request, 10);
     async = request.flag(11);
     secondaries = request.byteStrings(12);

@@ -1,5 +1,6 @@
 package io.vertikv.tikv.percolator;
 
+import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tikv.call.TikvMethod;
 import java.util.List;
 
@@ -32,4 +33,7 @@ public final class TxnMethods {
       new TikvMethod("MvccGetByKey", TikvMethod.UNBATCHED + 20, TikvMethod.ErrorField.TEXT, VersionListing::of));
 
   private TxnMethods() {}
+
+  /** True if the transaction of this prewrite has locked its keys before. */
+  public static boolean isPessimistic(ProtoMessage prewrite) { return prewrite.number(PrewriteCall.FOR_UPDATE_TS) != 0; }
 }

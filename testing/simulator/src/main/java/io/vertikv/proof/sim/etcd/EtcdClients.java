@@ -7,7 +7,6 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
-import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.tikv.etcd.EtcdError;
@@ -61,7 +60,7 @@ final class EtcdClients {
       Consumer<ProtoMessage> answered) {
     long seen = order.newest();
     ProtoMessage sent = TikvSabotage.etcdRequest(cluster.mutation(), method, request.toMessage());
-    cluster.tikv().askEtcd((node, reply) -> node.etcd().call(method, sent, CallLimits.RESPONSE_BYTES_MAX, reply),
+    cluster.tikv().callEtcd(method, sent,
         result -> {
           if (result instanceof CallResult.Answered(byte[] bytes)) {
             ProtoMessage response = ProtoMessage.of(bytes);

@@ -54,6 +54,7 @@ import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.resp.node.FrontPorts;
+import io.vertikv.sql.session.SqlAdmission;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.health.ProbedStatus;
@@ -318,6 +319,13 @@ public enum Mutation {
   NAMED_LOCKS_IGNORED(REGIONS, SimFeature.NAMED_LOCKS),
   /** A commit of SQL that has taken no locks passes the locks that other sessions hold on its rows. */
   ROW_LOCKS_PASSED(SimFeature.SQL),
+  /** A statement of SQL whose transaction holds locks waits for admission, like new work. */
+  LOCK_HOLDERS_WAIT(SimFeature.SQL, SimFeature.TIGHT_ADMISSION) {
+    @Override
+    public SqlAdmission sqlAdmission(SqlAdmission admission) {
+      return () -> new ForgetfulEntrance(admission.connect());
+    }
+  },
   /** A region finds each unit as the commit's condition assumes it. */
   CONDITIONS_BELIEVED(SimFeature.SQL),
   /** Who has gone through all keys does not mind whether others have written since. */
@@ -833,6 +841,9 @@ public enum Mutation {
   public byte[] row(byte[] key, byte[] stored) {
     return stored;
   }
+
+  /** As a SQL server gets it. */
+  public SqlAdmission sqlAdmission(SqlAdmission admission) { return admission; }
 
   /** As a session gets it. */
   public OpenTransaction transaction(OpenTransaction transaction) {

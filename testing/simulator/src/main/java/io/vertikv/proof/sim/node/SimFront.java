@@ -127,7 +127,7 @@ public final class SimFront {
     if (shell != null) loop.execute(() -> shell.start(frontLoops.getFirst()));
     if (cluster.has(SimFeature.TIKV) || cluster.has(SimFeature.ETCD)) {
       TikvCalls calls = core.routing().tikvCalls(loop, store::reaches);
-      tikv = new SimTikvServer(loop, calls, core.routing().resolvedTimestamp(calls.sender()));
+      tikv = new SimTikvServer(loop, calls, core.routing().resolvedTimestamp(calls.sender()), frontEnd.admission());
       tikv.collect(cluster.tikv().lifeMillis());
     }
   }

@@ -13,6 +13,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.store.proto.ProtoWriter;
 import io.vertikv.store.version.Feature;
+import io.vertikv.tikv.call.CallLimits;
 import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvApi;
@@ -81,10 +82,12 @@ public final class SimTikvPort implements TikvPort {
 
   @Override
   public void call(long store, KvRpc rpc, byte[] request, Consumer<ProtoMessage> done) {
+    SimTikvServer server = server(store);
     this.<CallResult>ask(store, cluster.profile().clientPatienceMillis(), (calls, reply) -> {
       TikvMethod method = calls.methods(rpc.api()).stream().filter(each -> each.name().equals(rpc.wireName()))
           .findFirst().orElseThrow();
-      calls.call(rpc.api(), method, TikvSabotage.request(cluster.mutation(), rpc, ProtoMessage.of(request)), reply);
+      server.admit(method.name(), request, ended -> calls.call(rpc.api(), method,
+          TikvSabotage.request(cluster.mutation(), rpc, ProtoMessage.of(request)), ended), reply);
     }, result -> done.accept(switch (TikvSabotage.result(cluster.mutation(), rpc, result)) {
       case null -> null;
       case CallResult.Undetermined _ -> null;
@@ -153,6 +156,15 @@ public final class SimTikvPort implements TikvPort {
     long store = anyStore();
     SimTikvServer server = server(store);
     ask(store, cluster.profile().clientPatienceMillis(), (_, reply) -> call.accept(server.etcd, reply), done);
+  }
+
+  /** The same for one call of a method, which may wait for admission. */
+  public void callEtcd(TikvMethod method, ProtoMessage request, Consumer<CallResult> done) {
+    long store = anyStore();
+    SimTikvServer server = server(store);
+    byte[] bytes = new ProtoWriter().fieldsOf(request).toByteArray();
+    ask(store, cluster.profile().clientPatienceMillis(), (_, reply) -> server.admit(method.name(), bytes,
+        ended -> server.etcd.etcd.call(method, request, CallLimits.RESPONSE_BYTES_MAX, ended), reply), done);
   }
 
   private void askForTimestamp(BiConsumer<TikvCalls, Consumer<Long>> call, LongConsumer done) {

@@ -2,21 +2,38 @@ package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.kernel.FastLoop;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.store.admission.AdmissionGate;
+import io.vertikv.store.admission.AdmissionPolicy;
+import io.vertikv.store.admission.AdmissionTicket;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
+import io.vertikv.tikv.call.CallResult;
 import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.etcd.EtcdSender;
 import io.vertikv.tikv.gc.TxnCollector;
 import io.vertikv.tikv.resolved.ResolvedTimestamp;
+import io.vertikv.tikv.service.CallGate;
 import io.vertikv.tikv.service.TikvCalls;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The TiKV ports of one incarnation of a store, without gRPC, and its collector. They share the loop of its front end. */
 final class SimTikvServer {
+  private static final int CONNECTIONS = 3;
+
+  /** A call that needs admission. */
+  private record GatedCall(int weight, Consumer<AdmissionTicket> begin) implements AdmissionGate.Work {
+    @Override
+    public void admitted(AdmissionTicket ticket) { begin.accept(ticket); }
+  }
+
   final SimTikvPort.EtcdNode etcd;
+  /** Calls take them in turns. */
+  private final List<CallGate.Lines> connections;
   private final SimLoop loop;
   private final TikvCalls calls;
   private final ResolvedTimestamp resolved;
@@ -25,8 +42,11 @@ final class SimTikvServer {
   /** Null: none runs. */
   private TxnCollector collector;
   private long lastResolvedTs;
+  private int gatedCalls;
 
-  SimTikvServer(SimLoop loop, TikvCalls calls, ResolvedTimestamp resolved) {
+  SimTikvServer(SimLoop loop, TikvCalls calls, ResolvedTimestamp resolved, AdmissionPolicy admission) {
+    CallGate gate = new CallGate(loop, admission);
+    connections = Stream.generate(() -> gate.new Lines()).limit(CONNECTIONS).toList();
     this.loop = loop;
     this.resolved = resolved;
     this.calls = calls;
@@ -55,6 +75,17 @@ final class SimTikvServer {
       SimViolation.check(open.remove(broken), "a TiKV call has ended twice");
       reply.accept(result);
     }));
+  }
+
+  /** On the loop. Makes the call once it is admitted, as a gRPC connection does. */
+  void admit(String method, byte[] request, Consumer<Consumer<CallResult>> call, Consumer<CallResult> reply) {
+    AdmissionGate.Line line = connections.get(gatedCalls++ % CONNECTIONS).of(method, request);
+    if (line == null) call.accept(reply);
+    else
+      line.add(new GatedCall(CallGate.weightOf(request), ticket -> call.accept(result -> {
+        ticket.finish();
+        reply.accept(result);
+      })));
   }
 
   /** On the loop. */

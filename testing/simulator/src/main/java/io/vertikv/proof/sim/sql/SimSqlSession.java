@@ -2,17 +2,22 @@ package io.vertikv.proof.sim.sql;
 
 import io.vertikv.client.RawClient;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.memory.ConnectionMemory;
 import io.vertikv.sql.memory.MemoryLease;
 import io.vertikv.sql.session.EmbeddedSessions;
+import io.vertikv.sql.session.SessionEntry;
 import io.vertikv.sql.session.SqlSession;
 import io.vertikv.sql.session.StatementResult;
 import io.vertikv.sql.storage.ClientStorage;
 import io.vertikv.sql.store.ThreadScheduler;
 import io.vertikv.sql.store.Waits;
 import io.vertikv.sql.text.SqlParser;
+import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.type.BoundParameters;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +34,7 @@ final class SimSqlSession {
   private final Waits waits;
   private final ConnectionMemory memory;
   private final SqlSession session;
+  private final SessionEntry entry;
 
   SimSqlSession(SqlProcess process, ThreadScheduler scheduler) {
     this.process = process;
@@ -37,6 +43,13 @@ final class SimSqlSession {
     session = EmbeddedSessions.open(new ClientStorage(new RawClient(null, process.line)), waits, process.transactions,
         memory, process.readsCommitted ? "read committed" : "serializable",
         () -> Instant.ofEpochMilli(nowNanos() / SimScheduler.MILLI), process.random, _ -> {});
+    entry = new SessionEntry(session, process.admission, this::awaitAdmission);
+  }
+
+  private void awaitAdmission(Future<Void> turn) {
+    SimViolation.check(!session.holdsLocks(), "a SQL transaction that holds locks waits for admission");
+    process.cluster.acts(SimFeature.TIGHT_ADMISSION);
+    waits.await(turn);
   }
 
   long nowNanos() { return process.cluster.time().nowNanos(); }
@@ -67,14 +80,18 @@ final class SimSqlSession {
   private List<String> runOne(String sql) {
     try (MemoryLease lease = memory.newLease()) {
       return memory.within(lease, () -> {
-        StatementResult result = session.run(SqlParser.parse(sql, _ -> {}).getFirst(), BoundParameters.NONE, true);
+        SqlStatement statement = SqlParser.parse(sql, _ -> {}).getFirst();
         List<String> rows = new ArrayList<>();
-        for (Object[] row = result.next(); row != null; row = result.next())
-          rows.add(Arrays.stream(row).map(String::valueOf).collect(Collectors.joining("|")));
-        session.sync();
+        entry.run(statement, () -> collect(session.run(statement, BoundParameters.NONE, true), rows));
         return rows;
       });
     }
+  }
+
+  private void collect(StatementResult result, List<String> rows) {
+    for (Object[] row = result.next(); row != null; row = result.next())
+      rows.add(Arrays.stream(row).map(String::valueOf).collect(Collectors.joining("|")));
+    session.sync();
   }
 
   void close() { session.close(); }

@@ -3,8 +3,12 @@ package io.vertikv.proof.sim.sql;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.server.SqlGate;
 import io.vertikv.sql.memory.SqlMemory;
+import io.vertikv.sql.session.SqlAdmission;
 import io.vertikv.sql.store.ProcessTransactions;
+import io.vertikv.store.admission.AdmissionPolicy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +27,7 @@ final class SqlProcess {
   final SqlMemory memory = new SqlMemory(MEMORY_BYTES);
   final ProcessTransactions transactions;
   final SimSqlLine line;
+  final SqlAdmission admission;
   private final List<SessionThread> threads = new ArrayList<>();
   private final Queue<Runnable> heldBack = new ArrayDeque<>();
   private boolean isPaused;
@@ -37,6 +42,13 @@ final class SqlProcess {
     this.readsCommitted = readsCommitted;
     transactions = new ProcessTransactions(readsCommitted, memory, cluster.time()::nowNanos);
     line = new SimSqlLine(this, nodes);
+    admission = cluster.has(SimFeature.TIGHT_ADMISSION) ? tightAdmission() : SqlAdmission.NONE;
+  }
+
+  /** Statements compute in no time, so none stays in the window for that. */
+  private SqlAdmission tightAdmission() {
+    AdmissionPolicy policy = AdmissionPolicy.of(cluster.profile().resp().limits().load().admission());
+    return cluster.mutation().sqlAdmission(SqlGate.of(new ProcessLoop(this), policy, 1, _ -> false));
   }
 
   void add(SessionThread thread) { threads.add(thread); }
