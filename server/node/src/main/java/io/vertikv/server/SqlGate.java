@@ -13,29 +13,41 @@ import io.vertikv.store.loop.VertxLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * The admission of one process's SQL statements. The queue belongs to the loop of the SQL port. While it is open, a session's thread only leaves
- * tasks there, and neither waits for that loop nor wakes it.
+ * The admission of one process's SQL statements. The queues belong to the loop of the SQL port. While they are open, a session's thread only
+ * leaves tasks there, and neither waits for that loop nor wakes it.
+ *
+ * <p>A statement that waits for a lock renews its leases and reports its wait, so a crowd in the queue of one row takes the processors from that
+ * row's holder. Such statements therefore stay in their window while locks are handed on. So that they keep no other work out, the sessions whose
+ * last transaction has waited long for a lock have a window of their own.
  */
 public final class SqlGate implements SqlAdmission {
   private static final int WEIGHT = AdmissionLimits.COSTLY_WORK_BYTES;
-  /** A transaction has several statements, and keeps its locks while each of them waits inside. */
-  private static final int STATEMENTS_PER_QUEUE_TIME = Integer.getInteger("x.div", 4);
   /** The limits are those of one loop, and a process has only one gate. */
   private static final int PROCESSORS_PER_LOOP = 2;
+  private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  /** If no long wait for a lock has ended for so long, the holders are idle. */
+  private static final long STUCK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final Loop loop;
-  private final AdmissionGate gate;
-  private final LongWork longWork;
   private final Predicate<Thread> computes;
+  private final AdmissionGate ordinary;
+  private final AdmissionGate contended;
+  private final LongWork longWork;
+  /** When a statement has last ended after a long wait for a lock. For the loop. */
+  private long handedOnNanos;
 
   private SqlGate(Loop loop, Predicate<Thread> computes, AdmissionPolicy policy) {
-    this.computes = computes;
     this.loop = loop;
-    gate = new AdmissionGate(loop, policy);
+    this.computes = computes;
+    ordinary = new AdmissionGate(loop, policy);
+    contended = new AdmissionGate(loop, policy);
     longWork = new LongWork(loop);
+    handedOnNanos = loop.nanoTime() - STUCK_NANOS;
   }
 
   /** For the loop of a SQL server in this process. */
@@ -44,52 +56,59 @@ public final class SqlGate implements SqlAdmission {
         thread -> thread.getState() == Thread.State.RUNNABLE);
   }
 
-  /** @param computes false for a session's thread that waits for a lock, a leader or its client. Its statement leaves the window by its age */
+  /** @param computes false for a session's thread that waits */
   public static SqlAdmission of(Loop loop, AdmissionPolicy policy, int processors, Predicate<Thread> computes) {
     if (!policy.isEnabled()) return NONE;
     int loops = Math.ceilDiv(processors, PROCESSORS_PER_LOOP);
-    return new SqlGate(loop, computes,
-        policy.with(limits -> new AdmissionLimits(Math.ceilDiv(limits.queueMillis(), STATEMENTS_PER_QUEUE_TIME),
-            loops * limits.bytesMin(), loops * limits.bytesAtRest()).forCostlyWork()));
+    return new SqlGate(loop, computes, policy.with(limits -> new AdmissionLimits(limits.queueMillis(),
+        loops * limits.bytesMin(), loops * limits.bytesAtRest()).forCostlyWork()));
   }
 
   @Override
-  public Entrance connect() { return new SessionLine(); }
+  public Entrance connect(BooleanSupplier awaitsLock) { return new SessionLines(awaitsLock); }
 
-  private final class SessionLine implements Entrance {
+  private final class SessionLines implements Entrance {
+    private final BooleanSupplier awaitsLock;
     private final TransactionPass pass = new TransactionPass();
-    /** For the loop. */
-    private final AdmissionGate.Line line = gate.new Line();
+    private final AdmissionGate.Line ordinaryLine = ordinary.new Line();
+    private final AdmissionGate.Line contendedLine = contended.new Line();
+    /** Of the present transaction. */
+    private AdmissionGate gate = ordinary;
+    /** The loop has seen the present transaction in a long wait for a lock. */
+    private volatile boolean hasWaitedLong;
     /** Null: the present statement does not count. */
     private Statement current;
 
+    SessionLines(BooleanSupplier awaitsLock) { this.awaitsLock = awaitsLock; }
+
+    private AdmissionGate.Line line() { return gate.equals(ordinary) ? ordinaryLine : contendedLine; }
+
     @Override
     public Future<Void> enter(Step step) {
-      if (step == Step.FIRST) pass.reset();
+      if (step == Step.FIRST) {
+        pass.reset();
+        gate = hasWaitedLong ? contended : ordinary;
+        hasWaitedLong = false;
+      }
       Entry entry = pass.next(step == Step.URGENT);
       pass.count();
       if (entry == Entry.UNCOUNTED) return Future.succeededFuture();
-      Statement statement = new Statement();
+      Statement statement = new Statement(this);
       current = statement;
       if (entry == Entry.WAITS && !gate.wasOpen()) {
-        loop.execute(() -> line.add(statement));
+        loop.execute(() -> statement.line.add(statement));
         return statement.turn.future();
       }
-      loop.executeWhenAwake(() -> statement.admitted(gate.pass(WEIGHT)));
+      loop.executeWhenAwake(() -> statement.admitted(statement.gate.pass(WEIGHT)));
       return Future.succeededFuture();
     }
 
     @Override
     public void leave() {
-      Statement statement = current;
+      if (current == null) return;
+      if (gate.wasOpen()) loop.executeWhenAwake(current::end);
+      else loop.execute(current::end);
       current = null;
-      if (statement == null) return;
-      Runnable end = () -> {
-        if (!line.remove(statement)) longWork.finish(statement.ticket);
-        gate.publish();
-      };
-      if (gate.wasOpen()) loop.executeWhenAwake(end);
-      else loop.execute(end);
     }
   }
 
@@ -97,7 +116,20 @@ public final class SqlGate implements SqlAdmission {
   private final class Statement implements AdmissionGate.Work {
     private final Thread thread = Thread.currentThread();
     private final Promise<Void> turn = Promise.promise();
+    private final SessionLines session;
+    private final AdmissionGate gate;
+    private final AdmissionGate.Line line;
     private AdmissionTicket ticket;
+    private long admittedNanos;
+    private boolean hasWaitedLong;
+    /** It has waited for a lock while none was handed on, so that lock's holder may be idle. */
+    private boolean isStuck;
+
+    Statement(SessionLines session) {
+      this.session = session;
+      gate = session.gate;
+      line = session.line();
+    }
 
     @Override
     public int weight() { return WEIGHT; }
@@ -105,8 +137,25 @@ public final class SqlGate implements SqlAdmission {
     @Override
     public void admitted(AdmissionTicket granted) {
       ticket = granted;
-      longWork.add(granted, () -> computes.test(thread));
+      admittedNanos = loop.nanoTime();
+      longWork.add(granted, this::staysInWindow);
       turn.complete();
+    }
+
+    private boolean staysInWindow() {
+      if (!session.awaitsLock.getAsBoolean()) return computes.test(thread);
+      long nowNanos = loop.nanoTime();
+      if (nowNanos - admittedNanos < LONG_WAIT_NANOS) return true;
+      hasWaitedLong = true;
+      session.hasWaitedLong = true;
+      isStuck |= nowNanos - handedOnNanos >= STUCK_NANOS;
+      return !isStuck;
+    }
+
+    private void end() {
+      if (hasWaitedLong) handedOnNanos = loop.nanoTime();
+      if (!line.remove(this)) longWork.finish(ticket);
+      gate.publish();
     }
   }
 }

@@ -1,11 +1,12 @@
 package io.vertikv.sql.session;
 
 import io.vertx.core.Future;
+import java.util.function.BooleanSupplier;
 
 /** The port that decides when statements may run, so that a crowd of clients waits before it takes locks and processors. Any thread. */
 public interface SqlAdmission {
   /** All statements run at once. */
-  SqlAdmission NONE = () -> new Entrance() {
+  SqlAdmission NONE = _ -> new Entrance() {
     @Override
     public Future<Void> enter(Step step) { return Future.succeededFuture(); }
 
@@ -32,5 +33,6 @@ public interface SqlAdmission {
     void leave();
   }
 
-  Entrance connect();
+  /** @param awaitsLock whether the session waits for a lock at present; any thread asks */
+  Entrance connect(BooleanSupplier awaitsLock);
 }

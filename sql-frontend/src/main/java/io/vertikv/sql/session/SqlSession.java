@@ -84,6 +84,9 @@ public final class SqlSession {
 
   public boolean holdsLocks() { return locks.areHeldByTransaction(); }
 
+  /** Any thread. */
+  boolean awaitsLock() { return locks.areAwaited(); }
+
   /** True if it has begun to work in a transaction, or has any lock. */
   boolean holdsAnything() { return current != null || locks.areHeld(); }
 

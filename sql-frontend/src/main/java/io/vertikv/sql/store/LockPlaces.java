@@ -25,6 +25,7 @@ final class LockPlaces {
   private final RowLocks rows;
   private final LockChannel central;
   private final List<Locks> all;
+  private volatile boolean waiting;
 
   /** @param hasSessionLocks whether the session holds advisory locks beyond its transaction */
   LockPlaces(ProcessTransactions shared, SessionLink link, Waits waits, RandomGenerator random,
@@ -55,8 +56,16 @@ final class LockPlaces {
    */
   boolean take(List<LockClaim> claims, boolean mayWait, long timeoutMillis) {
     Locks place = claims.getFirst().key() == null ? central : rows;
-    return await(place, place.take(claims, mayWait), claims, timeoutMillis);
+    waiting = mayWait;
+    try {
+      return await(place, place.take(claims, mayWait), claims, timeoutMillis);
+    } finally {
+      waiting = false;
+    }
   }
+
+  /** Any thread. */
+  boolean isWaiting() { return waiting; }
 
   private boolean await(Locks place, Future<LockOwner.Result> result, List<LockClaim> claims, long timeoutMillis) {
     try {

@@ -110,6 +110,9 @@ public final class SessionLocks {
 
   int count() { return spare.size() + ofTransaction.size() + ofSession.size(); }
 
+  /** True during a request that may wait. Any thread. */
+  public boolean areAwaited() { return places.isWaiting(); }
+
   public boolean areHeld() { return count() > 0; }
 
   /** A query's locks on its tables do not count, nor do the session's locks, which a program may hold for as long as it runs. */

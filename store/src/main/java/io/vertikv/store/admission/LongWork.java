@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps queries and statements in their window while they compute. A window takes an old command for one that waits for a lock. With work that
+ * Keeps queries and statements in their window while they are load, as when they compute. A window takes an old command for one that waits for a lock. With work that
  * takes seconds it would therefore admit more in each period, until all of it runs into its deadlines. For one loop.
  */
 public final class LongWork {
@@ -16,15 +16,15 @@ public final class LongWork {
   private static final int STALLED_TICKS_MAX = 10;
 
   private final Loop loop;
-  /** The oldest first, each with the test of whether it computes. */
+  /** The oldest first, each with the test of whether it is load at present. */
   private final Map<AdmissionTicket, BooleanSupplier> running = new LinkedHashMap<>();
   private boolean hasTimer;
   private int stalledTicks;
 
   public LongWork(Loop loop) { this.loop = loop; }
 
-  public void add(AdmissionTicket ticket, BooleanSupplier computes) {
-    running.put(ticket, computes);
+  public void add(AdmissionTicket ticket, BooleanSupplier isLoad) {
+    running.put(ticket, isLoad);
     if (!hasTimer) schedule();
   }
 
@@ -49,8 +49,8 @@ public final class LongWork {
         oldest.withdraw();
       });
     }
-    running.forEach((ticket, computes) -> {
-      if (computes.getAsBoolean()) ticket.renew();
+    running.forEach((ticket, isLoad) -> {
+      if (isLoad.getAsBoolean()) ticket.renew();
     });
     schedule();
   }

@@ -3,9 +3,14 @@ package io.vertikv.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.node.RespConfig.Limits;
 import io.vertikv.store.admission.AdmissionLimits;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,9 +22,22 @@ class AdmissionTest {
   private static final int COMMANDS = 100;
   private static final String LARGE_VALUE = "v".repeat(1 << 20);
 
-  private static TestServer start(long queueMillis) {
-    Limits limits = Limits.defaults().withAdmission(new AdmissionLimits(queueMillis, 1, 1));
-    return TestServer.start(TestServer.config().withLimits(limits), 0, 1);
+  private static RespConfig config(long queueMillis) {
+    return TestServer.config().withLimits(Limits.defaults().withAdmission(new AdmissionLimits(queueMillis, 1, 1)));
+  }
+
+  private static TestServer start(long queueMillis) { return TestServer.start(config(queueMillis), 0, 1); }
+
+  /** The query is answered when the test runs the task that it has left. */
+  private static TestServer startWithQueries(BlockingQueue<Runnable> running) {
+    return TestServer.with(config(HOUR_MILLIS),
+        CommandSpec.session("QUERY", 1).with(CommandSpec.Flag.READONLY).with(CommandSpec.Trait.FOLLOWS_BLOCK),
+        (session, _) -> session
+            .workLater(promise -> running.add(() -> session.loop().execute(() -> promise.reply(RespReply.OK)))));
+  }
+
+  private static void awaitOutstanding(Wire operator, int commands) {
+    while (!operator.ask("CLIENT", "LIST").contains(" oll=" + commands + " ")) Thread.onSpinWait();
   }
 
   private static void awaitWaiting(TestServer server, int connections) {
@@ -139,11 +157,93 @@ class AdmissionTest {
   }
 
   @Test
+  void aTransactionWaitsAtItsFirstCommandOnDataAndPassesOnceItHasLocks() {
+    try (TestServer server = start(HOUR_MILLIS);
+        Wire holder = server.connect();
+        Wire newcomer = server.connect();
+        Wire operator = server.connect()) {
+      assertEquals("OK", holder.ask("BEGIN", "PESSIMISTIC"));
+      assertEquals("OK", holder.ask("SET", "n", "0"));
+      assertEquals("OK", newcomer.ask("SET", "k", "v"), "an idle transaction takes no room");
+      server.region().hold(true);
+      holder.command("GET", "other");
+      sendIncrements(holder);
+      awaitOutstanding(operator, 1 + COMMANDS);
+
+      assertEquals("OK", newcomer.ask("BEGIN", "PESSIMISTIC"));
+      newcomer.command("GET", "k");
+      awaitWaiting(server, 1);
+      server.region().hold(false);
+
+      assertEquals("(nil)", holder.reply());
+      assertEquals(counts(), holder.replies(COMMANDS));
+      assertEquals("OK", holder.ask("COMMIT"));
+      assertEquals("\"v\"", newcomer.reply());
+      assertEquals(1, server.frontEnd().statistics().admission().waits());
+    }
+  }
+
+  @Test
+  void aLongTransactionWithoutLocksWaitsAgain() {
+    try (TestServer server = start(HOUR_MILLIS); Wire writer = server.connect(); Wire operator = server.connect()) {
+      assertEquals("OK", writer.ask("BEGIN"));
+      server.region().hold(true);
+      sendIncrements(writer);
+      awaitWaiting(server, 1);
+      awaitOutstanding(operator, 17);
+      server.region().hold(false);
+
+      assertEquals(counts(), writer.replies(COMMANDS));
+      assertEquals("OK", writer.ask("COMMIT"));
+    }
+  }
+
+  @Test
+  void queriesWaitForEachOtherAndKeepNoOtherCommandWaiting() throws InterruptedException {
+    BlockingQueue<Runnable> running = new LinkedBlockingQueue<>();
+    try (TestServer server = startWithQueries(running);
+        Wire first = server.connect();
+        Wire second = server.connect();
+        Wire other = server.connect()) {
+      first.command("QUERY");
+      Runnable endOfFirst = running.take();
+      second.command("QUERY");
+      awaitWaiting(server, 1);
+
+      assertEquals("(integer) 1", other.ask("RPUSH", "list", "a"));
+      assertEquals("1) \"a\"", other.ask("LRANGE", "list", "0", "-1"));
+      endOfFirst.run();
+      running.take().run();
+
+      assertEquals("OK", first.reply());
+      assertEquals("OK", second.reply());
+      assertEquals(1, server.frontEnd().statistics().admission().waits());
+    }
+  }
+
+  @Test
+  void aDefectInATurnClosesItsConnectionAndTheOthersGetTheirTurns() {
+    try (TestServer server = TestServer.with(config(HOUR_MILLIS), CommandSpec.session("DEFECT", 1), (_, _) -> {
+      throw new IllegalStateException("a defect that the test has asked for");
+    }); Wire broken = server.connect(); Wire other = server.connect()) {
+      server.region().hold(true);
+      broken.command("SET", "k", "v").command("SET", "k", "v").command("DEFECT");
+      awaitWaiting(server, 1);
+      sendIncrements(other);
+      awaitWaiting(server, 2);
+      server.region().hold(false);
+
+      assertEquals(counts(), other.replies(COMMANDS));
+      while (server.frontEnd().clients().connected() > 1) Thread.onSpinWait();
+    }
+  }
+
+  @Test
   void aQueueTimeOfZeroAdmitsAllCommands() {
     try (TestServer server = start(0); Wire writer = server.connect(); Wire operator = server.connect()) {
       server.region().hold(true);
       sendIncrements(writer);
-      while (!operator.ask("CLIENT", "LIST").contains(" oll=" + COMMANDS + " ")) Thread.onSpinWait();
+      awaitOutstanding(operator, COMMANDS);
       server.region().hold(false);
 
       assertEquals(counts(), writer.replies(COMMANDS));

@@ -64,10 +64,11 @@ public final class TestServer implements AutoCloseable {
   private volatile DiskRoom diskRoom = DiskRoom.ENOUGH;
 
   private TestServer(RespConfig config, long seed, int loops, boolean sleeping) {
-    this(config, seed, loops, sleeping, new TestFacts(new CompletableFuture<>()));
+    this(config, seed, loops, sleeping, new TestFacts(new CompletableFuture<>()), Map.of());
   }
 
-  private TestServer(RespConfig config, long seed, int loops, boolean sleeping, TestFacts facts) {
+  private TestServer(RespConfig config, long seed, int loops, boolean sleeping, TestFacts facts,
+      Map<CommandSpec, SessionCommand> further) {
     this.facts = facts;
     region = new MemoryGateway(seed);
     Databases databases = new Databases(config.databases());
@@ -80,7 +81,9 @@ public final class TestServer implements AutoCloseable {
     session.putAll(directives.handlers());
     session.putAll(AclCommands.all(null, new Random(seed)));
     session.put("MIGRATE", Migration.through(new NetDialer(vertx)));
-    frontEnd = FrontEnds.create(config, table(databases, List.of(HALFWAY), scripts), session, databases,
+    further.forEach((spec, code) -> session.put(spec.name(), code));
+    List<CommandSpec> more = Stream.concat(Stream.of(HALFWAY), further.keySet().stream()).toList();
+    frontEnd = FrontEnds.create(config, table(databases, more, scripts), session, databases,
         TestPorts.alone(feature -> true, () -> diskRoom.lacking()).withScripts(scripts));
     scripts.serve(frontEnd);
     frontEnd.tracking().follow(region.changes());
@@ -111,6 +114,11 @@ public final class TestServer implements AutoCloseable {
 
   public static TestServer start() { return start(config(), 0, 1); }
 
+  /** One with a further session command, on one loop. */
+  static TestServer with(RespConfig config, CommandSpec spec, SessionCommand code) {
+    return new TestServer(config, 0, 1, false, new TestFacts(new CompletableFuture<>()), Map.of(spec, code));
+  }
+
   /** One where DEBUG SLEEP waits, as in the product. */
   public static TestServer sleeping() {
     return new TestServer(config(), 0, 1, true);
@@ -118,7 +126,7 @@ public final class TestServer implements AutoCloseable {
 
   /** One that takes itself for a node of this cluster. */
   public static TestServer in(ClusterMap cluster) {
-    return new TestServer(config(), 0, 1, false, new TestFacts(new CompletableFuture<>(), cluster));
+    return new TestServer(config(), 0, 1, false, new TestFacts(new CompletableFuture<>(), cluster), Map.of());
   }
 
   /** On any free port; the same for all loops. */

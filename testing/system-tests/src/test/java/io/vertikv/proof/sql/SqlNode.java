@@ -19,8 +19,10 @@ import io.vertikv.server.metrics.SqlMeters;
 import io.vertikv.sql.login.RemoteCluster;
 import io.vertikv.sql.pg.SqlOptions;
 import io.vertikv.sql.pg.SqlServer;
+import io.vertikv.sql.session.SqlAdmission;
 import io.vertikv.store.admission.AdmissionLimits;
 import io.vertikv.store.admission.AdmissionPolicy;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,10 +34,12 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /** A node with SQL in this process, and JDBC connections to it. */
@@ -67,11 +71,21 @@ final class SqlNode implements AutoCloseable {
     return startServer(node.vertx(), ClientOptions.defaults(), random, "127.0.0.1:" + node.port());
   }
 
+  /** The same with this admission. */
+  int startServerBehind(Function<Context, SqlAdmission> admission) {
+    return startServer(node.vertx(), ClientOptions.defaults(), new Random(1), admission, "127.0.0.1:" + node.port());
+  }
+
   static int startServer(Vertx vertx, ClientOptions account, RandomGenerator random, String... nodes) {
+    return startServer(vertx, account, random, loop -> SqlGate.on(loop, AdmissionPolicy.of(AdmissionLimits.DEFAULT)),
+        nodes);
+  }
+
+  private static int startServer(Vertx vertx, ClientOptions account, RandomGenerator random,
+      Function<Context, SqlAdmission> admission, String... nodes) {
     SqlServer server = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, true, false),
         new RemoteCluster(vertx, TcpOptions.of(nodes), account),
-        new SqlMeters(new SimpleMeterRegistry(), () -> -1, _ -> {}), random,
-        loop -> SqlGate.on(loop, AdmissionPolicy.of(AdmissionLimits.DEFAULT)));
+        new SqlMeters(new SimpleMeterRegistry(), () -> -1, _ -> {}), random, admission);
     vertx.deployVerticle(server).await();
     return server.port();
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,10 @@ final class PgbenchCrowd implements AutoCloseable {
   private static final Pattern PROGRESS = Pattern.compile("progress: ([\\d.]+) s, ([\\d.]+) tps.*, (\\d+) failed");
   /** An hour, because pgbench needs a time. */
   private static final String SECONDS_MAX = "3600";
+  /** A thread of pgbench polls all its sockets for each reply, and shares the processors with the nodes. */
+  private static final int CLIENTS_PER_THREAD = 20;
+  /** A client prepares its statements in its first transaction. After so many for each client, nearly all have done so. */
+  private static final int FIRST_ROUNDS = 2;
 
   /** What a process has done until its last report. */
   private record Progress(double seconds, double transactions) {}
@@ -24,14 +29,17 @@ final class PgbenchCrowd implements AutoCloseable {
   private final List<Thread> readers = new ArrayList<>();
   private final List<Progress> progress = new ArrayList<>();
   private final Map<String, Long> errors = new TreeMap<>();
+  private final int clients;
   private List<Progress> atMark;
 
   /** Starts the processes, and divides the clients among them. */
   PgbenchCrowd(String pgbench, List<String> urls, int clients) throws IOException {
+    this.clients = clients;
     for (int node = 0; node < Math.min(urls.size(), clients); node++) {
       int share = Math.ceilDiv(clients - node, urls.size());
       processes.add(new ProcessBuilder(pgbench, "--no-vacuum", "--builtin=tpcb-like", "--protocol=prepared",
-          "--progress=1", "--time=" + SECONDS_MAX, "--client=" + share, urls.get(node)).redirectErrorStream(true)
+          "--progress=1", "--time=" + SECONDS_MAX, "--client=" + share,
+          "--jobs=" + Math.ceilDiv(share, CLIENTS_PER_THREAD), urls.get(node)).redirectErrorStream(true)
           .start());
       progress.add(new Progress(0, 0));
     }
@@ -61,10 +69,14 @@ final class PgbenchCrowd implements AutoCloseable {
     }
   }
 
-  /** A process reports for the first time once all its clients have logged in. */
-  void awaitLogins() throws IOException, InterruptedException {
-    mark();
-    awaitReports();
+  /** Waits until the clients have logged in and prepared their statements. */
+  void awaitStart() throws IOException, InterruptedException {
+    await("pgbench's first transactions", this::haveStarted);
+  }
+
+  private synchronized boolean haveStarted() {
+    return progress.stream().allMatch(each -> each.seconds > 0)
+        && progress.stream().mapToDouble(Progress::transactions).sum() >= FIRST_ROUNDS * clients;
   }
 
   /** Begins the time that {@link #perSecond} measures. */
@@ -74,7 +86,7 @@ final class PgbenchCrowd implements AutoCloseable {
 
   /** Transactions a second since the mark. Waits for a report of each process. */
   double perSecond() throws IOException, InterruptedException {
-    awaitReports();
+    await("a report of pgbench", this::haveAllReported);
     return rate();
   }
 
@@ -86,10 +98,10 @@ final class PgbenchCrowd implements AutoCloseable {
     return sum;
   }
 
-  private void awaitReports() throws IOException, InterruptedException {
-    Contenders.await("a report of pgbench", () -> {
+  private void await(String what, BooleanSupplier condition) throws IOException, InterruptedException {
+    Contenders.await(what, () -> {
       if (!readers.stream().allMatch(Thread::isAlive)) throw new TrialFailed("pgbench has ended: " + errors());
-      return haveAllReported();
+      return condition.getAsBoolean();
     });
   }
 

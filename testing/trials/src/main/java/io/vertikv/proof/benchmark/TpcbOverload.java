@@ -64,7 +64,7 @@ final class TpcbOverload {
   private Step step(List<String> urls, int clients, double seconds, ModestClients modest)
       throws IOException, InterruptedException {
     try (PgbenchCrowd crowd = new PgbenchCrowd(pgbench, urls, clients)) {
-      crowd.awaitLogins();
+      crowd.awaitStart();
       TimeUnit.NANOSECONDS.sleep(SustainedTurns.nanos(OverloadTrial.LEAD_SHARE * seconds));
       List<Sample> all = new ArrayList<>(modest.take());
       crowd.mark();
