@@ -11,7 +11,7 @@ import io.vertikv.store.admission.AdmissionTicket;
 import io.vertikv.store.admission.AdmissionWaits;
 import io.vertikv.store.admission.TransactionPass;
 import io.vertikv.store.admission.TransactionPass.Entry;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -82,7 +82,7 @@ public final class SessionAdmission {
   }
 
   private Place placeIn(AdmissionQueue queue) {
-    if (places.isEmpty()) places = new IdentityHashMap<>(2);
+    if (places.isEmpty()) places = new HashMap<>();
     Place place = places.computeIfAbsent(queue, _ -> queue.newPlace(this::takeTurn));
     place.belongTo(session.login().user().name());
     return place;

@@ -183,6 +183,8 @@ public final class MemoryGateway {
 
     @Override
     public void flush() {
+      // The door of a transaction is listed only here, and before the check, so that the end of a hold cannot miss it.
+      if (held && !doors.contains(this)) doors.add(this);
       if (held) return;
       List<RegionOperation> batch = waiting;
       waiting = new ArrayList<>();

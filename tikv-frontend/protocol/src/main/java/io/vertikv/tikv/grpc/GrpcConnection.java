@@ -256,7 +256,9 @@ final class GrpcConnection {
       newlyAdmitted.add(this);
       awaitMemory(this);
       Set<QueuedCall> ofStream = unadmitted.get(stream);
-      if (ofStream != null && ofStream.remove(this)) runCallsSoon();
+      if (ofStream == null || !ofStream.remove(this)) return;
+      if (ofStream.isEmpty()) unadmitted.remove(stream);
+      runCallsSoon();
     }
 
     void run() {

@@ -144,7 +144,7 @@ public enum SimFeature {
   PACED_WRITES(Kind.FAULT, 5),
   /** Work takes time on a few cores, the disk has a bandwidth, and clients share the loops with the regions. */
   FINITE_HARDWARE(Kind.FAULT, 15),
-  /** A few commands fill a loop's window of admission, so that connections wait for their turns. */
+  /** A few commands, calls or statements fill a window of admission, so that connections wait for their turns. */
   TIGHT_ADMISSION(Kind.FAULT, 20, FRONT_END),
   COLD_READS(Kind.FAULT, 50),
   SYNC_FAILURES(Kind.FAULT, 50),
