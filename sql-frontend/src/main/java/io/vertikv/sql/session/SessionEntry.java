@@ -31,7 +31,8 @@ public final class SessionEntry {
       work.run();
       return;
     }
-    Future<Void> turn = entrance.enter(commits || session.holdsLocks() ? Step.URGENT : admitted ? Step.LATER : Step.FIRST);
+    Future<Void> turn = entrance
+        .enter(commits || session.holdsLocks() ? Step.URGENT : admitted ? Step.LATER : Step.FIRST);
     try {
       if (!turn.isComplete()) await.accept(turn);
       admitted = true;

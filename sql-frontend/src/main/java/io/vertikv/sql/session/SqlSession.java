@@ -88,7 +88,9 @@ public final class SqlSession {
   boolean awaitsLock() { return locks.areAwaited(); }
 
   /** True if it has begun to work in a transaction, or has any lock. */
-  boolean holdsAnything() { return current != null || locks.areHeld(); }
+  boolean holdsAnything() {
+    return current != null || locks.areHeld();
+  }
 
   public SessionSettings settings() { return context.settings(); }
 

@@ -33,7 +33,8 @@ public final class MapServer implements AutoCloseable {
 
   public MapServer(boolean readCommitted) {
     server = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, true, readCommitted),
-        new MapAccess(new MapStorage(vertx), new AtomicInteger()), new NoMonitor(), new Random(1), _ -> SqlAdmission.NONE);
+        new MapAccess(new MapStorage(vertx), new AtomicInteger()), new NoMonitor(), new Random(1),
+        _ -> SqlAdmission.NONE);
     vertx.deployVerticle(server).await();
   }
 

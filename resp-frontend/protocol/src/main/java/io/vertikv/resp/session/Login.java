@@ -201,7 +201,9 @@ public final class Login {
   }
 
   /** True if the connection stands for a client of SQL, or reads and writes for one. */
-  boolean worksForSql() { return sql != null || role != Throttle.Role.CLIENT; }
+  boolean worksForSql() {
+    return sql != null || role != Throttle.Role.CLIENT;
+  }
 
   boolean isSqlSession() { return sql != null && sql.isOpen(); }
 

@@ -28,7 +28,9 @@ final class LoopAdmission {
   boolean isEnabled() { return enabled; }
 
   /** True if any command may enter. */
-  boolean isOpen() { return writes.isOpen() && reads.isOpen() && queries.isOpen(); }
+  boolean isOpen() {
+    return writes.isOpen() && reads.isOpen() && queries.isOpen();
+  }
 
   /** Of a command outside of a transaction. */
   AdmissionQueue queueOf(BoundCommand route) {

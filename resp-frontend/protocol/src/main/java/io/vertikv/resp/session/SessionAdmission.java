@@ -89,7 +89,9 @@ public final class SessionAdmission {
   }
 
   /** Null: the connection has never had to ask there. */
-  private Place knownPlace(AdmissionQueue queue) { return places.isEmpty() ? null : places.get(queue); }
+  private Place knownPlace(AdmissionQueue queue) {
+    return places.isEmpty() ? null : places.get(queue);
+  }
 
   private void takeTurn() {
     endWait();

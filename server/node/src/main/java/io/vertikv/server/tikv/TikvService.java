@@ -99,7 +99,8 @@ final class TikvService implements Service {
     if (api == TikvApi.TXN && at.equals(context.loops().getFirst())) collect(calls.sender());
     if (setup != null) calls.sender().onMissingSetup(setup::refused);
     PdService pd = new PdService(api, cluster, calls.sender(), core.routing().resolvedTimestamp(calls.sender()));
-    GrpcPort port = new GrpcPort(new GrpcPort.Environment(loop, readings.budget(), new CallGate(loop, admission), guard, readings.newMeter()),
+    GrpcPort port = new GrpcPort(
+        new GrpcPort.Environment(loop, readings.budget(), new CallGate(loop, admission), guard, readings.newMeter()),
         new TikvRpcs(api, calls, cluster.view().cluster(), cluster.view().self()), pd.rpcs(), pd::page);
     HttpServerOptions options = new HttpServerOptions().setHost(config.listen().bind()).setPort(port());
     Optional<Certificates> tls = context.certificates().filter(_ -> config.tls().port() != 0);

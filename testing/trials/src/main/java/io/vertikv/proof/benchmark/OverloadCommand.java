@@ -58,7 +58,8 @@ public final class OverloadCommand extends TrialCommand {
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
-    List<CrowdRequest> chosen = loads.stream().filter(name -> !name.equals(TpcbOverload.OPTION)).map(this::named).toList();
+    List<CrowdRequest> chosen = loads.stream().filter(name -> !name.equals(TpcbOverload.OPTION)).map(this::named)
+        .toList();
     for (String layout : leaders)
       check(List.of(GATHERED, SPREAD).contains(layout), "--leaders = " + layout + ": must be gathered or spread");
     for (int count : regions) checkAtLeast("--regions", count, ClusterWrites.NODES);

@@ -21,7 +21,8 @@ final class TpcbOverload {
   private final OverloadTrial.Settings settings;
   private final String pgbench;
   private final List<Integer> ports;
-  private boolean hasTables;
+  /** The cluster has the tables, and has run the load. */
+  private boolean isWarm;
 
   TpcbOverload(OverloadTrial.Settings settings) throws IOException {
     this.settings = settings;
@@ -42,10 +43,13 @@ final class TpcbOverload {
     List<String> urls = ports.stream().map(port -> "postgresql://" + cluster.login().address(port) + "/vertikv")
         .toList();
     int scale = Math.ceilDiv(settings.keys(), ACCOUNTS_PER_BRANCH);
-    if (!hasTables) Executables.output(List.of(pgbench, "--initialize", "--quiet", "--scale=" + scale, urls.getFirst()));
-    hasTables = true;
+    if (!isWarm)
+      Executables.output(List.of(pgbench, "--initialize", "--quiet", "--scale=" + scale, urls.getFirst()));
     try (ModestClients modest = new ModestClients(cluster)) {
-      step(urls, FEW_CLIENTS.getFirst(), settings.warmUpSeconds(), modest);
+      // The compilers take longer for SQL than one warm-up lasts, and few clients on cold code would flatter the crowd.
+      if (!isWarm) step(urls, settings.connections(), settings.warmUpSeconds(), modest);
+      isWarm = true;
+      step(urls, FEW_CLIENTS.getLast(), settings.warmUpSeconds(), modest);
       return trial.judge("pgbench's TPC-B at scale " + scale + ", " + layout, modest,
           report -> steps(report, urls, modest));
     }

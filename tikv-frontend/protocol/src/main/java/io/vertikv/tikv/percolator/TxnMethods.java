@@ -35,5 +35,7 @@ public final class TxnMethods {
   private TxnMethods() {}
 
   /** True if the transaction of this prewrite has locked its keys before. */
-  public static boolean isPessimistic(ProtoMessage prewrite) { return prewrite.number(PrewriteCall.FOR_UPDATE_TS) != 0; }
+  public static boolean isPessimistic(ProtoMessage prewrite) {
+    return prewrite.number(PrewriteCall.FOR_UPDATE_TS) != 0;
+  }
 }

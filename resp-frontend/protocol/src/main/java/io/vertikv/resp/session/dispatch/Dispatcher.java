@@ -292,7 +292,8 @@ final class Dispatcher implements Dispatch {
       session.close(CloseReason.HTTP_REQUEST);
       return;
     }
-    refuse(session, null, args, routes.find(args) == null ? Errors.unknownCommand(args) : Errors.unknownSubcommand(args));
+    refuse(session, null, args,
+        routes.find(args) == null ? Errors.unknownCommand(args) : Errors.unknownSubcommand(args));
   }
 
   /** A missing permission has its own line. */
