@@ -65,13 +65,13 @@ public final class SqlGate implements SqlAdmission {
   }
 
   @Override
-  public Entrance connect(BooleanSupplier awaitsLock) { return new SessionLines(awaitsLock); }
+  public Entrance connect(String user, BooleanSupplier awaitsLock) { return new SessionLines(user, awaitsLock); }
 
   private final class SessionLines implements Entrance {
     private final BooleanSupplier awaitsLock;
     private final TransactionPass pass = new TransactionPass();
-    private final AdmissionGate.Line ordinaryLine = ordinary.new Line();
-    private final AdmissionGate.Line contendedLine = contended.new Line();
+    private final AdmissionGate.Line ordinaryLine;
+    private final AdmissionGate.Line contendedLine;
     /** Of the present transaction. */
     private AdmissionGate gate = ordinary;
     /** The loop has seen the present transaction in a long wait for a lock. */
@@ -79,7 +79,11 @@ public final class SqlGate implements SqlAdmission {
     /** Null: the present statement does not count. */
     private Statement current;
 
-    SessionLines(BooleanSupplier awaitsLock) { this.awaitsLock = awaitsLock; }
+    SessionLines(String user, BooleanSupplier awaitsLock) {
+      this.awaitsLock = awaitsLock;
+      ordinaryLine = ordinary.new Line(user);
+      contendedLine = contended.new Line(user);
+    }
 
     private AdmissionGate.Line line() { return gate.equals(ordinary) ? ordinaryLine : contendedLine; }
 
@@ -99,7 +103,7 @@ public final class SqlGate implements SqlAdmission {
         loop.execute(() -> statement.line.add(statement));
         return statement.turn.future();
       }
-      loop.executeWhenAwake(() -> statement.admitted(statement.gate.pass(WEIGHT)));
+      loop.executeWhenAwake(() -> statement.admitted(statement.line.pass(WEIGHT)));
       return Future.succeededFuture();
     }
 

@@ -28,7 +28,7 @@ class SqlGateTest {
 
   private final class Writer {
     private boolean awaitsLock;
-    private final SqlAdmission.Entrance entrance = gate.connect(() -> awaitsLock);
+    private final SqlAdmission.Entrance entrance = gate.connect("app", () -> awaitsLock);
 
     void begin() {
       entrance.enter(Step.FIRST).onSuccess(_ -> loop.execute(() -> {
@@ -79,7 +79,7 @@ class SqlGateTest {
     int longest = handLockOn(4 * writers);
     assertTrue(longest <= 2 * LOCK_QUEUE_MAX, longest + " have waited for the lock");
 
-    readForEver(gate.connect(() -> false));
+    readForEver(gate.connect("app", () -> false));
     longest = handLockOn(500);
     assertTrue(longest <= LOCK_QUEUE_MAX, longest + " have waited for the lock");
     assertTrue(reads > 0.9 * 500 * HOLD_MILLIS, reads + " reads");

@@ -20,7 +20,7 @@ public final class SessionEntry {
   public SessionEntry(SqlSession session, SqlAdmission admission, Consumer<Future<Void>> await) {
     this.session = session;
     this.await = await;
-    entrance = admission.connect(session::awaitsLock);
+    entrance = admission.connect(session.user(), session::awaitsLock);
   }
 
   /** Runs the statement's work when its turn has come. */

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 /** The port that decides when statements may run, so that a crowd of clients waits before it takes locks and processors. Any thread. */
 public interface SqlAdmission {
   /** All statements run at once. */
-  SqlAdmission NONE = _ -> new Entrance() {
+  SqlAdmission NONE = (_, _) -> new Entrance() {
     @Override
     public Future<Void> enter(Step step) { return Future.succeededFuture(); }
 
@@ -34,5 +34,5 @@ public interface SqlAdmission {
   }
 
   /** @param awaitsLock whether the session waits for a lock at present; any thread asks */
-  Entrance connect(BooleanSupplier awaitsLock);
+  Entrance connect(String user, BooleanSupplier awaitsLock);
 }

@@ -84,6 +84,8 @@ public final class SqlSession {
 
   public boolean holdsLocks() { return locks.areHeldByTransaction(); }
 
+  String user() { return context.user(); }
+
   /** Any thread. */
   boolean awaitsLock() { return locks.areAwaited(); }
 

@@ -51,20 +51,23 @@ public final class AdmissionGate {
     open = queue.isOpen();
   }
 
-  /** Counts work that does not wait. */
-  public AdmissionTicket pass(int weight) {
-    AdmissionTicket ticket = new AdmissionTicket(queue, null, weight);
-    publish();
-    return ticket;
-  }
-
   /** One connection's requests, which are admitted in their order. */
   public final class Line {
+    private final String user;
     private final SequencedSet<Work> waiting = new LinkedHashSet<>();
     /** Null until the connection has found the queue closed. */
     private AdmissionQueue.Place place;
     private boolean awaitsTurn;
     private long waitsSinceNanos;
+
+    public Line(String user) { this.user = user; }
+
+    /** Counts work that does not wait. */
+    public AdmissionTicket pass(int weight) {
+      AdmissionTicket ticket = new AdmissionTicket(queue, place, weight, false);
+      publish();
+      return ticket;
+    }
 
     /** Admits the work, perhaps within this call. */
     public void add(Work work) {
@@ -73,7 +76,10 @@ public final class AdmissionGate {
         publish();
         return;
       }
-      if (place == null) place = queue.newPlace(this::takeTurn);
+      if (place == null) {
+        place = queue.newPlace(this::takeTurn);
+        place.belongTo(user);
+      }
       waiting.add(work);
       proceed();
     }
@@ -102,7 +108,7 @@ public final class AdmissionGate {
         } else {
           awaitsTurn = true;
           waitsSinceNanos = loop.nanoTime();
-          waits.begin();
+          waits.begin(user);
         }
       }
       publish();
@@ -110,7 +116,7 @@ public final class AdmissionGate {
 
     private void endWait() {
       awaitsTurn = false;
-      waits.end(loop.nanoTime() - waitsSinceNanos);
+      waits.end(user, loop.nanoTime() - waitsSinceNanos);
     }
   }
 }

@@ -48,7 +48,7 @@ public final class AdmissionQueue {
   public static final class Place {
     private final Runnable onTurn;
     /** Null: unknown. */
-    private Object user;
+    private String user;
     private long tag;
     private boolean isNew = true;
     /** When a command of the connection last asked, or ended. */
@@ -65,7 +65,7 @@ public final class AdmissionQueue {
     }
 
     /** Names the user with whose other connections this one shares. Not while the connection waits. */
-    public void belongTo(Object name) {
+    public void belongTo(String name) {
       user = name;
     }
 
@@ -83,7 +83,7 @@ public final class AdmissionQueue {
       Comparator.comparingLong((Place place) -> place.waitingTag).thenComparingLong(place -> place.arrival));
   /** The waiting connections that have earned bytes by a pause, in the order of their arrival. */
   private final LinkedHashSet<Place> waitingAfterPause = new LinkedHashSet<>();
-  private final Map<Object, Integer> waitingOfUser = new HashMap<>();
+  private final Map<String, Integer> waitingOfUser = new HashMap<>();
   /** The earned bytes that were admitted, less the bytes of turns since. */
   private long earnedLeadBytes;
   private long virtualTime;

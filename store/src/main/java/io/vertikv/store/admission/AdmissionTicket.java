@@ -8,12 +8,17 @@ public final class AdmissionTicket {
   private long enteredNanos;
   private boolean ended;
 
-  /** @param place of the connection that is charged; null: none is */
+  /** @param place of the connection, which is charged; null: it has never had to ask */
   public AdmissionTicket(AdmissionQueue queue, AdmissionQueue.Place place, int weight) {
+    this(queue, place, weight, true);
+  }
+
+  /** @param charged false: the work has passed the queue. Its connection has not paused meanwhile, but keeps its share */
+  public AdmissionTicket(AdmissionQueue queue, AdmissionQueue.Place place, int weight, boolean charged) {
     this.queue = queue;
     this.place = place;
     this.weight = weight;
-    enteredNanos = queue.enter(place, weight);
+    enteredNanos = queue.enter(charged ? place : null, weight);
   }
 
   /** The work has its outcome. Does nothing after the ticket's end. */

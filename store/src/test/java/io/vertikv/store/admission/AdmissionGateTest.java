@@ -56,7 +56,7 @@ class AdmissionGateTest {
   @ParameterizedTest
   @ValueSource(ints = {100, 1_000})
   void workThatComputesLongerThanAPeriodStaysBounded(int crowd) {
-    for (int i = 0; i < crowd; i++) send(gate.new Line(), 1);
+    for (int i = 0; i < crowd; i++) send(gate.new Line("app"), 1);
     for (int i = 0; i < 50; i++) {
       finishOne(500);
       assertTrue(running.size() <= 2 * AT_REST, running.size() + " run");
@@ -67,14 +67,14 @@ class AdmissionGateTest {
   @Test
   void workThatWaitsForOthersLeavesTheWindowByItsAge() {
     computes = false;
-    send(gate.new Line(), 4 * AT_REST);
+    send(gate.new Line("app"), 4 * AT_REST);
     loop.pass(1_500);
     assertEquals(4 * AT_REST, running.size());
   }
 
   @Test
   void endlessWorkDoesNotCloseTheGateForEver() {
-    send(gate.new Line(), 2 * AT_REST);
+    send(gate.new Line("app"), 2 * AT_REST);
     loop.pass(500);
     int before = running.size();
     loop.pass(10_000);
@@ -84,8 +84,8 @@ class AdmissionGateTest {
   @ParameterizedTest
   @ValueSource(ints = {100, 10_000})
   void aConnectionKeepsItsOrderAndAnotherDoesNotWaitForAllOfIt(int pipeline) {
-    List<Query> heavy = send(gate.new Line(), pipeline);
-    List<Query> light = send(gate.new Line(), 10);
+    List<Query> heavy = send(gate.new Line("app"), pipeline);
+    List<Query> light = send(gate.new Line("app"), 10);
     List<Query> finished = new ArrayList<>();
     while (light.getLast().ticket == null) {
       finished.add(running.element());
@@ -98,7 +98,7 @@ class AdmissionGateTest {
 
   @Test
   void removedWorkNeverRunsAndItsConnectionLeavesTheQueue() {
-    AdmissionGate.Line line = gate.new Line();
+    AdmissionGate.Line line = gate.new Line("app");
     List<Query> sent = send(line, 3 * AT_REST);
     int admitted = running.size();
     assertFalse(gate.wasOpen());

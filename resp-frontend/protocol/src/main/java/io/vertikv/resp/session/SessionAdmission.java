@@ -32,6 +32,7 @@ public final class SessionAdmission {
   private Map<AdmissionQueue, Place> places = Map.of();
   /** The queue in which a command waits; null: none does. */
   private AdmissionQueue waiting;
+  private String waitingUser;
   private long waitsSinceNanos;
   /** Of the session command that holds the connection; null: none counts. */
   private AdmissionTicket ticket;
@@ -51,7 +52,8 @@ public final class SessionAdmission {
     if (queue.isOpen() || queue.admits(placeIn(queue))) return true;
     waiting = queue;
     waitsSinceNanos = session.frontLoop().turn().nowNanos();
-    waits.begin();
+    waitingUser = session.login().user().shownName();
+    waits.begin(waitingUser);
     session.intake().hold();
     dropIfGone();
     return false;
@@ -100,7 +102,7 @@ public final class SessionAdmission {
 
   private void endWait() {
     waiting = null;
-    waits.end(session.frontLoop().turn().nowNanos() - waitsSinceNanos);
+    waits.end(waitingUser, session.frontLoop().turn().nowNanos() - waitsSinceNanos);
   }
 
   /** Under overload, the commands of a client that has given up would delay the clients that are still there, and its own next attempt. */
@@ -124,8 +126,8 @@ public final class SessionAdmission {
   private AdmissionTicket enterStep(AdmissionQueue queue, Entry entry, long commandBytes) {
     pass.count();
     if (entry == Entry.UNCOUNTED) return null;
-    return new AdmissionTicket(queue, entry == Entry.WAITS ? knownPlace(queue) : null,
-        AdmissionQueue.weightOf(Math.max(STEP_BYTES, commandBytes)));
+    int weight = AdmissionQueue.weightOf(Math.max(STEP_BYTES, commandBytes));
+    return new AdmissionTicket(queue, knownPlace(queue), weight, entry == Entry.WAITS);
   }
 
   /** Counts a query, a LOCK or a COMMIT as work in flight, until {@link #answered}. Call it before any session command runs. */

@@ -79,6 +79,7 @@ final class Diagnosis {
     diagnosis.checkPlacement();
     diagnosis.checkBackups();
     diagnosis.checkHotKey();
+    if (available) LimitDiagnosis.of(sight.pulse().answering()).ifPresent(diagnosis.found::add);
     return diagnosis.found.stream().sorted(Comparator.comparing(Symptom::severity)).toList();
   }
 

@@ -33,6 +33,10 @@ final class EngineDiagnosis {
     return diagnosis.found;
   }
 
+  static boolean waitsForDisk(EngineReport engine) {
+    return engine.slowedShare() > SLOWED_SHARE_MAX || engine.waitingReads() > WAITING_READS_MAX;
+  }
+
   private void checkWrites(EngineReport engine) {
     if (engine.slowedShare() > SLOWED_SHARE_MAX)
       add("writers-slowed", WARNING,

@@ -33,6 +33,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
 final class OwnPulse {
   private static final int LEASES_MAX = 32;
   private static final int INDEXES_MAX = 32;
+  private static final int USERS_MAX = 32;
   /** Ten seconds: a client that waits for a leader gets an error only every few seconds. */
   private static final int FAILURE_LOOKS = 5;
 
@@ -61,6 +63,7 @@ final class OwnPulse {
   private final Deque<Long> failureTotals = new ArrayDeque<>();
   private final EngineHistory engine = new EngineHistory();
   private JsonObject condition = new JsonObject();
+  private Map<String, Integer> waitingBefore = Map.of();
   private Set<Long> leaderlessBefore = Set.of();
   private volatile Set<Long> leaderless = Set.of();
 
@@ -104,7 +107,20 @@ final class OwnPulse {
     condition.put(EngineReport.FIELD, engine.add(store.loop().nanoTime(), readings.engine(),
         readings.disk().engineFilesMax(), readings.disk().coldReads().waiting()).json());
     putCopies(store.leases(), frontEnd.replication());
-    condition.put("indexes", indexes());
+    condition.put("indexes", indexes()).put(LimitDiagnosis.WAITING, waitingByUser())
+        .put("syncMillis", store.core().health().pace().syncMillis()).put("meanBusyPercent",
+            Math.round(100 * readings.loop().busyShares().stream().mapToDouble(share -> share).average().orElse(0)));
+  }
+
+  /** The users with the most connections that wait for admission. A burst that one look has met does not count. */
+  private JsonObject waitingByUser() {
+    Map<String, Integer> now = frontEnd.admission().waits().byUser();
+    JsonObject lasting = new JsonObject();
+    now.entrySet().stream().filter(user -> waitingBefore.containsKey(user.getKey()))
+        .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(USERS_MAX)
+        .forEach(user -> lasting.put(user.getKey(), user.getValue()));
+    waitingBefore = now;
+    return lasting;
   }
 
   /** The failed indexes, and then those that have the most left to do. */

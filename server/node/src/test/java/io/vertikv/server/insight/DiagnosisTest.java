@@ -1,6 +1,7 @@
 package io.vertikv.server.insight;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.driver.ReplicaWarning;
 import io.vertikv.server.admin.NodeQuestions;
@@ -88,6 +89,25 @@ class DiagnosisTest {
   void aFaultOfANodeIsOneFinding(String finding, String pulse) {
     cluster.nodes.get(2L).mergeIn(new JsonObject(pulse));
     assertEquals(List.of(finding), found());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      {}                                         | {}                  | No event loop and no disk is busy. | do not help
+      {"syncMillis": 20, "busyPercent": 80}      | {}                  | the disk of store 2.               | faster disks
+      {"busyPercent": 80, "meanBusyPercent": 45} | {}                  | a single event loop of store 2.    | do not help
+      {"busyPercent": 80, "meanBusyPercent": 75} | {}                  | the processors of store 2.         | moves leaders
+      {"busyPercent": 80, "meanBusyPercent": 75} | {"busyPercent": 80} | the processors of stores 2, 3.     | Add processors
+      """)
+  void waitingClientsAreAFindingWithTheirUserAndTheLimit(String second, String third, String limit, String action) {
+    cluster.nodes.get(2L).mergeIn(new JsonObject(second)).put("waitingByUser", JsonObject.of("app", 5, "reports", 7));
+    cluster.nodes.get(3L).mergeIn(new JsonObject(third)).put("waitingByUser", JsonObject.of("app", 4));
+
+    assertEquals(List.of("warning at-limit"), found());
+    Diagnosis.Symptom finding = Diagnosis.of(cluster.sight()).getFirst();
+    assertTrue(finding.text().contains("16, and 9 of them belong to the user app.") && finding.text().endsWith(limit),
+        finding.text());
+    assertTrue(finding.action().contains(action), finding.action());
   }
 
   @Test

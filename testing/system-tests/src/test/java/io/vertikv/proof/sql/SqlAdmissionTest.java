@@ -34,9 +34,9 @@ class SqlAdmissionTest {
 
   private SqlAdmission gateOn(Context loop) {
     SqlAdmission gate = SqlGate.of(VertxLoop.of(loop), policy, 1, _ -> false);
-    return awaitsLock -> {
+    return (user, awaitsLock) -> {
       lockWaits.add(awaitsLock);
-      return gate.connect(awaitsLock);
+      return gate.connect(user, awaitsLock);
     };
   }
 

@@ -81,8 +81,8 @@ final class GrpcConnection {
     requests = environment.budget().requests.new Holding();
     responses = environment.budget().responses.new Holding();
     ofStreams = environment.budget().streams.new Holding();
-    lines = environment.gate().new Lines();
     subject = subject(http);
+    lines = environment.gate().new Lines(subject);
     local = isLocal(http.remoteAddress().hostAddress(), http.localAddress().hostAddress());
   }
 

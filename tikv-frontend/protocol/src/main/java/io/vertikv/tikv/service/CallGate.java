@@ -37,8 +37,15 @@ public final class CallGate {
 
   /** One connection's places in the queues. */
   public final class Lines {
-    private final AdmissionGate.Line ofReads = reads.new Line();
-    private final AdmissionGate.Line ofWrites = writes.new Line();
+    private final AdmissionGate.Line ofReads;
+    private final AdmissionGate.Line ofWrites;
+
+    /** @param subject of the client's certificate; null: it has none */
+    public Lines(String subject) {
+      String user = subject == null ? "(anonymous)" : subject;
+      ofReads = reads.new Line(user);
+      ofWrites = writes.new Line(user);
+    }
 
     /** Where this call waits; null: it never does. */
     public AdmissionGate.Line of(String method, byte[] request) {

@@ -323,7 +323,7 @@ public enum Mutation {
   LOCK_HOLDERS_WAIT(SimFeature.SQL, SimFeature.TIGHT_ADMISSION) {
     @Override
     public SqlAdmission sqlAdmission(SqlAdmission admission) {
-      return awaitsLock -> new ForgetfulEntrance(admission.connect(awaitsLock));
+      return (user, awaitsLock) -> new ForgetfulEntrance(admission.connect(user, awaitsLock));
     }
   },
   /** A region finds each unit as the commit's condition assumes it. */

@@ -46,7 +46,7 @@ final class SimTikvServer {
 
   SimTikvServer(SimLoop loop, TikvCalls calls, ResolvedTimestamp resolved, AdmissionPolicy admission) {
     CallGate gate = new CallGate(loop, admission);
-    connections = Stream.generate(() -> gate.new Lines()).limit(CONNECTIONS).toList();
+    connections = Stream.generate(() -> gate.new Lines(null)).limit(CONNECTIONS).toList();
     this.loop = loop;
     this.resolved = resolved;
     this.calls = calls;
