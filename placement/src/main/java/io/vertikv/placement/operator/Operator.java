@@ -6,8 +6,8 @@ import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionPeers;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.region.RegionEpoch;
-import io.vertikv.store.snapshot.TransferThrottle;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -187,7 +187,7 @@ public final class Operator {
 
   /** The new replica's snapshot may be under way. Stores do not tell whose they transfer, so the region's size bounds the time. */
   void transfers(long now) {
-    transferMillis = Math.min(now - stepMillis, weight.bytes() / TransferThrottle.BYTES_PER_MILLI_MIN);
+    transferMillis = Math.min(now - stepMillis, weight.bytes() / BackgroundShare.BYTES_PER_MILLI_MIN);
   }
 
   /** How long the operator has run, without the transfers of snapshots. */

@@ -17,6 +17,7 @@ import io.vertikv.server.cluster.FoundedCluster;
 import io.vertikv.server.config.NodeConfig;
 import io.vertikv.server.console.CommandPage;
 import io.vertikv.server.console.SessionPage;
+import io.vertikv.server.core.NodePorts;
 import io.vertikv.server.core.StoreMembership;
 import io.vertikv.server.feature.ConfigFeature;
 import io.vertikv.server.feature.JobsFeature;
@@ -99,7 +100,7 @@ public final class NodeAssembly implements NodeServices {
         () -> tikv.withAccount(store.memoryAccounts()));
     PasswordCipher cipher = StoredConfigService.cipher(context);
     ConfigFeature directives = new ConfigFeature(new ConfigCommands(store.facts(), cipher));
-    JobService jobService = new JobService(jobNode(context, member, replication, cipher, origin),
+    JobService jobService = new JobService(jobNode(context, store, replication, cipher, origin),
         replication.standbyWatch().primaryAccess());
     JobsFeature jobs = new JobsFeature(jobService);
     SearchService search = new SearchService(context, LocalStore.memoryOf(store.core().store().host()));
@@ -164,12 +165,13 @@ public final class NodeAssembly implements NodeServices {
     return services;
   }
 
-  private static JobNode jobNode(NodeContext context, StoreMembership member, ReplicationService replication,
+  private static JobNode jobNode(NodeContext context, StoreService store, ReplicationService replication,
       PasswordCipher cipher, FolderOrigin origin) {
-    return new JobNode(member.store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()),
+    NodePorts ports = store.core().store().ports();
+    return new JobNode(ports.member().store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()),
         cipher,
         context.config().cluster().gateway(), Runtime.getRuntime().availableProcessors(),
-        Runtime.getRuntime().maxMemory(), origin);
+        Runtime.getRuntime().maxMemory(), origin, ports.background());
   }
 
   private static Service serviceOf(JobsFeature jobs) {

@@ -33,6 +33,11 @@ public interface Engine extends EngineReader, AutoCloseable {
     return 0;
   }
 
+  /** From 0, where writers are not slowed, to 1, where they have the lowest rate. Never blocks. */
+  default double writePressure() {
+    return 0;
+  }
+
   /** Makes everything written so far survive a crash. Blocks. */
   void flush();
 

@@ -13,11 +13,14 @@ import io.vertikv.store.rpc.RequestKind;
  * answer   version u8 = 1 | system ms u64 | cluster ms u64 | confirmed u8 | stalled s u32 | timestamp wait s u32
  *          | sync ms u32 | lag ms u32 | slow u8 | leaders u32 | count u32 | (store u64 | round trip µs u32)*
  *          version u8 = 2 | the same up to leaders: the round trips are those of the digest
+ *          version u8 = 3 or 4 | as 1 or 2, with the pressure in percent u8 after slow; only if that is not 0
  * </pre>
  */
 final class ProbeWire {
   private static final int VERSION = 1;
   private static final int SHORT_VERSION = 2;
+  /** Is added to either version. */
+  private static final int WITH_PRESSURE = 2;
 
   private ProbeWire() {}
 
@@ -32,13 +35,19 @@ final class ProbeWire {
         && new ByteReader(request, 1, Long.BYTES).u64() == status.roundTrips().digest();
     ProbedStatus.Clocks clocks = status.clocks();
     ProbedStatus.Pace pace = status.pace();
-    ByteWriter out = new ByteWriter().u8(isShort ? SHORT_VERSION : VERSION);
+    boolean hasPressure = pace.pressurePercent() > 0;
+    ByteWriter out = new ByteWriter().u8(version(isShort, hasPressure));
     out.u64(clocks.systemMillis()).u64(clocks.clusterMillis()).u8(clocks.confirmed() ? 1 : 0);
     out.u32(pace.stalledSeconds()).u32(pace.timestampWaitSeconds()).u32(pace.syncMillis()).u32(pace.lagMillis());
     out.u8(pace.slow() ? 1 : 0);
+    if (hasPressure) out.u8(pace.pressurePercent());
     out.u32(status.leaders());
     if (!isShort) status.roundTrips().write(out);
     return out.toByteArray();
+  }
+
+  private static int version(boolean isShort, boolean hasPressure) {
+    return (isShort ? SHORT_VERSION : VERSION) + (hasPressure ? WITH_PRESSURE : 0);
   }
 
   /**
@@ -47,10 +56,13 @@ final class ProbeWire {
    */
   static ProbedStatus decode(byte[] answer, RoundTrips known) {
     ByteReader in = new ByteReader(answer);
-    boolean isShort = known != null && answer.length > 0 && answer[0] == SHORT_VERSION;
-    in.expectVersion(isShort ? SHORT_VERSION : VERSION, "a store's status");
+    int version = answer.length > 0 ? answer[0] : VERSION;
+    boolean hasPressure = version > SHORT_VERSION;
+    boolean isShort = known != null && version == version(true, hasPressure);
+    in.expectVersion(version(isShort, hasPressure), "a store's status");
     ProbedStatus.Clocks clocks = new ProbedStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
-    ProbedStatus.Pace pace = new ProbedStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0);
+    ProbedStatus.Pace pace = new ProbedStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0,
+        hasPressure ? in.u8() : 0);
     int leaders = in.u32();
     RoundTrips roundTrips = isShort ? known : RoundTrips.read(in);
     in.expectEnd();

@@ -23,9 +23,16 @@ public record ProbedStatus(Clocks clocks, Pace pace, int leaders, RoundTrips rou
    * @param syncMillis how long syncs of its log have lately taken; 0: there were none
    * @param lagMillis how long a request has lately waited for its slowest loop, on average
    * @param slow it is much slower than the other stores, and should lead nothing
+   * @param pressurePercent how much its engine slows writers; 0 also until the cluster's version lets stores report that
    */
-  public record Pace(int stalledSeconds, int timestampWaitSeconds, int syncMillis, int lagMillis, boolean slow) {
+  public record Pace(int stalledSeconds, int timestampWaitSeconds, int syncMillis, int lagMillis, boolean slow,
+      int pressurePercent) {
     public static final Pace HEALTHY = new Pace(0, 0, 0, 0, false);
+
+    /** Of a store whose engine keeps up. */
+    public Pace(int stalledSeconds, int timestampWaitSeconds, int syncMillis, int lagMillis, boolean slow) {
+      this(stalledSeconds, timestampWaitSeconds, syncMillis, lagMillis, slow, 0);
+    }
   }
 
   /** Whether it makes progress and is not slow, so that it may be given leaders. */

@@ -7,7 +7,7 @@ public record RpcConfig(Limits limits, Intervals intervals) {
    *
    * @param frameBytesMax a longer frame is refused; must hold the largest entry of the log
    * @param frameBytesTarget Raft messages share a frame until it is this long
-   * @param queueBytesMax what waits to leave on one link, though a message always fits into an empty queue
+   * @param queueBytesMax what waits to leave on one link, though a message always fits into an empty queue, and heartbeats and votes have a reserve
    * @param heldAnswersBytesMax answers that wait for room in that queue; one more ends the link
    * @param requestsMax requests on one link that wait for their answers
    * @param handedBytesMax what one link has handed to other loops and they have not taken; above it nothing is read

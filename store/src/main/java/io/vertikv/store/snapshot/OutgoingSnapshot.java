@@ -1,5 +1,6 @@
 package io.vertikv.store.snapshot;
 
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -34,8 +35,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshot.class);
   /** A busy receiver is waited for so many times as long as the export took, which would otherwise have to be repeated. */
   private static final int BUSY_PATIENCE_FACTOR = 10;
-  /** A receiver may be throttled while the sender is not. So it also has the time for two snapshots of this size at the lowest rate. */
-  private static final long BUSY_NANOS_PER_BYTE = 2 * 1_000_000 / TransferThrottle.BYTES_PER_MILLI_MIN;
+  /** A receiver's share may be lower than the sender's. So it also has the time for two snapshots of this size at the lowest rate. */
+  private static final long BUSY_NANOS_PER_BYTE = 2 * 1_000_000 / BackgroundShare.BYTES_PER_MILLI_MIN;
 
   private final SnapshotSender owner;
   private final SnapshotTask task;

@@ -136,7 +136,9 @@ public enum Feature {
   /** The entry that commits a transaction may refer to the large values in its record, instead of repeating them. */
   COPIED_VALUES(33),
   /** A store's answer to a round of eviction proves a lower bound for the size of its idle regions, which the round need not visit. */
-  IDLE_REGION_PROOFS(34);
+  IDLE_REGION_PROOFS(34),
+  /** The answer to a probe has the pressure of the store's engine, by which other stores pace their background work. */
+  PROBED_PRESSURE(35);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -64,6 +64,22 @@ class PeerProbesTest {
     assertThrows(MalformedBytes.class, () -> ProbeWire.decode(answer, null));
   }
 
+  @Test
+  void anAnswerWithPressureHasVersionsOfItsOwn() {
+    RoundTrips trips = RoundTrips.of(new TreeMap<>(Map.of(2L, 100)), Integer::intValue);
+    ProbedStatus status = new ProbedStatus(CLOCKS, new ProbedStatus.Pace(0, 0, 0, 0, false, 100), 7, trips);
+    String common = "00".repeat(16) + "01" + "00".repeat(17) + "64" + "00000007";
+    byte[] shortAnswer = ProbeWire.answer(ProbeWire.request(trips), status);
+    assertEquals("04" + common, HexFormat.of().formatHex(shortAnswer));
+    assertEquals(status, ProbeWire.decode(shortAnswer, trips));
+    assertThrows(MalformedBytes.class, () -> ProbeWire.decode(shortAnswer, null));
+    byte[] whole = ProbeWire.answer(ProbeWire.request(null), status);
+    assertEquals("03" + common + "00000001" + "0000000000000002" + "00000064", HexFormat.of().formatHex(whole));
+    assertEquals(status, ProbeWire.decode(whole, trips));
+    whole[0] = 5;
+    assertThrows(MalformedBytes.class, () -> ProbeWire.decode(whole, trips));
+  }
+
   private ProbedStatus statusOfStore1() { return stores.getFirst().probes.answers().get(1L).status(); }
 
   private void start(int count, boolean shortAnswers) {

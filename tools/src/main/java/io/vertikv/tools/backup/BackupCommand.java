@@ -10,8 +10,8 @@ import io.vertikv.transfer.backup.BackupCheck;
 import io.vertikv.transfer.backup.BackupPrune;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.OtherRestores;
-import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.RespLink;
@@ -47,6 +47,8 @@ public final class BackupCommand implements Callable<Integer> {
         description = "Rate limit, before compression; 0: no limit. By default ${DEFAULT-VALUE}.")
     private double rate;
 
+    private long bytesPerSecond() { return (long) Math.ceil(rate * (1 << 20)); }
+
     @Option(names = "--keep-changes", paramLabel = "HOURS", defaultValue = "48",
         description = "For a new chain: how long the cluster keeps changes for the "
             + "next incremental backup. By default ${DEFAULT-VALUE}.")
@@ -64,7 +66,7 @@ public final class BackupCommand implements Callable<Integer> {
     Map<String, String> forJob(boolean incremental) {
       check();
       return Map.of("threads", Integer.toString(threads), "bytes-per-second",
-          Long.toString((long) Math.ceil(rate * (1 << 20))), "keep-changes", Integer.toString(hours), "incremental",
+          Long.toString(bytesPerSecond()), "keep-changes", Integer.toString(hours), "incremental",
           incremental ? "yes" : "no");
     }
 
@@ -73,7 +75,8 @@ public final class BackupCommand implements Callable<Integer> {
       check();
       report.ifStopped("A backup that is not reported above may be incomplete; see backup list. "
           + "An incomplete one is never restored, and prune deletes it after a day.");
-      BackupWriter writer = new BackupWriter(cluster, storage, threads, new ReadThrottle(rate * (1 << 20)), report);
+      BackupWriter writer = new BackupWriter(cluster, storage, threads,
+          CopyPace.atRate(bytesPerSecond(), cluster.runtime()), report);
       return new BackupChain(writer, storage, link, Duration.ofHours(hours), report);
     }
   }

@@ -279,6 +279,11 @@ public final class FrontEnd {
     return clients.loops().stream().mapToLong(loop -> loop.statistics().commandsPerSecond).sum();
   }
 
+  /** Whether any connection waits for admission. Any thread. */
+  public boolean hasWaiting() {
+    return clients.loops().stream().anyMatch(loop -> loop.statistics().awaitingAdmission > 0);
+  }
+
   /** Sums of all loops, for INFO: a moment's view, not a snapshot. */
   public Statistics statistics() {
     return Statistics.of(routes, clients.loops().stream().map(FrontLoop::statistics).toList(), clients.connected(),

@@ -5,6 +5,8 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.search.index.DamagedIndex;
 import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchView;
+import io.vertikv.store.background.BackgroundRate;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineSnapshot;
@@ -56,11 +58,13 @@ public final class LocalIndex {
   private final IndexedKeys keys;
   private final Environment environment;
   private final ChangeLists lists;
+  private final BackgroundRate buildRate;
   /** Null: the next query needs a round. */
   private volatile Current current;
   private volatile long keyNanos = FIRST_KEY_NANOS;
   private volatile boolean lags;
   private volatile double built;
+  private volatile boolean buildRests;
   private volatile boolean commitDue;
   private volatile boolean verifyDue;
   private volatile boolean verifies;
@@ -95,6 +99,7 @@ public final class LocalIndex {
     this.isRecorded = isRecorded;
     started = isRecorded;
     lists = new ChangeLists(keys.spec().id(), lastList, this::listWritten);
+    buildRate = new BackgroundRate(BackgroundRate.ONE_THREAD, environment.store.background()::claim);
   }
 
   public IndexedKeys keys() { return keys; }
@@ -289,21 +294,56 @@ public final class LocalIndex {
     if (open == null) openFiles();
     if (retries) open.build().retryPostponed();
     long writtenUpTo = lists.writtenUpTo();
+    long beganNanos = environment.clock.nanoTime();
     Counted<EngineSnapshot> snapshot = new Counted<>(environment.store.engine().snapshot(), EngineSnapshot::close);
     try {
       boolean isComplete = follow(snapshot.get(), writtenUpTo, queries.isEmpty() ? ROUND_KEYS_MAX : Long.MAX_VALUE);
       if (!queries.isEmpty()) open.restoreFields(environment.clock.wallMillis());
-      KeyRange next = open.build().next(queries.stream().flatMap(query -> query.ranges().stream()).toList(),
-          environment.arriving.get());
-      if (next != null) open.buildSlice(next, snapshot.get());
+      boolean hasBuilt = build(queries, snapshot.get(), environment.clock.nanoTime() - beganNanos);
       built = PendingBuild.builtShare(open.build().pending(), keys.ranges());
       if (isComplete) serve(queries, snapshot);
       if (isComplete) maintain(snapshot.get());
       else if (commitDue) commit();
-      return !isComplete || next != null;
+      return !isComplete || hasBuilt;
     } finally {
       snapshot.release();
     }
+  }
+
+  /**
+   * Builds slices, and returns whether there was one. A build that a query waits for is that client's work, and any other is background work.
+   *
+   * @param followNanos the round's time for written keys. Many writers must not keep the build below the background's floor
+   */
+  private boolean build(List<StoreQuery> queries, EngineSnapshot snapshot, long followNanos) {
+    List<KeyRange> wanted = queries.stream().flatMap(query -> query.ranges().stream()).toList();
+    boolean isAwaited = open.build().pending().overlapsAny(wanted);
+    if (buildRests && !isAwaited) return false;
+    long beganNanos = environment.clock.nanoTime();
+    if (!buildSlice(wanted, snapshot)) return false;
+    long floorNanos = followNanos / (BackgroundShare.SLOWDOWN_MAX - 1);
+    boolean more = true;
+    while (more && environment.clock.nanoTime() - beganNanos < floorNanos) more = buildSlice(wanted, snapshot);
+    if (!isAwaited) restAfterBuild(beganNanos);
+    return true;
+  }
+
+  private boolean buildSlice(List<KeyRange> wanted, EngineSnapshot snapshot) {
+    KeyRange next = open.build().next(wanted, environment.arriving.get());
+    if (next != null) open.buildSlice(next, snapshot);
+    return next != null;
+  }
+
+  private void restAfterBuild(long beganNanos) {
+    Loop loop = environment.clock;
+    long nowNanos = loop.nanoTime();
+    long restMillis = buildRate.restMillis(nowNanos - beganNanos, beganNanos, nowNanos);
+    if (restMillis == 0) return;
+    buildRests = true;
+    loop.execute(() -> loop.schedule(restMillis, () -> {
+      buildRests = false;
+      wake();
+    }));
   }
 
   private boolean follow(EngineSnapshot snapshot, long writtenUpTo, long keysMax) {

@@ -1,6 +1,7 @@
 package io.vertikv.search.store;
 
 import io.vertikv.search.index.SearchMemory;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.txn.region.execute.EngineBarrier;
@@ -20,7 +21,8 @@ import java.util.function.Consumer;
  * @param afterApplies runs a task on the home loop once the engine has all batches that the apply threads had begun
  */
 public record LocalStore(Engine engine, RegionHost replicas, boolean syncsLater, boolean isGateway,
-    BooleanSupplier leads, Executor workers, Consumer<Runnable> afterApplies, EngineBarrier.Prepared prepared) {
+    BooleanSupplier leads, Executor workers, Consumer<Runnable> afterApplies, EngineBarrier.Prepared prepared,
+    BackgroundShare background) {
   /** Quarantines the replica of a row that cannot be read. Any thread. */
   public void reportDamage(byte[] row, EngineFailure damage) {
     RegionHost.Hosted replica = row == null ? null : replicas.regionOf(row);

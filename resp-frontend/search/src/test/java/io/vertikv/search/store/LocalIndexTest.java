@@ -18,6 +18,7 @@ import io.vertikv.search.index.SearchIndex;
 import io.vertikv.search.index.SearchMemory;
 import io.vertikv.search.index.SearchView;
 import io.vertikv.search.naive.NaiveStorage;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -45,8 +46,9 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   private final NaiveStorage files = new NaiveStorage();
   private final Queue<Runnable> indexers = new ArrayDeque<>();
   private final Queue<Runnable> queries = new ArrayDeque<>();
+  private final BackgroundShare background = new BackgroundShare(BackgroundShare.SLOWDOWN_MAX);
   private final LocalIndex.Environment environment = new LocalIndex.Environment(
-      new LocalStore(engine, null, false, false, () -> true, indexers::add, Runnable::run, null),
+      new LocalStore(engine, null, false, false, () -> true, indexers::add, Runnable::run, null, background),
       new SearchPorts(this, indexers::add, queries::add, 30_000, 60, 1000, 1000), this, List::of, () -> {},
       new DocumentMemory(this), new Verifications(queries::add), new EngineFlushes(engine::flush));
   private final List<String> answers = new ArrayList<>();

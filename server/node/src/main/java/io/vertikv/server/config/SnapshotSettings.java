@@ -3,8 +3,8 @@ package io.vertikv.server.config;
 import io.vertikv.server.config.setting.Setting;
 import io.vertikv.server.config.setting.SettingType;
 import io.vertikv.server.config.setting.SettingValues;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.snapshot.SnapshotConfig;
-import io.vertikv.store.snapshot.TransferThrottle;
 import java.util.List;
 
 /** How fast regions are copied between stores. */
@@ -21,9 +21,9 @@ public record SnapshotSettings(long bytesPerSecond, int transfers, int slowdownM
       "Snapshots that a node sends at a time, and that it receives. Each takes its region's size on both disks.",
       "auto: one for each processor, from 2 to 32.");
   static final Setting<Integer> SLOWDOWN_MAX = Setting.of("snapshot.slowdown-max",
-      SettingType.integer(1, TransferThrottle.SLOWDOWN_MAX), "8",
-      "While transfers delay writes, a node divides snapshot.rate and log.catch-up-rate by up to this number.",
-      "1: transfers keep their rates, so a repair ends sooner.");
+      SettingType.integer(1, BackgroundShare.SLOWDOWN_MAX), "8",
+      "While clients or engines are slowed, a node divides the rates of its background work by up to this number.",
+      "1: transfers, jobs, checks and index builds keep their rates, so a repair ends sooner.");
 
   static final List<Setting<?>> SETTINGS = List.of(RATE, TRANSFERS, SLOWDOWN_MAX);
 

@@ -150,7 +150,7 @@ public final class NodeCore {
         new ConsistencyChecks.Environment(ports.store(), home, ports.links().transport(home), ports.storage().engine(),
             ports.storage().longWorkers(), store.host(), ports.config().check(),
             region -> routing != null && routing.replicas().leaderOf(region) == ports.store(),
-            damagedTables::awaitsEngine, ports.version()),
+            damagedTables::awaitsEngine, ports.version(), ports.background()),
         quarantine, store.conditions());
     store.handle(RequestKind.CHECK, opened);
     return opened;
@@ -238,6 +238,7 @@ public final class NodeCore {
   public void everySecond() {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
     health.everySecond();
+    ports.background().secondPassed(health.backgroundSignals(frontEnd != null && frontEnd.frontEnd().hasWaiting()));
     probes.everySecond();
     clocks.everySecond();
     if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().everySecond();

@@ -89,7 +89,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     StoreStorage storage = ports.storage();
     return new LocalStore(storage.engine(), store.host(), storage.syncsLater(), ports.config().registration().gateway(),
         () -> routing.replicas().led() > 0, storage.workers(), task -> afterApplies(ports, task),
-        probe.preparedTransactions(EngineBarrier.Prepared.ALL));
+        probe.preparedTransactions(EngineBarrier.Prepared.ALL), ports.background());
   }
 
   /** An apply thread reports a task without entries when the engine has all that the thread took before. */

@@ -1,7 +1,7 @@
 package io.vertikv.server.core;
 
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.RegionTimings;
 import java.util.function.Consumer;
@@ -17,11 +17,11 @@ import java.util.random.RandomGenerator;
  * @param fastRandom gives a generator for one Raft group; called from any thread
  * @param fatal stops the node
  * @param timings of the regions of each loop
- * @param throttle is told of commits and of each second by the core; the rates of snapshots should follow it
+ * @param background is fed by the core; the rates of snapshots and jobs should follow it
  */
 public record NodePorts(StoreMembership member, ClusterVersion version, StoreStorage storage, StoreLinks links,
     SnapshotTransfer.Factory snapshots, Supplier<RandomGenerator> secureRandom, Supplier<RandomGenerator> fastRandom,
-    Consumer<RuntimeException> fatal, Function<Loop, RegionTimings> timings, TransferThrottle throttle,
+    Consumer<RuntimeException> fatal, Function<Loop, RegionTimings> timings, BackgroundShare background,
     CoreConfig config,
     CoreProbe probe) {
 
@@ -29,7 +29,7 @@ public record NodePorts(StoreMembership member, ClusterVersion version, StoreSto
 
   NodePorts with(StoreLinks others) {
     return new NodePorts(member, version, storage, others, snapshots, secureRandom, fastRandom, fatal, timings,
-        throttle,
+        background,
         config, probe);
   }
 }

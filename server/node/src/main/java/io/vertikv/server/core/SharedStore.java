@@ -58,7 +58,7 @@ public final class SharedStore {
     succession = new Succession(ports.store());
     usage = new UsageMeter(storage.clientWorkers(), ports.links().home()::nanoTime);
     catchUpBudget = new CatchUpBudget(config.catchUpBytesPerSecond(),
-        config.raft().inflightBytesMax() / ports.links().loops().size(), ports.throttle());
+        config.raft().inflightBytesMax() / ports.links().loops().size(), ports.background());
     ReplicaAbsorber.removeCovered(engine);
     tombstones = Tombstones.read(engine);
     groups = new StoreGroups(ports, tombstones);

@@ -38,7 +38,6 @@ final class StoreCatchUp {
   void everySecond() {
     NodePorts ports = store.ports();
     if (ports.member().isAlone()) return;
-    ports.throttle().secondPassed();
     store.catchUpBudget().shareWith(probes.answers().entrySet().stream()
         .filter(answer -> answer.getValue().status().leaders() > 0).map(Map.Entry::getKey).collect(Collectors.toSet()));
     Map<Long, StoreLag> byStore = new HashMap<>();

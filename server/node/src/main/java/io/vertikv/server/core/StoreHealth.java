@@ -5,6 +5,7 @@ import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.host.LeaderEvacuation;
 import io.vertikv.placement.host.LeaderHandOver;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.Succession;
 import io.vertikv.store.health.LoopSampler;
@@ -18,7 +19,9 @@ import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.writer.LogWriter;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +44,7 @@ public final class StoreHealth {
   /** Longer, so that the placement group can replace a stalled or dead leader first. */
   private static final int TIMESTAMP_WAIT_SECONDS = 6;
   private static final int MILLIS_PER_SECOND = 1000;
+  private static final double PERCENT = 100;
   private static final List<StoreCondition> STALLS = List.of(StoreCondition.DISK_STALLED, StoreCondition.LOOP_STALLED,
       StoreCondition.NO_TIMESTAMPS);
 
@@ -144,7 +148,7 @@ public final class StoreHealth {
     List<ProbedStatus.Pace> others = probes.answers().values().stream().map(each -> each.status().pace()).toList();
     if (peer != null) measureTimestamps(others);
     pace = new ProbedStatus.Pace(Math.max(disk.seconds(), loopStallSeconds()), timestamps.seconds(),
-        syncMillis.millis(), lagMillis.millis(), isSlow());
+        syncMillis.millis(), lagMillis.millis(), isSlow(), reportedPressurePercent());
     replicationTime.everySecond(pace, probes.answers().values());
     if (ports.probe().performs(CoreProbe.Duty.SCORE_SLOWNESS))
       score.everySecond(pace, starvedMillis.millis(), probes.recentPaces());
@@ -157,6 +161,21 @@ public final class StoreHealth {
     timestamps.everySecond(waits || asks, peer.timestampsReceived());
     if (asks) peer.fetchTimestamps(1, _ -> {});
     placementLedSeconds = peer.led().isEmpty() ? 0 : Math.min(placementLedSeconds + 1, TIMESTAMP_WAIT_SECONDS);
+  }
+
+  private int reportedPressurePercent() {
+    if (!ports.version().supports(Feature.PROBED_PRESSURE)) return 0;
+    return (int) Math.ceil(PERCENT * ports.storage().engine().writePressure());
+  }
+
+  /** The signals for the share of background work, as of this second. */
+  BackgroundShare.Signals backgroundSignals(boolean clientsWait) {
+    Map<Long, Double> others = new HashMap<>();
+    probes.answers().forEach((store, answer) -> {
+      int percent = answer.status().pace().pressurePercent();
+      if (percent > 0) others.put(store, percent / PERCENT);
+    });
+    return new BackgroundShare.Signals(clientsWait, pace.lagMillis(), ports.storage().engine().writePressure(), others);
   }
 
   private int ofSlowestLoop(ToIntFunction<LoopSampler> figure) {

@@ -134,7 +134,8 @@ public final class StoreLoop {
     newPeers = new NewPeers(new NewPeers.Environment(loop, transport, groups), host::known, this::createPeer);
     garbage = new GarbagePasses(loop, host);
     merged = new MergedReplicas(loop, host, questions, absorber, destroyer);
-    busyTime = new BusyTime(loop, () -> ports.links().busyNanos(loop), ThrottleFeed.timingsOf(ports, loop));
+    busyTime = new BusyTime(loop, () -> ports.links().busyNanos(loop),
+        new CommitFeed(ports.background().newCommitTimes(), ports.timings().apply(loop)));
     transfers = new PreloadedTransfers(transport, ports.version());
     handle(RequestKind.PRELOAD, new PreloadServer(transport, regions::get));
     handle(RequestKind.SNAPSHOT, snapshots);

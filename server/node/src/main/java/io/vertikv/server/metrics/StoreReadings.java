@@ -18,11 +18,11 @@ import java.util.Optional;
 /**
  * What a store has to tell metrics at one moment; what lies on its loop, as of a second ago.
  *
- * @param transferShare of their configured rates that snapshots and the catching up of other stores may use
+ * @param backgroundShare of its configured rates that background work may use
  */
 public record StoreReadings(OfLoop loop, RegionMeters region, EngineStats engine, LogWriter.Counters log,
     long logQueueBytes,
-    long logLiveBytes, RetentionReadings retention, double transferShare, Durations syncs, long garbageForgotten,
+    long logLiveBytes, RetentionReadings retention, double backgroundShare, Durations syncs, long garbageForgotten,
     MergeCounters merges, RpcCounters wire,
     TransactionCounters transactions, long safePointLagMillis, HistoryDemands.Readings history,
     ClusterVersion version, long id, OfDisk disk,

@@ -35,6 +35,7 @@ import io.vertikv.server.node.Ports;
 import io.vertikv.server.node.ProductVersion;
 import io.vertikv.server.node.Readiness;
 import io.vertikv.server.node.Service;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.group.GroupLimits;
 import io.vertikv.store.group.GroupSnapshots;
 import io.vertikv.store.group.LoopGroups;
@@ -42,7 +43,6 @@ import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.snapshot.SnapshotBudget;
-import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.check.CheckConfig;
@@ -120,14 +120,14 @@ public final class StoreService implements Service {
     this.context = context;
     this.member = member;
     this.disk = disk;
-    TransferThrottle throttle = new TransferThrottle(config.snapshot().slowdownMax());
-    snapshotBudget = new SnapshotBudget(ModuleConfigs.snapshots(config), throttle);
+    BackgroundShare background = new BackgroundShare(config.snapshot().slowdownMax());
+    snapshotBudget = new SnapshotBudget(ModuleConfigs.snapshots(config), background);
     version = disk.clusterVersion(member.startsAlone(), isNew);
     wire = StoreWire.open(context, member, version, random.nextLong());
     loop = wire.home();
     core = new NodeCore(new NodePorts(member, version, disk, wire, this::openSnapshots, SecureRandom::new,
         () -> new SplittableRandom(random.nextLong()), failure -> rolledBack.fail(failure, disk.workers()),
-        at -> regionMeters.computeIfAbsent(at, absent -> new RegionMeters()), throttle, coreConfig(config),
+        at -> regionMeters.computeIfAbsent(at, absent -> new RegionMeters()), background, coreConfig(config),
         CoreProbe.NONE));
     host = core.store().host();
     leases = new StoreLeases(disk, host, config.storage());
@@ -338,7 +338,7 @@ public final class StoreService implements Service {
     return new StoreReadings(gauges.ofLoop(), RegionMeters.sum(regionMeters.values()), disk.engineStats(),
         disk.writer().counters(),
         disk.writer().queueBytes(), disk.logBytes(),
-        disk.retention(core.catchUp()), core.store().ports().throttle().share(), disk.syncs(),
+        disk.retention(core.catchUp()), core.store().ports().background().current(), disk.syncs(),
         gauges.forgottenVersions(), host.mergeCounters(),
         wire.counters(),
         core.routing().counters(), host.holds().lagMillis(loop.wallMillis()), core.history().readings(),

@@ -50,9 +50,9 @@ public final class BackupWriter {
   private final Set<String> leftOut = new HashSet<>();
 
   /** All data passes through this process. */
-  public BackupWriter(RespLink.Opener cluster, BackupStorage storage, int threads, ReadThrottle throttle,
+  public BackupWriter(RespLink.Opener cluster, BackupStorage storage, int threads, CopyPace pace,
       Report report) {
-    this(cluster, storage, new LocalBackupWork(cluster, storage, threads, throttle, report), report);
+    this(cluster, storage, new LocalBackupWork(cluster, storage, threads, pace, report), report);
   }
 
   public BackupWriter(RespLink.Opener cluster, BackupStorage storage, BackupWork work, Report report) {

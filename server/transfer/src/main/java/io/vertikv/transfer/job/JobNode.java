@@ -1,6 +1,7 @@
 package io.vertikv.transfer.job;
 
 import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.FolderOrigin;
 import io.vertikv.transfer.copy.CopyRuntime;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * @param gateway the node holds no data, so it neither coordinates nor works
  */
 public record JobNode(long store, RespLink.Opener cluster, JobStorages storages, PasswordCipher cipher, boolean gateway,
-    int processors, long heapBytes, FolderOrigin folder) {
+    int processors, long heapBytes, FolderOrigin folder, BackgroundShare background) {
   /** A unit holds a file both compressed and plain, and in a restore also the buffers of its loader. */
   private static final long HEAP_BYTES_PER_UNIT = 512L << 20;
   private static final Logger LOG = LoggerFactory.getLogger(JobNode.class);

@@ -1,5 +1,7 @@
 package io.vertikv.transfer.job;
 
+import io.vertikv.store.background.BackgroundRate;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyRuntime;
@@ -7,9 +9,10 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 
 /**
- * Keeps all threads of a job at one node within the job's share of that node, and holds them while the job is paused.
+ * Keeps all threads of a job at one node within the job's limits and the node's {@link BackgroundShare}, and holds them while the job is paused.
  *
  * <p>The time between two pages counts as processor time, apart from the waits for the storage. That includes the work of the node's
  * other threads on the page, and it grows on a busy machine, where the job then reads more slowly. Any thread.
@@ -21,24 +24,19 @@ final class JobPace {
 
   private final CopyRuntime runtime;
   private final BooleanSupplier paused;
-  private final double nanosPerByte;
-  private final double cores;
-  /** When the work that was done so far has had its time. */
-  private long dueNanos;
+  private final BackgroundRate byteRate;
+  private final BackgroundRate workRate;
 
-  JobPace(JobNode node, JobOrder.NodeShare share, BooleanSupplier paused) {
+  JobPace(JobNode node, JobOrder order, BooleanSupplier paused) {
     this.paused = paused;
     runtime = node.runtime();
-    nanosPerByte = share.bytesPerSecond() == 0 ? 0 : 1e9 / share.bytesPerSecond();
-    cores = node.cores(share);
-    dueNanos = runtime.nanoTime();
-  }
-
-  /** Returns how long the caller must wait. */
-  private synchronized long reserve(long bytes, long busyNanos, long nowNanos) {
-    if (dueNanos - (nowNanos - busyNanos) < 0) dueNanos = nowNanos - busyNanos;
-    dueNanos += (long) Math.max(bytes * nanosPerByte, busyNanos / cores);
-    return dueNanos - nowNanos;
+    BackgroundShare background = node.background();
+    DoubleSupplier share = order.goal() instanceof JobOrder.RestoreTo ? background::ofSlowestEngine : background::claim;
+    byteRate = new BackgroundRate(order.share().bytesPerSecond(), share);
+    // The lower limit holds, not their product: a busy machine already lengthens the times that count against cpu-percent.
+    int lanes = node.lanes(order.share());
+    double coresPerLane = node.cores(order.share()) / lanes;
+    workRate = new BackgroundRate(lanes * BackgroundRate.ONE_THREAD, () -> Math.min(coresPerLane, share.getAsDouble()));
   }
 
   ThreadPace forThread() { return new ThreadPace(); }
@@ -61,7 +59,9 @@ final class JobPace {
       passed.addAndGet(bytes);
       long nowNanos = runtime.nanoTime();
       long busyNanos = Math.clamp(nowNanos - busySinceNanos, 0, BUSY_NANOS_MAX);
-      long waitMillis = TimeUnit.NANOSECONDS.toMillis(reserve(bytes, busyNanos, nowNanos));
+      long beganNanos = nowNanos - busyNanos;
+      long waitMillis = Math.max(byteRate.restMillis(bytes, beganNanos, nowNanos),
+          workRate.restMillis(busyNanos, beganNanos, nowNanos));
       if (waitMillis > 0) runtime.pause(waitMillis);
       while (paused.getAsBoolean()) runtime.pause(PAUSED_LOOK_MILLIS);
       busySinceNanos = runtime.nanoTime();

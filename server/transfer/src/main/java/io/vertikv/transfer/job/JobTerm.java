@@ -65,7 +65,7 @@ final class JobTerm implements Closeable {
 
   /** For what the coordinator reads itself. */
   CopyPace newPace() {
-    return new JobPace(node, job.order().share(), records::isPaused).forThread();
+    return new JobPace(node, job.order(), records::isPaused).forThread();
   }
 
   BackupStorage storage() throws IOException {

@@ -155,7 +155,7 @@ final class JobWorker {
 
   private Running begin(Job claimed, WorkRequest request) {
     token = request.token();
-    if (job == null) job = new WorkerJob(node, claimed, new JobPace(node, claimed.order().share(), records::isPaused));
+    if (job == null) job = new WorkerJob(node, claimed, new JobPace(node, claimed.order(), records::isPaused));
     Running running = new Running(request);
     lanes.put(request.lane(), running);
     return running;

@@ -46,7 +46,7 @@ public final class RocksEngine implements Engine {
   private final RocksHealth health;
   private final RocksOptions options;
   /** {@link #discard} replaces it, so it may be read only inside the gate. */
-  private RocksDatabase open;
+  private volatile RocksDatabase open;
   private volatile boolean compactionsEnded;
   private final Gate gate = new Gate("engine");
   private final AtomicBoolean freed = new AtomicBoolean();
@@ -149,6 +149,9 @@ public final class RocksEngine implements Engine {
 
   @Override
   public long writeBytesPerSecond() { return query("pace", () -> open.pacer.bytesPerSecond()); }
+
+  @Override
+  public double writePressure() { return open.pacer.pressure(); }
 
   @Override
   public void flush() {

@@ -1,7 +1,7 @@
 package io.vertikv.store.group.catchup;
 
-import io.vertikv.store.snapshot.ByteRate;
-import io.vertikv.store.snapshot.TransferThrottle;
+import io.vertikv.store.background.BackgroundRate;
+import io.vertikv.store.background.BackgroundShare;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,23 +13,23 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class CatchUpBudget {
   private final long bytesPerSecond;
   private final long loopWindowBytes;
-  private final TransferThrottle throttle;
-  private final Map<Long, ByteRate> rates = new ConcurrentHashMap<>();
+  private final BackgroundShare background;
+  private final Map<Long, BackgroundRate> rates = new ConcurrentHashMap<>();
   private volatile Set<Long> otherSenders = Set.of();
 
   /**
    * @param bytesPerSecond  to one store, from all others; 0: no limit
    * @param loopWindowBytes sent to one store and not yet accepted, from one loop of each other store together
    */
-  public CatchUpBudget(long bytesPerSecond, long loopWindowBytes, TransferThrottle throttle) {
-    this.throttle = throttle;
+  public CatchUpBudget(long bytesPerSecond, long loopWindowBytes, BackgroundShare background) {
+    this.background = background;
     this.bytesPerSecond = bytesPerSecond;
     this.loopWindowBytes = loopWindowBytes;
   }
 
   /** A budget whose rate never falls. */
   public CatchUpBudget(long bytesPerSecond, long loopWindowBytes) {
-    this(bytesPerSecond, loopWindowBytes, new TransferThrottle(1));
+    this(bytesPerSecond, loopWindowBytes, new BackgroundShare(1));
   }
 
   /** @param stores the other stores that lead regions */
@@ -41,9 +41,9 @@ public final class CatchUpBudget {
 
   /** Takes the bytes, and returns for how long nothing more should be sent. */
   long takeNanos(long receiver, long bytes, long nowNanos) {
-    ByteRate rate = rates.computeIfAbsent(receiver, _ -> new ByteRate(bytesPerSecond, throttle));
-    rate.takeNanos(bytes * senders(receiver), nowNanos);
-    return rate.takeNanos(0, nowNanos);
+    BackgroundRate rate = rates.computeIfAbsent(receiver,
+        _ -> new BackgroundRate(bytesPerSecond, () -> background.claimFor(receiver)));
+    return rate.restNanos(bytes * senders(receiver), nowNanos, nowNanos);
   }
 
   private int senders(long receiver) {

@@ -2,6 +2,7 @@ package io.vertikv.store.rpc.link;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.loop.Backoff;
@@ -12,9 +13,9 @@ import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.RpcCounters;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.StoreIdentity;
+import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.ReplyTarget;
 import io.vertikv.store.rpc.Transport.RequestFailure;
-import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.codec.FrameKind;
 import io.vertikv.store.rpc.codec.HandshakeCodec;
 import io.vertikv.store.rpc.codec.Hello;
@@ -42,6 +43,8 @@ import org.slf4j.LoggerFactory;
  */
 final class OutgoingLink {
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingLink.class);
+  /** Raft messages other than appends may exceed the limit of the queue by one such part of it. */
+  private static final int RESERVE_PART = 8;
 
   private enum State {
     WAITING, DIALING, GREETING, OPEN, STOPPED
@@ -140,7 +143,7 @@ final class OutgoingLink {
           message.group(), config.limits().frameBytesMax(), store);
       return false;
     }
-    if (!attempt.admits(bytes)) return false;
+    if (!attempt.admits(bytes) && !attempt.takeReserve(message, bytes)) return false;
     attempt.writer.raft(message, bytes);
     return true;
   }
@@ -227,6 +230,8 @@ final class OutgoingLink {
     private Hello hello;
     private Welcome welcome;
     private Peer peer;
+    /** Since the queue last had room. */
+    private long reserveBytesTaken;
     private boolean wroteSinceBeat;
     private boolean settled;
     private boolean ending;
@@ -356,7 +361,17 @@ final class OutgoingLink {
 
     boolean admits(int bytes) {
       if (!hasRoomFor(bytes) && transport.isFlushDeferred()) flush();
-      return hasRoomFor(bytes);
+      boolean hasRoom = hasRoomFor(bytes);
+      if (hasRoom) reserveBytesTaken = 0;
+      return hasRoom;
+    }
+
+    /** Clients' entries and requests may keep the queue full, and must not cost a leader its heartbeats or a candidate its votes. */
+    boolean takeReserve(GroupMessage message, int bytes) {
+      boolean fits = reserveBytesTaken + bytes <= config.limits().queueBytesMax() / RESERVE_PART;
+      if (!fits || message.message() instanceof AppendRequest) return false;
+      reserveBytesTaken += bytes;
+      return true;
     }
 
     private boolean hasRoomFor(int bytes) {

@@ -305,13 +305,31 @@ class LinkTest {
     transport().send(2, append(0, 100_000));
     assertEquals(0, one.exchange.counters().messagesDropped.sum());
     transport().flush();
-    transport().send(2, wakeUp(0));
+    transport().send(2, append(0, 1));
     assertEquals(1, one.exchange.counters().messagesDropped.sum());
     Outcome outcome = ask("b", 100);
     time.run(1);
     assertEquals(List.of("NOT_SENT"), outcome.ends);
     transport().send(2, append(0, 2 << 20));
     assertEquals(2, one.exchange.counters().messagesDropped.sum(), "longer than any frame");
+  }
+
+  @Test
+  void aQueueThatEntriesKeepFullHasABoundedReserveForTheOtherMessages() {
+    one.connectTo(two);
+    for (int round = 0; round < 3; round++) {
+      long droppedBefore = one.exchange.counters().messagesDropped.sum();
+      net.last().stuck = true;
+      transport().send(2, append(0, 100_000));
+      transport().flush();
+      for (int i = 0; i < 10; i++) transport().send(2, wakeUp(0));
+      assertEquals(droppedBefore, one.exchange.counters().messagesDropped.sum());
+      for (int i = 0; i < 1_000; i++) transport().send(2, wakeUp(0));
+      assertTrue(one.exchange.counters().messagesDropped.sum() > droppedBefore + 900);
+      net.last().unstick();
+      transport().flush();
+      time.run(20);
+    }
   }
 
   @Test

@@ -14,11 +14,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.raft.message.AppendAccepted;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
-import io.vertikv.store.group.GroupMembers.Progress;
 import io.vertikv.store.group.GroupMembers;
+import io.vertikv.store.group.GroupMembers.Progress;
 import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
@@ -655,7 +656,7 @@ class ReplicatedJointCommitTest {
     for (TestReplica each : cluster.replicas.all()) {
       ConsistencyChecks.Environment place = new ConsistencyChecks.Environment(each.store, loop, new CheckWire(checks),
           each.engine, loop::execute, each.host, CheckConfig.of(0, 1L << 30), _ -> each == home, () -> false,
-          cluster.replicas.version);
+          cluster.replicas.version, new BackgroundShare(1));
       checks.add(new ConsistencyChecks(place, new SafeQuarantine((_, _) -> false), new StoreConditions()));
     }
     startSeries();

@@ -9,8 +9,8 @@ import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.HistoryChoice;
-import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -99,7 +99,7 @@ final class CheckedBackups {
     if (process != null) process.kill();
     process = new SimProcess(world, random.nextLong());
     RespLink.Opener cluster = process.to(source).allowingOom();
-    BackupWriter writer = new BackupWriter(cluster, storage, 1 + random.nextInt(THREADS_MAX), new ReadThrottle(0),
+    BackupWriter writer = new BackupWriter(cluster, storage, 1 + random.nextInt(THREADS_MAX), CopyPace.UNLIMITED,
         report);
     chain = new BackupChain(writer, storage, new ClusterLink(cluster), KEPT, report);
   }

@@ -6,9 +6,9 @@ import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupPrune;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.HistoryChoice;
 import io.vertikv.transfer.backup.OwnBackups;
-import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.job.JobClient;
@@ -159,7 +159,7 @@ final class SharedStorage {
   private void backUp(Site site, boolean full) throws IOException {
     try (ClusterLink link = link(site)) {
       BackupChain chain = new BackupChain(
-          new BackupWriter(tool.to(site).allowingOom(), backups.storage(), 1, new ReadThrottle(0), report),
+          new BackupWriter(tool.to(site).allowingOom(), backups.storage(), 1, CopyPace.UNLIMITED, report),
           backups.storage(), link, Duration.ofDays(1), report);
       if (full) chain.full();
       else chain.increment();

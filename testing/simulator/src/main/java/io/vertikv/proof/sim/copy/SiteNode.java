@@ -79,7 +79,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
     jobService = new JobService(new JobNode(store.id(), process.inside(this),
         (target, _, _) -> world.storage(target.location(), store.id()), PasswordCipher.withoutSecret(), false,
         PROCESSORS,
-        HEAP_BYTES, site.folderOf(store.id())), watch.primaryAccess());
+        HEAP_BYTES, site.folderOf(store.id()), core.store().ports().background()), watch.primaryAccess());
     jobs = new JobsFeature(jobService);
   }
 

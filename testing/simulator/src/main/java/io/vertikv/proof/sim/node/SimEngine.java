@@ -183,6 +183,11 @@ public final class SimEngine implements Engine {
   }
 
   @Override
+  public double writePressure() {
+    return pacedRate == 0 || swarm.isHealed() ? 0 : (double) PACED_BYTES_PER_SECOND_MIN / pacedRate;
+  }
+
+  @Override
   public void flush() {
     if (!skipsFlush) engine.flush();
     skipsFlush = false;

@@ -23,6 +23,7 @@ import io.vertikv.server.core.StoreGroups;
 import io.vertikv.server.core.StoreHealth;
 import io.vertikv.server.core.StoreLinks;
 import io.vertikv.server.core.StoreMembership;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.engine.TableIngestion;
 import io.vertikv.store.health.ClusterClock;
 import io.vertikv.store.loop.Loop;
@@ -36,7 +37,6 @@ import io.vertikv.store.rpc.TimestampLink;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.codec.MessageCodec;
 import io.vertikv.store.rpc.link.PeerAuthentication;
-import io.vertikv.store.snapshot.TransferThrottle;
 import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.coordinate.TransactionCounters;
@@ -124,7 +124,7 @@ public final class SimStore {
     probe = new SimProbe(this, cluster);
     core = new NodeCore(new NodePorts(membership(), cluster.programs().version(id()), storage, new Links(),
         transfers, node::frontRandom, () -> random, SimStore::stop,
-        at -> RegionTimings.NONE, new TransferThrottle(slowdownMax()), config(), probe));
+        at -> RegionTimings.NONE, new BackgroundShare(slowdownMax()), config(), probe));
     placement = core.placement() == null ? null : new SimPlacement(this, cluster, core);
     core.loops().all().forEach(each -> each.observeWith(cluster.costs()));
     if (front != null) front.open(core, probe.waits());

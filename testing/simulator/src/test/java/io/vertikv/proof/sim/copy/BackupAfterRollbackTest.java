@@ -17,7 +17,7 @@ import io.vertikv.proof.sim.profile.Swarm;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupWriter;
-import io.vertikv.transfer.backup.ReadThrottle;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
@@ -108,7 +108,7 @@ class BackupAfterRollbackTest {
   private static BackupChain chain(MemoryBackups storage, RespLink.Opener cluster, RespLink.Opener ofSnapshot) {
     PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
     Report report = new Report(nowhere, nowhere);
-    return new BackupChain(new BackupWriter(ofSnapshot, storage, 1, new ReadThrottle(0), report), storage,
+    return new BackupChain(new BackupWriter(ofSnapshot, storage, 1, CopyPace.UNLIMITED, report), storage,
         new ClusterLink(cluster), Duration.ofDays(1), report);
   }
 

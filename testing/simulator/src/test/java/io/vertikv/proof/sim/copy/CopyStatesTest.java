@@ -22,7 +22,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupWriter;
-import io.vertikv.transfer.backup.ReadThrottle;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.copy.BackupMarks;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -77,7 +77,7 @@ class CopyStatesTest {
 
   private void backUp(Site site) throws IOException {
     RespLink.Opener cluster = tool.to(site);
-    new BackupChain(new BackupWriter(cluster, storage, 1, new ReadThrottle(0), report), storage, link(site),
+    new BackupChain(new BackupWriter(cluster, storage, 1, CopyPace.UNLIMITED, report), storage, link(site),
         Duration.ofDays(1), report).increment();
   }
 

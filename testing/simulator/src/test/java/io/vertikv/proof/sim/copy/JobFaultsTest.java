@@ -27,7 +27,7 @@ import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
-import io.vertikv.transfer.backup.ReadThrottle;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.backup.StorageOutage;
@@ -156,7 +156,7 @@ class JobFaultsTest {
   /** A full backup with a file for each region, and changes that must not be repeated twice. */
   private void backUpChain() throws IOException {
     fill();
-    BackupChain chain = new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report),
+    BackupChain chain = new BackupChain(new BackupWriter(tool.to(site), storage, 1, CopyPace.UNLIMITED, report),
         storage,
         link, Duration.ofDays(1), report);
     chain.increment();

@@ -21,8 +21,8 @@ import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.OtherRestores;
-import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
@@ -100,7 +100,7 @@ class RestoreBesideOthersTest {
   void backUpAndEmpty() throws IOException {
     new CopiedBank(world, new Histories()).read(site);
     client.call("SET", "n", 41);
-    new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage, client,
+    new BackupChain(new BackupWriter(tool.to(site), storage, 1, CopyPace.UNLIMITED, report), storage, client,
         Duration.ofDays(1), report).full();
     client.call("FLUSHALL");
   }
@@ -242,7 +242,7 @@ class RestoreBesideOthersTest {
   private void backUpWithFunction() throws IOException {
     loadFunction(1);
     client.call("SET", "n", 41);
-    new BackupChain(new BackupWriter(tool.to(site), storage, 1, new ReadThrottle(0), report), storage, client,
+    new BackupChain(new BackupWriter(tool.to(site), storage, 1, CopyPace.UNLIMITED, report), storage, client,
         Duration.ofDays(1), report).full();
   }
 

@@ -19,9 +19,9 @@ import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.BackupWriter;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.HistoryChoice;
 import io.vertikv.transfer.backup.OwnBackups;
-import io.vertikv.transfer.backup.ReadThrottle;
 import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.BackupMarks;
@@ -204,7 +204,7 @@ class ScheduledBackupsTest {
   }
 
   private BackupChain command(RespLink.Opener cluster) {
-    return new BackupChain(new BackupWriter(cluster, storage, 1, new ReadThrottle(0), report), storage,
+    return new BackupChain(new BackupWriter(cluster, storage, 1, CopyPace.UNLIMITED, report), storage,
         new ClusterLink(cluster), Duration.ofDays(1), report);
   }
 

@@ -1,7 +1,5 @@
 package io.vertikv.txn.region.check;
 
-import java.util.concurrent.TimeUnit;
-
 /** How fast a store reads for checks: at the configured rate, or so that each pass takes half of its period. Used only on the home loop. */
 final class CheckRate {
   private static final long BYTES_PER_SECOND_MIN = 16 << 20;
@@ -46,10 +44,5 @@ final class CheckRate {
 
   private static long needed(double bytes, long periodMillis) {
     return periodMillis == 0 ? 0 : (long) (HEADROOM * bytes * MILLIS_PER_SECOND / periodMillis);
-  }
-
-  /** The pause after a read of so many bytes that took so long. */
-  static long pauseMillis(long bytes, long readNanos, long bytesPerSecond) {
-    return Math.max(0, bytes * MILLIS_PER_SECOND / bytesPerSecond - TimeUnit.NANOSECONDS.toMillis(readNanos));
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.check;
 
+import io.vertikv.store.background.BackgroundRate;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.region.Region;
 import io.vertikv.txn.region.apply.CheckEntry;
@@ -11,7 +12,7 @@ import java.util.function.Predicate;
 
 /**
  * The snapshots that a store's replicas have taken at a {@link CheckEntry}. One is read only after the leader has asked
- * for its checksum, so an entry that is replayed costs nothing. They are read one at a time, at the {@link CheckRate}.
+ * for its checksum, so an entry that is replayed costs nothing. They are read one at a time, at a share of the {@link CheckRate}.
  * Used only on the home loop, except {@link #take}.
  */
 final class CheckSnapshots {
@@ -22,6 +23,7 @@ final class CheckSnapshots {
   private static final int SLICES_PER_SECOND = 4;
   private final ConsistencyChecks.Environment place;
   private final CheckRate rate;
+  private final BackgroundRate pace;
   private final LongConsumer wasRead;
   /** In the order in which they were taken. */
   private final List<Held> held = new ArrayList<>();
@@ -51,6 +53,7 @@ final class CheckSnapshots {
   /** @param wasRead is told the region whenever a replica has been read */
   CheckSnapshots(ConsistencyChecks.Environment place, CheckRate rate, LongConsumer wasRead) {
     this.rate = rate;
+    pace = new BackgroundRate(rate::ofComparisons, place.background()::current);
     this.place = place;
     this.wasRead = wasRead;
   }
@@ -107,11 +110,10 @@ final class CheckSnapshots {
     if (of.answer.isFinal()) wasRead.accept(of.replica.id());
     of.checksum.inform(rate);
     pausing = true;
-    place.home().schedule(CheckRate.pauseMillis(bytes, place.home().nanoTime() - beganNanos, rate.ofComparisons()),
-        () -> {
-          pausing = false;
-          readNext();
-        });
+    place.home().schedule(pace.restMillis(bytes, beganNanos, place.home().nanoTime()), () -> {
+      pausing = false;
+      readNext();
+    });
   }
 
   void everySecond() {

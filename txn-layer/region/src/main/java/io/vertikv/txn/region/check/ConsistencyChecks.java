@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.check;
 
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.health.StoreCondition;
@@ -49,7 +50,7 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
    */
   public record Environment(long store, Loop home, Transport transport, Engine engine, Executor workers,
       RegionHost host, CheckConfig config, LongPredicate leads,
-      BooleanSupplier engineWanted, ClusterVersion version) {}
+      BooleanSupplier engineWanted, ClusterVersion version, BackgroundShare background) {}
 
   /** @param then null: the schedule has chosen the region */
   private record Job(long region, Consumer<CheckResult> then) {}

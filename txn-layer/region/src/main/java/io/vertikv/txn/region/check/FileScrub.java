@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.check;
 
+import io.vertikv.store.background.BackgroundRate;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
@@ -71,7 +72,7 @@ final class FileScrub {
 
   private final ConsistencyChecks.Environment place;
   private final CheckRecords records;
-  private final CheckRate rate;
+  private final BackgroundRate pace;
   private final BiPredicate<RegionHost.Hosted, String> quarantine;
   private final Runnable faultsChanged;
   /** The rest of the pass. */
@@ -102,7 +103,7 @@ final class FileScrub {
   FileScrub(ConsistencyChecks.Environment place, CheckRate rate, BiPredicate<RegionHost.Hosted, String> quarantine,
       Runnable faultsChanged) {
     this.place = place;
-    this.rate = rate;
+    pace = new BackgroundRate(() -> rate.ofScrub(passBytes), place.background()::current);
     this.quarantine = quarantine;
     this.faultsChanged = faultsChanged;
     records = new CheckRecords(place.engine(), place.workers());
@@ -208,8 +209,7 @@ final class FileScrub {
     place.workers().execute(() -> {
       Reading reading = read(step);
       place.home().execute(() -> {
-        pauseMillis = CheckRate.pauseMillis(reading.bytes, place.home().nanoTime() - beganNanos,
-            rate.ofScrub(passBytes));
+        pauseMillis = pace.restMillis(reading.bytes, beganNanos, place.home().nanoTime());
         reading.then.run();
       });
     });

@@ -147,10 +147,10 @@ class CheckScheduleTest {
     CheckRate auto = new CheckRate(CheckConfig.of(DAY, 0));
     assertEquals(16 << 20, auto.ofComparisons());
     auto.storeHas(terabytes);
-    assertEquals(DAY / 2, CheckRate.pauseMillis(terabytes, 0, auto.ofComparisons()), 10.0);
-    assertEquals(7 * DAY / 2, CheckRate.pauseMillis(terabytes, 0, auto.ofScrub(terabytes)), 100.0);
+    assertEquals(DAY / 2, 1e3 * terabytes / auto.ofComparisons(), 10.0);
+    assertEquals(7 * DAY / 2, 1e3 * terabytes / auto.ofScrub(terabytes), 100.0);
     auto.replicaRead(100L << 30, 300L << 30);
-    assertEquals(DAY / 2, CheckRate.pauseMillis(3 * terabytes, 0, auto.ofComparisons()), DAY / 200.0, "compressed");
+    assertEquals(DAY / 2, 3e3 * terabytes / auto.ofComparisons(), DAY / 200.0, "compressed");
     CheckRate configured = new CheckRate(CheckConfig.of(DAY, 1 << 20));
     configured.storeHas(terabytes);
     assertEquals(1 << 20, configured.ofComparisons() + configured.ofScrub(terabytes));

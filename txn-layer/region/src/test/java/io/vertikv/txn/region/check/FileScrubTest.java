@@ -3,6 +3,7 @@ package io.vertikv.txn.region.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
@@ -36,6 +37,7 @@ class FileScrubTest {
   /** The scrub gets an eighth, and so takes about an hour for a blob file. */
   private static final CheckConfig CONFIG = CheckConfig.of(DAY, 8 * 32);
 
+  private final BackgroundShare background = new BackgroundShare(BackgroundShare.SLOWDOWN_MAX);
   private final CountedReads reads = new CountedReads();
   private final List<String> quarantined = new ArrayList<>();
   private Path folder;
@@ -60,7 +62,7 @@ class FileScrubTest {
   private void restart() {
     if (scrub != null) scrub.stop();
     scrub = new FileScrub(new ConsistencyChecks.Environment(1, loop, null, reads.of(engine), Runnable::run,
-        replicas.replica(1).host, CONFIG, _ -> true, () -> false, ClusterVersion.newest()), new CheckRate(CONFIG),
+        replicas.replica(1).host, CONFIG, _ -> true, () -> false, ClusterVersion.newest(), background), new CheckRate(CONFIG),
         (_, reason) -> !isNeeded && quarantined.add(reason), () -> {});
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
@@ -72,7 +73,7 @@ class WrittenKeysCheckTest {
     for (TestReplica each : replicas.all())
       checks.add(new ConsistencyChecks(new ConsistencyChecks.Environment(each.store, replicas.loop, new Wire(),
           reads.of(each.engine), replicas.loop::execute, each.host, CheckConfig.of(DAY, 1L << 30), _ -> each.serves(),
-          () -> false, version), new SafeQuarantine((_, _) -> false), new StoreConditions()));
+          () -> false, version, new BackgroundShare(1)), new SafeQuarantine((_, _) -> false), new StoreConditions()));
     leader = replicas.leader();
     write(tx -> {
       for (int i = 0; i < rows; i++) {
