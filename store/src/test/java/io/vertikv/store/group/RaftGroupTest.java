@@ -31,6 +31,7 @@ import io.vertikv.raft.ready.DropReason;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.raft.ready.SnapshotNeed;
 import io.vertikv.raft.ready.SoftState;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
@@ -53,6 +54,7 @@ import io.vertikv.store.rpc.Transport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -512,6 +514,15 @@ class RaftGroupTest {
     long millis = catchUp(0);
     assertTrue(millis >= 9_500 && millis <= 10_500, "100,000 bytes took " + millis + " ms");
     assertEquals(List.of(), group.laggards());
+  }
+
+  @Test
+  void aReturningPeerWhoseEngineIsUnderPressureGetsAnEighthOfTheRate() {
+    BackgroundShare background = new BackgroundShare(BackgroundShare.SLOWDOWN_MAX);
+    background.secondPassed(new BackgroundShare.Signals(false, 0, 0, Map.of(13L, 1.0)));
+    returnAfter(1_000, new CatchUpBudget(80_000, 4_000, background));
+    long millis = catchUp(0);
+    assertTrue(millis >= 9_500 && millis <= 10_500, "100,000 bytes took " + millis + " ms");
   }
 
   @Test

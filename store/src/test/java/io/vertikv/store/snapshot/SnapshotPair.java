@@ -1,5 +1,6 @@
 package io.vertikv.store.snapshot;
 
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
@@ -23,6 +24,8 @@ final class SnapshotPair implements SnapshotHost, Transport {
   final SnapshotReceiver receiver;
   final List<SnapshotArrival> arrivals = new ArrayList<>();
   final List<SendOutcome> outcomes = new ArrayList<>();
+  /** Of the receiver. */
+  final BackgroundShare background = new BackgroundShare(BackgroundShare.SLOWDOWN_MAX);
   private final Engine to;
   Wire wire = new Wire() {};
   String refusal;
@@ -54,7 +57,7 @@ final class SnapshotPair implements SnapshotHost, Transport {
         new SnapshotBudget(config));
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(loop, workers, to, new SnapshotStore(toDisk), this),
-        new SnapshotBudget(receiving));
+        new SnapshotBudget(receiving, background));
   }
 
   static SnapshotConfig small() {

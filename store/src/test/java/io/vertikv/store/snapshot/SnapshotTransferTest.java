@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.snapshot.MemorySnapshots;
 import io.vertikv.proof.doubles.snapshot.PowerSwitch;
+import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
@@ -21,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two stores in the heap, one loop, a wire that does what the test wants. */
@@ -371,16 +373,18 @@ class SnapshotTransferTest {
     assertInstanceOf(SendOutcome.Cancelled.class, pair.outcomes.getFirst());
   }
 
-  @Test
-  void theRateIsKept() {
+  @ParameterizedTest
+  @CsvSource({"0, 200", "1, 25"})
+  void theRateIsKeptOrItsFloorWhileTheReceiversEngineIsUnderPressure(double pressure, int bytesPerSecond) {
     SnapshotConfig fast = SnapshotPair.small();
     SnapshotPair pair = pair(new SnapshotConfig(fast.tableBytesMax(), fast.sliceBytes(), fast.chunkBytes(), 0, 200,
-        1, 1, 50, 10, 100_000, 200_000, 0));
+        1, 1, 10_000, 10, 100_000, 200_000, 0));
+    pair.background.secondPassed(new BackgroundShare.Signals(false, 0, pressure, Map.of()));
     long start = pair.loop.nanoTime();
     pair.sendWell();
     long seconds = (pair.loop.nanoTime() - start) / 1_000_000_000;
-    long expected = pair.arrivals.getFirst().manifest().bytes() / 200;
-    assertTrue(expected > 10 && Math.abs(seconds - expected) <= 1, seconds + " s instead of " + expected);
+    long expected = pair.arrivals.getFirst().manifest().bytes() / bytesPerSecond;
+    assertTrue(expected > 10 && Math.abs(seconds - expected) <= 200 / bytesPerSecond, seconds + " s instead of " + expected);
   }
 
   @Test

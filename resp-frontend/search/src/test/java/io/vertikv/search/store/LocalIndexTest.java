@@ -1,6 +1,7 @@
 package io.vertikv.search.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
@@ -29,18 +30,25 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.mvcc.CommitRecord;
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Naive indexes beside an engine in memory. Tasks run and time passes when the test says so. */
 class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   private static final int TASKS_MAX = 100;
+  private static final int DOCUMENTS = 4096;
+
+  private record Timer(long delayMillis, Runnable task) {}
 
   private final MemoryEngine engine = new MemoryEngine();
   private final NaiveStorage files = new NaiveStorage();
@@ -53,7 +61,10 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
       new DocumentMemory(this), new Verifications(queries::add), new EngineFlushes(engine::flush));
   private final List<String> answers = new ArrayList<>();
   private final LocalIndex index = start(1);
+  private final Queue<Timer> timers = new ArrayDeque<>();
   private long seconds;
+  /** Beyond the seconds. Each document takes one. */
+  private long millis;
   private boolean isDamaged;
   private int openings;
   private long takenBytes;
@@ -64,7 +75,12 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   public SearchIndex open(IndexSpec definition) {
     openings++;
     if (isDamaged) throw new DamagedIndex("a checksum differs", null);
-    return files.open(definition);
+    SearchIndex opened = files.open(definition);
+    return (SearchIndex) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{SearchIndex.class},
+        (_, method, arguments) -> {
+          if (method.getName().equals("update")) millis++;
+          return method.invoke(opened, arguments);
+        });
   }
 
   @Override
@@ -90,10 +106,13 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   public void execute(Runnable task) { task.run(); }
 
   @Override
-  public Cancellable schedule(long delayMillis, Runnable task) { throw new UnsupportedOperationException(); }
+  public Cancellable schedule(long delayMillis, Runnable task) {
+    timers.add(new Timer(delayMillis, task));
+    return () -> {};
+  }
 
   @Override
-  public long nanoTime() { return TimeUnit.SECONDS.toNanos(seconds); }
+  public long nanoTime() { return TimeUnit.SECONDS.toNanos(seconds) + TimeUnit.MILLISECONDS.toNanos(millis); }
 
   @Override
   public long wallMillis() { return TimeUnit.SECONDS.toMillis(seconds); }
@@ -125,8 +144,10 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
   }
 
   /** The query waits for two seconds. */
-  private void ask(Consumer<SearchView> reading) {
-    long deadlineNanos = nanoTime() + TimeUnit.SECONDS.toNanos(2);
+  private void ask(Consumer<SearchView> reading) { ask(reading, 2); }
+
+  private void ask(Consumer<SearchView> reading, int waitSeconds) {
+    long deadlineNanos = nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
     index.submit(new StoreQuery() {
       @Override
       public List<KeyRange> ranges() { return index.keys().ranges(); }
@@ -206,17 +227,65 @@ class LocalIndexTest implements IndexStorage, SearchMemory, Loop {
     assertEquals(1, queries.size());
   }
 
-  private void writeLargeDocument() {
+  private void crowdComes() {
+    for (int second = 0; second < 10; second++)
+      background.secondPassed(new BackgroundShare.Signals(true, 0, 0, Map.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false, 1", "true, false, 8", "true, true, 1"})
+  void aBuildRestsOnlyBesideACrowdAndUnlessAQueryWaitsForIt(boolean crowd, boolean query, int millisPerDocument) {
+    write(DOCUMENTS, "x");
+    if (crowd) crowdComes();
+    if (query) ask(_ -> {}, 60);
+    runAll(indexers);
+    while (!timers.isEmpty()) {
+      millis += timers.element().delayMillis();
+      timers.remove().task().run();
+      runAll(indexers);
+    }
+    assertFalse(index.builds());
+    assertEquals(millisPerDocument * DOCUMENTS, millis, 100.0);
+  }
+
+  @Test
+  void aBuildGetsAnEighthOfTheTimeWhileWritersKeepTheIndexBusy() {
+    List<byte[]> headers = write(DOCUMENTS, "x");
+    crowdComes();
+    indexers.remove().run();
+    while (index.builds()) {
+      assertTrue(millis < 12 * DOCUMENTS, "the build has had too little time");
+      EngineBatch batch = new EngineBatch();
+      index.lists().add(headers, List.of(), batch);
+      engine.write(batch);
+      batch.clear();
+      // A round for so many keys takes longer than the build's rest.
+      if (!timers.isEmpty()) timers.remove().task().run();
+      indexers.remove().run();
+    }
+  }
+
+  private void writeLargeDocument() { write(1, "x,".repeat(100_000)); }
+
+  /** Returns the headers. */
+  private List<byte[]> write(int documents, String text) {
     MemoryTx tx = new MemoryTx();
-    Args args = DividedIndex.args("HSET k t " + "x,".repeat(100_000));
-    DataTable.COMMANDS.find(args).handler().run(tx, args);
+    for (int i = 0; i < documents; i++) {
+      Args args = DividedIndex.args("HSET k" + i + " t " + text);
+      DataTable.COMMANDS.find(args).handler().run(tx, args);
+    }
+    List<byte[]> headers = new ArrayList<>();
     EngineBatch batch = new EngineBatch();
     ByteWriter head = new ByteWriter();
     CommitRecord.head(1, head);
     try (Cursor rows = tx.scan(RedisKeys.database(0), Direction.FORWARD)) {
-      while (rows.next()) batch.put(Family.WRITE, rows.key(), head.followedBy(rows.value()));
+      while (rows.next()) {
+        batch.put(Family.WRITE, rows.key(), head.followedBy(rows.value()));
+        if (RedisKeys.isHeader(rows.key())) headers.add(rows.key());
+      }
     }
     engine.write(batch);
+    return headers;
   }
 
   @Test

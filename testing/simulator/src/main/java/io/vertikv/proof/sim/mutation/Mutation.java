@@ -85,6 +85,7 @@ import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -666,6 +667,10 @@ public enum Mutation {
   FENCE_NOT_CHECKED(SimFeature.WRITE_FENCE, SimFeature.REGIONS),
   /** A thread that sleeps until a timer, as the apply thread does while it gathers entries, is not woken earlier. */
   SLEEPING_THREAD_NOT_WOKEN(Focus.IDLE),
+  /** While clients queue, the share of background work falls to next to nothing. */
+  BACKGROUND_WITHOUT_FLOOR,
+  /** No heartbeat leaves a store while its clients wait for admission. */
+  HEARTBEATS_BEHIND_CLIENTS,
   /** A restart forgets up to where requests were forgotten. */
   FLOORS_FORGOTTEN(Focus.FORGETTING);
 
@@ -730,6 +735,14 @@ public enum Mutation {
   public Focus focus() { return focus; }
 
   public Set<SimFeature> needs() { return needs; }
+
+  /** True: the mutation shows only under a crowd that never ends, which no seed has. */
+  public boolean needsCrowd() { return this == BACKGROUND_WITHOUT_FLOOR || this == HEARTBEATS_BEHIND_CLIENTS; }
+
+  /** A store's way for Raft's messages. */
+  public Transport besideClients(Transport transport, BooleanSupplier clientsWait) {
+    return this == HEARTBEATS_BEHIND_CLIENTS ? new HeartbeatsBehindClients(transport, clientsWait) : transport;
+  }
 
   public RouteConfig route(RouteConfig config) { return config; }
 

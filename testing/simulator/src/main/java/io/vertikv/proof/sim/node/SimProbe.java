@@ -195,7 +195,9 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public Transport raftTransport(Transport transport) {
-    return cluster.faultPoints().silenceable(store.id(), mutation.transport(transport, store.id(), cluster));
+    Transport mutated = mutation.besideClients(mutation.transport(transport, store.id(), cluster),
+        () -> store.front() != null && store.front().statistics().admission().waiting() > 0);
+    return cluster.faultPoints().silenceable(store.id(), mutated);
   }
 
   /**

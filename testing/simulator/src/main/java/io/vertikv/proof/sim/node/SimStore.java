@@ -132,11 +132,10 @@ public final class SimStore {
     background.schedule(SECOND_MILLIS, this::everySecond);
   }
 
-  /**
-   * The throttle acts where catching up has a rate, that is in runs with long absences. The number of loops is drawn at each start, so
-   * throttled stores meet others without a further draw.
-   */
+  /** The number of loops is drawn at each start, so stores that slow their background work meet others without a further draw. */
   private int slowdownMax() {
+    if (cluster.mutation() == Mutation.BACKGROUND_WITHOUT_FLOOR) return Integer.MAX_VALUE;
+    if (cluster.profile().isSized()) return BackgroundShare.SLOWDOWN_MAX;
     return loops.size() % 2 == 0 ? 2 : 1;
   }
 
@@ -216,6 +215,8 @@ public final class SimStore {
   WallClock wallClock() { return wallClock; }
 
   public StoreHealth health() { return core.health(); }
+
+  public double backgroundShare() { return core.store().ports().background().current(); }
 
   /** How often its consistency checks have found a fault. */
   public long suspicions() {

@@ -26,6 +26,7 @@ public final class SizedProfile extends FaultProfile {
   private static final int TICK_MILLIS = 20;
   private static final int DELAY_MICROS_MAX = 500;
   private static final int CLIENT_PATIENCE_MILLIS = 10_000;
+  private static final long CATCH_UP_BYTES_PER_SECOND = 32 << 20;
 
   private final RouteConfig route;
   private final Hardware hardware;
@@ -43,6 +44,11 @@ public final class SizedProfile extends FaultProfile {
 
   @Override
   public Hardware hardware() { return hardware; }
+
+  @Override
+  public long catchUpBytesPerSecond() {
+    return hardware.isFinite() ? CATCH_UP_BYTES_PER_SECOND / hardware.slowdown() : 0;
+  }
 
   @Override
   public int backgroundSpeed() { return 1; }

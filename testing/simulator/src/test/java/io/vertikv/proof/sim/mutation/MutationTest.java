@@ -32,10 +32,10 @@ class MutationTest {
     fail("nothing was noticed in " + SEEDS_MAX + " seeds of " + mutation.option());
   }
 
-  /** All, or those of {@code -Dsim.mutations=NAME,NAME}. */
+  /** All but those of {@code WorkClassesTest}, or those of {@code -Dsim.mutations=NAME,NAME}. */
   static Stream<Mutation> mutations() {
     String selected = System.getProperty("sim.mutations", "");
-    if (selected.isEmpty()) return Stream.of(Mutation.values()).filter(mutation -> mutation != Mutation.NONE);
+    if (selected.isEmpty()) return Stream.of(Mutation.values()).filter(mutation -> mutation != Mutation.NONE && !mutation.needsCrowd());
     return Stream.of(selected.split(",")).map(Mutation::valueOf);
   }
 }

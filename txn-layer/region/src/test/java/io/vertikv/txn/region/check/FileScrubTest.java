@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -113,6 +114,17 @@ class FileScrubTest {
     }
     assertEquals(0, reads.rows);
     assertEquals(List.of(), quarantined);
+  }
+
+  @Test
+  void aCrowdSlowsTheScrubDownToAnEighth() {
+    for (int i = 0; i < 6; i++) write(i);
+    for (int second = 0; second < 10; second++)
+      background.secondPassed(new BackgroundShare.Signals(true, 0, 0, Map.of()));
+    pass(DAY);
+    assertTrue(reads.files.size() < 12, reads.files::toString);
+    pass(DAY);
+    assertEquals(12, reads.files.size());
   }
 
   @Test

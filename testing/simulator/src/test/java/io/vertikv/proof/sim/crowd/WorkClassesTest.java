@@ -1,0 +1,90 @@
+package io.vertikv.proof.sim.crowd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.sim.crowd.Crowd.Leaders;
+import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.node.SimCluster;
+import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.profile.Hardware;
+import io.vertikv.store.background.BackgroundShare;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A crowd that never ends starves neither the work that keeps the cluster alive nor the background. Mutations starve each of them. */
+@Tag("slow")
+class WorkClassesTest {
+  private static final int REGIONS = 16;
+  private static final int CLIENTS = 1_500;
+  private static final long LOOK_MILLIS = 250;
+  private static final int ENTRIES_UNDER_WAY_MAX = 5;
+  private static final Hardware SLOW = new Hardware(2, 8, 200 << 20, 500 * SimScheduler.MICRO);
+
+  @ParameterizedTest
+  @EnumSource(names = {"NONE", "BACKGROUND_WITHOUT_FLOOR"})
+  void aStoreThatReturnsCatchesUpAtTheFloor(Mutation mutation) {
+    try (Crowd crowd = new Crowd(SLOW, REGIONS, Leaders.GATHERED, mutation)) {
+      SimCluster cluster = crowd.cluster();
+      SimNode leader = oracle(cluster);
+      SimNode absent = cluster.node(1 + leader.id() % cluster.nodes().size());
+      cluster.crash(absent, false);
+      crowd.join(CrowdLoad.PIPELINED_SETS, CLIENTS);
+      crowd.run(5_000);
+      assertTrue(leader.store().backgroundShare() <= 1.0 / BackgroundShare.SLOWDOWN_MAX);
+      cluster.restart(absent);
+      boolean caughtUp = within(10_000, crowd, () -> isCurrent(absent, cluster));
+      assertEquals(mutation == Mutation.NONE, caughtUp);
+      assertTrue(leader.store().front().statistics().admission().waiting() > 0, "the crowd is gone");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NONE", "HEARTBEATS_BEHIND_CLIENTS"})
+  void aBusyStoreKeepsItsLeaders(Mutation mutation) {
+    try (Crowd crowd = new Crowd(SLOW, REGIONS, Leaders.GATHERED, mutation)) {
+      crowd.join(CrowdLoad.PIPELINED_SETS, CLIENTS);
+      CrowdFigures figures = crowd.run(5_000);
+      assertEquals(mutation == Mutation.NONE, figures.leaderChanges() == 0, figures::toString);
+    }
+  }
+
+  @Test
+  void theRegionsOfAStoreThatCrashesGetNewLeaders() {
+    try (Crowd crowd = new Crowd(SLOW, REGIONS, Leaders.GATHERED)) {
+      SimCluster cluster = crowd.cluster();
+      crowd.join(CrowdLoad.PIPELINED_SETS, CLIENTS);
+      crowd.run(1_500);
+      cluster.crash(oracle(cluster), false);
+      assertTrue(within(4_000, crowd,
+          () -> led(cluster).stream().filter(each -> each.executor().serving()).count() == REGIONS));
+    }
+  }
+
+  private static SimNode oracle(SimCluster cluster) {
+    return cluster.nodes().stream().filter(SimNode::leadsPlacement).findFirst().orElseThrow();
+  }
+
+  private static List<SimReplica> led(SimCluster cluster) {
+    return cluster.replicas().stream().filter(each -> each.group().leads()).toList();
+  }
+
+  private static boolean isCurrent(SimNode node, SimCluster cluster) {
+    return led(cluster).stream().allMatch(leader -> leader.log().lastIndex()
+        - cluster.replica(node.id(), leader.region()).log().lastIndex() <= ENTRIES_UNDER_WAY_MAX);
+  }
+
+  private static boolean within(long millis, Crowd crowd, BooleanSupplier condition) {
+    for (long passed = 0; passed < millis; passed += LOOK_MILLIS) {
+      crowd.run(LOOK_MILLIS);
+      if (condition.getAsBoolean()) return true;
+    }
+    return false;
+  }
+}
