@@ -168,7 +168,8 @@ public final class NodeAssembly implements NodeServices {
   private static JobNode jobNode(NodeContext context, StoreService store, ReplicationService replication,
       PasswordCipher cipher, FolderOrigin origin) {
     NodePorts ports = store.core().store().ports();
-    return new JobNode(ports.member().store(), replication.ownNode(), new NodeStorages(context.data(), context.embedded()),
+    return new JobNode(ports.member().store(), replication.ownNode(),
+        new NodeStorages(context.data(), context.embedded()),
         cipher,
         context.config().cluster().gateway(), Runtime.getRuntime().availableProcessors(),
         Runtime.getRuntime().maxMemory(), origin, ports.background());

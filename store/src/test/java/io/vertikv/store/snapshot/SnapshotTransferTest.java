@@ -384,7 +384,8 @@ class SnapshotTransferTest {
     pair.sendWell();
     long seconds = (pair.loop.nanoTime() - start) / 1_000_000_000;
     long expected = pair.arrivals.getFirst().manifest().bytes() / bytesPerSecond;
-    assertTrue(expected > 10 && Math.abs(seconds - expected) <= 200 / bytesPerSecond, seconds + " s instead of " + expected);
+    assertTrue(expected > 10 && Math.abs(seconds - expected) <= 200 / bytesPerSecond,
+        seconds + " s instead of " + expected);
   }
 
   @Test

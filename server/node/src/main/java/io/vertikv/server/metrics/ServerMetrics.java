@@ -243,7 +243,8 @@ public final class ServerMetrics implements MultiCollector {
           now -> now.store().retention().catchUp().lag().bytes()),
       gauge("vertikv_catch_up_seconds", "Estimated time until it has caught up; -1: unknown.",
           now -> now.store().retention().catchUp().secondsLeft()),
-      gauge("vertikv_transfer_rate_share", "Share of their rates that transfers, backups, checks and index builds may use.",
+      gauge("vertikv_transfer_rate_share",
+          "Share of their rates that transfers, backups, checks and index builds may use.",
           now -> now.store().backgroundShare()));
 
   private static final List<MetricFamily<?>> ENGINE = List.of(

@@ -737,7 +737,9 @@ public enum Mutation {
   public Set<SimFeature> needs() { return needs; }
 
   /** True: the mutation shows only under a crowd that never ends, which no seed has. */
-  public boolean needsCrowd() { return this == BACKGROUND_WITHOUT_FLOOR || this == HEARTBEATS_BEHIND_CLIENTS; }
+  public boolean needsCrowd() {
+    return this == BACKGROUND_WITHOUT_FLOOR || this == HEARTBEATS_BEHIND_CLIENTS;
+  }
 
   /** A store's way for Raft's messages. */
   public Transport besideClients(Transport transport, BooleanSupplier clientsWait) {

@@ -35,7 +35,8 @@ class MutationTest {
   /** All but those of {@code WorkClassesTest}, or those of {@code -Dsim.mutations=NAME,NAME}. */
   static Stream<Mutation> mutations() {
     String selected = System.getProperty("sim.mutations", "");
-    if (selected.isEmpty()) return Stream.of(Mutation.values()).filter(mutation -> mutation != Mutation.NONE && !mutation.needsCrowd());
+    if (selected.isEmpty())
+      return Stream.of(Mutation.values()).filter(mutation -> mutation != Mutation.NONE && !mutation.needsCrowd());
     return Stream.of(selected.split(",")).map(Mutation::valueOf);
   }
 }

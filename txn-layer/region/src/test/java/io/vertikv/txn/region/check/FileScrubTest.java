@@ -63,7 +63,8 @@ class FileScrubTest {
   private void restart() {
     if (scrub != null) scrub.stop();
     scrub = new FileScrub(new ConsistencyChecks.Environment(1, loop, null, reads.of(engine), Runnable::run,
-        replicas.replica(1).host, CONFIG, _ -> true, () -> false, ClusterVersion.newest(), background), new CheckRate(CONFIG),
+        replicas.replica(1).host, CONFIG, _ -> true, () -> false, ClusterVersion.newest(), background),
+        new CheckRate(CONFIG),
         (_, reason) -> !isNeeded && quarantined.add(reason), () -> {});
   }
 
