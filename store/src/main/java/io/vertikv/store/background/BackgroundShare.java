@@ -53,7 +53,7 @@ public final class BackgroundShare {
   }
 
   private final double floor;
-  private final List<CommitTimes> loops = new CopyOnWriteArrayList<>();
+  private final List<CommitHistogram> loops = new CopyOnWriteArrayList<>();
   /** For each of the last seconds in which the store has learned. */
   private final int[] slowBuckets = new int[USUAL_SECONDS];
   private int nextSecond;
@@ -70,8 +70,8 @@ public final class BackgroundShare {
   }
 
   /** For one loop, which reports its commits there. */
-  public CommitTimes newCommitTimes() {
-    CommitTimes times = new CommitTimes();
+  public CommitHistogram newCommitHistogram() {
+    CommitHistogram times = new CommitHistogram();
     loops.add(times);
     return times;
   }
@@ -103,8 +103,8 @@ public final class BackgroundShare {
   /** One thread at a time. */
   public void secondPassed(Signals measured) {
     signals = measured;
-    int[] second = new int[CommitTimes.BUCKETS];
-    for (CommitTimes loop : loops) loop.drainTo(second);
+    int[] second = new int[CommitHistogram.BUCKETS];
+    for (CommitHistogram loop : loops) loop.drainTo(second);
     secondsSinceWork = claimed ? 0 : Math.min(SECONDS_AFTER_WORK, secondsSinceWork + 1);
     claimed = false;
     boolean works = secondsSinceWork < SECONDS_AFTER_WORK;

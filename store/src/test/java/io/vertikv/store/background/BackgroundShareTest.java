@@ -17,7 +17,7 @@ class BackgroundShareTest {
   private static final long LATE = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final BackgroundShare share = new BackgroundShare(8);
-  private final CommitTimes times = share.newCommitTimes();
+  private final CommitHistogram times = share.newCommitHistogram();
   private Signals signals = new Signals(false, 0, 0, Map.of());
 
   private void seconds(int count, boolean transferring, int lateCommits) {

@@ -1,10 +1,10 @@
 package io.vertikv.server.core;
 
-import io.vertikv.store.background.CommitTimes;
+import io.vertikv.store.background.CommitHistogram;
 import io.vertikv.txn.region.RegionTimings;
 
 /** Counts how long a loop's commits take, for the share of background work, and passes all timings on. */
-record CommitFeed(CommitTimes times, RegionTimings next) implements RegionTimings {
+record CommitFeed(CommitHistogram times, RegionTimings next) implements RegionTimings {
   @Override
   public void ran(int operations, long queuedNanos, long executeNanos) {
     next.ran(operations, queuedNanos, executeNanos);

@@ -135,7 +135,7 @@ public final class StoreLoop {
     garbage = new GarbagePasses(loop, host);
     merged = new MergedReplicas(loop, host, questions, absorber, destroyer);
     busyTime = new BusyTime(loop, () -> ports.links().busyNanos(loop),
-        new CommitFeed(ports.background().newCommitTimes(), ports.timings().apply(loop)));
+        new CommitFeed(ports.background().newCommitHistogram(), ports.timings().apply(loop)));
     transfers = new PreloadedTransfers(transport, ports.version());
     handle(RequestKind.PRELOAD, new PreloadServer(transport, regions::get));
     handle(RequestKind.SNAPSHOT, snapshots);

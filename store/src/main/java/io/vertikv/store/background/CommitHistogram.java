@@ -3,7 +3,7 @@ package io.vertikv.store.background;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /** A histogram of how long one loop's commits take. Only that loop writes, so a commit costs no atomic instruction. */
-public final class CommitTimes {
+public final class CommitHistogram {
   /** Two for each doubling of the time, up to a minute. */
   static final int BUCKETS = 52;
   /** Shorter commits all count as this long, because clients hardly notice the difference. */
@@ -13,7 +13,7 @@ public final class CommitTimes {
   /** The counts at the last {@link #drainTo}. Both may overflow, since only their difference is used. */
   private final int[] drained = new int[BUCKETS];
 
-  CommitTimes() {}
+  CommitHistogram() {}
 
   /** A batch of writes was committed this long after it was proposed. */
   public void committed(long nanos) {
