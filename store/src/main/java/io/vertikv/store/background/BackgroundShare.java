@@ -43,7 +43,7 @@ public final class BackgroundShare {
   /**
    * What a store has measured in the last second.
    *
-   * @param clientsWait whether any connection waits for admission
+   * @param clientsWait whether connections wait for admission
    * @param lagMillis how long a request waits for the slowest loop
    * @param pressure of the store's engine, from 0 to 1
    * @param otherPressures by store

@@ -238,7 +238,7 @@ public final class NodeCore {
   public void everySecond() {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
     health.everySecond();
-    ports.background().secondPassed(health.backgroundSignals(frontEnd != null && frontEnd.frontEnd().hasWaiting()));
+    ports.background().secondPassed(health.backgroundSignals(frontEnd != null && frontEnd.haveClientsWaited()));
     probes.everySecond();
     clocks.everySecond();
     if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().everySecond();

@@ -24,6 +24,7 @@ import io.vertikv.txn.region.replica.RegionHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -39,6 +40,8 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   private final CoreProbe probe;
   /** The other stores as of the last {@link #tick}, which are those that the features know. */
   private List<Long> peers = List.of();
+  /** As of the last {@link #haveClientsWaited}. */
+  private long admissionWaitNanos;
 
   /**
    * May block.
@@ -112,6 +115,13 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   }
 
   FrontEnd frontEnd() { return frontEnd; }
+
+  /** Once a second: whether a connection waits for admission, or one has waited on average. A crowd's queue is empty at some moments. */
+  boolean haveClientsWaited() {
+    long beforeNanos = admissionWaitNanos;
+    admissionWaitNanos = frontEnd.admissionWaitNanos();
+    return frontEnd.hasWaiting() || admissionWaitNanos - beforeNanos >= TimeUnit.SECONDS.toNanos(1);
+  }
 
   void tick() {
     peers = routing.others();

@@ -15,11 +15,14 @@ import java.util.function.DoubleSupplier;
  * Keeps all threads of a job at one node within the job's limits and the node's {@link BackgroundShare}, and holds them while the job is paused.
  *
  * <p>The time between two pages counts as processor time, apart from the waits for the storage. That includes the work of the node's
- * other threads on the page, and it grows on a busy machine, where the job then reads more slowly. Any thread.
+ * other threads on the page, and it grows on a busy machine, where the job then reads more slowly, down to a floor. Any thread.
  */
 final class JobPace {
   /** A page that takes longer has waited, such as for an election. */
   private static final long BUSY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
+  /** A small page counts as at most this much work, several times the usual, or its waits behind clients would all but stop a job. */
+  private static final long BUSY_NANOS_PER_PAGE_MAX = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final long BUSY_NANOS_PER_BYTE_MAX = 200;
   private static final long PAUSED_LOOK_MILLIS = 200;
 
   private final CopyRuntime runtime;
@@ -58,8 +61,9 @@ final class JobPace {
       if (Thread.currentThread().isInterrupted()) throw ClusterLink.interrupted();
       passed.addAndGet(bytes);
       long nowNanos = runtime.nanoTime();
-      long busyNanos = Math.clamp(nowNanos - busySinceNanos, 0, BUSY_NANOS_MAX);
-      long beganNanos = nowNanos - busyNanos;
+      long busyNanosMax = Math.min(BUSY_NANOS_MAX, BUSY_NANOS_PER_PAGE_MAX + bytes * BUSY_NANOS_PER_BYTE_MAX);
+      long busyNanos = Math.clamp(nowNanos - busySinceNanos, 0, busyNanosMax);
+      long beganNanos = busySinceNanos;
       long waitMillis = Math.max(byteRate.restMillis(bytes, beganNanos, nowNanos),
           workRate.restMillis(busyNanos, beganNanos, nowNanos));
       if (waitMillis > 0) runtime.pause(waitMillis);

@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One thread passes a thousand pages of a MiB in virtual time, at a node with two processors. */
 class JobPaceTest implements CopyRuntime {
@@ -39,6 +40,14 @@ class JobPaceTest implements CopyRuntime {
   void aRestoreIsPacedByTheSlowestEngineAlone(double pressure, double seconds) throws InterruptedIOException {
     Signals signals = new Signals(true, 1_000, 0, Map.of(3L, pressure));
     assertEquals(seconds, secondsOf(pace(ClusterJobs.JobKind.RESTORE, signals, Map.of("threads", "1")), 10), 0.2);
+  }
+
+  /** A page of a MiB counts as 215 ms at most, and has a tenth of a processor. */
+  @ParameterizedTest
+  @ValueSource(longs = {250, 2_000})
+  void aLongWaitForEachPageDoesNotCountAsWork(long pageMillis) throws InterruptedIOException {
+    Signals signals = new Signals(true, 0, 0, Map.of());
+    assertEquals(2_147, secondsOf(pace(ClusterJobs.JobKind.BACKUP, signals, Map.of()), pageMillis), 1.0);
   }
 
   @Test
