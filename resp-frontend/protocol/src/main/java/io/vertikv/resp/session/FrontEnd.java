@@ -279,16 +279,6 @@ public final class FrontEnd {
     return clients.loops().stream().mapToLong(loop -> loop.statistics().commandsPerSecond).sum();
   }
 
-  /** Whether any connection waits for admission. Any thread. */
-  public boolean hasWaiting() {
-    return clients.loops().stream().anyMatch(loop -> loop.statistics().awaitingAdmission > 0);
-  }
-
-  /** The sum of the waits for admission that have ended. Any thread. */
-  public long admissionWaitNanos() {
-    return clients.loops().stream().mapToLong(loop -> loop.statistics().admissionWaitNanos).sum();
-  }
-
   /** Sums of all loops, for INFO: a moment's view, not a snapshot. */
   public Statistics statistics() {
     return Statistics.of(routes, clients.loops().stream().map(FrontLoop::statistics).toList(), clients.connected(),

@@ -15,6 +15,7 @@ import io.vertikv.resp.session.operation.SessionOperationReader;
 import io.vertikv.search.store.LocalStore;
 import io.vertikv.server.feature.FeatureHost;
 import io.vertikv.server.feature.NodeFeature;
+import io.vertikv.store.admission.AdmissionWaits;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.loop.Loop;
@@ -119,8 +120,9 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
   /** Once a second: whether a connection waits for admission, or one has waited on average. A crowd's queue is empty at some moments. */
   boolean haveClientsWaited() {
     long beforeNanos = admissionWaitNanos;
-    admissionWaitNanos = frontEnd.admissionWaitNanos();
-    return frontEnd.hasWaiting() || admissionWaitNanos - beforeNanos >= TimeUnit.SECONDS.toNanos(1);
+    AdmissionWaits waits = frontEnd.admission().waits();
+    admissionWaitNanos = waits.nanos();
+    return waits.waiting() > 0 || admissionWaitNanos - beforeNanos >= TimeUnit.SECONDS.toNanos(1);
   }
 
   void tick() {
