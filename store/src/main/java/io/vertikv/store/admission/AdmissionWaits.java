@@ -19,7 +19,9 @@ public final class AdmissionWaits {
   }
 
   /** The connections that wait at present. */
-  public long waiting() { return waiting.values().stream().mapToLong(Integer::longValue).sum(); }
+  public long waiting() {
+    return waiting.values().stream().mapToLong(Integer::longValue).sum();
+  }
 
   /** The same for each user who has some. */
   public Map<String, Integer> byUser() {

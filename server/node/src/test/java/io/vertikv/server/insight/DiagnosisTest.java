@@ -92,13 +92,14 @@ class DiagnosisTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', textBlock = """
-      {}                                         | {}                  | No event loop and no disk is busy. | do not help
-      {"syncMillis": 20, "busyPercent": 80}      | {}                  | the disk of store 2.               | faster disks
-      {"busyPercent": 80, "meanBusyPercent": 45} | {}                  | a single event loop of store 2.    | do not help
-      {"busyPercent": 80, "meanBusyPercent": 75} | {}                  | the processors of store 2.         | moves leaders
-      {"busyPercent": 80, "meanBusyPercent": 75} | {"busyPercent": 80} | the processors of stores 2, 3.     | Add processors
-      """)
+  @CsvSource(delimiter = '|',
+      textBlock = """
+          {}                                         | {}                  | No event loop and no disk is busy. | do not help
+          {"syncMillis": 20, "busyPercent": 80}      | {}                  | the disk of store 2.               | faster disks
+          {"busyPercent": 80, "meanBusyPercent": 45} | {}                  | a single event loop of store 2.    | do not help
+          {"busyPercent": 80, "meanBusyPercent": 75} | {}                  | the processors of store 2.         | moves leaders
+          {"busyPercent": 80, "meanBusyPercent": 75} | {"busyPercent": 80} | the processors of stores 2, 3.     | Add processors
+          """)
   void waitingClientsAreAFindingWithTheirUserAndTheLimit(String second, String third, String limit, String action) {
     cluster.nodes.get(2L).mergeIn(new JsonObject(second)).put("waitingByUser", JsonObject.of("app", 5, "reports", 7));
     cluster.nodes.get(3L).mergeIn(new JsonObject(third)).put("waitingByUser", JsonObject.of("app", 4));

@@ -77,7 +77,8 @@ final class CrowdedBackground {
       TimeUnit.NANOSECONDS.sleep(SustainedTurns.nanos(settings.warmUpSeconds()));
       peak = few.perSecondFor(settings.stepSeconds());
     }
-    try (CrowdClients half = clients(ClusterWrites.CLIENTS, peak / 2); ModestClients modest = new ModestClients(cluster)) {
+    try (CrowdClients half = clients(ClusterWrites.CLIENTS, peak / 2);
+        ModestClients modest = new ModestClients(cluster)) {
       TimeUnit.NANOSECONDS.sleep(SustainedTurns.nanos(2 * settings.stepSeconds()));
       double beforeMillis = ModestClients.p99Millis(modest.take(), "SET");
       servers.addNode(build, cluster, shape);
@@ -88,10 +89,12 @@ final class CrowdedBackground {
       List<Sample> samples = modest.take();
       double millis = ModestClients.p99Millis(samples, "SET");
       out.println();
-      out.println(String.format(Locale.ROOT, "At %,.0f SETs a second, half of the peak, a fourth node is %s after %.0f s.",
-          peak / 2, filled ? "filled" : "NOT FILLED", SustainedTurns.secondsSince(startNanos)));
-      out.println(String.format(Locale.ROOT, "The p99 of a SET is %.0f ms before and %.0f ms meanwhile, %.1f times as much.",
-          beforeMillis, millis, millis / beforeMillis));
+      out.println(
+          String.format(Locale.ROOT, "At %,.0f SETs a second, half of the peak, a fourth node is %s after %.0f s.",
+              peak / 2, filled ? "filled" : "NOT FILLED", SustainedTurns.secondsSince(startNanos)));
+      out.println(
+          String.format(Locale.ROOT, "The p99 of a SET is %.0f ms before and %.0f ms meanwhile, %.1f times as much.",
+              beforeMillis, millis, millis / beforeMillis));
       return hasNoErrors(half) && filled;
     }
   }

@@ -76,8 +76,9 @@ final class CrowdedKill {
     }
     OptionalDouble untilHalf = timeline.secondsUntilHalf();
     double backSeconds = Math.max(untilHalf.orElse(seconds), lastErrorSeconds);
-    out.println(String.format(Locale.ROOT, "The service is back after %.1f s. Share of the rate in each second: ", backSeconds)
-        + timeline);
+    out.println(
+        String.format(Locale.ROOT, "The service is back after %.1f s. Share of the rate in each second: ", backSeconds)
+            + timeline);
     return backSeconds <= SERVICE_MAX.toSeconds();
   }
 

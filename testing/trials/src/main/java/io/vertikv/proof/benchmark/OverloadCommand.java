@@ -64,7 +64,8 @@ public final class OverloadCommand extends TrialCommand {
       check(List.of(GATHERED, SPREAD).contains(layout), "--leaders = " + layout + ": must be gathered or spread");
     for (int count : regions) checkAtLeast("--regions", count, ClusterWrites.NODES);
     for (String part : parts)
-      check(List.of(LOADS, BACKGROUND, KILL).contains(part), "--only = " + part + ": must be loads, background or kill");
+      check(List.of(LOADS, BACKGROUND, KILL).contains(part),
+          "--only = " + part + ": must be loads, background or kill");
     checkAtLeast("--kill-regions", killRegions, ClusterWrites.NODES);
     checkAtLeast("--connections", connections, 1);
     checkAtLeast("--keys", keys, 1);
