@@ -39,6 +39,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class OperationServer implements RequestDispatcher.RequestHandler {
   private static final Logger LOG = LoggerFactory.getLogger(OperationServer.class);
+  private static final int SMALL_STEP_BYTES = 4 << 10;
+  private static final int RESERVE_DIVISOR = 8;
 
   /**
    * What a server needs of its loop and its store.
@@ -51,9 +53,16 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       BooleanSupplier idleAttemptsEnd) {}
 
   /** The operations of one region that have no outcome. Limits are for each region, so that a stuck region leaves room for others. */
-  private static final class Load {
+  static final class Load {
     int operations;
     long bytes;
+
+    /** @param step of a transaction. Commits and releases of locks are small, and the operations that fill the limits may be waiting for them */
+    boolean hasRoomFor(int moreBytes, boolean step, RouteConfig.Limits limits) {
+      long reserveBytes = step && moreBytes <= SMALL_STEP_BYTES ? limits.servedBytesMax() / RESERVE_DIVISOR : 0;
+      return (step || operations < limits.servedOperationsMax())
+          && bytes + moreBytes <= limits.servedBytesMax() + reserveBytes;
+    }
   }
 
   private final Loop loop;
@@ -207,9 +216,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
    */
   private RegionFailure refused(Load load, int bytes, boolean step) {
     if (bytes > limits.operationBytesMax()) return new RegionFailure.TooLarge(bytes, limits.operationBytesMax());
-    if (load == null) return null;
-    boolean room = step || load.operations < limits.servedOperationsMax();
-    if (room && load.bytes + bytes <= limits.servedBytesMax()) return null;
+    if (load == null || load.hasRoomFor(bytes, step, limits)) return null;
     return new RegionFailure.Busy("the leader of the data has too many operations of other stores");
   }
 
