@@ -32,12 +32,15 @@ public final class SqlGate implements SqlAdmission {
   private static final long LONG_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
   /** If no long wait for a lock has ended for so long, the holders are idle. */
   private static final long STUCK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  /** Other locks may be handed on while one holder is idle, so a statement's own wait has a limit too. In the ordinary window that is {@link #STUCK_NANOS}. */
+  private static final long CONTENDED_WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
   private final Loop loop;
   private final Predicate<Thread> computes;
   private final AdmissionGate ordinary;
   private final AdmissionGate contended;
-  private final LongWork longWork;
+  private final LongWork ordinaryWork;
+  private final LongWork contendedWork;
   /** When a statement has last ended after a long wait for a lock. For the loop. */
   private long handedOnNanos;
 
@@ -46,7 +49,8 @@ public final class SqlGate implements SqlAdmission {
     this.computes = computes;
     ordinary = new AdmissionGate(loop, policy);
     contended = new AdmissionGate(loop, policy);
-    longWork = new LongWork(loop);
+    ordinaryWork = new LongWork(loop);
+    contendedWork = new LongWork(loop);
     handedOnNanos = loop.nanoTime() - STUCK_NANOS;
   }
 
@@ -123,6 +127,7 @@ public final class SqlGate implements SqlAdmission {
     private final SessionLines session;
     private final AdmissionGate gate;
     private final AdmissionGate.Line line;
+    private final LongWork longWork;
     private AdmissionTicket ticket;
     private long admittedNanos;
     private boolean hasWaitedLong;
@@ -133,6 +138,7 @@ public final class SqlGate implements SqlAdmission {
       this.session = session;
       gate = session.gate;
       line = session.line();
+      longWork = gate.equals(ordinary) ? ordinaryWork : contendedWork;
     }
 
     @Override
@@ -152,7 +158,8 @@ public final class SqlGate implements SqlAdmission {
       if (nowNanos - admittedNanos < LONG_WAIT_NANOS) return true;
       hasWaitedLong = true;
       session.hasWaitedLong = true;
-      isStuck |= nowNanos - handedOnNanos >= STUCK_NANOS;
+      isStuck |= nowNanos - handedOnNanos >= STUCK_NANOS
+          || nowNanos - admittedNanos >= (gate.equals(ordinary) ? STUCK_NANOS : CONTENDED_WAIT_NANOS_MAX);
       return !isStuck;
     }
 

@@ -9,7 +9,10 @@ import io.vertikv.sql.session.SqlAdmission.Step;
 import io.vertikv.store.admission.AdmissionLimits;
 import io.vertikv.store.admission.AdmissionPolicy;
 import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertx.core.Future;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +95,21 @@ class SqlGateTest {
     loop.elapse(5_000);
     assertEquals(100, lockQueue.size());
     assertEquals(0, policy.waits().waiting());
+  }
+
+  @Test
+  void theWaitersOfAnIdleTransactionLeaveTheWindowWhileAnotherLockIsHandedOn() {
+    startWriters(20);
+    handLockOn(200);
+    List<Future<Void>> turns = new ArrayList<>();
+    while (turns.size() < 100) {
+      turns.add(gate.connect("app", () -> true).enter(Step.FIRST));
+      loop.elapse(0);
+    }
+
+    handLockOn(500);
+
+    assertTrue(turns.stream().allMatch(Future::isComplete));
   }
 
   @Test

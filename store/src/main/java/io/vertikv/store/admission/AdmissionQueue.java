@@ -183,11 +183,12 @@ public final class AdmissionQueue {
    * A command has its outcome.
    *
    * @param place null: the connection has never had to ask
+   * @param beganNanos when the command first entered; earlier than {@code enteredNanos} if it was withdrawn and has entered again
    */
-  public void finish(Place place, int weight, long enteredNanos) {
+  public void finish(Place place, int weight, long beganNanos, long enteredNanos) {
     long nowNanos = turns.nowNanos();
     if (place != null) place.activeNanos = nowNanos;
-    window.finished(weight, enteredNanos, nowNanos);
+    window.finished(weight, enteredNanos, nowNanos - beganNanos, nowNanos);
     if (!waiting.isEmpty()) turns.schedule();
   }
 

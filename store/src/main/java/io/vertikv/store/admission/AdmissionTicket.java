@@ -5,6 +5,7 @@ public final class AdmissionTicket {
   private final AdmissionQueue queue;
   private final AdmissionQueue.Place place;
   private final int weight;
+  private final long beganNanos;
   private long enteredNanos;
   private boolean ended;
 
@@ -19,11 +20,12 @@ public final class AdmissionTicket {
     this.place = place;
     this.weight = weight;
     enteredNanos = queue.enter(charged ? place : null, weight);
+    beganNanos = enteredNanos;
   }
 
   /** The work has its outcome. Does nothing after the ticket's end. */
   public void finish() {
-    if (!ended) queue.finish(place, weight, enteredNanos);
+    if (!ended) queue.finish(place, weight, beganNanos, enteredNanos);
     ended = true;
   }
 
@@ -32,6 +34,8 @@ public final class AdmissionTicket {
     if (!ended) queue.withdraw(weight, enteredNanos);
     ended = true;
   }
+
+  boolean isOlderThan(long nanos, long nowNanos) { return nowNanos - beganNanos > nanos; }
 
   /** Counts the work as new, so that it does not leave the window by its age. */
   void renew() {

@@ -83,13 +83,13 @@ final class AdmissionWindow {
   }
 
   /** The command has its outcome. */
-  void finished(int commandBytes, long admittedNanos, long nowNanos) {
+  void finished(int commandBytes, long admittedNanos, long tookNanos, long nowNanos) {
     withdrawn(commandBytes, admittedNanos);
     finishedBytes += commandBytes;
     finishedCommands++;
     if (admittedNanos - previousStartNanos < 0) finishedOldCommands++;
     // A few commands that have waited long for a lock must not make all seem slow.
-    finishedNanos += Math.min(nowNanos - admittedNanos, periodNanos);
+    finishedNanos += Math.min(tookNanos, periodNanos);
     advance(nowNanos);
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.store.admission;
 import io.vertikv.store.loop.Loop;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -12,7 +13,7 @@ import java.util.function.BooleanSupplier;
 public final class LongWork {
   /** The shortest period of a window. */
   private static final long TICK_MILLIS = 100;
-  /** After so many ticks without an end, the oldest work no longer counts, so that endless work cannot close the window. */
+  /** After so many ticks without an end of long work, the oldest work no longer counts, so that endless work cannot close the window. */
   private static final int STALLED_TICKS_MAX = 10;
 
   private final Loop loop;
@@ -30,7 +31,8 @@ public final class LongWork {
 
   public void finish(AdmissionTicket ticket) {
     running.remove(ticket);
-    stalledTicks = 0;
+    // Short work passes by the window's reserve, so its end does not show that the window turns over.
+    if (ticket.isOlderThan(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS), loop.nanoTime())) stalledTicks = 0;
     ticket.finish();
   }
 

@@ -81,6 +81,21 @@ class AdmissionGateTest {
     assertTrue(running.size() > before && running.size() <= before + 12, before + " and then " + running.size());
   }
 
+  @Test
+  void shortWorkThatPassesDoesNotKeepEndlessWorkInTheWindow() {
+    send(gate.new Line("app"), 2 * AT_REST);
+    AdmissionGate.Line light = gate.new Line("app");
+    loop.pass(500);
+    int before = running.size();
+    for (int i = 0; i < 20; i++) {
+      AdmissionTicket ticket = light.pass(AdmissionLimits.COSTLY_WORK_BYTES);
+      longWork.add(ticket, () -> true);
+      longWork.finish(ticket);
+      loop.pass(500);
+    }
+    assertTrue(running.size() > before, before + " and then " + running.size());
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {100, 10_000})
   void aConnectionKeepsItsOrderAndAnotherDoesNotWaitForAllOfIt(int pipeline) {

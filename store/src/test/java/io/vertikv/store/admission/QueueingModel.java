@@ -71,7 +71,7 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
       long enteredNanos = queue.enter(place, COMMAND_BYTES);
       if (isStuck) return;
       inside.add(() -> schedule(distanceMillis, () -> {
-        queue.finish(place, COMMAND_BYTES, enteredNanos);
+        queue.finish(place, COMMAND_BYTES, enteredNanos, enteredNanos);
         served++;
         longestMillis = Math.max(longestMillis, millis - arrivalMillis);
         schedule(pauseMillis, this::arrive);

@@ -51,7 +51,9 @@ public abstract class PendingReply {
     if (pushes != null) silent = false;
     this.reply = pushes == null ? reply : pushes;
     over();
-    if (ticket != null) ticket.finish();
+    // Commands that have timed out behind one lock or region would look like a long queue, and slow all others.
+    if (ticket != null && reply instanceof RespReply.Failure) ticket.withdraw();
+    else if (ticket != null) ticket.finish();
     session.intake().postponed().answers(this);
     session.intake().made(longReplyBytes());
     if (session.isClosed()) session.taken(longReplyBytes());

@@ -151,6 +151,8 @@ public final class SessionAdmission {
 
   /** The connection has ended. */
   void end() {
+    if (ticket != null) admission.longQueries.finish(ticket);
+    ticket = null;
     if (waiting == null) return;
     waiting.cancel(places.get(waiting));
     endWait();

@@ -213,6 +213,9 @@ public final class StoreReplicas implements Replicas, ReplicaLeaders {
     }
 
     @Override
+    public void refusesHandovers(boolean refuses) { leader.refusesHandovers(refuses); }
+
+    @Override
     public void leader(long leads) {
       if (leads == knownLeader) return;
       knownLeader = leads;

@@ -45,7 +45,7 @@ public final class RocksEngine implements Engine {
   private static final long CLOSE_WAIT_MILLIS = 10_000;
   private final RocksHealth health;
   private final RocksOptions options;
-  /** {@link #discard} replaces it, so it may be read only inside the gate. */
+  /** {@link #discard} replaces it, so its database may be used only inside the gate. */
   private volatile RocksDatabase open;
   private volatile boolean compactionsEnded;
   private final Gate gate = new Gate("engine");

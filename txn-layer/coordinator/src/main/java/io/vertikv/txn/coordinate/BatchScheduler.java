@@ -173,7 +173,7 @@ final class BatchScheduler {
   private void admit(MemberPipeline pipeline, Lineup lineup, Map<Bytes, Lineup> byLateUnit) {
     Member first = pipeline.first();
     if (home.handovers().takes(pipeline)) return;
-    if (first.mustBeHandedBack()) {
+    if (first.mustBeHandedBack() || home.handovers().isRefused(pipeline)) {
       pipeline.failAll(home.loop(), ReceivedHandover.HANDED_BACK);
     } else if (shares(first)) {
       join(pipeline, lineup);

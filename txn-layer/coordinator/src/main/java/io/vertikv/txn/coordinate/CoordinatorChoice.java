@@ -2,6 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.Replicas;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteMap;
@@ -48,6 +49,13 @@ final class CoordinatorChoice {
   }
 
   boolean isLedHere(Bytes unit) { return leaderOf(routes.find(unit.array())) == ownStore; }
+
+  /** As far as this store's replica of the anchor's region knows. */
+  boolean refusesHandovers(Bytes anchor) {
+    RegionRoute route = routes.find(anchor.array());
+    LocalReplica replica = route == null ? null : replicas.find(route.region());
+    return replica != null && replica.leader().refusesHandovers();
+  }
 
   boolean isMainStoreHere() {
     if (routes.map() != sampled) findMainStore(routes.map());

@@ -60,6 +60,11 @@ final class Handovers {
     return choice != null && !units.stream().allMatch(choice::isLedHere);
   }
 
+  /** True if the pipeline was handed over, and its anchor's region would refuse it. Its whole batch would lose then. */
+  boolean isRefused(MemberPipeline pipeline) {
+    return pipeline.received != null && choice != null && choice.refusesHandovers(pipeline.received.anchor);
+  }
+
   /** Absent and recently written keys need a second reading. The next readers probably have such keys too. */
   void noteSecondReading() {
     secondReadingNanos = home.loop().nanoTime();

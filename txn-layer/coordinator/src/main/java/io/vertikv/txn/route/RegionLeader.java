@@ -11,6 +11,7 @@ public final class RegionLeader {
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private volatile long leaderStore;
   private volatile long relayedStore;
+  private volatile boolean refusesHandovers;
 
   /** On the replica's loop, as often as wanted: with every change of roles, or with every tick. */
   public void is(long store) {
@@ -24,6 +25,16 @@ public final class RegionLeader {
     if (store == relayedStore) return;
     relayedStore = store;
     changed();
+  }
+
+  /** On the replica's loop, as often as wanted. */
+  public void refusesHandovers(boolean refuses) {
+    if (refuses != refusesHandovers) refusesHandovers = refuses;
+  }
+
+  /** Whether the replica would refuse the prewrites of handed-over operations. After a split or a merge, so would all replicas. Any thread. */
+  public boolean refusesHandovers() {
+    return refusesHandovers;
   }
 
   private void changed() {

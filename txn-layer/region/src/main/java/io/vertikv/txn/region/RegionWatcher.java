@@ -10,6 +10,9 @@ public interface RegionWatcher {
   /** The store whose replica leads; 0 when that is not known. Not always a change. */
   default void leader(long store) {}
 
+  /** Whether this replica, as a leader, would refuse the prewrites of handed-over operations. Not always a change. */
+  default void refusesHandovers(boolean refuses) {}
+
   /** This replica is about to run its first operation. */
   default void begins() {}
 

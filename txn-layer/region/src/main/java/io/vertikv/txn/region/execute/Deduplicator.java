@@ -84,6 +84,8 @@ final class Deduplicator {
 
   boolean isForgotten(RequestId request) { return requests.look(request) instanceof RequestMemory.Forgotten; }
 
+  boolean refusesHandovers() { return requests.refusesHandovers(); }
+
   boolean hasMany() { return requests.isLarge(); }
 
   boolean hasManyOld(long wallMillis) { return hasMany() && requests.isOld(wallMillis); }

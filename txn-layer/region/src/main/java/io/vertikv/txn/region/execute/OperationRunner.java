@@ -328,6 +328,8 @@ public final class OperationRunner implements MergeIntake {
     return !tx.locks().isIdle() || tx.locks().hasSqlRows() || jointParts.isOverdue();
   }
 
+  boolean refusesHandovers() { return once.refusesHandovers(); }
+
   boolean remembersManyRequests() { return once.hasMany(); }
 
   /** Replicas forget old request ids when they apply a write. An idle region proposes an empty write for that. */

@@ -388,6 +388,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
     onChange.run();
     group.applied(appliedIndex);
     replica.applier().takeRequests(appliedIndex, runner::requestsApplied);
+    watcher.refusesHandovers(runner.refusesHandovers());
     runner.applied(appliedIndex);
     replica.applier().takeChanges(appliedIndex, this::changed);
     for (LogEntry entry : entries) if (entry.kind() == EntryKind.NO_OP) role.opened(entry.term());

@@ -121,8 +121,12 @@ public final class RequestMemory {
    * again in the meantime, and has then run the operation itself.
    */
   public boolean isNewForHandover(long stream, long sequence) {
-    boolean answerMayBeLost = loadedUnsure && passedMillis < DOUBT_MILLIS;
-    return look(new RequestId(stream, sequence, answerMayBeLost)) instanceof New;
+    return look(new RequestId(stream, sequence, refusesHandovers())) instanceof New;
+  }
+
+  /** True while the answer to such a sender may be among the floors that were missing at the start. */
+  public boolean refusesHandovers() {
+    return loadedUnsure && passedMillis < DOUBT_MILLIS;
   }
 
   /** The request was done by this batch, which is still being filled. @param outcome null: nobody knows it */

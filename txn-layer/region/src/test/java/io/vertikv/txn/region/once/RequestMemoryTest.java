@@ -295,8 +295,10 @@ class RequestMemoryTest {
     assertInstanceOf(RequestMemory.Forgotten.class, memory.look(new RequestId(7, 91, false)));
     assertTrue(memory.isNewForHandover(7, 92));
     assertTrue(memory.isNewForHandover(8, 1));
+    assertFalse(memory.refusesHandovers());
 
     reopen();
+    assertTrue(memory.refusesHandovers());
     assertFalse(memory.isNewForHandover(7, 91));
     apply(7, 90, bytes("late"));
     assertFalse(memory.isNewForHandover(7, 91));
