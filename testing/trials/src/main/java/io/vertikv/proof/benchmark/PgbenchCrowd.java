@@ -31,6 +31,8 @@ final class PgbenchCrowd implements AutoCloseable {
   private final Map<String, Long> errors = new TreeMap<>();
   private final int clients;
   private List<Progress> atMark;
+  /** The reports only count failed transactions, so those of one report all get the text of the last one. */
+  private String lastFailure = "a serialization failure or a deadlock";
 
   /** Starts the processes, and divides the clients among them. */
   PgbenchCrowd(String pgbench, List<String> urls, int clients) throws IOException {
@@ -38,7 +40,7 @@ final class PgbenchCrowd implements AutoCloseable {
     for (int node = 0; node < Math.min(urls.size(), clients); node++) {
       int share = Math.ceilDiv(clients - node, urls.size());
       processes.add(new ProcessBuilder(pgbench, "--no-vacuum", "--builtin=tpcb-like", "--protocol=prepared",
-          "--progress=1", "--time=" + SECONDS_MAX, "--client=" + share,
+          "--verbose-errors", "--progress=1", "--time=" + SECONDS_MAX, "--client=" + share,
           "--jobs=" + Math.ceilDiv(share, CLIENTS_PER_THREAD), urls.get(node)).redirectErrorStream(true)
           .start());
       progress.add(new Progress(0, 0));
@@ -63,7 +65,9 @@ final class PgbenchCrowd implements AutoCloseable {
       progress.set(process,
           new Progress(seconds, last.transactions + (seconds - last.seconds) * Double.parseDouble(report.group(2))));
       long failed = Long.parseLong(report.group(3));
-      if (failed > 0) errors.merge("a serialization failure or a deadlock", failed, Long::sum);
+      if (failed > 0) errors.merge(lastFailure, failed, Long::sum);
+    } else if (line.contains(" got an error in command ")) {
+      lastFailure = line.replaceFirst("client \\d+", "a client");
     } else if (line.startsWith("pgbench: error")) {
       errors.merge(line.replaceFirst("client \\d+", "a client"), 1L, Long::sum);
     }
