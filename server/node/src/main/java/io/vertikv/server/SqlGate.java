@@ -131,7 +131,7 @@ public final class SqlGate implements SqlAdmission {
     private AdmissionTicket ticket;
     private long admittedNanos;
     private boolean hasWaitedLong;
-    /** It has waited for a lock while none was handed on, so that lock's holder may be idle. */
+    /** The statement has waited so long for a lock that the holder may be idle. */
     private boolean isStuck;
 
     Statement(SessionLines session) {

@@ -16,7 +16,7 @@ public interface SqlAdmission {
 
   /** What a statement is to its transaction. */
   enum Step {
-    /** It is new work. */
+    /** The statement is new work. */
     FIRST,
     /** An earlier statement was admitted, and the session still has that transaction or a lock. */
     LATER,

@@ -18,7 +18,7 @@ public record AdmissionPolicy(Supplier<AdmissionLimits> limits, LongSupplier rep
 
   public boolean isEnabled() { return limits.get().queueMillis() > 0; }
 
-  /** The same with other limits, for another kind of work. */
+  /** This policy with other limits, for another kind of work. */
   public AdmissionPolicy with(UnaryOperator<AdmissionLimits> change) {
     return new AdmissionPolicy(() -> change.apply(limits.get()), replicationMillis, waits);
   }

@@ -23,7 +23,7 @@ public final class AdmissionWaits {
     return waiting.values().stream().mapToLong(Integer::longValue).sum();
   }
 
-  /** The same for each user who has some. */
+  /** The waiting connections of each user who has some. */
   public Map<String, Integer> byUser() {
     return Map.copyOf(waiting);
   }

@@ -22,7 +22,7 @@ final class AdmissionWindow {
   /** In each period, connections that have used little may exceed the window by this part of it. */
   private static final int RESERVE_DIVISOR = 4;
   /** What is added to each window is at most so many commands, since short commands can be as slow as long ones. */
-  private static final int ADDED_COMMANDS_MAX = 64;
+  private static final int ADDED_COMMANDS_MAX = 128;
 
   private final Supplier<AdmissionLimits> limits;
   private final LongSupplier replicationMillis;

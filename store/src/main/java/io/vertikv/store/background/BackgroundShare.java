@@ -109,7 +109,7 @@ public final class BackgroundShare {
     claimed = false;
     boolean works = secondsSinceWork < SECONDS_AFTER_WORK;
     int slow = slowBucket(second);
-    // Without clients, a lag comes from the background work itself and delays nobody.
+    // Without clients, a lag comes from the background work itself and delays no request.
     boolean queueing = measured.clientsWait || slow != NO_CLIENTS && measured.lagMillis >= LAG_MILLIS_QUEUEING;
     if (!queueing && (!works || leftByClients == floor)) {
       slowBuckets[nextSecond] = slow;
