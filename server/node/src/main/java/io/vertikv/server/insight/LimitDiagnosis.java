@@ -16,6 +16,8 @@ final class LimitDiagnosis {
   /** The field of a pulse with the connections that have waited at two looks in a row, by user. */
   static final String WAITING = "waitingByUser";
   private static final int BUSY_PERCENT_MIN = 70;
+  /** A loop that waits for a processor is late without being busy. */
+  private static final int LAG_MILLIS_MIN = 5;
   private static final int SYNC_MILLIS_MIN = 20;
 
   private record Limit(String resource, String action, List<Long> stores) {}
@@ -47,9 +49,13 @@ final class LimitDiagnosis {
       return new Limit("The limit is the disk of " + names(slow) + ".",
           "Use faster disks. More nodes help once there are more stores than replicas.", slow);
     List<Long> busy = storesWith(node -> node.number("busyPercent") >= BUSY_PERCENT_MIN);
+    List<Long> lagging = storesWith(node -> node.number("lagMillis") >= LAG_MILLIS_MIN);
+    if (busy.isEmpty() && !lagging.isEmpty())
+      return new Limit("The limit is the processors of " + names(lagging) + ", which other threads or programs share.",
+          "Check the CPU limit and the other programs on those machines, or add processors or nodes.", lagging);
     if (busy.isEmpty())
       return new Limit("No event loop and no disk is busy.",
-          "Look for transactions on the same keys, slow queries, and other programs on the machines. "
+          "Look for transactions on the same keys, and for slow queries. "
               + "More nodes do not help transactions that wait for each other.",
           List.of());
     if (storesWith(node -> node.number("meanBusyPercent") >= BUSY_PERCENT_MIN).isEmpty())

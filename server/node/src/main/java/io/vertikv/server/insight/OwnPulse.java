@@ -108,7 +108,8 @@ final class OwnPulse {
         readings.disk().engineFilesMax(), readings.disk().coldReads().waiting()).json());
     putCopies(store.leases(), frontEnd.replication());
     condition.put("indexes", indexes()).put(LimitDiagnosis.WAITING, waitingByUser())
-        .put("syncMillis", store.core().health().pace().syncMillis()).put("meanBusyPercent",
+        .put("syncMillis", store.core().health().pace().syncMillis())
+        .put("lagMillis", store.core().health().pace().lagMillis()).put("meanBusyPercent",
             Math.round(100 * readings.loop().busyShares().stream().mapToDouble(share -> share).average().orElse(0)));
   }
 

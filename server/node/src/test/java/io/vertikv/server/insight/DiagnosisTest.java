@@ -96,6 +96,7 @@ class DiagnosisTest {
       textBlock = """
           {}                                         | {}                  | No event loop and no disk is busy. | do not help
           {"syncMillis": 20, "busyPercent": 80}      | {}                  | the disk of store 2.               | faster disks
+          {"busyPercent": 30, "lagMillis": 5}        | {}                  | other threads or programs share.   | CPU limit
           {"busyPercent": 80, "meanBusyPercent": 45} | {}                  | a single event loop of store 2.    | do not help
           {"busyPercent": 80, "meanBusyPercent": 75} | {}                  | the processors of store 2.         | moves leaders
           {"busyPercent": 80, "meanBusyPercent": 75} | {"busyPercent": 80} | the processors of stores 2, 3.     | Add processors

@@ -71,7 +71,7 @@ final class SqlNode implements AutoCloseable {
     return startServer(node.vertx(), ClientOptions.defaults(), random, "127.0.0.1:" + node.port());
   }
 
-  /** The same with this admission. */
+  /** Starts a further SQL server with this admission, and returns its port. */
   int startServerBehind(Function<Context, SqlAdmission> admission) {
     return startServer(node.vertx(), ClientOptions.defaults(), new Random(1), admission, "127.0.0.1:" + node.port());
   }

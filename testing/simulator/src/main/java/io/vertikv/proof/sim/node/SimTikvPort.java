@@ -158,7 +158,7 @@ public final class SimTikvPort implements TikvPort {
     ask(store, cluster.profile().clientPatienceMillis(), (_, reply) -> call.accept(server.etcd, reply), done);
   }
 
-  /** The same for one call of a method, which may wait for admission. */
+  /** Runs one call of an etcd method, which may wait for admission. */
   public void callEtcd(TikvMethod method, ProtoMessage request, Consumer<CallResult> done) {
     long store = anyStore();
     SimTikvServer server = server(store);
