@@ -75,7 +75,7 @@ final class Handovers {
     declinedReaderNanos = home.loop().nanoTime();
   }
 
-  /** A batch of so many members has lost a conflict. Large batches of two coordinators nearly always share a key. */
+  /** A batch of so many members has lost a conflict, or avoids one by locks. Large batches of two coordinators nearly always share a key. */
   void noteConflict(int members) {
     if (members >= ConflictWindow.COSTLY_MEMBERS_MIN) home.claims().costlyConflictNanos = home.loop().nanoTime();
   }

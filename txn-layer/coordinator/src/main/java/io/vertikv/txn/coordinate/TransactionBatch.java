@@ -130,6 +130,8 @@ final class TransactionBatch {
 
   void lockAndRead() {
     List<Bytes> contended = unitsToLock();
+    // Locks avoid the conflict, but the batches of several coordinators then take turns, at several round trips each.
+    if (!contended.isEmpty()) home.handovers().noteConflict(members.size());
     if (contended.isEmpty() && tryBlind()) run();
     else lock(contended, failure -> continueUnless(failure, this::readAndRun));
   }
