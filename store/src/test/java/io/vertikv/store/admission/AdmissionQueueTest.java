@@ -46,7 +46,8 @@ class AdmissionQueueTest {
 
     long queueMillis = model.pass(4 * MEASURED_MILLIS);
 
-    assertTrue(queueMillis < 1_000, queueMillis + " ms of work were inside");
+    long smallestWindowMillis = model.slowdown * QueueingModel.LIMITS.bytesMin() / QueueingModel.COMMAND_BYTES;
+    assertTrue(queueMillis < 3 * smallestWindowMillis / 2, queueMillis + " ms of work were inside");
   }
 
   @Test
