@@ -62,7 +62,7 @@ class ReferenceConfigTest {
         config.server());
     assertEquals(
         new LimitsConfig(10_000, 16 << 20, 4 << 20, 64 << 10, 16 << 10, 10, 10_000, 64 << 20, 256 << 20, 67 << 20,
-            169 << 20, 256 << 20, 30_000, 60, new LimitsConfig.Subscribers(32 << 20, 8 << 20, 60_000, 90 << 20)),
+            169 << 20, 256 << 20, 30_000, 20, new LimitsConfig.Subscribers(32 << 20, 8 << 20, 60_000, 90 << 20)),
         config.limits());
     assertEquals(new RegionLimitsConfig(45 << 20, 5000), config.region());
     assertEquals(new CleaningConfig(0, 1000, 3_600_000, 0, 100, 1000), config.cleaning());
