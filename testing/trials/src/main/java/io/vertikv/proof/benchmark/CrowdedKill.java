@@ -36,7 +36,7 @@ final class CrowdedKill {
   boolean measure(LeaderCounts leaders) throws IOException, InterruptedException {
     int victim = cluster.nodeOfStore(leaders.centralStore());
     List<Integer> ports = new ArrayList<>(cluster.allPorts());
-    ports.remove(victim);
+    ports.remove(/* index */ victim);
     Contender survivors = new Contender(cluster.name(), false, ports.getFirst(), ports.getLast(), cluster.pids(), ports,
         cluster.login());
     out.println();
