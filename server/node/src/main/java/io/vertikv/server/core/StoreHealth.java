@@ -149,7 +149,7 @@ public final class StoreHealth {
     if (peer != null) measureTimestamps(others);
     pace = new ProbedStatus.Pace(Math.max(disk.seconds(), loopStallSeconds()), timestamps.seconds(),
         syncMillis.millis(), lagMillis.millis(), isSlow(), reportedPressurePercent());
-    replicationTime.everySecond(pace, probes.answers().values());
+    replicationTime.everySecond(pace, probes.answers());
     if (ports.probe().performs(CoreProbe.Duty.SCORE_SLOWNESS))
       score.everySecond(pace, starvedMillis.millis(), probes.recentPaces());
   }

@@ -1,0 +1,31 @@
+package io.vertikv.store.health;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+
+/**
+ * The round trip to one store without any wait for processors, from one sample a second.
+ *
+ * <p>A busy loop delays a probe by more than its mean lag. If that delay passed for distance, admission would let in more work, which would delay the next
+ * probe further. So while loops lag, the least sample of a minute counts. A distance that has really grown leaves the loops with time, and then counts soon.
+ */
+final class Distance {
+  private static final int SAMPLES_MAX = 60;
+  /** After so many samples in a row without a lag, the earlier ones are dropped. */
+  private static final int QUIET_SAMPLES = 5;
+
+  private final ArrayDeque<Long> samples = new ArrayDeque<>();
+  private int quietSamples;
+
+  /** @param lagMillis of both stores together */
+  void add(long roundTripMillis, long lagMillis) {
+    samples.add(Math.max(0, roundTripMillis - lagMillis));
+    quietSamples = lagMillis > 0 ? 0 : Math.min(QUIET_SAMPLES, quietSamples + 1);
+    while (samples.size() > (quietSamples == QUIET_SAMPLES ? QUIET_SAMPLES : SAMPLES_MAX)) samples.remove();
+  }
+
+  /** After the first sample. */
+  long millis() {
+    return Collections.min(samples);
+  }
+}
