@@ -95,7 +95,7 @@ final class RespChannel extends ChannelInboundHandlerAdapter implements Connecti
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
       inputEnded = true;
-      if (session != null && !outputEnded) session.drain();
+      if (session != null && !outputEnded) session.inputEnded();
     } else if (event instanceof ChannelOutputShutdownEvent) {
       outputEnded = true;
       if (session != null && !ending && !inputEnded) session.unheard();

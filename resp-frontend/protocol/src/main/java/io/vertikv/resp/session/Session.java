@@ -534,6 +534,12 @@ public final class Session implements ReplicaConnection.Link {
     close(reason);
   }
 
+  /** The client has closed the connection, or only its sending side. */
+  public void inputEnded() {
+    admission.inputEnded();
+    drain();
+  }
+
   /** Nobody hears the replies any more. */
   public void unheard() {
     delivery.mute();

@@ -13,6 +13,7 @@ import io.vertikv.store.admission.TransactionPass;
 import io.vertikv.store.admission.TransactionPass.Entry;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One connection's part in the {@link LoopAdmission}. Commands wait before any check of the dispatcher, and so before their deadlines begin.
@@ -23,6 +24,8 @@ import java.util.Map;
 public final class SessionAdmission {
   /** What a command of a transaction counts as at least, because it joins no batch. */
   private static final int STEP_BYTES = 1 << 10;
+  /** The shortest timeout of a client that is recognized as one. */
+  private static final long TIMEOUT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
 
   private final Session session;
   private final LoopAdmission admission;
@@ -34,6 +37,7 @@ public final class SessionAdmission {
   private AdmissionQueue waiting;
   private String waitingUser;
   private long waitsSinceNanos;
+  private boolean hasGivenUp;
   /** Of the session command that holds the connection; null: none counts. */
   private AdmissionTicket ticket;
 
@@ -107,8 +111,17 @@ public final class SessionAdmission {
 
   /** Under overload, the commands of a client that has given up would delay the clients that are still there, and its own next attempt. */
   void dropIfGone() {
-    if (waiting != null && session.delivery().isMuted() && waiting.isOverloaded())
+    if (waiting != null && (hasGivenUp || session.delivery().isMuted()) && waiting.isOverloaded())
       session.close(CloseReason.WAITING_AND_GONE);
+  }
+
+  /**
+   * TCP does not tell a client that has timed out from one that closes only its sending side, and still reads. But the second kind closes right after its
+   * last command.
+   */
+  void inputEnded() {
+    hasGivenUp = waiting != null && session.loop().nanoTime() - session.client().activeNanos() >= TIMEOUT_NANOS_MIN;
+    dropIfGone();
   }
 
   void transactionBegins() { pass.reset(); }

@@ -74,7 +74,7 @@ public final class SimConnection implements Connection {
   public void endInput() {
     lastIn = arrival(lastIn);
     at(lastIn, () -> input.end(() -> {
-      if (session != null) session.drain();
+      if (session != null) session.inputEnded();
     }));
   }
 
