@@ -3,7 +3,6 @@ package io.vertikv.store.admission;
 import io.vertikv.store.loop.Loop;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +19,7 @@ import java.util.function.Supplier;
  *
  * <p>Among thousands of connections, an equal share is less than even a modest client needs. So a connection that has <em>paused</em> may send a little beyond
  * its share, as a sparse flow may in {@code fq_codel}. It passes the queue too, or else waits in a second one, which gets at most half of the bytes.
+ * On a busy machine even the quickest clients often seem to pause, so the second queue prefers the connections that have paused most times in a row.
  */
 public final class AdmissionQueue {
   /** A command counts as at most this large, so that a window holds several large values. */
@@ -34,6 +34,8 @@ public final class AdmissionQueue {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   /** A pause earns so much for each {@link #PAUSE_NANOS}, up to a turn's bytes. */
   private static final int BYTES_PER_PAUSE = 256;
+  /** Connections with so many pauses in a row are served in the order of their arrival. */
+  private static final int PAUSES_IN_ROW_MAX = 16;
 
   /** What the queue needs of its loop. */
   public interface Turns {
@@ -53,8 +55,10 @@ public final class AdmissionQueue {
     private boolean isNew = true;
     /** When a command of the connection last asked, or ended. */
     private long activeNanos;
-    /** What the last pause has earned, less the commands since. */
-    private long earnedBytes;
+    /** What the last pause has earned, less the commands since. A new connection counts as having paused. */
+    private long earnedBytes = BYTES_PER_PAUSE;
+    /** Since the last command that no pause had earned. Does not change during a wait. */
+    private int pausesInRow;
     /** The order in the queue: the tag when the wait began, and then the number of the wait. */
     private long waitingTag;
     private long arrival;
@@ -71,7 +75,12 @@ public final class AdmissionQueue {
 
     private void becomeActive(long nowNanos) {
       long pauses = (nowNanos - activeNanos) / PAUSE_NANOS;
-      if (pauses > 0) earnedBytes = Math.min(TURN_BYTES, pauses * BYTES_PER_PAUSE);
+      if (pauses > 0) {
+        earnedBytes = Math.min(TURN_BYTES, pauses * BYTES_PER_PAUSE);
+        pausesInRow = Math.min(PAUSES_IN_ROW_MAX, pausesInRow + 1);
+      } else if (earnedBytes <= 0) {
+        pausesInRow = 0;
+      }
       activeNanos = nowNanos;
     }
   }
@@ -81,8 +90,9 @@ public final class AdmissionQueue {
   private final AdmissionWindow window;
   private final TreeSet<Place> waiting = new TreeSet<>(
       Comparator.comparingLong((Place place) -> place.waitingTag).thenComparingLong(place -> place.arrival));
-  /** The waiting connections that have earned bytes by a pause, in the order of their arrival. */
-  private final LinkedHashSet<Place> waitingAfterPause = new LinkedHashSet<>();
+  /** The waiting connections that have earned bytes by a pause. */
+  private final TreeSet<Place> waitingAfterPause = new TreeSet<>(
+      Comparator.comparingInt((Place place) -> -place.pausesInRow).thenComparingLong(place -> place.arrival));
   private final Map<String, Integer> waitingOfUser = new HashMap<>();
   /** The earned bytes that were admitted, less the bytes of turns since. */
   private long earnedLeadBytes;
@@ -125,7 +135,7 @@ public final class AdmissionQueue {
     place.tag = place.isNew
         ? virtualTime + NEWCOMER_BYTES * sharers(place)
         : Math.max(place.tag, virtualTime - CREDIT_BYTES * sharers(place));
-    boolean isLight = place.isNew || place.tag < virtualTime || place.earnedBytes > 0;
+    boolean isLight = place.tag < virtualTime || place.earnedBytes > 0;
     if (isLight && waitingAfterPause.isEmpty() && window.hasReserve()) return true;
     place.waitingTag = place.tag;
     place.arrival = ++arrivals;

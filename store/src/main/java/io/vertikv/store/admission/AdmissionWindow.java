@@ -11,18 +11,26 @@ import java.util.function.Supplier;
  * amount after each period in which commands were slow and more work was waiting. After any other period it returns towards its size at rest.
  *
  * <p>A command that has not ended within its period or the next one leaves the window. It probably waits for a lock or a leader, and must not keep out
- * the commands on other keys. But while most commands that end are so old, the queue inside is simply long, and they all count.
+ * the commands on other keys. But if most commands that end are so old, the queue inside is simply long. Then all commands count, and count as slow, for as
+ * long as those have taken, since the next large batch may end only then. Before any old command has ended, the two cases look alike. So when
+ * much work grows old, the window is small for a while.
  */
 final class AdmissionWindow {
   private static final long PERIOD_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
   /** A period spans several batches, whose commands end together. */
   private static final int TARGETS_PER_PERIOD = 2;
+  /** Commands that take longer have probably waited for a lock or a leader. */
+  private static final long LONG_QUEUE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1_500);
   /** The window doubles in each period without a queue, and is back at its size at rest after so many. */
   private static final int DOUBLINGS_MAX = 16;
   /** In each period, connections that have used little may exceed the window by this part of it. */
   private static final int RESERVE_DIVISOR = 4;
   /** What is added to each window is at most so many commands, since short commands can be as slow as long ones. */
   private static final int ADDED_COMMANDS_MAX = 128;
+  /** Nor is more added than ends in so many target times, or costly commands would wait inside until their deadlines. */
+  private static final int ADDED_TARGETS_MAX = 10;
+  /** With fewer commands, batches would be so small that less ends still. */
+  private static final int ADDED_COMMANDS_MIN = 16;
 
   private final Supplier<AdmissionLimits> limits;
   private final LongSupplier replicationMillis;
@@ -38,11 +46,15 @@ final class AdmissionWindow {
   /** In flight since earlier periods. */
   private long oldBytes;
   private boolean countsOld;
+  private long countsOldUntilNanos;
+  /** The last end of a period at which little work was old. */
+  private long fewOldNanos;
   private long previousFinishedBytes;
   // Of this period.
   private long finishedBytes;
   private long finishedCommands;
   private long finishedOldCommands;
+  private long finishedOldNanos;
   private long finishedNanos;
   private long reserveBytes;
   private boolean hasRefused;
@@ -52,15 +64,18 @@ final class AdmissionWindow {
     this.limits = limits;
     this.replicationMillis = replicationMillis;
     periodStartNanos = nowNanos;
+    countsOldUntilNanos = nowNanos;
+    fewOldNanos = nowNanos;
     beginPeriod(nowNanos);
     bytesMax = bytesAtRest();
   }
 
   boolean hasRoom() { return bytes + previousBytes + (countsOld ? oldBytes : 0) < bytesMax; }
 
-  /** A long queue inside would never shrink if the reserve let in more than has ended. */
+  /** A long queue inside would never shrink if the reserve let in more than has ended, apart from one command in each period. */
   boolean hasReserve() {
-    return reserveBytes < (countsOld ? Math.min(bytesMax, previousFinishedBytes) : bytesMax) / RESERVE_DIVISOR;
+    return reserveBytes < bytesMax / RESERVE_DIVISOR
+        && (!countsOld || reserveBytes <= previousFinishedBytes / RESERVE_DIVISOR);
   }
 
   void useReserve(long commandBytes) { reserveBytes += commandBytes; }
@@ -87,7 +102,10 @@ final class AdmissionWindow {
     withdrawn(commandBytes, admittedNanos);
     finishedBytes += commandBytes;
     finishedCommands++;
-    if (admittedNanos - previousStartNanos < 0) finishedOldCommands++;
+    if (admittedNanos - previousStartNanos < 0) {
+      finishedOldCommands++;
+      finishedOldNanos += Math.min(tookNanos, LONG_QUEUE_NANOS_MAX);
+    }
     // A few commands that have waited long for a lock must not make all seem slow.
     finishedNanos += Math.min(tookNanos, periodNanos);
     advance(nowNanos);
@@ -104,23 +122,31 @@ final class AdmissionWindow {
   void advance(long nowNanos) {
     long elapsedNanos = nowNanos - periodStartNanos;
     if (elapsedNanos < periodNanos) return;
+    if (2 * finishedOldCommands > finishedCommands)
+      countsOldUntilNanos = periodStartNanos + periodNanos + finishedOldNanos / finishedOldCommands;
+    countsOld = countsOldUntilNanos - nowNanos > 0;
+    if (!hasRefused || 2 * (oldBytes + previousBytes) <= bytesMax) fewOldNanos = nowNanos;
+    boolean mayBeLongQueue = fewOldNanos != nowNanos && nowNanos - fewOldNanos < LONG_QUEUE_NANOS_MAX;
     // Commands that are stuck say nothing about the cluster's speed.
-    if (finishedCommands > 0 || !hasRefused) resize(elapsedNanos);
-    countsOld = 2 * finishedOldCommands > finishedCommands;
+    if (finishedCommands > 0 || !hasRefused || mayBeLongQueue) resize(elapsedNanos, countsOld || mayBeLongQueue);
     beginPeriod(nowNanos);
   }
 
-  private void resize(long elapsedNanos) {
-    long inTargetTime = addedBytes() + (long) ((double) finishedBytes * targetNanos / elapsedNanos);
-    boolean wereSlow = 2 * finishedNanos > finishedCommands * targetNanos;
+  private void resize(long elapsedNanos, boolean hasLongQueue) {
+    double targetShare = (double) targetNanos / elapsedNanos;
+    long inTargetTime = addedBytes(finishedCommands * targetShare) + (long) (finishedBytes * targetShare);
+    boolean wereSlow = hasLongQueue || 2 * finishedNanos > finishedCommands * targetNanos;
     overloaded = wereSlow && (hasRefused || bytes + previousBytes > inTargetTime);
     long doubled = bytesMax << Math.min(elapsedNanos / periodNanos, DOUBLINGS_MAX);
     bytesMax = overloaded ? inTargetTime : Math.max(inTargetTime, Math.min(doubled, bytesAtRest()));
   }
 
-  private long addedBytes() {
+  private long addedBytes(double commandsInTargetTime) {
     long bytesMin = limits.get().bytesMin();
-    return finishedCommands == 0 ? bytesMin : Math.min(bytesMin, ADDED_COMMANDS_MAX * finishedBytes / finishedCommands);
+    if (finishedCommands == 0) return bytesMin;
+    long commands = Math.clamp((long) (ADDED_TARGETS_MAX * commandsInTargetTime), ADDED_COMMANDS_MIN,
+        ADDED_COMMANDS_MAX);
+    return Math.min(bytesMin, commands * finishedBytes / finishedCommands);
   }
 
   /** The size grows with the target, so that a long pipeline to distant replicas needs no further round trips. */
@@ -141,6 +167,7 @@ final class AdmissionWindow {
     finishedBytes = 0;
     finishedCommands = 0;
     finishedOldCommands = 0;
+    finishedOldNanos = 0;
     finishedNanos = 0;
     reserveBytes = 0;
     hasRefused = false;

@@ -50,6 +50,30 @@ class AdmissionQueueTest {
     assertTrue(queueMillis < 3 * smallestWindowMillis / 2, queueMillis + " ms of work were inside");
   }
 
+  /** In most periods only the quick client's commands end. */
+  @Test
+  void theQueueOfAServerWithLongBatchesDoesNotGrow() {
+    model.capacity = 50;
+    model.slowdown = 1_000;
+    model.crowd(1_500, 16);
+    model.client(1, 20).isQuick = true;
+    model.pass(6 * MEASURED_MILLIS);
+    long queueMillis = model.pass(4 * MEASURED_MILLIS);
+    assertTrue(queueMillis <= 3 * model.slowdown, queueMillis + " ms of work were inside");
+    assertTrue(model.queue.isOverloaded());
+  }
+
+  @Test
+  void aClientThatAlwaysPausesGoesBeforeACrowdThatOftenDoes() {
+    model.capacity = 1;
+    for (Client each : model.crowd(1_500, 1)) each.delayedOneIn = 2;
+    Client modest = model.client(1, 20);
+    model.pass(4 * SETTLING_MILLIS);
+    modest.longestMillis = 0;
+    model.pass(MEASURED_MILLIS);
+    assertTrue(modest.longestMillis <= 4 * TARGET_MILLIS, modest.longestMillis + " ms");
+  }
+
   @Test
   void theWindowFollowsTheCapacity() {
     List<Client> crowd = model.crowd(1_500, 16);

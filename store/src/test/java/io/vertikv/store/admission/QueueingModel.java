@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /** A loop in virtual time, with an {@link AdmissionQueue} in front of a server that works off commands in their order. */
@@ -26,6 +27,7 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
   private final PriorityQueue<Timer> timers = new PriorityQueue<>(
       Comparator.comparingLong(Timer::millis).thenComparingLong(Timer::number));
   private final ArrayDeque<Runnable> inside = new ArrayDeque<>();
+  private final SplittableRandom random = new SplittableRandom(1);
   private long millis;
   private long timerCount;
   private boolean turnScheduled;
@@ -43,6 +45,10 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
     boolean isStuck;
     /** The client takes a new place for each command. */
     boolean reconnects;
+    /** The client's commands do not wait for the server. */
+    boolean isQuick;
+    /** The client pauses for 20 ms after one in so many replies, as if its machine were busy; 0: never. */
+    int delayedOneIn;
     String user = "app";
     private final ArrayDeque<Long> arrivals = new ArrayDeque<>();
     private final long pauseMillis;
@@ -70,12 +76,14 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
     private void send(long arrivalMillis) {
       long enteredNanos = queue.enter(place, COMMAND_BYTES);
       if (isStuck) return;
-      inside.add(() -> schedule(distanceMillis, () -> {
+      Runnable work = () -> schedule(distanceMillis, () -> {
         queue.finish(place, COMMAND_BYTES, enteredNanos, enteredNanos);
         served++;
         longestMillis = Math.max(longestMillis, millis - arrivalMillis);
-        schedule(pauseMillis, this::arrive);
-      }));
+        schedule(delayedOneIn > 0 && random.nextInt(delayedOneIn) == 0 ? 20 : pauseMillis, this::arrive);
+      });
+      if (isQuick) work.run();
+      else inside.add(work);
     }
   }
 
