@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,6 +34,7 @@ final class AcquiredLocks {
   private final TransactionId owner;
   private final Supplier<String> busy;
   private final Lock.Intent taking;
+  private final Runnable onGrant;
   private final WaitChain chain;
   private final NavigableSet<byte[]> held = new TreeSet<>(Arrays::compareUnsigned);
   private final NavigableSet<byte[]> missing = new TreeSet<>(Arrays::compareUnsigned);
@@ -45,8 +47,12 @@ final class AcquiredLocks {
   private Loop.Cancellable timer;
   private int looks;
 
-  /** @param busy see {@link RunPlace#busy} */
-  AcquiredLocks(Coordinator home, TransactionId owner, Supplier<String> busy, Lock.Intent taking) {
+  /**
+   * @param busy see {@link RunPlace#busy}
+   * @param onGrant runs whenever a region has granted its locks
+   */
+  AcquiredLocks(Coordinator home, TransactionId owner, Supplier<String> busy, Lock.Intent taking, Runnable onGrant) {
+    this.onGrant = onGrant;
     this.taking = taking;
     this.busy = busy;
     this.home = home;
@@ -58,6 +64,9 @@ final class AcquiredLocks {
 
   /** What it is waiting for in one region. */
   List<byte[]> awaited() { return asked; }
+
+  /** Not to be changed. */
+  Set<byte[]> held() { return held; }
 
   boolean isEmpty() { return held.isEmpty(); }
 
@@ -96,6 +105,7 @@ final class AcquiredLocks {
     asked = List.of();
     if (failure == null) {
       home.answers().answered(part.getFirst());
+      onGrant.run();
       held.addAll(part);
       part.forEach(missing::remove);
       next();
@@ -123,11 +133,16 @@ final class AcquiredLocks {
   void release() {
     if (timer != null) timer.cancel();
     timer = null;
+    releaseAllButAwaited();
+    asked = List.of();
+    told = null;
+  }
+
+  /** Gives up all locks but those that a region was asked for, and asks no further region. */
+  void releaseAllButAwaited() {
     for (List<byte[]> part : home.byRegion(held, Function.identity())) free(part);
     held.clear();
     missing.clear();
-    asked = List.of();
-    told = null;
   }
 
   private void free(List<byte[]> part) {

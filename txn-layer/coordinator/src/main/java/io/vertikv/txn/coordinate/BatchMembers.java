@@ -89,6 +89,16 @@ final class BatchMembers {
     later.clear();
   }
 
+  /** The other members go on in later batches. A member that stays must be the first of its pipeline. */
+  void keepOnly(Predicate<Member> stays) {
+    List<Member> all = List.copyOf(members);
+    members.clear();
+    for (Member member : all) {
+      if (stays.test(member)) members.add(member);
+      else leave(member, home.scheduler()::resubmit);
+    }
+  }
+
   /** Ends the members that have succeeded and are first in their pipelines. */
   void succeed(Predicate<Member> done) {
     List<Member> all = List.copyOf(members);

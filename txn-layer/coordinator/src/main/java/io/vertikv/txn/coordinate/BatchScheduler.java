@@ -36,8 +36,10 @@ final class BatchScheduler {
   private final ConflictWindow window = new ConflictWindow();
   private final ArrayDeque<MemberPipeline> writers = new ArrayDeque<>();
   private final ArrayDeque<MemberPipeline> readers = new ArrayDeque<>();
-  /** The pipelines that have had too many detours while the present batch was formed. */
+  /** The pipelines that have had too many detours. */
   private final ArrayDeque<MemberPipeline> overdue = new ArrayDeque<>();
+  /** A batch of overdue pipelines has taken its units over, and has not begun. */
+  private boolean overdueBatchWaits;
   /** Of the batches of writers that have no outcome, and are not late. */
   private int clientsInFlight;
   /** The waiting writers wait neither for those nor for returning clients. */
@@ -102,6 +104,7 @@ final class BatchScheduler {
   private void turn() {
     turnQueued = false;
     startAll(readers, false);
+    startOverdue();
     if (writers.isEmpty() || window.room() <= 0) return;
     if (due || clientsInFlight == 0 && !returning.areAwaited()) {
       if (timer != null) timer.cancel();
@@ -225,9 +228,12 @@ final class BatchScheduler {
     return false;
   }
 
-  /** Starts the overdue pipelines in batches of their own, so that no other pipeline waits with them. */
+  /**
+   * Starts the overdue pipelines in batches of their own, so that no other pipeline waits with them. While one such batch waits for earlier ones, the next
+   * gathers its members. A long line of small batches would stay so, since the clients of each return together.
+   */
   private void startOverdue() {
-    while (!overdue.isEmpty()) {
+    while (!overdue.isEmpty() && !overdueBatchWaits) {
       Lineup lineup = new Lineup(new Claim(home), null);
       while (!overdue.isEmpty() && lineup.hasRoomFor(overdue.element().first())) {
         MemberPipeline pipeline = overdue.remove();
@@ -238,7 +244,12 @@ final class BatchScheduler {
           lineup.add(member);
         }
       }
-      lineup.claim.afterEarlierBatches(lineup::start);
+      overdueBatchWaits = true;
+      lineup.claim.afterEarlierBatches(() -> {
+        overdueBatchWaits = false;
+        if (!overdue.isEmpty()) queueTurn();
+        lineup.start();
+      });
     }
   }
 

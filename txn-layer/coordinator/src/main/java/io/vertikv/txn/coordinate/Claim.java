@@ -54,6 +54,11 @@ final class Claim {
 
   boolean isRunning() { return running; }
 
+  /** The batch has made progress, so its loop is not blocked. */
+  void renew() {
+    sinceNanos = owner.loop().nanoTime();
+  }
+
   boolean isStale(long nowNanos) { return nowNanos - sinceNanos > staleNanos; }
 
   /** Whether a batch of that coordinator must leave this claim's units alone. A committed batch keeps the next writers on its loop, where its rows are. */

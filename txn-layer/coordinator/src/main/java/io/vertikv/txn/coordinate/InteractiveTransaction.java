@@ -68,7 +68,7 @@ final class InteractiveTransaction implements OpenTransaction {
     this.home = home;
     this.tx = home.gather(0);
     this.id = new TransactionId(tx.nowMillis(), home.random().nextLong());
-    this.locks = new AcquiredLocks(home, id, tx.place()::busy, Lock.Intent.TAKE);
+    this.locks = new AcquiredLocks(home, id, tx.place()::busy, Lock.Intent.TAKE, () -> {});
     tx.readRanges();
     if (home.work() != null) tx.stageIn(null, home.work().bytesAtOnceMax());
     tx.begin();

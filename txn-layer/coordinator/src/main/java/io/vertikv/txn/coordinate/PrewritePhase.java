@@ -35,6 +35,9 @@ final class PrewritePhase {
     /** Nothing was done, or {@link RegionFailure.Unknown}. */
     void failed(RegionFailure failure);
 
+    /** A region has answered, and others may be left. */
+    default void progressed() {}
+
     /** For a part that {@linkplain Prewrite#closedSince needs a closure}: the task sends it. */
     default void beforeClosedPart(Prewrite part, Runnable send) {
       send.run();
@@ -193,6 +196,7 @@ final class PrewritePhase {
   }
 
   private void prewritten(Prewrite part, RegionFailure failure) {
+    told.progressed();
     if (failure != null) refusal = failure;
     if (failure == null && part.verdict() == Verdict.CONFLICT) told.conflictIn(part);
     if (failure == null && part.verdict() == Verdict.CHANGED) changed = true;

@@ -51,6 +51,9 @@ final class ReadPhase {
     void gathered(boolean same);
 
     void refused(RegionFailure failure);
+
+    /** A question has its answer. */
+    default void progressed() {}
   }
 
   private final Queue<Question> waiting = new ArrayDeque<>(0);
@@ -267,6 +270,7 @@ final class ReadPhase {
 
   /** A question for so many bytes has its answer, or has failed. */
   private void answered(long bytes) {
+    told.progressed();
     askedBytes -= bytes;
     if (refusal != null) {
       open -= waiting.size();

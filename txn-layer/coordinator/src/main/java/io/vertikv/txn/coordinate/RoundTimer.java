@@ -2,13 +2,22 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** Times the rounds of one batch, one at a time, and tells when one is late. On the coordinator's loop. */
+/**
+ * Times the rounds of one batch, one at a time, and tells when one is late. On the coordinator's loop.
+ *
+ * <p>A round is late when it has made no progress for some time. A round that is only slow must go on: its members would otherwise start again in
+ * smaller batches, which cost an overloaded cluster more, and so are slower still.
+ */
 final class RoundTimer {
   private final Coordinator home;
   private Loop.Cancellable timer;
   private long sinceNanos;
+  private long progressNanos;
   /** Counts beginnings and ends. */
   private long changes;
   private Set<Bytes> awaited = Set.of();
@@ -16,11 +25,30 @@ final class RoundTimer {
 
   RoundTimer(Coordinator home) { this.home = home; }
 
-  /** @param late runs at most once, and not after {@link #end} */
-  void begin(Runnable late) {
+  /**
+   * @param unanswered the units for which the round waits. It is progress if another batch of this node commits one of them
+   * @param late runs at most once, and not after {@link #end}
+   */
+  void begin(Supplier<List<byte[]>> unanswered, Runnable late) {
     changes++;
     sinceNanos = home.loop().nanoTime();
-    after(home.answers().lateMillis(), late);
+    progressNanos = sinceNanos;
+    checkAfter(home.answers().lateMillis(), unanswered, late);
+  }
+
+  /** A region has answered. */
+  void progressed() {
+    progressNanos = home.loop().nanoTime();
+  }
+
+  private void checkAfter(long millis, Supplier<List<byte[]>> unanswered, Runnable late) {
+    after(millis, () -> {
+      for (byte[] unit : unanswered.get()) progressNanos = home.claims().committedAfter(Bytes.of(unit), progressNanos);
+      long leftMillis = home.answers().lateMillis()
+          - TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - progressNanos);
+      if (leftMillis > 0) checkAfter(leftMillis, unanswered, late);
+      else late.run();
+    });
   }
 
   /** Of a round that is late. @param stuck runs at most once, and not after {@link #end} */

@@ -49,10 +49,10 @@ import java.util.stream.Stream;
  * that does not commit. docs/internals/protocol.md says why a batch is strictly serializable.
  */
 final class TransactionBatch {
-  private static final RegionFailure CONTENDED = new RegionFailure.Unavailable(
-      "other clients keep changing the same keys");
   /** If a region reports a conflict and has at most so many units of the batch, all those units count as contended. */
   private static final int SUSPECTS_MAX = 2;
+  /** Two writers of a late lock lose only one round by waiting apart, and neither then waits for the other's further locks. */
+  private static final int JOINT_WRITERS_MIN = 3;
   /** After a reading of more units, the loop serves its sockets before the members run. */
   private static final int QUICK_UNITS_MAX = 100;
   /** Larger values are read by steps, which limit the bytes of a batch. */
@@ -75,6 +75,8 @@ final class TransactionBatch {
   private RunPhase runs;
   /** Units that all members need, and for which the last lock or read was late. */
   private Set<Bytes> lateForAll = Set.of();
+  /** The batch has given up its other locks, and ends when the late one is granted. */
+  private boolean onlyAwaitsUnit;
   /** Null until it is asked for, since the answer takes a look at each unit's route. */
   private Boolean expectsJointCommit;
 
@@ -84,11 +86,11 @@ final class TransactionBatch {
     members = new BatchMembers(home, lineup);
     tx = home.gather(lineup.stream().mapToLong(member -> member.clockMillis).reduce(home.lastMillis(), Math::max));
     id = new TransactionId(tx.nowMillis(), home.random().nextLong());
-    locks = new AcquiredLocks(home, id, tx.place()::busy, members.lockIntent());
+    rounds = new RoundTimer(home);
+    locks = new AcquiredLocks(home, id, tx.place()::busy, members.lockIntent(), this::progressed);
     // Only a member that runs alone closes regions.
     closures = new RegionLocks(home, id, tx.place()::busy, lineup.getFirst()::noteClosedRegions);
     scans = new ScanPhase(home, tx, id, closures, lineup.getFirst().mayGiveWay());
-    rounds = new RoundTimer(home);
     retries = new BatchRetries(this);
     lone = lineup.getFirst().place == Member.Place.SHARED ? null : new LoneRun(this, lineup.getFirst());
   }
@@ -151,12 +153,13 @@ final class TransactionBatch {
       then.accept(null);
       return;
     }
-    rounds.begin(() -> onLateRound(locks.awaited(), units));
+    rounds.begin(locks::awaited, () -> onLateRound(locks.awaited(), units));
     locks.take(units.stream().map(Bytes::array).filter(unit -> !home.units().isReadMostly(unit)).toList(), failure -> {
       rounds.end();
       // Other nodes wait for these units too. They count as contended, so that all nodes choose the same coordinator for them.
       if (failure == null) home.contention().lost(lateForAll);
-      then.accept(failure);
+      if (failure == null && onlyAwaitsUnit) retries.retryAtOnce();
+      else then.accept(failure);
     });
   }
 
@@ -229,13 +232,22 @@ final class TransactionBatch {
       }
 
       @Override
+      public void progressed() { TransactionBatch.this.progressed(); }
+
+      @Override
       public void refused(RegionFailure failure) {
         if (rounds.end()) refused.accept(failure);
       }
     });
     lateForAll = Set.of();
-    rounds.begin(() -> onLateRound(phase.unanswered(), List.of()));
+    rounds.begin(phase::unanswered, () -> onLateRound(phase.unanswered(), List.of()));
     phase.ask(id, wanted, kind);
+  }
+
+  /** A region has answered in the present round. */
+  private void progressed() {
+    rounds.progressed();
+    if (claim != null) claim.renew();
   }
 
   /**
@@ -249,34 +261,52 @@ final class TransactionBatch {
     releaseClaim();
     for (byte[] unit : unanswered) home.answers().silent(home.regionOf(unit));
     Set<Bytes> units = unanswered.stream().map(Bytes::of).collect(Collectors.toCollection(LinkedHashSet::new));
-    if (handBackBorrowersOf(units)) return;
     boolean allWait = members.size() == 1 || !units.isEmpty() && units.stream().allMatch(this::allNeed)
         && locking.stream().allMatch(this::allNeed) && (locking.isEmpty() || !members.any(Member::onlyReads));
-    if (allWait) {
+    boolean handsBack = handBackBorrowersOf(units);
+    if (allWait ? !handsBack : !locking.isEmpty() && units.size() == 1 && keepWritersOf(units.iterator().next())) {
       lateForAll = units;
       rounds.awaits(units);
       if (hadClaim && units.size() == 1) claimOnly(units.iterator().next());
       return;
     }
     rounds.abandon();
-    // A reading does not tell which unit it waits for. The next attempt locks the units that all members need, and so finds out.
-    List<Bytes> suspects = hadClaim && locking.isEmpty()
-        ? units.stream().filter(unit -> allNeed(unit) && couldLock(unit)).toList()
-        : List.of();
-    home.contention().lost(suspects);
-    if (suspects.isEmpty()) retries.isolate(member -> member.units().stream().anyMatch(units::contains));
+    if (!handsBack) suspect(units, hadClaim && locking.isEmpty());
     retries.retryAtOnce();
   }
 
-  /** A member must not wait, and at last fail, for an anchor that its own node would not need. True: the attempt has ended. */
+  /**
+   * Lets the next attempts find out which of the unanswered units keeps them waiting.
+   *
+   * @param mayLock a writers' reading is late. The next attempt then locks the units that all members need
+   */
+  private void suspect(Set<Bytes> units, boolean mayLock) {
+    List<Bytes> suspects = units.stream().filter(unit -> mayLock && allNeed(unit) && couldLock(unit)).toList();
+    home.contention().lost(suspects);
+    if (suspects.isEmpty()) retries.isolate(member -> member.units().stream().anyMatch(units::contains));
+  }
+
+  /**
+   * Lets the writers of a unit whose lock is late wait together, without any other lock, and begin again when the unit is free. One by one they would take
+   * a round each. The other members leave. False: the writers are few, and nothing was done.
+   */
+  private boolean keepWritersOf(Bytes unit) {
+    Predicate<Member> stays = member -> member == member.pipeline.first() && member.mayAwait(unit);
+    long writers = members.all().stream().filter(member -> member.mayAwait(unit)).count();
+    if (writers < JOINT_WRITERS_MIN || !members.any(stays)) return false;
+    onlyAwaitsUnit = true;
+    locks.releaseAllButAwaited();
+    members.keepOnly(stays);
+    for (Member member : members.all()) member.jointWaits++;
+    return true;
+  }
+
+  /** A member must not wait, and at last fail, for an anchor that its own node would not need. True: some members are to be handed back. */
   private boolean handBackBorrowersOf(Set<Bytes> lateUnits) {
     List<Member> borrowers = members.all().stream()
         .filter(member -> member.borrowsAnchor && lateUnits.contains(member.pipeline.received.anchor)).toList();
-    if (borrowers.isEmpty()) return false;
     for (Member member : borrowers) member.place = Member.Place.ALONE;
-    rounds.abandon();
-    retries.retryAtOnce();
-    return true;
+    return !borrowers.isEmpty();
   }
 
   private boolean allNeed(Bytes unit) { return !members.any(member -> !member.units().contains(unit)); }
@@ -394,7 +424,7 @@ final class TransactionBatch {
   void prewrite(List<Prewrite> plan, boolean locked) {
     home.learnFrom(tx);
     if (claim != null && !locks.isEmpty()) renewContention();
-    rounds.begin(this::releaseClaim);
+    rounds.begin(List::of, this::releaseClaim);
     closures.prewritesBegin();
     PrewritePhase.of(home, tx, plan, locked, new PrewriteListener());
   }
@@ -412,6 +442,9 @@ final class TransactionBatch {
     /** The batch's claim after the commit, through which later batches take its units; null: none does. */
     private Claim committedClaim;
     private int refusals;
+
+    @Override
+    public void progressed() { TransactionBatch.this.progressed(); }
 
     @Override
     public long committing(List<Prewrite> parts, List<CommitPhase.Part> commits) {
@@ -442,6 +475,7 @@ final class TransactionBatch {
     public void committed() {
       if (tx.isSmallAndLocal()) rounds.endAndMeasure();
       else rounds.end();
+      for (byte[] unit : locks.held()) home.claims().committed(Bytes.of(unit), home.loop().nanoTime());
       int writers = 0;
       for (Member member : members.all()) {
         if (member.footprint.wrote) writers++;
@@ -489,7 +523,7 @@ final class TransactionBatch {
         home.handovers().noteConflict(members.size());
         home.scheduler().window().lost(members.size());
       }
-      retries.retryAfterBackoff(CONTENDED);
+      retries.retryAfterBackoff(BatchRetries.CONTENDED);
     }
 
     @Override

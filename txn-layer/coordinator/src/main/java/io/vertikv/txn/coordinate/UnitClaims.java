@@ -10,6 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * not depend on this table. Any thread.
  */
 public final class UnitClaims {
+  private static final int COMMITTED_UNITS_MAX = 4_096;
+
   /** A coordinator that takes the writers of all loops until then, so that they share its rounds. */
   record Collector(Coordinator home, long untilNanos) {}
 
@@ -23,4 +25,18 @@ public final class UnitClaims {
   final AtomicLong roundNanos = new AtomicLong();
   /** The clients of this node with an operation over several regions under way, here or at another store; see {@link Handovers#countsClients}. */
   final AtomicInteger clients = new AtomicInteger();
+  /** By unit: when a batch that had locked the unit last committed. */
+  private final ConcurrentHashMap<Bytes, Long> commitNanos = new ConcurrentHashMap<>();
+
+  void committed(Bytes lockedUnit, long nowNanos) {
+    // The units for which batches queue are back with their next commits.
+    if (commitNanos.size() >= COMMITTED_UNITS_MAX) commitNanos.clear();
+    commitNanos.put(lockedUnit, nowNanos);
+  }
+
+  /** Returns the time of the unit's last commit if that is later than the given time, and otherwise the given time. */
+  long committedAfter(Bytes unit, long nanos) {
+    Long last = commitNanos.get(unit);
+    return last != null && last - nanos > 0 ? last : nanos;
+  }
 }

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -508,7 +509,8 @@ class TransactionBatchTest {
   @Test
   void writersThatWereSeparatedAllReachALockedKeyWithinSeconds() {
     lock(Lock.Intent.TAKE, "z");
-    regions.coordinator.contention().lost(List.of(Bytes.utf8("z")));
+    // The region does not say which of the two locks is late.
+    regions.coordinator.contention().lost(List.of(Bytes.utf8("y"), Bytes.utf8("z")));
     for (int i = 0; i < 20; i++) incrementAt("z", "b" + i);
     TestOperation free = incrementAt("y", "c");
 
@@ -516,6 +518,22 @@ class TransactionBatchTest {
 
     assertTrue(free.isDone());
     assertTrue(sent("Lock") > 20, regions.steps.toString());
+  }
+
+  @Test
+  void manyWritersOfALateLockWaitTogetherWithoutTheirOtherLocks() {
+    lock(Lock.Intent.TAKE, "z");
+    regions.coordinator.contention().lost(List.of(Bytes.utf8("a"), Bytes.utf8("z")));
+    List<TestOperation> all = Stream.generate(() -> incrementAt("z", "a")).limit(20).toList();
+    TestOperation free = incrementAt("a", "b");
+    loop.elapse(150);
+    assertTrue(free.isDone());
+    regions.steps.clear();
+
+    lock(Lock.Intent.FREE, "z");
+
+    assertEquals(IntStream.rangeClosed(1, 20).boxed().toList(), results(all));
+    assertEquals(2, sent("Prewrite"));
   }
 
   @Test

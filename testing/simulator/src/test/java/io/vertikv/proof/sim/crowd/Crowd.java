@@ -104,6 +104,18 @@ final class Crowd implements AutoCloseable {
     clients.clear();
   }
 
+  /** All clients but the modest one close their sending sides, which is all that a server sees of a client that times out. */
+  void endInputs() {
+    clients.forEach(Client::endInput);
+  }
+
+  /** An open transaction keeps the key locked while so much time passes. */
+  void holdLock(String key, long millis) {
+    CrowdConnection holder = new CrowdConnection(cluster, 1, this::countError);
+    holder.send(List.of(List.of("BEGIN", "PESSIMISTIC"), List.of("INCR", key)),
+        () -> cluster.time().handOverAfter(millis * SimScheduler.MILLI, holder::close));
+  }
+
   /** Lets virtual time pass, and returns the figures of that period. */
   CrowdFigures run(long millis) {
     served = 0;
@@ -175,6 +187,11 @@ final class Crowd implements AutoCloseable {
         crowdNanos.add(now() - sentNanos);
         send();
       });
+    }
+
+    void endInput() {
+      left = true;
+      connection.endInput();
     }
 
     void leave() {

@@ -43,6 +43,11 @@ final class CrowdConnection {
     socket = null;
   }
 
+  /** Outstanding replies are still read. */
+  void endInput() {
+    if (socket != null) socket.connection.endInput();
+  }
+
   private void failAwaited() {
     if (awaited == 0) return;
     for (; awaited > 0; awaited--) replies.accept(LOST);

@@ -12,7 +12,8 @@ enum CrowdLoad {
   PIPELINED_SETS,
   MSETS,
   /** A script increments two of a few keys. */
-  HOT_SCRIPTS;
+  HOT_SCRIPTS,
+  PIPELINED_HOT_SCRIPTS;
 
   private static final int KEYS = 200_000;
   private static final int HOT_KEYS = 8;
@@ -28,6 +29,7 @@ enum CrowdLoad {
       case PIPELINED_SETS -> Stream.generate(() -> set(random)).limit(PIPELINE_DEPTH).toList();
       case MSETS -> List.of(mset(random));
       case HOT_SCRIPTS -> List.of(script(random));
+      case PIPELINED_HOT_SCRIPTS -> Stream.generate(() -> script(random)).limit(PIPELINE_DEPTH).toList();
     };
   }
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class CrowdTest {
   private static final int REGIONS = 16;
+  /** With so many, writers go to one coordinator only after conflicts. */
+  private static final int MANY_REGIONS = 100;
   /** On a processor that is so much slower, a client is as much load as so many clients are for a server. */
   private static final int SLOWDOWN = 10;
   private static final int FEW = 12;
@@ -97,6 +99,48 @@ class CrowdTest {
       crowd.run(1_000);
       assertEquals(0, sum(crowd, front -> front.admission().waiting()));
       assertTrue(sum(crowd, Statistics::commands) - commandsBefore < 2 * CROWD, "most of 16 for each client have run");
+    }
+  }
+
+  @Test
+  void clientsThatTimeOutAreDroppedAndThoseThatCloseTheirSendingSidesAtOnceAreServed() {
+    try (Crowd crowd = new Crowd(USUAL, REGIONS, Leaders.GATHERED)) {
+      crowd.join(CrowdLoad.PIPELINED_SETS, CROWD);
+      crowd.run(SETTLING_MILLIS);
+      crowd.endInputs();
+      crowd.run(1_000);
+      assertEquals(0, sum(crowd, front -> front.admission().waiting()));
+
+      crowd.join(CrowdLoad.PIPELINED_SETS, MANY);
+      crowd.endInputs();
+      CrowdFigures figures = crowd.run(4_000);
+      assertEquals(Map.of(), figures.errors());
+      assertEquals(16 * MANY / 4.0, figures.servedPerSecond(), 1);
+    }
+  }
+
+  /** Writers that have waited for the lock would otherwise take a round each, and keep all later ones late. */
+  @ParameterizedTest
+  @EnumSource(names = {"HOT_SCRIPTS", "PIPELINED_HOT_SCRIPTS"})
+  void aCrowdOnHotKeysHasItsRateAgainSoonAfterOneKeyWasLocked(CrowdLoad load) {
+    try (Crowd crowd = new Crowd(USUAL, MANY_REGIONS, Leaders.SPREAD)) {
+      crowd.join(load, MANY);
+      crowd.run(1_000);
+      CrowdFigures before = crowd.run(1_000);
+      crowd.holdLock("hot:3", 600);
+      assertEquals(Map.of(), crowd.run(2_000).errors());
+      assertRatio(0.8, Double.MAX_VALUE, crowd.run(1_000), before);
+    }
+  }
+
+  /** The first batches take seconds here, and lose conflicts after their members' deadlines. */
+  @Test
+  void aSuddenCrowdOnVerySlowStoresGetsNoErrors() {
+    try (Crowd crowd = new Crowd(processor(2, 4 * SLOWDOWN), MANY_REGIONS, Leaders.SPREAD)) {
+      crowd.join(CrowdLoad.MSETS, 2 * MANY);
+      CrowdFigures figures = crowd.run(15_000);
+      assertEquals(Map.of(), figures.errors());
+      assertTrue(figures.servedPerSecond() > 40, figures::toString);
     }
   }
 
