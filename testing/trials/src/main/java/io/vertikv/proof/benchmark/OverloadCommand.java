@@ -55,6 +55,9 @@ public final class OverloadCommand extends TrialCommand {
   @Option(names = "--warm-up", paramLabel = "S", defaultValue = "20",
       description = "Seconds of each load before its steps. Default: ${DEFAULT-VALUE}.")
   private double warmUp;
+  @Option(names = "--pairs", paramLabel = "N", defaultValue = "3",
+      description = "Of turns of the best few clients and the crowd, after the steps of a Redis load. Default: ${DEFAULT-VALUE}.")
+  private int pairs;
 
   @Override
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
@@ -69,6 +72,7 @@ public final class OverloadCommand extends TrialCommand {
     checkAtLeast("--kill-regions", killRegions, ClusterWrites.NODES);
     checkAtLeast("--connections", connections, 1);
     checkAtLeast("--keys", keys, 1);
+    checkAtLeast("--pairs", pairs, 0);
     check(seconds > 0, "--seconds = " + seconds + ": must be above 0");
     check(warmUp > 0, "--warm-up = " + warmUp + ": must be above 0");
     Competitor build = other == null ? Competitor.thisBuild() : Competitor.otherBuild(other);
@@ -84,7 +88,9 @@ public final class OverloadCommand extends TrialCommand {
     });
   }
 
-  private OverloadTrial.Settings settings() { return new OverloadTrial.Settings(connections, keys, seconds, warmUp); }
+  private OverloadTrial.Settings settings() {
+    return new OverloadTrial.Settings(connections, keys, seconds, warmUp, pairs);
+  }
 
   /** A fourth node spreads the leaders, so they are spread from the start. */
   private boolean measureBackground(Contenders servers, Competitor build, PrintWriter out)

@@ -1,7 +1,11 @@
 package io.vertikv.proof.benchmark;
 
+import io.vertikv.proof.run.Median;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** Prints the steps of one load of {@code trial overload} as rows of a table, each with a bar for its throughput. */
 final class OverloadReport {
@@ -36,6 +40,22 @@ final class OverloadReport {
         BenchmarkTable.text("%,.0f", step.size.perSecond()), BenchmarkTable.text("%,.0f", step.perSecond),
         BenchmarkTable.text("%.2f", share), step.errorCount(), millis(step.getMillis), millis(step.setMillis),
         "#".repeat((int) Math.round(BAR_AT_BEST * share)) + " |"));
+  }
+
+  /** Each turn of the crowd has followed the turn of few clients with the same index. */
+  void addPairs(List<Step> few, List<Step> crowd) {
+    double[] shares = IntStream.range(0, few.size()).mapToDouble(i -> crowd.get(i).perSecond / few.get(i).perSecond)
+        .sorted().toArray();
+    out.println("Medians of " + shares.length + " pairs of turns: the crowd has "
+        + BenchmarkTable.text("%.2f", Median.of(DoubleStream.of(shares)))
+        + BenchmarkTable.text(" [%.2f", shares[0]) + BenchmarkTable.text(" to %.2f]", shares[shares.length - 1])
+        + " of the best few clients. The p99 of GET and SET is " + medianMillis(crowd) + " beside the crowd, and "
+        + medianMillis(few) + " beside the few.");
+  }
+
+  private static String medianMillis(List<Step> steps) {
+    return millis(Median.of(steps.stream().mapToDouble(Step::getMillis))) + " and "
+        + millis(Median.of(steps.stream().mapToDouble(Step::setMillis)));
   }
 
   private static String millis(double value) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Offers one cluster a load from few clients and then from a crowd, beside {@link ModestClients}. All methods block. */
 final class OverloadTrial {
@@ -28,9 +29,13 @@ final class OverloadTrial {
   private static final double SLOWDOWN_MAX = 2;
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int LOOK_MILLIS = 100;
+  private static final int IDLE_SECONDS_MAX = 1;
 
-  /** @param warmUpSeconds for each load */
-  record Settings(int connections, int keys, double stepSeconds, double warmUpSeconds) {}
+  /**
+   * @param warmUpSeconds for each load
+   * @param pairs of turns of few clients and the crowd
+   */
+  record Settings(int connections, int keys, double stepSeconds, double warmUpSeconds, int pairs) {}
 
   private final Contenders servers;
   private final Contender cluster;
@@ -78,12 +83,14 @@ final class OverloadTrial {
   private List<Step> steps(OverloadReport report, Consumer<ByteBuffer> requests, ModestClients modest)
       throws IOException, InterruptedException {
     List<Step> steps = new ArrayList<>();
+    Step best = null;
     double peak = 0;
     for (int pipeline : List.of(1, PIPELINE)) {
       List<Step> few = new ArrayList<>();
       for (int clients : pipeline == 1 ? List.of(ClusterWrites.CLIENTS, SOME_CLIENTS) : List.of(ClusterWrites.CLIENTS))
         few.add(step(new Size(clients, pipeline, CrowdClients.UNLIMITED), settings.stepSeconds, requests, modest));
-      peak = Math.max(peak, few.stream().mapToDouble(Step::perSecond).max().orElseThrow());
+      for (Step step : few) if (best == null || step.perSecond() > best.perSecond()) best = step;
+      peak = best.perSecond();
       if (pipeline == 1)
         few.add(
             step(new Size(settings.connections, 1, CrowdClients.UNLIMITED), settings.stepSeconds, requests, modest));
@@ -94,7 +101,23 @@ final class OverloadTrial {
       steps.add(step(new Size(settings.connections, PIPELINE, factor * peak), settings.stepSeconds, requests, modest));
       report.add(steps.getLast(), BenchmarkTable.text(", %.1f times the peak", factor), peak);
     }
+    steps.addAll(pairs(report, best.size(), steps.getLast().size(), requests, modest));
     return steps;
+  }
+
+  /** The machine's speed changes within a minute, and so does that of new nodes. So only turns that follow each other give a fair ratio. */
+  private List<Step> pairs(OverloadReport report, Size few, Size crowd, Consumer<ByteBuffer> requests,
+      ModestClients modest) throws IOException, InterruptedException {
+    List<Step> ofFew = new ArrayList<>();
+    List<Step> ofCrowd = new ArrayList<>();
+    for (int pair = 0; pair < settings.pairs; pair++) {
+      // What the crowd has left behind would slow the few clients.
+      cluster.awaitIdle(IDLE_SECONDS_MAX);
+      ofFew.add(step(few, settings.stepSeconds, requests, modest));
+      ofCrowd.add(step(crowd, settings.stepSeconds, requests, modest));
+    }
+    if (settings.pairs > 0) report.addPairs(ofFew, ofCrowd);
+    return Stream.concat(ofFew.stream(), ofCrowd.stream()).toList();
   }
 
   private Step step(Size size, double seconds, Consumer<ByteBuffer> requests, ModestClients modest)
