@@ -7,7 +7,9 @@ import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Reads of what this replica has applied, whether it leads or not. They run on workers over a snapshot of the engine, those
@@ -23,6 +25,8 @@ public final class AppliedReads {
   private final DetachedRuns detached;
   private RaftGroup group;
   private ArrayList<RegionOperation> readable = new ArrayList<>();
+  /** The reads of the past that wait for the group. */
+  private final Set<Waiting> waitingPast = new LinkedHashSet<>();
   private boolean running;
   private boolean pumping;
   private boolean suspended;
@@ -72,11 +76,18 @@ public final class AppliedReads {
     }
     switch (freshness) {
       case LINEARIZABLE -> {
-        group.read(new Waiting(operation));
+        Waiting waiting = new Waiting(operation);
+        if (operation.asOf() != 0) waitingPast.add(waiting);
+        group.read(waiting);
         pump();
       }
       case STALE -> ready(operation);
     }
+  }
+
+  /** A read of the past fails in a later term anyway. With a hanging disk this replica would never get that far, and the sender would wait on. */
+  void leadershipEnded() {
+    List.copyOf(waitingPast).forEach(Waiting::failed);
   }
 
   /** True while the engine should stay close to the log, because a stale read sees only the engine. */
@@ -129,6 +140,11 @@ public final class AppliedReads {
       this.askedTerm = group.term();
     }
 
+    /** False: the read has failed already, with the leadership. */
+    private boolean end() {
+      return operation.asOf() == 0 || waitingPast.remove(this);
+    }
+
     @Override
     public void readable() {
       // A read of the past has met no prepared transaction at its leader. In a later term, the last part of a joint commit may have become one.
@@ -136,6 +152,7 @@ public final class AppliedReads {
         failed();
         return;
       }
+      if (!end()) return;
       if (!proven || askedNanos - provenNanos > 0) provenNanos = askedNanos;
       proven = true;
       ready(operation);
@@ -143,6 +160,7 @@ public final class AppliedReads {
 
     @Override
     public void failed() {
+      if (!end()) return;
       // Trying again here would be in vain for good.
       operation.failed(group.isRetired()
           ? new RegionFailure.Unavailable("the replica takes no part any more")

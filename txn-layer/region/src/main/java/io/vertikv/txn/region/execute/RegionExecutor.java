@@ -428,6 +428,7 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
   private void loseLeadership() {
     role.lost();
     runner.drop(reconfiguration.drop());
+    appliedReads.leadershipEnded();
     round.settled();
   }
 

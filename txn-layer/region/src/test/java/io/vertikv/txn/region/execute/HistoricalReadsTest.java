@@ -148,6 +148,24 @@ class HistoricalReadsTest {
   }
 
   @Test
+  void aLeaderWhoseDiskHangsSendsTheReadOnWhenItStopsLeading() {
+    leader.run(put("a", "old"));
+    leader.disksPaused = true;
+    leader.run(put("a", "new"));
+    Look look = look(now(), "a");
+    leader.submit(look);
+    replicas.loop.elapse(20);
+    assertFalse(look.isDone());
+
+    replicas.cutOff(leader);
+    replicas.leader(replicas.others(leader));
+    replicas.heal();
+    replicas.loop.elapse(500);
+
+    assertInstanceOf(RegionFailure.NotLeader.class, look.failure);
+  }
+
+  @Test
   void aStateThatIsNoLongerKeptIsRefused() {
     leader.run(put("a", "1"));
     long then = now();
