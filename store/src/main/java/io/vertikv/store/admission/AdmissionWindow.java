@@ -29,7 +29,7 @@ final class AdmissionWindow {
   private static final int ADDED_COMMANDS_MAX = 128;
   /** Nor is more added than ends in so many target times, or costly commands would wait inside until their deadlines. */
   private static final int ADDED_TARGETS_MAX = 10;
-  /** With fewer commands, batches would be so small that less ends still. */
+  /** With fewer commands, batches would be small, and the throughput would fall further. */
   private static final int ADDED_COMMANDS_MIN = 16;
 
   private final Supplier<AdmissionLimits> limits;

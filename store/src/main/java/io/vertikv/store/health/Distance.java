@@ -7,7 +7,8 @@ import java.util.Collections;
  * The round trip to one store without any wait for processors, from one sample a second.
  *
  * <p>A busy loop delays a probe by more than its mean lag. If that delay passed for distance, admission would let in more work, which would delay the next
- * probe further. So while loops lag, the least sample of a minute counts. A distance that has really grown leaves the loops with time, and then counts soon.
+ * probe further. So while loops lag, the least sample of a minute counts. If the distance has really grown, the window is too small to keep the loops busy, and the
+ * new distance counts soon.
  */
 final class Distance {
   private static final int SAMPLES_MAX = 60;
@@ -16,16 +17,18 @@ final class Distance {
 
   private final ArrayDeque<Long> samples = new ArrayDeque<>();
   private int quietSamples;
+  private long lagMillis;
 
   /** @param lagMillis of both stores together */
   void add(long roundTripMillis, long lagMillis) {
-    samples.add(Math.max(0, roundTripMillis - lagMillis));
+    samples.add(roundTripMillis);
+    this.lagMillis = lagMillis;
     quietSamples = lagMillis > 0 ? 0 : Math.min(QUIET_SAMPLES, quietSamples + 1);
     while (samples.size() > (quietSamples == QUIET_SAMPLES ? QUIET_SAMPLES : SAMPLES_MAX)) samples.remove();
   }
 
-  /** After the first sample. */
+  /** After the first sample. The lag is taken off only the last sample, since a large lag of the past would hide a real distance for a minute. */
   long millis() {
-    return Collections.min(samples);
+    return Math.clamp(samples.getLast() - lagMillis, 0, Collections.min(samples));
   }
 }

@@ -41,6 +41,14 @@ class ReplicationTimeTest {
   }
 
   @Test
+  void aLongLagHidesADistanceOnlyWhileItLasts() {
+    probe(10, 30, 0);
+    probe(3, 31, 15);
+    probe(1, 34, 1);
+    assertEquals(240, time.millis());
+  }
+
+  @Test
   void aLongerDistanceCountsAfterAMinuteIfTheLoopsAlwaysLag() {
     probe(10, 1, 0);
     probe(60, 32, 1);

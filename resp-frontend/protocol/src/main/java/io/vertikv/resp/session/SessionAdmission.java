@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 public final class SessionAdmission {
   /** What a command of a transaction counts as at least, because it joins no batch. */
   private static final int STEP_BYTES = 1 << 10;
-  /** The shortest timeout of a client that is recognized as one. */
-  private static final long TIMEOUT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
+  /** The shortest timeout of a client that is recognized as one. A pause of this process between two reads of a socket must not pass for it. */
+  private static final long TIMEOUT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final Session session;
   private final LoopAdmission admission;

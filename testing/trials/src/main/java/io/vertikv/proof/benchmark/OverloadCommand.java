@@ -56,7 +56,7 @@ public final class OverloadCommand extends TrialCommand {
       description = "Seconds of each load before its steps. Default: ${DEFAULT-VALUE}.")
   private double warmUp;
   @Option(names = "--pairs", paramLabel = "N", defaultValue = "3",
-      description = "Of turns of the best few clients and the crowd, after the steps of a Redis load. Default: ${DEFAULT-VALUE}.")
+      description = "How often few clients and the crowd alternate after the steps of a Redis load. Default: ${DEFAULT-VALUE}.")
   private int pairs;
 
   @Override

@@ -9,8 +9,9 @@ import java.util.function.Predicate;
 /** Ends a {@link TransactionBatch} that has not committed: each member either fails, or goes back to the scheduler for another attempt. */
 final class BatchRetries {
   static final RegionFailure CHANGED = new RegionFailure.Unavailable("its keys keep changing");
-  /** A member fails with this only after an attempt alone and with all its locks, however long its batches took. */
   static final RegionFailure CONTENDED = new RegionFailure.Unavailable("other clients keep changing the same keys");
+  static final RegionFailure REFUSED = new RegionFailure.Unavailable(
+      "its regions have not accepted the commit in time");
   private static final int PAUSE_MILLIS_MAX = 64;
 
   private final TransactionBatch batch;
@@ -96,7 +97,9 @@ final class BatchRetries {
     int losses = members.get(0).losses;
     batch.endBeforeRetry();
     List<MemberPipeline> left = members.fail(member -> {
-      if (member.isLate(nowNanos) && (reason != CONTENDED || size == 1 && member.locksAll())) return reason;
+      // Conflicts fail a member only after an attempt alone and with all its locks, however long its batches took.
+      boolean goesOn = (reason == CONTENDED || reason == CHANGED) && !(size == 1 && member.locksAll());
+      if (member.isLate(nowNanos) && !goesOn) return reason;
       member.losses++;
       if (size > 1) member.batchMax = member.onlyReads() && member.locksAll() ? 1 : size / 2;
       return null;

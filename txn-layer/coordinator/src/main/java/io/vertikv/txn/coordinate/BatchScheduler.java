@@ -229,8 +229,8 @@ final class BatchScheduler {
   }
 
   /**
-   * Starts the overdue pipelines in batches of their own, so that no other pipeline waits with them. While one such batch waits for earlier ones, the next
-   * gathers its members. A long line of small batches would stay so, since the clients of each return together.
+   * Starts the overdue pipelines in batches of their own, so that only overdue pipelines wait for the batches before. While one such batch waits, the next
+   * gathers its members. Small batches in a long line would stay small, since the clients of each batch return together.
    */
   private void startOverdue() {
     while (!overdue.isEmpty() && !overdueBatchWaits) {

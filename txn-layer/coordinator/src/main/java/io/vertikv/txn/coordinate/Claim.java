@@ -95,7 +95,7 @@ final class Claim {
     units.add(unit);
   }
 
-  /** Runs the task, perhaps now, when the batches from which this one has taken units over have their outcomes, or are late or stale. */
+  /** Runs the task, perhaps now, when the batches from which this one has taken units over have their outcomes or are late, or after the stale time. */
   void afterEarlierBatches(Runnable start) {
     if (awaited.isEmpty()) {
       start.run();

@@ -30,8 +30,8 @@ final class Member {
   private static final int LOSSES_MAX = 2;
   /** Enough for the halving of a large batch to end in one that can lock all its units. */
   private static final int FOREIGN_LOSSES_MAX = 6;
-  /** After so many, a member keeps its place in the line for a lock, so that other nodes cannot starve it. */
-  private static final int JOINT_WAITS_MAX = 3;
+  /** After so many, a member waits for a late lock alone and keeps it, so that other nodes cannot starve it. */
+  private static final int SHARED_LOCK_WAITS_MAX = 3;
   private static final int BREAKABLE_LOSSES_MAX = 8;
   /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
   private static final int SLOW_ATTEMPTS_MIN = 16;
@@ -64,7 +64,7 @@ final class Member {
   int batchMax = Integer.MAX_VALUE;
   int losses;
   /** How often the member has waited with others for a late lock, and has then begun again. */
-  int jointWaits;
+  int sharedLockWaits;
   /** Its units have not fitted into one reading. */
   boolean readsInParts;
   /** The time of its last attempt; the next one is not earlier. */
@@ -120,7 +120,7 @@ final class Member {
 
   /** True if the member may wait with others for the lock of this unit, and begin again afterwards. */
   boolean mayAwait(Bytes unit) {
-    return place == Place.SHARED && !onlyReads() && jointWaits < JOINT_WAITS_MAX && units().contains(unit);
+    return place == Place.SHARED && !onlyReads() && sharedLockWaits < SHARED_LOCK_WAITS_MAX && units().contains(unit);
   }
 
   boolean locksAll() { return losses >= LOSSES_MAX; }

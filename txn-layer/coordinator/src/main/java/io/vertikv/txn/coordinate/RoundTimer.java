@@ -26,7 +26,7 @@ final class RoundTimer {
   RoundTimer(Coordinator home) { this.home = home; }
 
   /**
-   * @param unanswered the units for which the round waits. It is progress if another batch of this node commits one of them
+   * @param unanswered the units for which the round waits. It is also progress if other batches of this node commit all of them
    * @param late runs at most once, and not after {@link #end}
    */
   void begin(Supplier<List<byte[]>> unanswered, Runnable late) {
@@ -43,7 +43,9 @@ final class RoundTimer {
 
   private void checkAfter(long millis, Supplier<List<byte[]>> unanswered, Runnable late) {
     after(millis, () -> {
-      for (byte[] unit : unanswered.get()) progressNanos = home.claims().committedAfter(Bytes.of(unit), progressNanos);
+      long lastNanos = progressNanos;
+      progressNanos += unanswered.get().stream()
+          .mapToLong(unit -> home.claims().nanosUntilLastCommit(Bytes.of(unit), lastNanos)).min().orElse(0);
       long leftMillis = home.answers().lateMillis()
           - TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - progressNanos);
       if (leftMillis > 0) checkAfter(leftMillis, unanswered, late);

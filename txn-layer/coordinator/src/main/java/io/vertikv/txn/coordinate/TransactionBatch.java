@@ -52,7 +52,7 @@ final class TransactionBatch {
   /** If a region reports a conflict and has at most so many units of the batch, all those units count as contended. */
   private static final int SUSPECTS_MAX = 2;
   /** Two writers of a late lock lose only one round by waiting apart, and neither then waits for the other's further locks. */
-  private static final int JOINT_WRITERS_MIN = 3;
+  private static final int WAITING_WRITERS_MIN = 3;
   /** After a reading of more units, the loop serves its sockets before the members run. */
   private static final int QUICK_UNITS_MAX = 100;
   /** Larger values are read by steps, which limit the bytes of a batch. */
@@ -252,7 +252,7 @@ final class TransactionBatch {
 
   /**
    * Handles a lock or a read that takes unusually long. If all members need the unanswered units, the batch goes on waiting: one by one they would keep
-   * a hot key late for ever. Otherwise the attempt ends, so that the other members do not wait.
+   * a hot key late for ever. Otherwise only the writers of one late lock stay, or the attempt ends, so that the other members do not wait.
    *
    * @param locking all units that this round locks, also in regions that were not asked yet; empty for a read
    */
@@ -264,7 +264,9 @@ final class TransactionBatch {
     boolean allWait = members.size() == 1 || !units.isEmpty() && units.stream().allMatch(this::allNeed)
         && locking.stream().allMatch(this::allNeed) && (locking.isEmpty() || !members.any(Member::onlyReads));
     boolean handsBack = handBackBorrowersOf(units);
-    if (allWait ? !handsBack : !locking.isEmpty() && units.size() == 1 && keepWritersOf(units.iterator().next())) {
+    boolean waits = allWait && !handsBack;
+    if (!allWait && !locking.isEmpty() && units.size() == 1) waits = keepWritersOf(units.iterator().next());
+    if (waits) {
       lateForAll = units;
       rounds.awaits(units);
       if (hadClaim && units.size() == 1) claimOnly(units.iterator().next());
@@ -293,11 +295,13 @@ final class TransactionBatch {
   private boolean keepWritersOf(Bytes unit) {
     Predicate<Member> stays = member -> member == member.pipeline.first() && member.mayAwait(unit);
     long writers = members.all().stream().filter(member -> member.mayAwait(unit)).count();
-    if (writers < JOINT_WRITERS_MIN || !members.any(stays)) return false;
+    if (writers < WAITING_WRITERS_MIN || !members.any(stays)) return false;
     onlyAwaitsUnit = true;
     locks.releaseAllButAwaited();
+    for (Member member : members.all())
+      if (member.units().contains(unit) && !member.mayAwait(unit)) member.batchMax = 1;
     members.keepOnly(stays);
-    for (Member member : members.all()) member.jointWaits++;
+    for (Member member : members.all()) member.sharedLockWaits++;
     return true;
   }
 
@@ -523,7 +527,7 @@ final class TransactionBatch {
         home.handovers().noteConflict(members.size());
         home.scheduler().window().lost(members.size());
       }
-      retries.retryAfterBackoff(BatchRetries.CONTENDED);
+      retries.retryAfterBackoff(conflict ? BatchRetries.CONTENDED : BatchRetries.REFUSED);
     }
 
     @Override

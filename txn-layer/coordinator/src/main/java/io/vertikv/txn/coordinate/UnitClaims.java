@@ -29,14 +29,14 @@ public final class UnitClaims {
   private final ConcurrentHashMap<Bytes, Long> commitNanos = new ConcurrentHashMap<>();
 
   void committed(Bytes lockedUnit, long nowNanos) {
-    // The units for which batches queue are back with their next commits.
+    // Only hot units matter, and their next commits add them again.
     if (commitNanos.size() >= COMMITTED_UNITS_MAX) commitNanos.clear();
     commitNanos.put(lockedUnit, nowNanos);
   }
 
-  /** Returns the time of the unit's last commit if that is later than the given time, and otherwise the given time. */
-  long committedAfter(Bytes unit, long nanos) {
+  /** Returns how long after that time the unit was last committed; 0: not since. */
+  long nanosUntilLastCommit(Bytes unit, long sinceNanos) {
     Long last = commitNanos.get(unit);
-    return last != null && last - nanos > 0 ? last : nanos;
+    return last == null ? 0 : Math.max(0, last - sinceNanos);
   }
 }
