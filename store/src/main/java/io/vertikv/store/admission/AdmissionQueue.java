@@ -213,7 +213,8 @@ public final class AdmissionQueue {
     if (waiting.isEmpty()) return;
     window.advance(turns.nowNanos());
     while (!waiting.isEmpty() && window.hasRoom()) serveNext();
-    while (!waitingAfterPause.isEmpty() && window.hasReserve()) {
+    // The reserve is new in each period, so with work that takes many periods it would leave the first queue no room.
+    while (!waitingAfterPause.isEmpty() && window.hasReserve() && earnedLeadBytes < 2 * TURN_BYTES) {
       long earnedBytes = waitingAfterPause.getFirst().earnedBytes;
       serve(waitingAfterPause.getFirst(), earnedBytes);
       window.useReserve(earnedBytes - turnBytesLeft);
