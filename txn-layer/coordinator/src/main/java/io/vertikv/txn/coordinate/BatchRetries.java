@@ -97,8 +97,9 @@ final class BatchRetries {
     int losses = members.get(0).losses;
     batch.endBeforeRetry();
     List<MemberPipeline> left = members.fail(member -> {
-      // Conflicts fail a member only after an attempt alone and with all its locks, however long its batches took.
-      boolean goesOn = (reason == CONTENDED || reason == CHANGED) && !(size == 1 && member.locksAll());
+      // The conflicts of shared batches fail a member only after an attempt alone and with all its locks, however long those batches took.
+      boolean goesOn = (reason == CONTENDED || reason == CHANGED) && member.place == Member.Place.SHARED
+          && !(size == 1 && member.locksAll());
       if (member.isLate(nowNanos) && !goesOn) return reason;
       member.losses++;
       if (size > 1) member.batchMax = member.onlyReads() && member.locksAll() ? 1 : size / 2;
