@@ -189,15 +189,16 @@ public final class SimCommand extends TrialCommand {
   }
 
   private boolean sabotage(long first, PrintWriter out) throws InterruptedException {
+    List<Mutation> ofSeeds = Arrays.stream(Mutation.values()).filter(each -> !each.needsCrowd()).toList();
     if (mutation.equals("list")) {
-      for (Mutation each : Mutation.values()) out.println(each.option());
+      for (Mutation each : ofSeeds) out.println(each.option());
       return true;
     }
     boolean all = mutation.equals("all");
-    boolean known = all || Arrays.stream(Mutation.values()).anyMatch(each -> each.option().equals(mutation));
+    boolean known = all || ofSeeds.stream().anyMatch(each -> each.option().equals(mutation));
     check(known, "--mutation = " + mutation + ": not one of those that --mutation list shows");
     boolean caught = true;
-    for (Mutation each : Mutation.values()) {
+    for (Mutation each : ofSeeds) {
       if (each != Mutation.NONE && (all || each.option().equals(mutation))) caught &= catches(each, first, out);
     }
     return caught;

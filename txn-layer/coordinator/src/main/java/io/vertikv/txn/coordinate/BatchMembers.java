@@ -89,7 +89,7 @@ final class BatchMembers {
     later.clear();
   }
 
-  /** The other members go on in later batches. A member that stays must be the first of its pipeline. */
+  /** Members that do not stay go on in later batches. A member that stays must be the first of its pipeline. */
   void keepOnly(Predicate<Member> stays) {
     List<Member> all = List.copyOf(members);
     members.clear();

@@ -15,21 +15,27 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A crowd that never ends starves neither the work that keeps the cluster alive nor the background. Mutations starve each of them. */
 @Tag("slow")
-class WorkClassesTest {
+public class WorkClassesTest {
   private static final int REGIONS = 16;
   private static final int CLIENTS = 1_500;
   private static final long LOOK_MILLIS = 250;
   private static final int ENTRIES_UNDER_WAY_MAX = 5;
   private static final Hardware SLOW = new Hardware(2, 8, 200 << 20, 500 * SimScheduler.MICRO);
 
-  @ParameterizedTest
-  @EnumSource(names = {"NONE", "BACKGROUND_WITHOUT_FLOOR"})
-  void aStoreThatReturnsCatchesUpAtTheFloor(Mutation mutation) {
+  /** For {@code MutationTest}: whether a mutation that {@linkplain Mutation#needsCrowd needs a crowd} starves its class of work. */
+  public static boolean starvesWork(Mutation mutation) {
+    return mutation == Mutation.BACKGROUND_WITHOUT_FLOOR ? !catchesUp(mutation) : leaderChanges(mutation) > 0;
+  }
+
+  @Test
+  void aStoreThatReturnsCatchesUpAtTheFloor() {
+    assertTrue(catchesUp(Mutation.NONE));
+  }
+
+  private static boolean catchesUp(Mutation mutation) {
     try (Crowd crowd = new Crowd(SLOW, REGIONS, Leaders.GATHERED, mutation)) {
       SimCluster cluster = crowd.cluster();
       SimNode leader = oracle(cluster);
@@ -40,18 +46,20 @@ class WorkClassesTest {
       assertTrue(leader.store().backgroundShare() <= 1.0 / BackgroundShare.SLOWDOWN_MAX);
       cluster.restart(absent);
       boolean caughtUp = within(10_000, crowd, () -> isCurrent(absent, cluster));
-      assertEquals(mutation == Mutation.NONE, caughtUp);
       assertTrue(leader.store().front().statistics().admission().waiting() > 0, "the crowd is gone");
+      return caughtUp;
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"NONE", "HEARTBEATS_BEHIND_CLIENTS"})
-  void aBusyStoreKeepsItsLeaders(Mutation mutation) {
+  @Test
+  void aBusyStoreKeepsItsLeaders() {
+    assertEquals(0, leaderChanges(Mutation.NONE));
+  }
+
+  private static long leaderChanges(Mutation mutation) {
     try (Crowd crowd = new Crowd(SLOW, REGIONS, Leaders.GATHERED, mutation)) {
       crowd.join(CrowdLoad.PIPELINED_SETS, CLIENTS);
-      CrowdFigures figures = crowd.run(5_000);
-      assertEquals(mutation == Mutation.NONE, figures.leaderChanges() == 0, figures::toString);
+      return crowd.run(5_000).leaderChanges();
     }
   }
 

@@ -1,10 +1,12 @@
 package io.vertikv.proof.sim.mutation;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.vertikv.proof.sim.SimPlan;
 import io.vertikv.proof.sim.SimResult;
 import io.vertikv.proof.sim.SimRun;
+import io.vertikv.proof.sim.crowd.WorkClassesTest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +24,10 @@ class MutationTest {
   @Execution(ExecutionMode.CONCURRENT)
   @MethodSource("mutations")
   void theSimulatorNotices(Mutation mutation) {
+    if (mutation.needsCrowd()) {
+      assertTrue(WorkClassesTest.starvesWork(mutation), mutation.option() + " was not noticed under a crowd");
+      return;
+    }
     for (long seed = 1; seed <= SEEDS_MAX; seed++) {
       SimResult result = SimRun.once(SimPlan.of(seed, mutation));
       if (result.held()) continue;
@@ -32,11 +38,11 @@ class MutationTest {
     fail("nothing was noticed in " + SEEDS_MAX + " seeds of " + mutation.option());
   }
 
-  /** All but those of {@code WorkClassesTest}, or those of {@code -Dsim.mutations=NAME,NAME}. */
+  /** All, or those of {@code -Dsim.mutations=NAME,NAME}. */
   static Stream<Mutation> mutations() {
     String selected = System.getProperty("sim.mutations", "");
     if (selected.isEmpty())
-      return Stream.of(Mutation.values()).filter(mutation -> mutation != Mutation.NONE && !mutation.needsCrowd());
+      return Stream.of(Mutation.values()).filter(mutation -> mutation != Mutation.NONE);
     return Stream.of(selected.split(",")).map(Mutation::valueOf);
   }
 }
