@@ -40,8 +40,10 @@ public class WorkClassesTest {
       SimCluster cluster = crowd.cluster();
       SimNode leader = oracle(cluster);
       SimNode absent = cluster.node(1 + leader.id() % cluster.nodes().size());
-      cluster.crash(absent, false);
       crowd.join(CrowdLoad.PIPELINED_SETS, CLIENTS);
+      // Without a floor the share falls only by steps, and must be next to nothing when the store returns.
+      crowd.run(4_000);
+      cluster.crash(absent, false);
       crowd.run(5_000);
       assertTrue(leader.store().backgroundShare() <= 1.0 / BackgroundShare.SLOWDOWN_MAX);
       cluster.restart(absent);
