@@ -74,6 +74,7 @@ class SimRunTest {
       94602481, GENERATED_COMMANDS REGIONS
       160342252, TRANSACTIONS REGIONS
       136274837, SERVICE_CHECK REGIONS
+      233021555, CHANGED_ROWS REGIONS
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

@@ -87,6 +87,8 @@ final class CheckSchedule {
       save(seenMillis);
     }
     due.keySet().retainAll(regions);
+    // A retry may have been scheduled by a clock that was ahead only between two collections.
+    due.replaceAll((_, since) -> Math.min(since, nowMillis + intervalMillis / DELAY_PART));
     unchanged.retainAll(due.keySet());
     for (long region : regions) {
       long offset = Math.unsignedMultiplyHigh(region * SPREAD, intervalMillis);

@@ -100,6 +100,14 @@ class CheckScheduleTest {
     assertEquals(REGIONS, Set.copyOf(run(restarted(), START, DAY + 2 * HOUR, true)));
   }
 
+  @Test
+  void aRetryByAClockThatWasAheadDoesNotStopTheChecksOfItsRegion() {
+    CheckSchedule schedule = restarted();
+    run(schedule, START, 2 * HOUR, true);
+    schedule.retry(7, START + 365 * DAY);
+    assertTrue(run(schedule, START + 2 * HOUR, 2 * HOUR, true).contains(7L));
+  }
+
   /** Returns the regions that a newly started store compares in a day, if those up to {@code written} are written each day. */
   private List<Long> day(int day, Set<Long> regions, long written) {
     long start = START + day * DAY;
