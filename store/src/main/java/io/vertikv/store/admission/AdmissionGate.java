@@ -55,6 +55,9 @@ public final class AdmissionGate {
   public final class Line {
     private final String user;
     private final SequencedSet<Work> waiting = new LinkedHashSet<>();
+    private final long openedNanos = loop.nanoTime();
+    /** Those that were admitted while the queue was open. */
+    private long requests;
     /** Null until the connection has found the queue closed. */
     private AdmissionQueue.Place place;
     private boolean awaitsTurn;
@@ -72,12 +75,13 @@ public final class AdmissionGate {
     /** Admits the work, perhaps within this call. */
     public void add(Work work) {
       if (waiting.isEmpty() && queue.isOpen()) {
+        requests++;
         work.admitted(new AdmissionTicket(queue, place, work.weight()));
         publish();
         return;
       }
       if (place == null) {
-        place = queue.newPlace(this::takeTurn);
+        place = queue.newPlace(this::takeTurn, openedNanos, requests);
         place.belongTo(user);
       }
       waiting.add(work);

@@ -120,9 +120,18 @@ public final class AdmissionQueue {
     return window.isOverloaded();
   }
 
-  /** @param onTurn lets the connection go on after a wait */
-  public Place newPlace(Runnable onTurn) {
-    return new Place(onTurn, turns.nowNanos());
+  /**
+   * Pauses are not counted while the queue is open. So a connection whose earlier commands were rare counts as having paused after each, or it would
+   * wait behind all connections of a sudden crowd.
+   *
+   * @param onTurn lets the connection go on after a wait
+   * @param earlierCommands since the connection was opened
+   */
+  public Place newPlace(Runnable onTurn, long openedNanos, long earlierCommands) {
+    Place place = new Place(onTurn, turns.nowNanos());
+    if ((turns.nowNanos() - openedNanos) / PAUSE_NANOS >= earlierCommands)
+      place.pausesInRow = (int) Math.min(PAUSES_IN_ROW_MAX, earlierCommands);
+    return place;
   }
 
   /** Whether the connection's next command may enter. If not, the connection waits for its turn. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.admission.QueueingModel.Client;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,19 @@ class AdmissionQueueTest {
     modest.longestMillis = 0;
     model.pass(MEASURED_MILLIS);
     assertTrue(modest.longestMillis <= 4 * TARGET_MILLIS, modest.longestMillis + " ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, true", "100000, false"})
+  void aConnectionWithRareCommandsGoesBeforeASuddenCrowdOfNewOnes(long earlierCommands, boolean goesFirst) {
+    QueueingModel slow = new QueueingModel(0);
+    slow.capacity = 1;
+    slow.crowd(5_000, 1);
+    QueueingModel.Client earlier = slow.client(1, 20);
+    earlier.earlierCommands = earlierCommands;
+    earlier.ageNanos = TimeUnit.SECONDS.toNanos(10);
+    slow.pass(1_500);
+    assertEquals(goesFirst, earlier.served > 0);
   }
 
   @Test

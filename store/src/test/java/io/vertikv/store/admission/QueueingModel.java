@@ -50,6 +50,9 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
     /** The client pauses for 20 ms after one in so many replies, as if its machine were busy; 0: never. */
     int delayedOneIn;
     String user = "app";
+    /** What the connection has sent, and for how long it was open, before the model began. */
+    long earlierCommands;
+    long ageNanos;
     private final ArrayDeque<Long> arrivals = new ArrayDeque<>();
     private final long pauseMillis;
     private AdmissionQueue.Place place;
@@ -63,7 +66,7 @@ final class QueueingModel implements Loop, AdmissionQueue.Turns {
     private void arrive() {
       arrivals.add(millis);
       if (waits) return;
-      if (place == null || reconnects) place = queue.newPlace(this::proceed);
+      if (place == null || reconnects) place = queue.newPlace(this::proceed, -ageNanos, earlierCommands);
       place.belongTo(user);
       proceed();
     }

@@ -89,7 +89,8 @@ public final class SessionAdmission {
 
   private Place placeIn(AdmissionQueue queue) {
     if (places.isEmpty()) places = new HashMap<>();
-    Place place = places.computeIfAbsent(queue, _ -> queue.newPlace(this::takeTurn));
+    Place place = places.computeIfAbsent(queue,
+        _ -> queue.newPlace(this::takeTurn, session.client().connectedNanos(), session.client().commands()));
     place.belongTo(session.login().user().name());
     return place;
   }
