@@ -138,7 +138,9 @@ public enum Feature {
   /** A store's answer to a round of eviction proves a lower bound for the size of its idle regions, which the round need not visit. */
   IDLE_REGION_PROOFS(34),
   /** The answer to a probe has the pressure of the store's engine, by which other stores pace their background work. */
-  PROBED_PRESSURE(35);
+  PROBED_PRESSURE(35),
+  /** A transaction may lock those of its units that are free, and learn which others are not. */
+  TRIED_LOCKS(36);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -188,6 +188,7 @@ public final class StoreRouting {
         ports.secureRandom().get(), config.leaderWaitNanos(), counters);
     coordinator.runLongOperationsOn(ports.storage().wideScriptWorkers(), store.host().work());
     coordinator.shareClaims(claims);
+    coordinator.countBatchesAsLargeFrom(config.largeBatchMembers());
     coordinator.reportChangesTo(store.host().changes());
     coordinator.commitThrough(jointCommits);
     if (!ports.member().isAlone()) {
@@ -195,6 +196,7 @@ public final class StoreRouting {
           new QuietReadSender(ports.store(), at, ports.links().transport(at), replicas, quietReadServer(at, router)),
           config.busyRegionNanos());
       coordinator.handOverFrom(ports.store(), replicas, near);
+      coordinator.expectReplicationTime(store.replicationTime()::millis);
       coordinator.shareRounds(store.host().roundOrder());
     }
     coordinator.copyRowsThrough(router.directReader());

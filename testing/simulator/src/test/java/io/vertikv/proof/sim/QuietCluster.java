@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
-/** Three simulated stores without faults, whose only clients are those of the test. */
+/** Simulated stores without faults, three as a rule, whose only clients are those of the test. */
 public final class QuietCluster implements AutoCloseable {
   public static final int STORES = 3;
   /** After so long all regions have leaders, and those without a write are idle. */
@@ -48,15 +48,21 @@ public final class QuietCluster implements AutoCloseable {
   }
 
   public QuietCluster(int regions, RouteConfig route, Mutation mutation, Hardware hardware) {
+    this(new ClusterSize(STORES, regions), 0, route, mutation, hardware);
+  }
+
+  /** @param distanceMillis what each frame between two stores takes in addition */
+  public QuietCluster(ClusterSize size, long distanceMillis, RouteConfig route, Mutation mutation, Hardware hardware) {
     SimPlan plan = LongStream.iterate(1, seed -> seed + 1)
         .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, Set.of(), Set.of(),
-            Optional.of(new ClusterSize(STORES, regions))))
+            Optional.of(size)))
         .filter(each -> each.profile().requestIds).findFirst().orElseThrow();
     SimRandom random = new SimRandom(plan.seed());
     time = new SimScheduler(random.of("ties"));
     cluster = new SimCluster(random, time, new SimTrace(time, false), mutation,
         new SizedProfile(new SimRandom(plan.seed()), plan.size().orElseThrow(), route, hardware));
     cluster.network().keepOrder();
+    for (SimNode node : cluster.nodes()) cluster.network().delay(node.id(), distanceMillis * SimScheduler.MILLI / 2);
     pass(SETTLING_MILLIS);
   }
 

@@ -27,7 +27,7 @@ class SwarmTest {
   @Test
   void rareFeaturesAreDrawnOnlyByRunsThatAskForNothing() {
     Set<SimFeature> rare = Set.of(SimFeature.SNAPSHOT_FILES, SimFeature.PACED_WRITES, SimFeature.FINITE_HARDWARE,
-        SimFeature.TIGHT_ADMISSION);
+        SimFeature.TIGHT_ADMISSION, SimFeature.TRIED_LOCKS);
     Set<SimFeature> ofFreeRuns = new HashSet<>();
     for (long seed = 1; seed <= 100; seed++) {
       ofFreeRuns.addAll(drawn(SimPlan.of(seed)));

@@ -7,7 +7,9 @@ import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -97,6 +99,30 @@ final class BatchMembers {
       if (stays.test(member)) members.add(member);
       else leave(member, home.scheduler()::resubmit);
     }
+  }
+
+  /**
+   * The members that need a busy unit go on in later batches.
+   *
+   * @param goesOn takes each pipeline that has no member left here
+   */
+  void postponeUsersOf(Predicate<Bytes> isBusy, Consumer<MemberPipeline> goesOn) {
+    for (int at = 0; at < members.size();) {
+      if (members.get(at).units().stream().noneMatch(isBusy)) {
+        at++;
+        continue;
+      }
+      members.get(at).noteBusyUnit();
+      removeWithPipeline(at, goesOn);
+    }
+  }
+
+  /** For each unit, the number of members that will probably touch it. */
+  Map<Bytes, Integer> usersByUnit() {
+    Map<Bytes, Integer> users = new LinkedHashMap<>();
+    for (Member member : members)
+      member.units().stream().distinct().forEach(unit -> users.merge(unit, 1, Integer::sum));
+    return users;
   }
 
   /** Ends the members that have succeeded and are first in their pipelines. */

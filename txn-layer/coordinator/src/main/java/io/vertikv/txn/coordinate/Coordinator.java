@@ -34,6 +34,7 @@ import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.Replicas;
+import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteMap;
 import io.vertikv.txn.route.quiet.QuietReadSender;
@@ -49,6 +50,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -188,6 +190,16 @@ public final class Coordinator implements CrossRegionExecutor {
   public void shareRounds(RoundOrder ofStore) {
     steps.shareRounds(ofStore);
     returning.expectOtherNodes();
+  }
+
+  /** Before the first operation. See {@link RouteConfig#largeBatchMembers}. */
+  public void countBatchesAsLargeFrom(int members) {
+    scheduler.window().countAsLargeFrom(members);
+  }
+
+  /** Before the first operation, in a cluster. @param millis how long a transaction may take by distance and disks alone */
+  public void expectReplicationTime(LongSupplier millis) {
+    answers.expectReplicationTime(millis);
   }
 
   /** Lets operations go to the coordinators of other stores. Call it before the first operation, in a cluster. */

@@ -77,7 +77,7 @@ final class Handovers {
 
   /** A batch of so many members has lost a conflict, or avoids one by locks. Large batches of two coordinators nearly always share a key. */
   void noteConflict(int members) {
-    if (members >= ConflictWindow.COSTLY_MEMBERS_MIN) home.claims().costlyConflictNanos = home.loop().nanoTime();
+    if (home.scheduler().window().isLarge(members)) home.claims().costlyConflictNanos = home.loop().nanoTime();
   }
 
   private boolean hasCostlyConflicts() {
@@ -135,7 +135,7 @@ final class Handovers {
     // A contended unit must have one coordinator, and the nodes with small batches send it to the collector in any case.
     boolean conflicts = writes && !units.isEmpty() && hasCostlyConflicts();
     RegionRoute collected = conflicts || loneWriter && (contended != null || hasSmallBatches())
-        ? regionOfNearCollector(conflicts)
+        ? regionOfUsefulCollector(conflicts)
         : null;
     if (collected != null) {
       Bytes anchor = contended == null ? units.getFirst() : contended;
@@ -148,10 +148,14 @@ final class Handovers {
     return anchor != null && (writes || readersGain(members, units)) ? new Way(anchor, null) : null;
   }
 
-  /** Null: there is no collector, or the network is the limit and not the processors. */
-  private RegionRoute regionOfNearCollector(boolean againstConflicts) {
+  /**
+   * Null: there is no collector, or it is not worth its distance. Among distant stores the processors are not the limit, so small batches stay. But a conflict
+   * there costs several of the round trips of which a handover costs one.
+   */
+  private RegionRoute regionOfUsefulCollector(boolean againstConflicts) {
     RegionRoute region = home.supports(Feature.PIPELINE_HANDOVERS) ? choice.regionOfCollector(againstConflicts) : null;
-    return region != null && near.areMostNear() && near.isNear(region.leaderStore()) ? region : null;
+    if (region == null) return null;
+    return (near.areMostNear() ? near.isNear(region.leaderStore()) : againstConflicts) ? region : null;
   }
 
   /** True if this node's clients form batches that cost more than a handover, since each member needs about one entry of its own. */

@@ -32,6 +32,8 @@ final class Member {
   private static final int FOREIGN_LOSSES_MAX = 6;
   /** After so many, a member waits for a late lock alone and keeps it, so that other nodes cannot starve it. */
   private static final int SHARED_LOCK_WAITS_MAX = 3;
+  /** After leaving so many batches for busy units, a member waits for its locks alone, so that other nodes cannot starve it. */
+  static final int POSTPONEMENTS_MAX = 5;
   private static final int BREAKABLE_LOSSES_MAX = 8;
   /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
   private static final int SLOW_ATTEMPTS_MIN = 16;
@@ -75,6 +77,7 @@ final class Member {
   long deadlineNanos;
   /** The most regions that one of its attempts has closed. */
   private int closedRegions;
+  private int postponements;
 
   Member(RegionOperation operation, Consumer<RegionFailure> end, MemberPipeline pipeline, long seed, Coordinator home) {
     this.operation = operation;
@@ -124,6 +127,13 @@ final class Member {
   }
 
   boolean locksAll() { return losses >= LOSSES_MAX; }
+
+  /** The member leaves its batch, because another transaction has one of its units. */
+  void noteBusyUnit() {
+    if (++postponements < POSTPONEMENTS_MAX) return;
+    losses = Math.max(losses, LOSSES_MAX);
+    batchMax = 1;
+  }
 
   /** The units that it will probably touch; some more than once. */
   List<Bytes> units() {

@@ -7,6 +7,7 @@ import io.vertikv.txn.Announcement;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Version;
+import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
  * <ul>
  * <li>A <em>unit</em> is all rows of one key. The batch reads units into its {@link GatheredTx}, and the prewrite checks that they have not changed.
  * <li>A <em>blind</em> batch only overwrites, and skips the read. The prewrite checks what it has assumed.
+ * <li>While conflicts are likely, the batch takes {@link TriedLocks} on its other units. Members with a busy unit leave, and the rest commit.
  * <li>A <em>predecessor</em> is a committed batch of this coordinator whose regions still hold its units. This batch may take units from it unread.
  * <li>A <em>foreign</em> member has come from another node in a {@link Handover}.
  * </ul>
@@ -53,6 +55,8 @@ final class TransactionBatch {
   private static final int SUSPECTS_MAX = 2;
   /** Two writers of a late lock lose only one round by waiting apart, and neither then waits for the other's further locks. */
   private static final int WAITING_WRITERS_MIN = 3;
+  /** A unit of so many members is not tried. If they only read it, the batches of several coordinators can share it; otherwise it becomes contended. */
+  private static final int POPULAR_USERS_MIN = 4;
   /** After a reading of more units, the loop serves its sockets before the members run. */
   private static final int QUICK_UNITS_MAX = 100;
   /** Larger values are read by steps, which limit the bytes of a batch. */
@@ -71,6 +75,8 @@ final class TransactionBatch {
   private final LoneRun lone;
   /** Makes later transactions on the same units wait for this batch. Null: none waits, and the batch has no predecessors. */
   private Claim claim;
+  /** Null: the batch has tried no locks. */
+  private TriedLocks tried;
   /** Null: the next run begins with the first member. */
   private RunPhase runs;
   /** Units that all members need, and for which the last lock or read was late. */
@@ -134,8 +140,51 @@ final class TransactionBatch {
     List<Bytes> contended = unitsToLock();
     // Locks avoid the conflict, but the batches of several coordinators then take turns, at several round trips each.
     if (!contended.isEmpty()) home.handovers().noteConflict(members.size());
-    if (contended.isEmpty() && tryBlind()) run();
-    else lock(contended, failure -> continueUnless(failure, this::readAndRun));
+    lock(contended, failure -> continueUnless(failure, () -> tryLocks(() -> {
+      if (contended.isEmpty() && tryBlind()) run();
+      else readAndRun();
+    })));
+  }
+
+  /** Locks the free units if conflicts are likely, and goes on with the members that have all their units. */
+  private void tryLocks(Runnable next) {
+    List<Bytes> units = home.scheduler().window().expectsConflicts() ? unitsToTry() : List.of();
+    if (units.isEmpty()) {
+      next.run();
+      return;
+    }
+    tried = new TriedLocks(home, id);
+    lateForAll = Set.of();
+    rounds.begin(tried::unanswered, () -> {
+      markSilent(tried.unanswered());
+      onLateRound(tried.unanswered(), List.of());
+    });
+    tried.take(units, this::progressed, failure -> {
+      if (!rounds.end()) return;
+      if (failure == null) postponeUsersOfBusyUnits();
+      if (members.isEmpty()) end();
+      else continueUnless(failure, next);
+    });
+  }
+
+  private List<Bytes> unitsToTry() {
+    if (members.size() == 1 || !mayWrite() || !home.supports(Feature.TRIED_LOCKS)
+        || members.lockIntent() != Lock.Intent.TAKE_BREAKABLE)
+      return List.of();
+    Map<Bytes, Integer> users = members.usersByUnit();
+    // A predecessor's unit would count as busy, although the prewrite may wait for it.
+    return users.keySet().stream().filter(unit -> users.get(unit) < POPULAR_USERS_MIN && !locks.has(unit.array())
+        && !home.units().isReadMostly(unit.array()) && (claim == null || claim.predecessorOf(unit) == null)).toList();
+  }
+
+  /** They follow this batch, so they try again after about the time that the holders of their units need. */
+  private void postponeUsersOfBusyUnits() {
+    int size = members.size();
+    members.postponeUsersOf(tried::isBusy, claim == null ? home.scheduler()::resubmit : claim.followers::add);
+    int left = size - members.size();
+    home.scheduler().window().triedLocks(size, left);
+    home.counters().postponed.add(left);
+    if (left > 0) home.handovers().noteConflict(size);
   }
 
   /** The units on which the batch would probably lose a conflict. */
@@ -153,7 +202,10 @@ final class TransactionBatch {
       then.accept(null);
       return;
     }
-    rounds.begin(locks::awaited, () -> onLateRound(locks.awaited(), units));
+    rounds.begin(locks::awaited, () -> {
+      markSilentUnlessTried(locks.awaited());
+      onLateRound(locks.awaited(), units);
+    });
     locks.take(units.stream().map(Bytes::array).filter(unit -> !home.units().isReadMostly(unit)).toList(), failure -> {
       rounds.end();
       // Other nodes wait for these units too. They count as contended, so that all nodes choose the same coordinator for them.
@@ -240,8 +292,32 @@ final class TransactionBatch {
       }
     });
     lateForAll = Set.of();
-    rounds.begin(phase::unanswered, () -> onLateRound(phase.unanswered(), List.of()));
+    rounds.begin(phase::unanswered, () -> onLateRead(phase.unanswered()));
     phase.ask(id, wanted, kind);
+  }
+
+  /**
+   * A large batch first begins again with tried locks, which tell a busy unit from a silent region. Without them nearly all members are suspects, and
+   * as many lone transactions can take a distant region many seconds.
+   */
+  private void onLateRead(List<byte[]> unanswered) {
+    if (tried == null && home.scheduler().window().isLarge(members.size()) && !unitsToTry().isEmpty()) {
+      rounds.abandon();
+      home.scheduler().window().expectConflicts();
+      retries.retryAtOnce();
+      return;
+    }
+    markSilentUnlessTried(unanswered);
+    onLateRound(unanswered, List.of());
+  }
+
+  /** A read or a lock may only be waiting for a unit. While batches try their locks, those find the regions that do not answer at all. */
+  private void markSilentUnlessTried(List<byte[]> unanswered) {
+    if (!home.scheduler().window().expectsConflicts() || !home.supports(Feature.TRIED_LOCKS)) markSilent(unanswered);
+  }
+
+  private void markSilent(List<byte[]> unanswered) {
+    for (byte[] unit : unanswered) home.answers().silent(home.regionOf(unit));
   }
 
   /** A region has answered in the present round. */
@@ -259,7 +335,6 @@ final class TransactionBatch {
   private void onLateRound(List<byte[]> unanswered, List<Bytes> locking) {
     boolean hadClaim = claim != null;
     releaseClaim();
-    for (byte[] unit : unanswered) home.answers().silent(home.regionOf(unit));
     Set<Bytes> units = unanswered.stream().map(Bytes::of).collect(Collectors.toCollection(LinkedHashSet::new));
     boolean allWait = members.size() == 1 || !units.isEmpty() && units.stream().allMatch(this::allNeed)
         && locking.stream().allMatch(this::allNeed) && (locking.isEmpty() || !members.any(Member::onlyReads));
@@ -430,7 +505,7 @@ final class TransactionBatch {
     if (claim != null && !locks.isEmpty()) renewContention();
     rounds.begin(List::of, this::releaseClaim);
     closures.prewritesBegin();
-    PrewritePhase.of(home, tx, plan, locked, new PrewriteListener());
+    PrewritePhase.of(home, tx, plan, locked, new PrewriteListener(plan));
   }
 
   /** A locked unit stays contended if another client has written it since the predecessor: without a lock, the next batch would lose. */
@@ -443,9 +518,12 @@ final class TransactionBatch {
 
   /** Hears what becomes of the prewrite. */
   private final class PrewriteListener implements PrewritePhase.Listener {
+    private final List<Prewrite> plan;
     /** The batch's claim after the commit, through which later batches take its units; null: none does. */
     private Claim committedClaim;
     private int refusals;
+
+    PrewriteListener(List<Prewrite> plan) { this.plan = plan; }
 
     @Override
     public void progressed() { TransactionBatch.this.progressed(); }
@@ -480,6 +558,7 @@ final class TransactionBatch {
       if (tx.isSmallAndLocal()) rounds.endAndMeasure();
       else rounds.end();
       for (byte[] unit : locks.held()) home.claims().committed(Bytes.of(unit), home.loop().nanoTime());
+      if (tried != null) tried.releasedBy(plan);
       int writers = 0;
       for (Member member : members.all()) {
         if (member.footprint.wrote) writers++;
@@ -589,6 +668,7 @@ final class TransactionBatch {
   void end() {
     releaseClaim();
     locks.release();
+    if (tried != null) tried.release();
     closures.open();
     home.learnFrom(tx);
     tx.known().keepRows();

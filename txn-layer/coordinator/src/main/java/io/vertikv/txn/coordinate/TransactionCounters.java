@@ -17,6 +17,8 @@ public final class TransactionCounters {
   public final LongAdder rolledBack = new LongAdder();
   /** Somebody else had changed what one had read, or had it in hand. */
   public final LongAdder conflicts = new LongAdder();
+  /** Operations that left a batch before its commit, because another transaction had one of their units; each time counts. */
+  public final LongAdder postponed = new LongAdder();
   /** Locks that were still waited for when it was looked who has them. */
   public final LongAdder lockWaits = new LongAdder();
   public final LongAdder lockTimeouts = new LongAdder();

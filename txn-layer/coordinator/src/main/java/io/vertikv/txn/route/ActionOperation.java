@@ -9,6 +9,7 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Action;
+import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.NamedLockStep;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadRange;
@@ -85,7 +86,12 @@ public final class ActionOperation implements PortableOperation {
   @Override
   public boolean is(OperationTrait trait) {
     return (trait == OperationTrait.NEEDS_NO_VALUES && action instanceof Prewrite)
-        || (trait == OperationTrait.READS_UNITS && action instanceof ReadUnits);
+        || (trait == OperationTrait.READS_UNITS && (action instanceof ReadUnits || neverWaitsForLocks()));
+  }
+
+  /** A release passes waiting batches too, or a later try would find the units of its own coordinator busy. */
+  private boolean neverWaitsForLocks() {
+    return action instanceof Lock lock && (lock.intent() == Lock.Intent.TRY || lock.intent() == Lock.Intent.FREE);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.txn.route.RouteConfig;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +37,29 @@ class ConflictWindowTest {
   }
 
   @Test
+  void locksAreTriedAfterALossAndWhileMostBatchesFindABusyUnit() {
+    window.lost(RouteConfig.defaults().largeBatchMembers() - 1);
+    assertFalse(window.expectsConflicts());
+    window.lost(100);
+    for (int batch = 0; batch < 100; batch++) {
+      assertTrue(window.expectsConflicts());
+      window.triedLocks(50, batch % 3 == 0 ? 0 : 1);
+    }
+    for (int batch = 0; batch < 30; batch++) window.triedLocks(50, batch % 3 == 0 ? 1 : 0);
+    assertFalse(window.expectsConflicts());
+  }
+
+  @Test
+  void aBatchThatMostMembersLeaveHalvesTheLimit() {
+    window.triedLocks(100, 50);
+    assertFalse(window.isLimited());
+    window.triedLocks(100, 51);
+    assertEquals(50, window.room());
+  }
+
+  @Test
   void theLimitCountsMembersInFlightAndEndsWithoutConflicts() {
-    window.lost(ConflictWindow.COSTLY_MEMBERS_MIN - 1);
+    window.lost(RouteConfig.defaults().largeBatchMembers() - 1);
     assertFalse(window.isLimited());
     window.lost(100);
     window.started(30);

@@ -552,6 +552,98 @@ class TransactionBatchTest {
     assertFalse(needs.isDone());
   }
 
+  private List<TestOperation> writersOfFreeKeys(int count) {
+    return IntStream.range(0, count).mapToObj(i -> incrementAt("y" + i, "b" + i)).toList();
+  }
+
+  @Test
+  void aBusyKeyDelaysOnlyItsMemberAndTheRestOfItsPipeline() {
+    lock(Lock.Intent.TAKE, "z");
+    regions.coordinator.scheduler().window().expectConflicts();
+    Lane lane = new Lane();
+    TestOperation before = start(lane, tx -> increment(tx, "c") + "/" + increment(tx, "x"), "c", "x");
+    TestOperation needs = start(lane, tx -> increment(tx, "a") + "/" + increment(tx, "z"), "a", "z");
+    TestOperation behind = start(lane, tx -> increment(tx, "a") + "/" + increment(tx, "w"), "a", "w");
+    List<TestOperation> others = writersOfFreeKeys(10);
+
+    loop.elapse(20);
+    assertTrue(before.isDone() && others.stream().allMatch(TestOperation::isDone));
+    assertFalse(needs.isDone() || behind.isDone());
+    assertEquals(2, sent("Prewrite"));
+    assertEquals(0, regions.counters.conflicts.sum());
+    assertTrue(regions.counters.postponed.sum() >= 2);
+
+    lock(Lock.Intent.FREE, "z");
+    assertEquals(List.of("1/1", "1/1", "2/1"), results(List.of(before, needs, behind)));
+  }
+
+  @Test
+  void aRegionWithoutAPrewriteReleasesItsTriedLocksToo() {
+    regions.coordinator.scheduler().window().expectConflicts();
+    List<TestOperation> all = Stream.of("b", "c").map(key -> start(null, tx -> increment(tx, key), key, "y")).toList();
+
+    assertEquals(List.of(1, 1), results(all));
+    loop.elapse(5);
+
+    assertEquals(List.of(), busyAmong("b", "c"));
+    lock(Lock.Intent.TAKE, "z");
+    assertEquals(List.of("z"), busyAmong("y", "z"));
+  }
+
+  /** Tries the locks of keys of one region for a third transaction. */
+  private List<String> busyAmong(String... keys) {
+    Lock lock = new Lock(Lock.Intent.TRY, new TransactionId(2, 2), Stream.of(keys).map(TestOperation::bytes).toList());
+    at(keys[0], new TestOperation(Mode.READ, null, tx -> {
+      lock.run(tx);
+      return "ran";
+    }));
+    ByteWriter outcome = new ByteWriter();
+    lock.writeOutcome(outcome);
+    Lock atCoordinator = new Lock(Lock.Intent.TRY, new TransactionId(2, 2), List.of(bytes(keys[0])));
+    atCoordinator.readOutcome(new ByteReader(outcome.toByteArray()));
+    return atCoordinator.busy().stream().map(TestOperation::text).toList();
+  }
+
+  @Test
+  void membersThatAreAlwaysPostponedEndUpInTheQueueOfTheirLock() {
+    lock(Lock.Intent.TAKE, "z");
+    List<TestOperation> needing = List.of(incrementAt("z", "b"), incrementAt("z", "c"));
+    for (int i = 0; i < 100; i++) {
+      regions.coordinator.scheduler().window().expectConflicts();
+      loop.elapse(5);
+    }
+    long postponed = regions.counters.postponed.sum();
+    assertTrue(postponed >= 2 && postponed <= 2 * Member.POSTPONEMENTS_MAX, postponed + " postponements");
+
+    lock(Lock.Intent.FREE, "z");
+    loop.elapse(20);
+
+    assertTrue(needing.stream().allMatch(TestOperation::isDone), "an earlier attempt has kept a lock");
+    assertEquals(List.of(1, 2), results(needing).stream().map(Integer.class::cast).sorted().toList());
+  }
+
+  @Test
+  void aLargeBatchLosesOnlyOnceToALockOfOneMember() {
+    lock(Lock.Intent.TAKE, "z");
+    TestOperation needs = incrementAt("z", "a");
+    List<TestOperation> others = writersOfFreeKeys(20);
+
+    assertEquals(Collections.nCopies(20, 1), results(others));
+    assertEquals(Collections.nCopies(20, 2), others.stream().map(each -> each.runs).toList());
+    assertFalse(needs.isDone());
+    lock(Lock.Intent.FREE, "z");
+    assertEquals(1, result(needs));
+  }
+
+  @Test
+  void aLargeBatchWithALateReadTriesItsLocksAndStaysTogether() {
+    List<TestOperation> all = writersOfFreeKeys(20);
+    regions.delayOne("ReadUnits");
+
+    assertEquals(Collections.nCopies(20, 1), results(all));
+    assertEquals(List.of(2, 2), List.of(sent("Lock"), sent("Prewrite")));
+  }
+
   /** For another transaction. */
   private void lock(Lock.Intent intent, String key) {
     at(key, new TestOperation(Mode.READ, null, tx -> {

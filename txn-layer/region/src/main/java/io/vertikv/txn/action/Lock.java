@@ -3,6 +3,7 @@ package io.vertikv.txn.action;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
@@ -10,7 +11,9 @@ import io.vertikv.txn.Participant.LockRank;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Keeps others from changing units before a transaction reads them: it waits its turn, and adds them to what the transaction has locked in the
@@ -18,7 +21,8 @@ import java.util.function.Consumer;
  * all the same when it is prewritten.
  *
  * <pre>
- * body: wish u8 | transaction, 16 bytes | count varint, unit sized*      FREE: any key of the region
+ * body:    wish u8 | transaction, 16 bytes | count varint, unit sized*      FREE: any key of the region
+ * outcome: only of TRY: count varint, busy unit sized*
  * </pre>
  */
 public final class Lock extends Action {
@@ -33,12 +37,15 @@ public final class Lock extends Action {
     /** As {@link #TAKE}, with {@link LockRank#BREAKABLE}. */
     TAKE_BREAKABLE,
     /** As {@link #TAKE}, with {@link LockRank#IN_TURN}. */
-    TAKE_IN_TURN
+    TAKE_IN_TURN,
+    /** Locks the free units with {@link LockRank#BREAKABLE}, and does not wait for the others. Needs {@link Feature#TRIED_LOCKS}. */
+    TRY
   }
 
   private final Intent wish;
   private final TransactionId transaction;
   private final List<byte[]> units;
+  private List<byte[]> busy = List.of();
 
   /** @param units in order, so that the transactions that lock in one region do not wait for each other there; at least one */
   public Lock(Intent wish, TransactionId transaction, List<byte[]> units) {
@@ -48,6 +55,11 @@ public final class Lock extends Action {
   }
 
   public Intent intent() { return wish; }
+
+  /** The units that {@link Intent#TRY} has not locked, because other transactions have them. */
+  public List<byte[]> busy() {
+    return busy;
+  }
 
   @Override
   public boolean writes() { return false; }
@@ -63,7 +75,8 @@ public final class Lock extends Action {
       case TAKE -> take(region, LockRank.ORDINARY);
       case TAKE_BREAKABLE -> take(region, LockRank.BREAKABLE);
       case TAKE_IN_TURN -> take(region, LockRank.IN_TURN);
-      case RETAKE -> region.lock(units.stream().filter(unit -> region.isFree(List.of(new Held(unit, true)))).toList());
+      case RETAKE -> region.lock(units.stream().filter(unit -> isFree(region, unit)).toList());
+      case TRY -> takeFree(region);
       case FREE -> region.unlock();
     }
   }
@@ -72,6 +85,17 @@ public final class Lock extends Action {
     region.lockAs(rank);
     region.awaitUnlocked(units);
     region.lock(units);
+  }
+
+  private void takeFree(Participant region) {
+    region.lockAs(LockRank.BREAKABLE);
+    Map<Boolean, List<byte[]>> byFree = units.stream().collect(Collectors.partitioningBy(unit -> isFree(region, unit)));
+    busy = byFree.get(false);
+    region.lock(byFree.get(true));
+  }
+
+  private static boolean isFree(Participant region, byte[] unit) {
+    return region.isFree(List.of(new Held(unit, true)));
   }
 
   @Override
@@ -89,8 +113,12 @@ public final class Lock extends Action {
   }
 
   @Override
-  public void writeOutcome(ByteWriter out) {}
+  public void writeOutcome(ByteWriter out) {
+    if (wish == Intent.TRY) ActionCodec.keys(busy, out);
+  }
 
   @Override
-  public void readOutcome(ByteReader in) {}
+  public void readOutcome(ByteReader in) {
+    if (wish == Intent.TRY) busy = ActionCodec.keys(in);
+  }
 }

@@ -24,6 +24,7 @@ import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.QuietRows;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.fanout.CounterReport;
@@ -49,6 +50,7 @@ import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaGuard;
 import io.vertikv.txn.region.replica.SafeQuarantine;
+import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.LocalReplica;
@@ -375,6 +377,9 @@ final class SimProbe implements CoreProbe {
     @Override
     public void submit(RegionOperation operation) {
       cluster.programs().expectKnown(store.id(), operation);
+      if (cluster.has(SimFeature.TRIED_LOCKS) && operation instanceof ActionOperation step
+          && step.action() instanceof Lock lock && lock.intent() == Lock.Intent.TRY)
+        cluster.acts(SimFeature.TRIED_LOCKS);
       long delayNanos = cluster.faultPoints().delayNanos(hosted.id(), operation);
       if (delayNanos == 0) {
         pass(operation);

@@ -146,6 +146,8 @@ public enum SimFeature {
   FINITE_HARDWARE(Kind.FAULT, 15),
   /** A few commands, calls or statements fill a window of admission, so that connections wait for their turns. */
   TIGHT_ADMISSION(Kind.FAULT, 20, FRONT_END),
+  /** A batch of two members counts as large, so that coordinators try their locks after a conflict, as under a crowd. */
+  TRIED_LOCKS(Kind.FAULT, 30, FRONT_END, REGIONS),
   COLD_READS(Kind.FAULT, 50),
   SYNC_FAILURES(Kind.FAULT, 50),
   WRITE_FAILURES(Kind.FAULT, 50),
@@ -195,7 +197,7 @@ public enum SimFeature {
 
   /** A run that looks for one thing, or is asked for any feature, has these only if they are named. */
   static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES, FINITE_HARDWARE,
-      TIGHT_ADMISSION);
+      TIGHT_ADMISSION, TRIED_LOCKS);
 
   /** What relies on three copies, or three clocks, from the first moment. */
   public static final List<SimFeature> NEED_FOUNDERS = List.of(UPGRADE, GATEWAY, REPLICA_LOWERING, BIT_FLIPS,
@@ -232,7 +234,7 @@ public enum SimFeature {
   public boolean combinesWithAll() {
     return this != WRITE_FENCE && this != SQL && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
         && this != REPLICA_LOWERING && this != AIMED_FAULTS && this != SNAPSHOT_FILES && this != PACED_WRITES
-        && this != CHANGED_ROWS && this != SERVICE_CHECK && this != JOINT_COMMITS
+        && this != CHANGED_ROWS && this != SERVICE_CHECK && this != JOINT_COMMITS && this != TRIED_LOCKS
         && !prerequisites.contains(SERVICE_CHECK) && !isOfCopies();
   }
 

@@ -9,6 +9,7 @@ import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
+import io.vertikv.proof.sim.profile.ClusterSize;
 import io.vertikv.proof.sim.profile.Hardware;
 import io.vertikv.proof.wire.WireReply;
 import io.vertikv.store.group.RaftGroup;
@@ -26,7 +27,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Three stores with finite hardware, two loops each and a server's intervals, and clients at all of them. A client of the crowd sends its next request
+ * Stores with finite hardware, two loops each and a server's intervals, and clients at all of them. A client of the crowd sends its next request
  * when it has the replies to the last. One modest client sends a GET and a SET of its own keys to each store in turn, and rests in between.
  * No balancer runs, so the leaders stay where {@link Leaders} has put them unless a store counts as sick.
  */
@@ -42,7 +43,7 @@ final class Crowd implements AutoCloseable {
   enum Leaders {
     /** The store with the oracle leads all regions. */
     GATHERED,
-    /** The stores lead the regions in turns. */
+    /** The zones lead the regions in turns. */
     SPREAD
   }
 
@@ -58,7 +59,16 @@ final class Crowd implements AutoCloseable {
   Crowd(Hardware hardware, int regions, Leaders leaders) { this(hardware, regions, leaders, Mutation.NONE); }
 
   Crowd(Hardware hardware, int regions, Leaders leaders, Mutation mutation) {
-    quiet = new QuietCluster(regions, RouteConfig.defaults(), mutation, hardware);
+    this(new QuietCluster(regions, RouteConfig.defaults(), mutation, hardware), leaders);
+  }
+
+  /** With spread leaders. @param distanceMillis what each frame between two stores takes in addition */
+  Crowd(Hardware hardware, ClusterSize size, long distanceMillis) {
+    this(new QuietCluster(size, distanceMillis, RouteConfig.defaults(), Mutation.NONE, hardware), Leaders.SPREAD);
+  }
+
+  private Crowd(QuietCluster quiet, Leaders leaders) {
+    this.quiet = quiet;
     cluster = quiet.cluster();
     cluster.network().calm();
     for (int round = 0; transferLeaders(leaders); round++) {
@@ -77,11 +87,18 @@ final class Crowd implements AutoCloseable {
     for (SimReplica replica : cluster.replicas()) {
       RaftGroup group = replica.group();
       if (!group.leads()) continue;
-      long store = leaders == Leaders.GATHERED ? oracle : 1 + replica.region() % QuietCluster.STORES;
+      long store = leaders == Leaders.GATHERED ? oracle : storeInTurn(replica.region());
       if (replica.store().id() == store) placed++;
       else group.transferLeader(group.addresses().peerOn(store, group.membership()));
     }
     return placed < cluster.ledger().all().size();
+  }
+
+  /** The store of the region's replica in the zone whose turn it is. */
+  private long storeInTurn(long region) {
+    return cluster.replicas().stream().filter(replica -> replica.region() == region)
+        .mapToLong(replica -> replica.store().id())
+        .filter(store -> (store - 1) % ClusterSize.ZONES == region % ClusterSize.ZONES).findFirst().orElseThrow();
   }
 
   /** For faults and for the stores' counters. */
@@ -92,7 +109,7 @@ final class Crowd implements AutoCloseable {
   /** So many more clients begin to send the load. */
   void join(CrowdLoad load, int count) {
     for (int i = 0; i < count; i++) {
-      Client client = new Client(load, 1 + clients.size() % QuietCluster.STORES);
+      Client client = new Client(load, 1 + clients.size() % cluster.nodes().size());
       clients.add(client);
       client.send();
     }

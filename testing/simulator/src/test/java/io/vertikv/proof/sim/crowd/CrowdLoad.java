@@ -11,11 +11,15 @@ enum CrowdLoad {
   SETS,
   PIPELINED_SETS,
   MSETS,
+  PIPELINED_MSETS,
+  /** A script increments two of many keys. */
+  SCRIPTS,
   /** A script increments two of a few keys. */
   HOT_SCRIPTS,
   PIPELINED_HOT_SCRIPTS;
 
   private static final int KEYS = 200_000;
+  private static final int COUNTERS = 10_000;
   private static final int HOT_KEYS = 8;
   private static final int PIPELINE_DEPTH = 16;
   private static final int MSET_KEYS = 10;
@@ -28,12 +32,16 @@ enum CrowdLoad {
       case SETS -> List.of(set(random));
       case PIPELINED_SETS -> Stream.generate(() -> set(random)).limit(PIPELINE_DEPTH).toList();
       case MSETS -> List.of(mset(random));
+      case PIPELINED_MSETS -> Stream.generate(() -> mset(random)).limit(PIPELINE_DEPTH).toList();
+      case SCRIPTS -> List.of(List.of("EVAL", SCRIPT, "2", counter(random), counter(random)));
       case HOT_SCRIPTS -> List.of(script(random));
       case PIPELINED_HOT_SCRIPTS -> Stream.generate(() -> script(random)).limit(PIPELINE_DEPTH).toList();
     };
   }
 
   private static String key(RandomGenerator random) { return "key:" + random.nextInt(KEYS); }
+
+  private static String counter(RandomGenerator random) { return "counter:" + random.nextInt(COUNTERS); }
 
   private static List<String> set(RandomGenerator random) { return List.of("SET", key(random), VALUE); }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.crowd.Crowd.Leaders;
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.profile.ClusterSize;
 import io.vertikv.proof.sim.profile.Hardware;
 import io.vertikv.resp.session.stats.Statistics;
 import java.util.Map;
@@ -78,6 +79,34 @@ class CrowdTest {
     assertEquals(Map.of(), crowded.errors());
     assertEquals(0, crowded.leaderChanges());
     assertTrue(3 * crowded.modestSets().percentileMillis(50) < crowded.crowd().percentileMillis(50), crowded::toString);
+  }
+
+  /** Each node coordinates its own clients here, so nearly all batches share a key with another one. */
+  @Test
+  void aCrowdOnSixStoresGetsAsMuchServedAsFewClients() {
+    CrowdFigures few = measureApart(new ClusterSize(6, MANY_REGIONS), 0, CrowdLoad.MSETS, 4 * FEW, 2_000);
+    CrowdFigures crowded = measureApart(new ClusterSize(6, MANY_REGIONS), 0, CrowdLoad.MSETS, CROWD, 2_000);
+    assertRatio(1, Double.MAX_VALUE, crowded, few);
+    assertEquals(Map.of(), crowded.errors());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MSETS", "SCRIPTS"})
+  void aCrowdOnDistantStoresGetsAsMuchServedAsFewClients(CrowdLoad load) {
+    CrowdFigures few = measureApart(new ClusterSize(3, REGIONS), 20, load, 4 * FEW, 6_000);
+    CrowdFigures crowded = measureApart(new ClusterSize(3, REGIONS), 20, load, CROWD, 6_000);
+    assertRatio(1, Double.MAX_VALUE, crowded, few);
+    assertEquals(Map.of(), crowded.errors());
+  }
+
+  /** With spread leaders. The load settles for as long as it is measured. */
+  private static CrowdFigures measureApart(ClusterSize size, long distanceMillis, CrowdLoad load, int clients,
+      long millis) {
+    try (Crowd crowd = new Crowd(USUAL, size, distanceMillis)) {
+      crowd.join(load, clients);
+      crowd.run(millis);
+      return crowd.run(millis);
+    }
   }
 
   private static CrowdFigures measureSettled(Leaders leaders, CrowdLoad load, int clients) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * How regions have answered this coordinator lately: how long a round takes, which regions and units keep transactions waiting, and where a blind
@@ -38,6 +39,7 @@ public final class RegionAnswers {
   /** Units for which a batch is late, and which all its members need. */
   private final Set<Bytes> awaited = new HashSet<>();
   private AtomicLong roundNanos = new AtomicLong();
+  private LongSupplier replicationMillis = () -> 0;
 
   public RegionAnswers(Loop loop, StepBatcher steps) {
     this.loop = loop;
@@ -49,8 +51,20 @@ public final class RegionAnswers {
     roundNanos = ofNode;
   }
 
+  /** Before the first round. @param millis how long a transaction may take by distance and disks alone */
+  public void expectReplicationTime(LongSupplier millis) {
+    replicationMillis = millis;
+  }
+
   public long lateMillis() {
-    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * roundNanos()), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
+    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * usualNanos()), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
+  }
+
+  /** Until a round was measured, the distance decides, or all first rounds to distant regions would be late. */
+  private long usualNanos() {
+    return roundNanos() != 0
+        ? roundNanos()
+        : TimeUnit.MILLISECONDS.toNanos(replicationMillis.getAsLong()) / LATE_FACTOR;
   }
 
   /** After so long a batch is stuck, and not just in a queue: a second where regions are near. */
@@ -62,8 +76,8 @@ public final class RegionAnswers {
 
   /** A round that has waited for an election says little about the next ones, so it counts as twice the late time at most. */
   public void roundTook(long nanos) {
-    long change = Math.min(nanos, TimeUnit.MILLISECONDS.toNanos(2 * lateMillis())) - roundNanos();
-    roundNanos.set(roundNanos() + change / SMOOTHING);
+    long change = Math.min(nanos, TimeUnit.MILLISECONDS.toNanos(2 * lateMillis())) - usualNanos();
+    roundNanos.set(usualNanos() + change / SMOOTHING);
   }
 
   public void silent(long region) { silent.add(region); }

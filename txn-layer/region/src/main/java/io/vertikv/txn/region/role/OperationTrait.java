@@ -5,7 +5,7 @@ public enum OperationTrait {
   // The region asks for these.
   /** A client waits for it: it may be refused as busy while another operation takes too long. */
   OF_CLIENT,
-  /** The operation is a transaction's read of its units. Like a client's read, it runs while a batch waits to be proposed. */
+  /** The operation is a transaction's read of its units, or tries or releases their locks. Like a client's read, it runs while a batch waits to be proposed. */
   READS_UNITS,
   /** It only looks for work. It may see a stale state, and neither wakes a sleeping group nor keeps it awake. */
   NEEDS_NO_PROOF,
