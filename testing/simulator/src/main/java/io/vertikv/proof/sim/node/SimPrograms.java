@@ -214,9 +214,14 @@ public final class SimPrograms {
     if (earlier(store) && operation instanceof Handover handover)
       SimViolation.check(handover.members().size() == 1 && handover.mode() != RegionOperation.Mode.READ,
           "store %s runs an earlier program, and is handed %s, which is no lone writer", store, handover);
-    if (!earlier(store) || !(operation instanceof ActionOperation step) || !(step.action() instanceof Lock lock))
-      return;
-    SimViolation.check(lock.intent().compareTo(Lock.Intent.FREE) <= 0,
-        "store %s runs an earlier program, and is asked for a lock with the intent %s", store, lock.intent());
+    Lock.Intent intent = earlier(store) ? lockIntentOf(operation) : null;
+    SimViolation.check(intent == null || intent.compareTo(Lock.Intent.FREE) <= 0,
+        "store %s runs an earlier program, and is asked for a lock with the intent %s", store, intent);
+  }
+
+  /** Null: the operation is no lock step. Steps reach a region in wrappers, and not every other operation has a codec. */
+  static Lock.Intent lockIntentOf(RegionOperation operation) {
+    return operation.toString().equals(Lock.class.getSimpleName()) && operation.codec() instanceof ActionOperation step
+        && step.action() instanceof Lock lock ? lock.intent() : null;
   }
 }
