@@ -188,7 +188,7 @@ public final class StoreRouting {
         ports.secureRandom().get(), config.leaderWaitNanos(), counters);
     coordinator.runLongOperationsOn(ports.storage().wideScriptWorkers(), store.host().work());
     coordinator.shareClaims(claims);
-    coordinator.countBatchesAsLargeFrom(config.largeBatchMembers());
+    if (config.alwaysTriesLocks()) coordinator.alwaysTryLocks();
     coordinator.reportChangesTo(store.host().changes());
     coordinator.commitThrough(jointCommits);
     if (!ports.member().isAlone()) {

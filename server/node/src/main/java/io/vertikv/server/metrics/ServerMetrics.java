@@ -192,7 +192,7 @@ public final class ServerMetrics implements MultiCollector {
           "Times that another client had changed or locked a key that a transaction depended on.",
           now -> now.store().transactions().conflicts.sum()),
       counter("vertikv_transactions_postponed",
-          "Times that a command left a batch because another transaction had one of its keys; the command is retried.",
+          "Times that a command left a batch because another transaction had a key of it or of an earlier command of its pipeline; the command is retried.",
           now -> now.store().transactions().postponed.sum()),
       counter("vertikv_transaction_lock_waits", "Lock requests that had to wait.",
           now -> now.store().transactions().lockWaits.sum()),

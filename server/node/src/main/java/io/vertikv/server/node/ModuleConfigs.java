@@ -117,7 +117,7 @@ public final class ModuleConfigs {
   public static RouteConfig route(NodeConfig node) {
     RouteConfig defaults = RouteConfig.defaults();
     return new RouteConfig(defaults.requestIds(), TimeUnit.MILLISECONDS.toNanos(node.region().leaderWaitMillis()),
-        defaults.answerWaitNanos(), defaults.retryMillis(), defaults.busyRegionNanos(), defaults.largeBatchMembers(),
+        defaults.answerWaitNanos(), defaults.retryMillis(), defaults.busyRegionNanos(), defaults.alwaysTriesLocks(),
         defaults.limits());
   }
 }

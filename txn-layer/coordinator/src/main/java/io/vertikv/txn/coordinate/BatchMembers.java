@@ -117,11 +117,11 @@ final class BatchMembers {
     }
   }
 
-  /** For each unit, the number of members that will probably touch it. */
-  Map<Bytes, Integer> usersByUnit() {
+  /** For each unit, the number of writers that will probably touch it. */
+  Map<Bytes, Integer> writersByUnit() {
     Map<Bytes, Integer> users = new LinkedHashMap<>();
     for (Member member : members)
-      member.units().stream().distinct().forEach(unit -> users.merge(unit, 1, Integer::sum));
+      if (!member.onlyReads()) member.units().stream().distinct().forEach(unit -> users.merge(unit, 1, Integer::sum));
     return users;
   }
 

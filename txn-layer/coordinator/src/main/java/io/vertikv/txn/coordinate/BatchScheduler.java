@@ -70,6 +70,18 @@ final class BatchScheduler {
     if (window.isLimited() && writers.peekLast() == pipeline) writers.addFirst(writers.removeLast());
   }
 
+  /** The pipeline has left its batch without a reply, so its client is not awaited after that batch. @param claim of the batch; null: it has none */
+  void postpone(MemberPipeline pipeline, Claim claim) {
+    if (claim == null) {
+      resubmit(pipeline);
+      return;
+    }
+    claim.followers.add(pipeline);
+    if (claim.clients == 0) return;
+    claim.clients--;
+    clientsInFlight--;
+  }
+
   ConflictWindow window() { return window; }
 
   /** The batch has its outcome, or is late. Returns the milliseconds within which the next batch should prewrite; 0: no batch is expected. */

@@ -1,7 +1,5 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.txn.route.RouteConfig;
-
 /**
  * Decides, from one coordinator's recent conflicts, whether its batches use {@link TriedLocks}, and how many writers it has in flight. On the
  * coordinator's loop.
@@ -13,6 +11,8 @@ import io.vertikv.txn.route.RouteConfig;
  * grows by an eighth with each batch that commits.
  */
 final class ConflictWindow {
+  /** A conflict of a batch with fewer members wastes little. */
+  static final int COSTLY_MEMBERS_MIN = 8;
   private static final int GROWTH_DIVISOR = 8;
   /** A limit that has grown beyond this ends. */
   private static final int LIMIT_MAX = 1_024;
@@ -20,16 +20,10 @@ final class ConflictWindow {
   /** After a loss, so many batches try their locks although they find no busy unit. */
   private static final int BATCHES_WITH_LOCKS = 8;
 
-  private int largeBatchMembers = RouteConfig.defaults().largeBatchMembers();
   private int limit = UNLIMITED;
   private int inFlight;
   /** So many further batches try their locks. */
   private int lockingBatches;
-
-  /** See {@link RouteConfig#largeBatchMembers}. */
-  void countAsLargeFrom(int members) { largeBatchMembers = members; }
-
-  boolean isLarge(int members) { return members >= largeBatchMembers; }
 
   boolean expectsConflicts() { return lockingBatches > 0; }
 
@@ -50,14 +44,14 @@ final class ConflictWindow {
   }
 
   void lost(int members) {
-    if (!isLarge(members)) return;
+    if (members < COSTLY_MEMBERS_MIN) return;
     limit = Math.min(limit, members / 2);
     expectConflicts();
   }
 
   /** A batch has tried its locks, and so many of its members have left because of busy units. */
   void triedLocks(int members, int left) {
-    boolean savedLoss = left > 0 && isLarge(members);
+    boolean savedLoss = left > 0 && members >= COSTLY_MEMBERS_MIN;
     lockingBatches = Math.clamp(lockingBatches + (savedLoss ? 1 : -1), 0, BATCHES_WITH_LOCKS);
     if (2 * left > members) lost(members);
   }

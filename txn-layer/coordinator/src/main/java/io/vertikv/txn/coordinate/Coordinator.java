@@ -100,6 +100,7 @@ public final class Coordinator implements CrossRegionExecutor {
   /** The pipelines that have begun in this task of the loop, in that order, and by their lanes. */
   private final List<MemberPipeline> arrived = new ArrayList<>();
   private final Map<Lane, MemberPipeline> collecting = new HashMap<>();
+  private final ReadOnlyUnits readOnlyUnits = new ReadOnlyUnits();
   private final ReadMarks marks = new ReadMarks();
   private final TransactionResolver settlement;
   private final TransactionResolver settlementForOthers;
@@ -119,6 +120,7 @@ public final class Coordinator implements CrossRegionExecutor {
   /** Null: all reads go through the regions' queues. */
   private QuietReadSender quietReads;
   private long busyRegionNanos;
+  private boolean alwaysTriesLocks;
   private Supplier<String> roomLacking = () -> null;
 
   /**
@@ -192,9 +194,16 @@ public final class Coordinator implements CrossRegionExecutor {
     returning.expectOtherNodes();
   }
 
-  /** Before the first operation. See {@link RouteConfig#largeBatchMembers}. */
-  public void countBatchesAsLargeFrom(int members) {
-    scheduler.window().countAsLargeFrom(members);
+  /** Before the first operation. See {@link RouteConfig#alwaysTriesLocks}. */
+  public void alwaysTryLocks() {
+    alwaysTriesLocks = true;
+  }
+
+  ReadOnlyUnits readOnlyUnits() { return readOnlyUnits; }
+
+  /** Whether a batch of so many members is to take {@link TriedLocks}. */
+  boolean triesLocks(int members) {
+    return alwaysTriesLocks || members > 1 && scheduler.window().expectsConflicts();
   }
 
   /** Before the first operation, in a cluster. @param millis how long a transaction may take by distance and disks alone */

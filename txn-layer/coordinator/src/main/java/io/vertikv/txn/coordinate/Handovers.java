@@ -77,7 +77,7 @@ final class Handovers {
 
   /** A batch of so many members has lost a conflict, or avoids one by locks. Large batches of two coordinators nearly always share a key. */
   void noteConflict(int members) {
-    if (home.scheduler().window().isLarge(members)) home.claims().costlyConflictNanos = home.loop().nanoTime();
+    if (members >= ConflictWindow.COSTLY_MEMBERS_MIN) home.claims().costlyConflictNanos = home.loop().nanoTime();
   }
 
   private boolean hasCostlyConflicts() {

@@ -148,7 +148,7 @@ final class TransactionBatch {
 
   /** Locks the free units if conflicts are likely, and goes on with the members that have all their units. */
   private void tryLocks(Runnable next) {
-    List<Bytes> units = home.scheduler().window().expectsConflicts() ? unitsToTry() : List.of();
+    List<Bytes> units = home.triesLocks(members.size()) ? unitsToTry() : List.of();
     if (units.isEmpty()) {
       next.run();
       return;
@@ -168,19 +168,21 @@ final class TransactionBatch {
   }
 
   private List<Bytes> unitsToTry() {
-    if (members.size() == 1 || !mayWrite() || !home.supports(Feature.TRIED_LOCKS)
-        || members.lockIntent() != Lock.Intent.TAKE_BREAKABLE)
-      return List.of();
-    Map<Bytes, Integer> users = members.usersByUnit();
-    // A predecessor's unit would count as busy, although the prewrite may wait for it.
-    return users.keySet().stream().filter(unit -> users.get(unit) < POPULAR_USERS_MIN && !locks.has(unit.array())
-        && !home.units().isReadMostly(unit.array()) && (claim == null || claim.predecessorOf(unit) == null)).toList();
+    if (!home.supports(Feature.TRIED_LOCKS) || members.lockIntent() != Lock.Intent.TAKE_BREAKABLE) return List.of();
+    Map<Bytes, Integer> writers = members.writersByUnit();
+    return writers.keySet().stream().filter(unit -> writers.get(unit) < POPULAR_USERS_MIN && mayTry(unit)).toList();
   }
 
-  /** They follow this batch, so they try again after about the time that the holders of their units need. */
+  /** A predecessor's unit would count as busy, although the prewrite may wait for it. */
+  private boolean mayTry(Bytes unit) {
+    return !locks.has(unit.array()) && !home.units().isReadMostly(unit.array()) && !home.readOnlyUnits().contains(unit)
+        && (claim == null || claim.predecessorOf(unit) == null);
+  }
+
+  /** Those members follow this batch, so they try again after about the time that the holders of their units need. */
   private void postponeUsersOfBusyUnits() {
     int size = members.size();
-    members.postponeUsersOf(tried::isBusy, claim == null ? home.scheduler()::resubmit : claim.followers::add);
+    members.postponeUsersOf(tried::isBusy, pipeline -> home.scheduler().postpone(pipeline, claim));
     int left = size - members.size();
     home.scheduler().window().triedLocks(size, left);
     home.counters().postponed.add(left);
@@ -203,7 +205,8 @@ final class TransactionBatch {
       return;
     }
     rounds.begin(locks::awaited, () -> {
-      markSilentUnlessTried(locks.awaited());
+      // A lock may only be waiting for its unit. The locks that batches try tell whether the region answers at all.
+      if (!home.triesLocks(members.size()) || unitsToTry().isEmpty()) markSilent(locks.awaited());
       onLateRound(locks.awaited(), units);
     });
     locks.take(units.stream().map(Bytes::array).filter(unit -> !home.units().isReadMostly(unit)).toList(), failure -> {
@@ -301,19 +304,15 @@ final class TransactionBatch {
    * as many lone transactions can take a distant region many seconds.
    */
   private void onLateRead(List<byte[]> unanswered) {
-    if (tried == null && home.scheduler().window().isLarge(members.size()) && !unitsToTry().isEmpty()) {
+    if (tried == null && members.size() >= ConflictWindow.COSTLY_MEMBERS_MIN && !unitsToTry().isEmpty()) {
       rounds.abandon();
       home.scheduler().window().expectConflicts();
       retries.retryAtOnce();
       return;
     }
-    markSilentUnlessTried(unanswered);
+    // A region that has just answered the tried locks is not silent.
+    if (tried == null) markSilent(unanswered);
     onLateRound(unanswered, List.of());
-  }
-
-  /** A read or a lock may only be waiting for a unit. While batches try their locks, those find the regions that do not answer at all. */
-  private void markSilentUnlessTried(List<byte[]> unanswered) {
-    if (!home.scheduler().window().expectsConflicts() || !home.supports(Feature.TRIED_LOCKS)) markSilent(unanswered);
   }
 
   private void markSilent(List<byte[]> unanswered) {
@@ -502,6 +501,7 @@ final class TransactionBatch {
   /** @param locked each unit was locked before it was read */
   void prewrite(List<Prewrite> plan, boolean locked) {
     home.learnFrom(tx);
+    if (tried != null) home.readOnlyUnits().learnFrom(tx.known().touched());
     if (claim != null && !locks.isEmpty()) renewContention();
     rounds.begin(List::of, this::releaseClaim);
     closures.prewritesBegin();
@@ -605,6 +605,7 @@ final class TransactionBatch {
       if (conflict) {
         home.handovers().noteConflict(members.size());
         home.scheduler().window().lost(members.size());
+        if (tried == null && home.triesLocks(members.size())) home.readOnlyUnits().learnFrom(tx.known().touched());
       }
       retries.retryAfterBackoff(conflict ? BatchRetries.CONTENDED : BatchRetries.REFUSED);
     }

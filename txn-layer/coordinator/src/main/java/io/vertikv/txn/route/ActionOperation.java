@@ -86,13 +86,13 @@ public final class ActionOperation implements PortableOperation {
   @Override
   public boolean is(OperationTrait trait) {
     return (trait == OperationTrait.NEEDS_NO_VALUES && action instanceof Prewrite)
-        || (trait == OperationTrait.READS_UNITS && (action instanceof ReadUnits || neverWaitsForLocks()));
+        || (trait == OperationTrait.TRIES_LOCKS && isLock(Lock.Intent.TRY))
+        // A release passes too, or a later try would find the units of its own coordinator busy.
+        || (trait == OperationTrait.PASSES_WAITING_BATCH
+            && (action instanceof ReadUnits || isLock(Lock.Intent.TRY) || isLock(Lock.Intent.FREE)));
   }
 
-  /** A release passes waiting batches too, or a later try would find the units of its own coordinator busy. */
-  private boolean neverWaitsForLocks() {
-    return action instanceof Lock lock && (lock.intent() == Lock.Intent.TRY || lock.intent() == Lock.Intent.FREE);
-  }
+  private boolean isLock(Lock.Intent intent) { return action instanceof Lock lock && lock.intent() == intent; }
 
   @Override
   public void routingKeys(Consumer<byte[]> each) { action.keys(each); }

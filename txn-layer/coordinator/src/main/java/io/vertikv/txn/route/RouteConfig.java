@@ -9,11 +9,11 @@ package io.vertikv.txn.route;
  * @param answerWaitNanos so long it may stay at one that is in reach; a broken connection is noticed much earlier. Scripts have no such limit
  * @param retryMillis after so long a leader is looked for again while none is known to serve; then more and more seldom
  * @param busyRegionNanos for so long after a read has found recent writes in a region, reads over several regions do not expect it to be quiet
- * @param largeBatchMembers a conflict of a batch with fewer members wastes little, so the coordinator does not try to avoid the next one
+ * @param alwaysTriesLocks batches of any size try their locks, and not only after conflicts. For the simulator, whose few clients seldom form large batches
  * @param limits what may be held
  */
 public record RouteConfig(boolean requestIds, long leaderWaitNanos, long answerWaitNanos, long retryMillis,
-    long busyRegionNanos, int largeBatchMembers, Limits limits) {
+    long busyRegionNanos, boolean alwaysTriesLocks, Limits limits) {
   /**
    * @param operationsMax operations of one loop without an outcome
    * @param waitingBytesMax their encoded bytes; those bound for this process are not encoded
@@ -46,16 +46,15 @@ public record RouteConfig(boolean requestIds, long leaderWaitNanos, long answerW
     if (leaderWaitNanos <= 0 || answerWaitNanos <= 0 || retryMillis <= 0) {
       throw new IllegalArgumentException("leaderWaitNanos, answerWaitNanos and retryMillis must be positive");
     }
-    if (largeBatchMembers < 2) throw new IllegalArgumentException("largeBatchMembers must be at least 2");
   }
 
   public static RouteConfig defaults() {
-    return new RouteConfig(true, 5_000_000_000L, 60_000_000_000L, 20, 1_000_000_000L, 8,
+    return new RouteConfig(true, 5_000_000_000L, 60_000_000_000L, 20, 1_000_000_000L, false,
         new Limits(1 << 15, 256L << 20, 8L << 20, 66 << 20, 66 << 20, 1 << 17, 512L << 20, 4096, 256));
   }
 
   public RouteConfig withRequestIds(boolean wanted) {
-    return new RouteConfig(wanted, leaderWaitNanos, answerWaitNanos, retryMillis, busyRegionNanos, largeBatchMembers,
+    return new RouteConfig(wanted, leaderWaitNanos, answerWaitNanos, retryMillis, busyRegionNanos, alwaysTriesLocks,
         limits);
   }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.txn.route.RouteConfig;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +37,7 @@ class ConflictWindowTest {
 
   @Test
   void locksAreTriedAfterALossAndWhileMostBatchesFindABusyUnit() {
-    window.lost(RouteConfig.defaults().largeBatchMembers() - 1);
+    window.lost(ConflictWindow.COSTLY_MEMBERS_MIN - 1);
     assertFalse(window.expectsConflicts());
     window.lost(100);
     for (int batch = 0; batch < 100; batch++) {
@@ -59,7 +58,7 @@ class ConflictWindowTest {
 
   @Test
   void theLimitCountsMembersInFlightAndEndsWithoutConflicts() {
-    window.lost(RouteConfig.defaults().largeBatchMembers() - 1);
+    window.lost(ConflictWindow.COSTLY_MEMBERS_MIN - 1);
     assertFalse(window.isLimited());
     window.lost(100);
     window.started(30);

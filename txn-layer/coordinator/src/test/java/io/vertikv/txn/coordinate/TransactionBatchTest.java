@@ -636,6 +636,33 @@ class TransactionBatchTest {
   }
 
   @Test
+  void aKeyThatBatchesOnlyReadIsNotTriedAgain() {
+    Supplier<List<TestOperation>> batch = () -> Stream.of("b", "c")
+        .map(key -> start(null, tx -> text(tx.get(bytes("z"))) + "/" + increment(tx, key), key, "z")).toList();
+    regions.coordinator.scheduler().window().expectConflicts();
+    results(batch.get());
+    loop.elapse(1_000);
+    regions.steps.clear();
+
+    assertEquals(List.of("0/2", "0/2"), results(batch.get()));
+    assertEquals(1, sent("Lock"));
+  }
+
+  @Test
+  void aSilentRegionIsNoticedByReadersLongAfterAConflict() {
+    regions.coordinator.scheduler().window().expectConflicts();
+    regions.silence("z");
+    regions.coordinator.run(new TestOperation(Mode.READ, null, tx -> tx.get(bytes("z"))) {
+      @Override
+      public void keys(Consumer<byte[]> each) { Stream.of("a", "z").map(TestOperation::bytes).forEach(each); }
+    }, _ -> {});
+
+    loop.elapse(200);
+
+    assertTrue(regions.coordinator.answers().delays(List.of(Bytes.utf8("y"))));
+  }
+
+  @Test
   void aLargeBatchWithALateReadTriesItsLocksAndStaysTogether() {
     List<TestOperation> all = writersOfFreeKeys(20);
     regions.delayOne("ReadUnits");

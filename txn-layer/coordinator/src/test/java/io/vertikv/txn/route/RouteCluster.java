@@ -61,7 +61,7 @@ public final class RouteCluster {
 
   static RouteConfig withLimits(RouteConfig config, RouteConfig.Limits limits) {
     return new RouteConfig(config.requestIds(), config.leaderWaitNanos(), config.answerWaitNanos(),
-        config.retryMillis(), config.busyRegionNanos(), config.largeBatchMembers(), limits);
+        config.retryMillis(), config.busyRegionNanos(), config.alwaysTriesLocks(), limits);
   }
 
   /** The default configuration, with other numbers of remembered streams and of idle channels. */

@@ -72,7 +72,7 @@ class UnorderedStepsTest {
   void theNextStepAvoidsAStoreAtWhichOneWasGivenUp() {
     RouteConfig usual = RouteConfig.defaults();
     RegionsCluster unnamed = new RegionsCluster(new RouteConfig(false, usual.leaderWaitNanos(), usual.answerWaitNanos(),
-        usual.retryMillis(), usual.busyRegionNanos(), usual.largeBatchMembers(), usual.limits()));
+        usual.retryMillis(), usual.busyRegionNanos(), usual.alwaysTriesLocks(), usual.limits()));
     unnamed.away.add(FIRST);
     unnamed.wire.deaf.add(2L);
     unnamed.lead(FIRST, 3);

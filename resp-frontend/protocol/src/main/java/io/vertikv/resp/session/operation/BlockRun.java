@@ -123,7 +123,8 @@ final class BlockRun implements OperationRun {
       case MAY_RUN_LONG, MAY_NEED_OTHER_KEYS, COVERS_RANGE -> hasCommandThatIs(trait);
       // A later command of the block may read what a delegated one writes.
       case DELEGATES -> false;
-      case READS_UNITS, NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS, MAY_BE_REPEATED, PART_OF_FAN_OUT,
+      case PASSES_WAITING_BATCH, TRIES_LOCKS, NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS, MAY_BE_REPEATED,
+          PART_OF_FAN_OUT,
           HAS_TURN ->
         false;
     };

@@ -188,7 +188,8 @@ final class CommandRun implements OperationRun, ReplyMeter {
       case MAY_COMPUTE_MUCH -> command.doc().group() == Group.MODULE || command.is(Trait.READS_MANY);
       case ONLY_OVERWRITES -> command.is(Trait.OVERWRITES) && (args.count() == 3 || command.keys().fixed().step() == 2);
       case DELEGATES -> command.is(Trait.DELEGATES);
-      case READS_UNITS, NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS, MAY_BE_REPEATED, PART_OF_FAN_OUT,
+      case PASSES_WAITING_BATCH, TRIES_LOCKS, NEEDS_NO_PROOF, NEEDS_NO_VALUES, MAY_CLOSE_REGIONS, MAY_BE_REPEATED,
+          PART_OF_FAN_OUT,
           HAS_TURN ->
         false;
     };

@@ -177,7 +177,7 @@ public final class Sabotage {
 
   static RouteConfig withoutDeadlines(RouteConfig c) {
     return new RouteConfig(c.requestIds(), TimeUnit.DAYS.toNanos(1), c.answerWaitNanos(), c.retryMillis(),
-        c.busyRegionNanos(), c.largeBatchMembers(), c.limits());
+        c.busyRegionNanos(), c.alwaysTriesLocks(), c.limits());
   }
 
   static RegionConfig withoutDeadlines(RegionConfig c) {

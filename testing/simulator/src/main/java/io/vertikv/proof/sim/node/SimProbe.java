@@ -50,7 +50,6 @@ import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.replica.ReplicaGuard;
 import io.vertikv.txn.region.replica.SafeQuarantine;
-import io.vertikv.txn.route.ActionOperation;
 import io.vertikv.txn.route.CrossRegionExecutor;
 import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.LocalReplica;
@@ -377,8 +376,7 @@ final class SimProbe implements CoreProbe {
     @Override
     public void submit(RegionOperation operation) {
       cluster.programs().expectKnown(store.id(), operation);
-      if (cluster.has(SimFeature.TRIED_LOCKS) && operation instanceof ActionOperation step
-          && step.action() instanceof Lock lock && lock.intent() == Lock.Intent.TRY)
+      if (cluster.has(SimFeature.TRIED_LOCKS) && SimPrograms.lockIntentOf(operation) == Lock.Intent.TRY)
         cluster.acts(SimFeature.TRIED_LOCKS);
       long delayNanos = cluster.faultPoints().delayNanos(hosted.id(), operation);
       if (delayNanos == 0) {

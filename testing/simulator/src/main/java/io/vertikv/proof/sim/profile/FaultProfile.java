@@ -426,7 +426,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
         has(SimFeature.AIMED_FAULTS) || random.of("busy regions").nextBoolean()
             ? 0
             : RouteConfig.defaults().busyRegionNanos(),
-        has(SimFeature.TRIED_LOCKS) ? 2 : RouteConfig.defaults().largeBatchMembers(),
+        has(SimFeature.TRIED_LOCKS),
         new RouteConfig.Limits(operations + draw.nextInt(100), 1 << 20, 1 + draw.nextInt(2_000), 1 << 16,
             outcomeBytesMax(), operations + draw.nextInt(100), 1 << 20, Math.max(stores - 1, 1 + draw.nextInt(10)),
             draw.nextBoolean() ? 0 : draw.nextInt(8)));

@@ -41,7 +41,7 @@ public final class IdleProfile extends FaultProfile {
   public RouteConfig route() {
     RouteConfig usual = RouteConfig.defaults();
     return new RouteConfig(true, usual.leaderWaitNanos(), usual.answerWaitNanos(), TIMER_MILLIS,
-        usual.busyRegionNanos(), usual.largeBatchMembers(), usual.limits());
+        usual.busyRegionNanos(), usual.alwaysTriesLocks(), usual.limits());
   }
 
   @Override

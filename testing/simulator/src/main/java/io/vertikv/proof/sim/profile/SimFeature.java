@@ -146,7 +146,7 @@ public enum SimFeature {
   FINITE_HARDWARE(Kind.FAULT, 15),
   /** A few commands, calls or statements fill a window of admission, so that connections wait for their turns. */
   TIGHT_ADMISSION(Kind.FAULT, 20, FRONT_END),
-  /** A batch of two members counts as large, so that coordinators try their locks after a conflict, as under a crowd. */
+  /** All batches try their locks, as large ones do under a crowd. */
   TRIED_LOCKS(Kind.FAULT, 30, FRONT_END, REGIONS),
   COLD_READS(Kind.FAULT, 50),
   SYNC_FAILURES(Kind.FAULT, 50),

@@ -159,7 +159,7 @@ class IdleEvictionTest {
     RouteConfig usual = RouteConfig.defaults();
     RouteConfig.Limits oneOperation = new RouteConfig.Limits(1, 1 << 20, 1 << 20, 1 << 16, 1 << 16, 100, 1 << 20, 8, 8);
     try (Cache cache = new Cache(new QuietCluster(30, new RouteConfig(true, usual.leaderWaitNanos(),
-        usual.answerWaitNanos(), usual.retryMillis(), usual.busyRegionNanos(), usual.largeBatchMembers(),
+        usual.answerWaitNanos(), usual.retryMillis(), usual.busyRegionNanos(), usual.alwaysTriesLocks(),
         oneOperation)))) {
       for (int i = 0; i < KEYS; i++) cache.ask("SET", "key" + i, VALUE);
       cache.limit(LIMIT_BYTES / 2, EvictionPolicy.ALLKEYS_LRU);

@@ -63,7 +63,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Three stores with two loops each, and a sender on store 1. Region n has the key n, and is led by store n % 3 + 1. */
 class OperationBatchTest implements Transport, RegionGateway {
   private static final RouteConfig ONE_OPERATION_OF_99_BYTES = new RouteConfig(true, 1_000_000_000, 1_000_000_000, 20,
-      0, 8,
+      0, false,
       new RouteConfig.Limits(1, 99, 99, 99, 99, 1, 99, 1, 1));
 
   private final RouteTime time = new RouteTime();

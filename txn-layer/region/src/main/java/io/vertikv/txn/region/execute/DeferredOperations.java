@@ -25,7 +25,7 @@ final class DeferredOperations {
   private final Set<Lane> lanes = Collections.newSetFromMap(new IdentityHashMap<>());
   private final BooleanSupplier unitsAreReadable;
 
-  /** @param unitsAreReadable whether operations with {@link OperationTrait#READS_UNITS} may run */
+  /** @param unitsAreReadable whether operations with {@link OperationTrait#PASSES_WAITING_BATCH} may run */
   DeferredOperations(BooleanSupplier unitsAreReadable) {
     this.unitsAreReadable = unitsAreReadable;
   }
@@ -36,7 +36,9 @@ final class DeferredOperations {
 
   /** True: it waits here. */
   boolean takes(RegionOperation operation) {
-    if (readsOnly(operation) && !lanes.contains(operation.lane())) return false;
+    boolean wouldOvertake = lanes.contains(operation.lane())
+        || !ready.isEmpty() && operation.is(OperationTrait.TRIES_LOCKS);
+    if (readsOnly(operation) && !wouldOvertake) return false;
     operations.add(operation);
     if (operation.lane() != null) lanes.add(operation.lane());
     return true;
@@ -64,7 +66,7 @@ final class DeferredOperations {
   private boolean readsOnly(RegionOperation operation) {
     return operation.mode() == Mode.READ
         && (operation.is(OperationTrait.OF_CLIENT)
-            || (operation.is(OperationTrait.READS_UNITS) && unitsAreReadable.getAsBoolean()))
+            || (operation.is(OperationTrait.PASSES_WAITING_BATCH) && unitsAreReadable.getAsBoolean()))
         && (operation.context().request() == null || !operation.context().request().again());
   }
 

@@ -6,7 +6,9 @@ public enum OperationTrait {
   /** A client waits for it: it may be refused as busy while another operation takes too long. */
   OF_CLIENT,
   /** The operation is a transaction's read of its units, or tries or releases their locks. Like a client's read, it runs while a batch waits to be proposed. */
-  READS_UNITS,
+  PASSES_WAITING_BATCH,
+  /** The operation takes the locks that are free. It does not pass an earlier operation that has waited for a lock, or that one could starve. */
+  TRIES_LOCKS,
   /** It only looks for work. It may see a stale state, and neither wakes a sleeping group nor keeps it awake. */
   NEEDS_NO_PROOF,
   /** Of the keys that it names it needs only the versions, see {@link io.vertikv.txn.LeaderDuties#evictedVersion}. */
