@@ -48,7 +48,11 @@ public class WorkClassesTest {
       assertTrue(leader.store().backgroundShare() <= 1.0 / BackgroundShare.SLOWDOWN_MAX);
       cluster.restart(absent);
       boolean caughtUp = within(10_000, crowd, () -> isCurrent(absent, cluster));
-      assertTrue(leader.store().front().statistics().admission().waiting() > 0, "the crowd is gone");
+      // At a single moment, one node may have admitted all its connections.
+      assertTrue(cluster.nodes().stream().anyMatch(node -> node.store().front().statistics().admission().waiting() > 0),
+          "the crowd is gone");
+      assertTrue(leader.store().backgroundShare() <= 1.0 / BackgroundShare.SLOWDOWN_MAX,
+          "the share has left its floor");
       return caughtUp;
     }
   }
