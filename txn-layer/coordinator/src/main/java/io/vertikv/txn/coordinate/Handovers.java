@@ -9,7 +9,6 @@ import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Decides which operations go to the coordinator of another store, where they share batches with those of all other nodes. That store is the leader of a
@@ -23,8 +22,6 @@ final class Handovers {
   /** With spread leaders, fewer clients of a node gain more from the saved round trip. More clients fill batches by themselves. */
   private static final int CLIENTS_MIN = 4;
   private static final int CLIENTS_MAX = 64;
-  /** The collector's batches meet no others, so only another attempt of this node shows whether the conflicts have ended. */
-  private static final long COLLECTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** @param destination a key whose leader coordinates; null: the anchor's leader does */
   private record Way(Bytes anchor, byte[] destination) {}
@@ -77,13 +74,10 @@ final class Handovers {
 
   /** A batch of so many members has lost a conflict, or avoids one by locks. Large batches of two coordinators nearly always share a key. */
   void noteConflict(int members) {
-    if (members >= ConflictWindow.COSTLY_MEMBERS_MIN) home.claims().costlyConflictNanos = home.loop().nanoTime();
+    if (members >= ConflictWindow.COSTLY_MEMBERS_MIN) noteCostlyConflict();
   }
 
-  private boolean hasCostlyConflicts() {
-    Long nanos = home.claims().costlyConflictNanos;
-    return nanos != null && home.loop().nanoTime() - nanos < COLLECTED_NANOS;
-  }
+  void noteCostlyConflict() { home.claims().costlyConflicts.note(home.loop().nanoTime()); }
 
   /** True if the pipeline's first members have left. The pipeline comes back to the scheduler if it has further members then. */
   boolean takes(MemberPipeline pipeline) {
@@ -133,7 +127,7 @@ final class Handovers {
         ? home.contention().hottest(units, members.getFirst().operation.lane())
         : null;
     // A contended unit must have one coordinator, and the nodes with small batches send it to the collector in any case.
-    boolean conflicts = writes && !units.isEmpty() && hasCostlyConflicts();
+    boolean conflicts = writes && !units.isEmpty() && home.claims().costlyConflicts.areRecent(home.loop().nanoTime());
     RegionRoute collected = conflicts || loneWriter && (contended != null || hasSmallBatches())
         ? regionOfUsefulCollector(conflicts)
         : null;

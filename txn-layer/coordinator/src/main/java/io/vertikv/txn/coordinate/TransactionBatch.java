@@ -139,11 +139,17 @@ final class TransactionBatch {
   void lockAndRead() {
     List<Bytes> contended = unitsToLock();
     // Locks avoid the conflict, but the batches of several coordinators then take turns, at several round trips each.
-    if (!contended.isEmpty()) home.handovers().noteConflict(members.size());
+    if (contended.size() > 1 && members.any(this::needsSeveralHotUnits)) home.handovers().noteCostlyConflict();
+    else if (!contended.isEmpty()) home.handovers().noteConflict(members.size());
     lock(contended, failure -> continueUnless(failure, () -> tryLocks(() -> {
       if (contended.isEmpty() && tryBlind()) run();
       else readAndRun();
     })));
+  }
+
+  /** Other members have lost conflicts on those units. The leader of one hot unit can coordinate all its writers, but the writers of several need the collector. */
+  private boolean needsSeveralHotUnits(Member member) {
+    return member.losses == 0 && member.units().stream().distinct().filter(home.contention()::isLikely).count() > 1;
   }
 
   /** Locks the free units if conflicts are likely, and goes on with the members that have all their units. */

@@ -17,8 +17,7 @@ public final class UnitClaims {
 
   /** Null: none. */
   volatile Collector collector;
-  /** When a large batch last lost a conflict, or took locks against one; null: never. */
-  volatile Long costlyConflictNanos;
+  final CostlyConflicts costlyConflicts = new CostlyConflicts();
   final ConcurrentHashMap<Bytes, Claim> byUnit = new ConcurrentHashMap<>();
   /** The last number of a {@link Claim}. */
   final AtomicLong numbers = new AtomicLong();

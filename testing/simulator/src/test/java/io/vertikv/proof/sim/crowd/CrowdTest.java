@@ -91,12 +91,20 @@ class CrowdTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"MSETS", "SCRIPTS"})
+  @EnumSource(names = {"MSETS", "SCRIPTS", "HOT_SCRIPTS"})
   void aCrowdOnDistantStoresGetsAsMuchServedAsFewClients(CrowdLoad load) {
     CrowdFigures few = measureApart(new ClusterSize(3, REGIONS), 20, load, 4 * FEW, 6_000);
     CrowdFigures crowded = measureApart(new ClusterSize(3, REGIONS), 20, load, CROWD, 6_000);
     assertRatio(1, Double.MAX_VALUE, crowded, few);
     assertEquals(Map.of(), crowded.errors());
+  }
+
+  /** The leaders of the hot keys would each coordinate some of the scripts, and take turns by locks. */
+  @Test
+  void scriptsOnHotKeysGetOneCoordinatorAlsoWithManyRegions() {
+    assertRatio(0.8, Double.MAX_VALUE,
+        measureApart(new ClusterSize(3, MANY_REGIONS), 0, CrowdLoad.HOT_SCRIPTS, 4 * FEW, 2_000),
+        measureApart(new ClusterSize(3, REGIONS), 0, CrowdLoad.HOT_SCRIPTS, 4 * FEW, 2_000));
   }
 
   /** With spread leaders. The load settles for as long as it is measured. */
