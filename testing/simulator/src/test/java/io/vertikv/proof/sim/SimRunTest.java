@@ -75,6 +75,7 @@ class SimRunTest {
       160342252, TRANSACTIONS REGIONS
       136274837, SERVICE_CHECK REGIONS
       233021555, CHANGED_ROWS REGIONS
+      1372063173, LOST_STORE SLOW_DISKS
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

@@ -22,6 +22,23 @@ import java.util.Map;
 public final class StoreLives implements Check {
   private static final int EVERY = 16;
 
+  /**
+   * A voter by the entries that were applied when its successor became ready. Its removal may have been committed then.
+   *
+   * @param committed the region's commit index at that moment
+   */
+  private record Voter(RegionLedger region, long committed, long peer, long store, long successor) {
+    /** False: no replica has applied that far. */
+    boolean checkRemoved() {
+      if (!region.hasBeenApplied(committed)) return false;
+      Membership members = region.membershipAt(committed);
+      check(members != null && !members.voters().contains(peer),
+          "store %s is ready, but store %s still votes in region %s", successor, store, region.region());
+      return true;
+    }
+  }
+
+  private final List<Voter> doubted = new ArrayList<>();
   private int looks;
   /** The store that a new one was seen to replace, until the new one is ready; 0: none. */
   private long replaced;
@@ -31,6 +48,7 @@ public final class StoreLives implements Check {
   @Override
   public void look(SimCluster cluster) {
     if (++looks % EVERY != 0 || !cluster.profile().placement().losesAStore()) return;
+    doubted.removeIf(Voter::checkRemoved);
     SimNode last = successor(cluster);
     for (StoreRecord store : records(cluster)) {
       if (store.life().stays()) continue;
@@ -42,8 +60,8 @@ public final class StoreLives implements Check {
     ReferenceStore reference = cluster.ledger().reference();
     for (RegionLedger each : cluster.ledger().all()) {
       Membership members = reference.membership(each.region());
-      check(!members.voters().contains(reference.addresses(each.region()).peerOn(replaced, members)),
-          "store %s is ready, but store %s still votes in region %s", last.id(), replaced, each.region());
+      long peer = reference.addresses(each.region()).peerOn(replaced, members);
+      if (members.voters().contains(peer)) doubted.add(new Voter(each, each.highest(), peer, replaced, last.id()));
     }
     last.store().trace("is ready in place of", replaced, 0);
     replaced = 0;

@@ -20,8 +20,6 @@ import java.util.function.LongSupplier;
 public final class RegionAnswers {
   /** A round is late after so many times the usual time, within these limits. */
   private static final int LATE_FACTOR = 3;
-  /** Nor is it late within the time that so many transactions take by distance and disks. A lock may wait for one of each other coordinator. */
-  private static final int LATE_TRANSACTIONS = 4;
   private static final long LATE_MILLIS_MIN = 100;
   private static final long LATE_MILLIS_MAX = 2_000;
   private static final int STUCK_FACTOR = 4;
@@ -59,9 +57,14 @@ public final class RegionAnswers {
   }
 
   public long lateMillis() {
-    long millis = Math.max(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * roundNanos()),
-        LATE_TRANSACTIONS * replicationMillis.getAsLong());
-    return Math.clamp(millis, LATE_MILLIS_MIN, LATE_MILLIS_MAX);
+    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * usualNanos()), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
+  }
+
+  /** Until a round was measured, the distance decides, or all first rounds to distant regions would be late. */
+  private long usualNanos() {
+    return roundNanos() != 0
+        ? roundNanos()
+        : TimeUnit.MILLISECONDS.toNanos(replicationMillis.getAsLong()) / LATE_FACTOR;
   }
 
   /** After so long a batch is stuck, and not just in a queue: a second where regions are near. */
@@ -73,8 +76,8 @@ public final class RegionAnswers {
 
   /** A round that has waited for an election says little about the next ones, so it counts as twice the late time at most. */
   public void roundTook(long nanos) {
-    long change = Math.min(nanos, TimeUnit.MILLISECONDS.toNanos(2 * lateMillis())) - roundNanos();
-    roundNanos.set(roundNanos() + change / SMOOTHING);
+    long change = Math.min(nanos, TimeUnit.MILLISECONDS.toNanos(2 * lateMillis())) - usualNanos();
+    roundNanos.set(usualNanos() + change / SMOOTHING);
   }
 
   public void silent(long region) { silent.add(region); }
