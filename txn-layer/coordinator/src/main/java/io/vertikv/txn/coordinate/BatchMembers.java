@@ -119,10 +119,10 @@ final class BatchMembers {
 
   /** For each unit, the number of writers that will probably touch it. */
   Map<Bytes, Integer> writersByUnit() {
-    Map<Bytes, Integer> users = new LinkedHashMap<>();
+    Map<Bytes, Integer> writers = new LinkedHashMap<>();
     for (Member member : members)
-      if (!member.onlyReads()) member.units().stream().distinct().forEach(unit -> users.merge(unit, 1, Integer::sum));
-    return users;
+      if (!member.onlyReads()) member.units().stream().distinct().forEach(unit -> writers.merge(unit, 1, Integer::sum));
+    return writers;
   }
 
   /** Ends the members that have succeeded and are first in their pipelines. */

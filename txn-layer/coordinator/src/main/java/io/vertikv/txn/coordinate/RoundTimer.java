@@ -5,6 +5,7 @@ import io.vertikv.store.loop.Loop;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 final class RoundTimer {
   private final Coordinator home;
   private Loop.Cancellable timer;
+  private LongSupplier lateMillis;
   private long sinceNanos;
   private long progressNanos;
   /** Counts beginnings and ends. */
@@ -30,10 +32,20 @@ final class RoundTimer {
    * @param late runs at most once, and not after {@link #end}
    */
   void begin(Supplier<List<byte[]>> unanswered, Runnable late) {
+    begin(home.answers()::lateMillis, unanswered, late);
+  }
+
+  /** As {@link #begin}, for a round that waits for its turn at locks. */
+  void beginLocking(Supplier<List<byte[]>> unanswered, Runnable late) {
+    begin(home.answers()::lockLateMillis, unanswered, late);
+  }
+
+  private void begin(LongSupplier allowedMillis, Supplier<List<byte[]>> unanswered, Runnable late) {
     changes++;
+    lateMillis = allowedMillis;
     sinceNanos = home.loop().nanoTime();
     progressNanos = sinceNanos;
-    checkAfter(home.answers().lateMillis(), unanswered, late);
+    checkAfter(lateMillis.getAsLong(), unanswered, late);
   }
 
   /** A region has answered. */
@@ -46,7 +58,7 @@ final class RoundTimer {
       long lastNanos = progressNanos;
       progressNanos += unanswered.get().stream()
           .mapToLong(unit -> home.claims().nanosUntilLastCommit(Bytes.of(unit), lastNanos)).min().orElse(0);
-      long leftMillis = home.answers().lateMillis()
+      long leftMillis = lateMillis.getAsLong()
           - TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - progressNanos);
       if (leftMillis > 0) checkAfter(leftMillis, unanswered, late);
       else late.run();

@@ -22,6 +22,8 @@ final class SentHandover {
   private final RegionFailure[] failures;
   private int endedCount;
   private int openInquiries;
+  /** False after a costly conflict: renewed marks would begin the next period at the collector, although nothing may conflict any more. */
+  private boolean keepsContention;
 
   SentHandover(Coordinator home, MemberPipeline pipeline, List<Member> members, Bytes anchor) {
     this.home = home;
@@ -36,6 +38,7 @@ final class SentHandover {
   /** @param destination a key whose leader coordinates the members; null: the anchor's leader does */
   void send(byte[] destination) {
     handover.sendFirstTo(destination);
+    keepsContention = destination == null || !home.claims().costlyConflicts.areRecent(home.loop().nanoTime());
     renewContention();
     home.counters().handedOver.add(members.size());
     home.steps().send(handover);
@@ -43,7 +46,7 @@ final class SentHandover {
 
   /** This node loses no conflict on the units while another one coordinates them, so they would soon seem free. */
   private void renewContention() {
-    if (home.contention().isQuiet()) return;
+    if (!keepsContention || home.contention().isQuiet()) return;
     for (Member member : members) member.declared.forEach(home.contention()::renew);
   }
 

@@ -55,8 +55,8 @@ final class TransactionBatch {
   private static final int SUSPECTS_MAX = 2;
   /** Two writers of a late lock lose only one round by waiting apart, and neither then waits for the other's further locks. */
   private static final int WAITING_WRITERS_MIN = 3;
-  /** A unit of so many members is not tried. If they only read it, the batches of several coordinators can share it; otherwise it becomes contended. */
-  private static final int POPULAR_USERS_MIN = 4;
+  /** A unit of so many writers is not tried. If they only read it, the batches of several coordinators can share it; otherwise it becomes contended. */
+  private static final int POPULAR_WRITERS_MIN = 4;
   /** After a reading of more units, the loop serves its sockets before the members run. */
   private static final int QUICK_UNITS_MAX = 100;
   /** Larger values are read by steps, which limit the bytes of a batch. */
@@ -147,9 +147,10 @@ final class TransactionBatch {
     })));
   }
 
-  /** Other members have lost conflicts on those units. The leader of one hot unit can coordinate all its writers, but the writers of several need the collector. */
+  /** Earlier commands have lost conflicts on those units. The leader of one hot unit can coordinate all its writers, but the writers of several need the collector. */
   private boolean needsSeveralHotUnits(Member member) {
-    return member.losses == 0 && member.units().stream().distinct().filter(home.contention()::isLikely).count() > 1;
+    return member.losses == 0 && !member.onlyReads()
+        && member.units().stream().distinct().filter(home.contention()::isLikely).count() > 1;
   }
 
   /** Locks the free units if conflicts are likely, and goes on with the members that have all their units. */
@@ -176,7 +177,7 @@ final class TransactionBatch {
   private List<Bytes> unitsToTry() {
     if (!home.supports(Feature.TRIED_LOCKS) || members.lockIntent() != Lock.Intent.TAKE_BREAKABLE) return List.of();
     Map<Bytes, Integer> writers = members.writersByUnit();
-    return writers.keySet().stream().filter(unit -> writers.get(unit) < POPULAR_USERS_MIN && mayTry(unit)).toList();
+    return writers.keySet().stream().filter(unit -> writers.get(unit) < POPULAR_WRITERS_MIN && mayTry(unit)).toList();
   }
 
   /** A predecessor's unit would count as busy, although the prewrite may wait for it. */
@@ -185,7 +186,7 @@ final class TransactionBatch {
         && (claim == null || claim.predecessorOf(unit) == null);
   }
 
-  /** Those members follow this batch, so they try again after about the time that the holders of their units need. */
+  /** Those members follow this batch. If others stay, that takes about the time that the holders of their units need. */
   private void postponeUsersOfBusyUnits() {
     int size = members.size();
     members.postponeUsersOf(tried::isBusy, pipeline -> home.scheduler().postpone(pipeline, claim));
@@ -210,7 +211,7 @@ final class TransactionBatch {
       then.accept(null);
       return;
     }
-    rounds.begin(locks::awaited, () -> {
+    rounds.beginLocking(locks::awaited, () -> {
       // A lock may only be waiting for its unit. The locks that batches try tell whether the region answers at all.
       if (!home.triesLocks(members.size()) || unitsToTry().isEmpty()) markSilent(locks.awaited());
       onLateRound(locks.awaited(), units);

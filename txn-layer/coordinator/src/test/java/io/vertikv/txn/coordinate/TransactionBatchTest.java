@@ -19,6 +19,7 @@ import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.coordinate.step.Contention;
+import io.vertikv.txn.coordinate.step.RegionAnswers;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
@@ -33,6 +34,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -660,6 +662,21 @@ class TransactionBatchTest {
     loop.elapse(200);
 
     assertTrue(regions.coordinator.answers().delays(List.of(Bytes.utf8("y"))));
+  }
+
+  @Test
+  void aLockMayTakeLongerThanAReadBeforeItIsLate() {
+    RegionAnswers answers = regions.coordinator.answers();
+    for (int i = 0; i < 50; i++) answers.roundTook(TimeUnit.MILLISECONDS.toNanos(100));
+    lock(Lock.Intent.TAKE, "z");
+    regions.coordinator.contention().lost(List.of(Bytes.utf8("z")));
+    incrementAt("z", "a");
+    TestOperation free = incrementAt("y", "b");
+
+    loop.elapse(2 * answers.lateMillis());
+    assertFalse(free.isDone());
+    loop.elapse(answers.lockLateMillis());
+    assertTrue(free.isDone());
   }
 
   @Test

@@ -14,6 +14,10 @@ import java.util.concurrent.TimeUnit;
  * the log in each region, twice. On the coordinator's loop.
  */
 public final class Contention {
+  /** A mark outlasts several turns at a lock, or each loop's next batch would try without one. */
+  private static final int MARK_LOCK_WAITS = 4;
+  private static final long MARK_MILLIS_MIN = 1_000;
+
   private static final class Mark {
     long nanos;
     /** The last client that has named the unit. */
@@ -77,7 +81,8 @@ public final class Contention {
 
   private void forgetOld() {
     if (lost.isEmpty()) return;
-    long sinceNanos = loop.nanoTime() - TimeUnit.MILLISECONDS.toNanos(answers.stuckMillis());
+    long sinceNanos = loop.nanoTime()
+        - TimeUnit.MILLISECONDS.toNanos(Math.max(MARK_MILLIS_MIN, MARK_LOCK_WAITS * answers.lockLateMillis()));
     Iterator<Mark> oldest = lost.values().iterator();
     while (oldest.hasNext() && oldest.next().nanos - sinceNanos < 0) oldest.remove();
   }

@@ -22,6 +22,8 @@ public final class RegionAnswers {
   private static final int LATE_FACTOR = 3;
   private static final long LATE_MILLIS_MIN = 100;
   private static final long LATE_MILLIS_MAX = 2_000;
+  /** For a lock, which may wait for a whole transaction of each other coordinator. */
+  private static final int LOCK_LATE_FACTOR = 12;
   private static final int STUCK_FACTOR = 4;
   private static final long STUCK_MILLIS_MIN = 1_000;
   private static final int SMOOTHING = 4;
@@ -56,8 +58,12 @@ public final class RegionAnswers {
     replicationMillis = millis;
   }
 
-  public long lateMillis() {
-    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(LATE_FACTOR * usualNanos()), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
+  public long lateMillis() { return timeOfRounds(LATE_FACTOR); }
+
+  public long lockLateMillis() { return timeOfRounds(LOCK_LATE_FACTOR); }
+
+  private long timeOfRounds(int rounds) {
+    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(rounds * usualNanos()), LATE_MILLIS_MIN, LATE_MILLIS_MAX);
   }
 
   /** Until a round was measured, the distance decides, or all first rounds to distant regions would be late. */

@@ -36,9 +36,7 @@ final class DeferredOperations {
 
   /** True: it waits here. */
   boolean takes(RegionOperation operation) {
-    boolean wouldOvertake = lanes.contains(operation.lane())
-        || !ready.isEmpty() && operation.is(OperationTrait.TRIES_LOCKS);
-    if (readsOnly(operation) && !wouldOvertake) return false;
+    if (passes(operation) && !lanes.contains(operation.lane())) return false;
     operations.add(operation);
     if (operation.lane() != null) lanes.add(operation.lane());
     return true;
@@ -46,7 +44,7 @@ final class DeferredOperations {
 
   /** One whose keys have been loaded, and that holds its lane since. */
   boolean takes(ParkedOperation parked) {
-    if (readsOnly(parked.operation)) return false;
+    if (passes(parked.operation)) return false;
     ready.add(parked);
     return true;
   }
@@ -60,6 +58,10 @@ final class DeferredOperations {
     List<ParkedOperation> refused = List.copyOf(postponed);
     postponed.clear();
     refused.forEach(read -> parking.refuse(read.operation, why));
+  }
+
+  private boolean passes(RegionOperation operation) {
+    return readsOnly(operation) && (ready.isEmpty() || !operation.is(OperationTrait.TRIES_LOCKS));
   }
 
   /** What is asked for again may have to be remembered, which is a write. */
