@@ -52,8 +52,6 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Only the modules that programs use have Javadoc in a release. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- The Java of the build's own programs. This name is looked up in the toolchain. -->
-    <build.java>java</build.java>
     <!-- The quick tier. The profile "full" runs the rest. -->
     <test.tags>!slow</test.tags>
     <!-- A module's tests end before an optimizing compiler pays. -->
@@ -71,22 +69,24 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <vertx.version>5.2.5</vertx.version>
-    <!-- vertx-web and what it uses, gRPC, and the PostgreSQL client of the tests. The BOM names a later patch, which not every Maven mirror has. -->
-    <vertx-web.version>5.2.3</vertx-web.version>
+    <!-- For these two the BOM names a later patch, which not every Maven mirror has. vertx-web and what it uses: -->
+    <vertx-web.version>5.2.4</vertx-web.version>
+    <!-- gRPC, and the PostgreSQL client of the tests. -->
+    <vertx-protocols.version>5.2.3</vertx-protocols.version>
     <!-- Before you change the minor version, read HazelcastProtocol: nodes must still speak the protocol of 5.6. -->
     <hazelcast.version>5.7.0</hazelcast.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <jctools.version>4.0.7</jctools.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <!-- A new major version reads only the indexes of the one before; a store builds older ones again. -->
-    <lucene.version>10.6.0</lucene.version>
-    <re2j.version>1.8</re2j.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <lucene.version>10.6.1</lucene.version>
+    <re2j.version>1.9</re2j.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <jackson.version>2.23.1</jackson.version>
     <config.version>1.4.10</config.version>
@@ -95,11 +95,11 @@
     <uplot.version>1.6.30</uplot.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The SQL layer extends classes that are internal to H2, and stores statements in its dialect: see its package h2. -->
-    <h2.version>2.5.252</h2.version>
+    <h2.version>2.6.260</h2.version>
     <junit.version>6.1.3</junit.version>
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <mariadb.version>3.5.6</mariadb.version>
+    <mariadb.version>4.0.0</mariadb.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <tikv-client.version>3.3.5</tikv-client.version>
     <lincheck.version>3.7</lincheck.version>
@@ -185,7 +185,7 @@
         <version>${project.version}</version>
       </dependency>
 
-      <!-- It brings Jackson 3 too, but only if Maven itself runs on Java 21 or newer, and does not use it beside Jackson 2. -->
+      <!-- It brings Jackson 3 too, and does not use it beside Jackson 2. -->
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
@@ -199,8 +199,8 @@
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-auth-common</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-bridge-common</artifactId><version>${vertx-web.version}</version></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-eventbus-bridge-common</artifactId><version>${vertx-web.version}</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId><version>${vertx-web.version}</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-common</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId><version>${vertx-protocols.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-common</artifactId><version>${vertx-protocols.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
@@ -221,9 +221,9 @@
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb.version}</version></dependency>
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${pgjdbc.version}</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-pg-client</artifactId><version>${vertx-web.version}</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-sql-client-codec</artifactId><version>${vertx-web.version}</version></dependency>
-      <dependency><groupId>io.vertx</groupId><artifactId>vertx-sql-client</artifactId><version>${vertx-web.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-pg-client</artifactId><version>${vertx-protocols.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-sql-client-codec</artifactId><version>${vertx-protocols.version}</version></dependency>
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-sql-client</artifactId><version>${vertx-protocols.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>${lettuce.version}</version></dependency>
       <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${lincheck.version}</version></dependency>
@@ -251,39 +251,48 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
+          <version>2.11.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- It is not marked as thread-safe, and .mvn/maven.config turns that warning off: it writes its cache of JDKs for this
-           project, which is built alone, and only reads it for the modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
         <executions>
           <execution>
-            <id>find-jdk</id>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version><useJdk>Never</useJdk></configuration>
+            <id>require-tools</id>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>VertiKV needs Maven 3.10 or newer, and this is ${maven.version}: see https://maven.apache.org/install.html</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Maven must run on JDK 25 or newer, and runs on ${java.version}: set JAVA_HOME</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <release>${maven.compiler.release}</release>
           <parameters>true</parameters>
@@ -294,24 +303,18 @@
             <arg>-Xlint:all,-classfile,-processing</arg>
             <arg>-Werror</arg>
             <arg>-proc:none</arg>
-            <!-- With a toolchain, each module has a javac of its own, which ends before an optimizing compiler pays. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <!-- javac begins with 8 MB. -->
-            <arg>-J-Xms400m</arg>
-            <arg>-J-XX:MetaspaceSize=160m</arg>
           </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${test.jvm} ${test.jit}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <groups>${test.tags}</groups>
-          <!-- Several classes at a time, in one Java: with two forks Surefire loads the tests into Maven's own Java, which may be older. -->
+          <!-- Several classes at a time, in one Java, so that they share its compiled code. -->
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
@@ -328,7 +331,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <eclipse>
@@ -361,7 +364,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <id>resolve-revision</id>
@@ -380,25 +383,6 @@
   </build>
 
   <profiles>
-    <!-- If Maven itself runs on a suitable JDK, no toolchain is selected. All modules are then compiled in Maven's process,
-         which loads and warms up javac only once. -->
-    <profile>
-      <id>jdk-of-maven</id>
-      <activation>
-        <jdk>[25,)</jdk>
-        <file><exists>${java.home}/bin/javac</exists></file>
-      </activation>
-      <properties><build.java>${java.home}/bin/java</build.java></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions><execution><id>find-jdk</id><phase>none</phase></execution></executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- For bin/vertikv: no tests are compiled. The steps are removed, because Maven downloads the dependencies of a step that is
          only skipped. Test jars are still made, though empty: the exec plugin resolves the dependencies on them. -->
     <profile>
@@ -465,7 +449,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution><goals><goal>jar-no-fork</goal></goals></execution>
             </executions>

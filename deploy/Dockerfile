@@ -1,6 +1,6 @@
 # The image of VertiKV. From the root of the repository:  docker build -f deploy/Dockerfile -t vertikv .
 
-FROM maven:3-eclipse-temurin-25 AS archive
+FROM maven:3.10-eclipse-temurin-25 AS archive
 WORKDIR /source
 COPY . .
 # For `vertikv version`, because .git is not copied: --build-arg COMMIT=$(tools/release/commit)

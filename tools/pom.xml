@@ -144,7 +144,7 @@
             <phase>package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>${build.java}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-cp</argument>
                 <argument>${project.build.outputDirectory}</argument>

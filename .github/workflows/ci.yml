@@ -28,12 +28,21 @@ jobs:
           fetch-depth: 0 # the upgrade test builds an earlier release from the history
           persist-credentials: false
 
-      # Also registers the JDK as the Maven toolchain that the build selects.
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: '25'
           cache: maven
+
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
+
+      # For TiKV's clients. Go fetches the version of go.mod by itself.
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.11'
+      - run: rustup default 1.100
 
       # .ci/run installs Redis, Valkey and an S3 server with it. Without them, some tests are skipped.
       - uses: mamba-org/setup-micromamba@v3

@@ -16,7 +16,7 @@ jobs:
     uses: ./.github/workflows/nightly.yml
 
   build:
-    runs-on: ubuntu-24.04 # has Maven, Helm and Go
+    runs-on: ubuntu-24.04 # has Helm and Go
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
@@ -27,6 +27,10 @@ jobs:
         with:
           distribution: temurin
           java-version: '25'
+
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
 
       - run: bin/release "$GITHUB_REF_NAME"
 

@@ -16,7 +16,7 @@
   <name>VertiKV lint: Error Prone on all sources</name>
 
   <properties>
-    <errorprone.version>2.52.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <spotless.skip>true</spotless.skip>
   </properties>
 
@@ -92,14 +92,15 @@
           </annotationProcessorPaths>
           <compilerArgs combine.children="append">
             <!-- This javac runs for minutes. Deep inlining would cost more than it gives. -->
-            <arg>-J-XX:TieredStopAtLevel=4</arg>
             <arg>-J${jit.inline.hot}</arg>
             <arg>-J${jit.inline.depth}</arg>
             <arg>-J${jit.inline.compiled}</arg>
             <arg>-J-XX:Tier4InvocationThreshold=50000</arg>
             <arg>-J-XX:Tier4MinInvocationThreshold=6000</arg>
             <arg>-J-XX:Tier4CompileThreshold=150000</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms2g</arg>
+            <arg>-J-XX:MetaspaceSize=160m</arg>
             <arg>--add-modules=jdk.incubator.vector</arg>
             <arg>-Xlint:-incubating</arg>
             <arg>-XDcompilePolicy=simple</arg>

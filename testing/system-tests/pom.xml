@@ -156,7 +156,7 @@
                 <phase>process-test-classes</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>${build.java}</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>${test.jvm} ${node.jit} -cp %classpath io.vertikv.proof.run.ClassArchive "${node.archive}"</commandlineArgs>
                 </configuration>

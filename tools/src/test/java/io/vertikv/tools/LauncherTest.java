@@ -218,7 +218,8 @@ class LauncherTest {
     environment.put("VERTIKV_JAVA_HOME", jdk("runtime only", "25.0.3").toString());
     assertTrue(run(temp, script, "version").err().contains("is no Java 25 or newer with a compiler"));
     environment.put("VERTIKV_JAVA_HOME", jdk("complete", "25.0.3", "java", "javac").toString());
-    assertEquals("vertikv: the first start from source needs Maven 3.8 or newer: apt install maven\n",
+    assertEquals(
+        "vertikv: the first start from source needs Maven 3.10 or newer: see https://maven.apache.org/install.html\n",
         run(temp, script, "version").err());
   }
 

@@ -98,7 +98,7 @@ final class RocksIngestion {
     List<String> links = new ArrayList<>();
     for (String table : tables) links.add(link(from.path(table)).toString());
     try (IngestExternalFileOptions moving = new IngestExternalFileOptions()) {
-      moving.setMoveFiles(true).setWriteGlobalSeqno(false).setAllowBlockingFlush(mayFlush)
+      moving.setMoveFiles(true).setAllowBlockingFlush(mayFlush)
           .setSnapshotConsistency(RocksSnapshot.oldestSequence(db) <= sequenceAtFlush.get());
       db.ingestExternalFile(family, links, moving);
     }

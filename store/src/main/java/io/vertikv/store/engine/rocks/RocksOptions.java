@@ -57,6 +57,8 @@ final class RocksOptions implements AutoCloseable {
   private static final int ONLY_COUNTERS = 1;
   private static final int JOBS_PER_SUBCOMPACTION = 4;
   private static final long BLOB_READAHEAD_BYTES = 256 << 10;
+  /** The newest that every release reads. Nodes of an older one receive tables in an upgrade, and open the engine after a rollback. */
+  private static final int TABLE_FORMAT = 7;
 
   private final Deque<AbstractNativeReference> owned = new ArrayDeque<>();
   private final RocksConfig config;
@@ -285,6 +287,7 @@ final class RocksOptions implements AutoCloseable {
 
   private BlockBasedTableConfig tables(Family family) {
     BlockBasedTableConfig tables = new BlockBasedTableConfig().setBlockCache(cache).setBlockSize(config.blockBytes());
+    tables.setFormatVersion(TABLE_FORMAT);
     // Indexes and filters live in the cache, so that memory is bounded. They are up to 1.8 % of the data, which no cache of a large
     // store holds: so they are partitioned, and a miss reads one block of them instead of a table's whole index or filter.
     tables.setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)

@@ -90,7 +90,7 @@ final class RunTables {
 
   private boolean add(ColumnFamilyHandle family, Path file) throws RocksDBException {
     try (IngestExternalFileOptions moving = new IngestExternalFileOptions()) {
-      moving.setMoveFiles(true).setWriteGlobalSeqno(false).setAllowBlockingFlush(false).setSnapshotConsistency(true);
+      moving.setMoveFiles(true).setAllowBlockingFlush(false).setSnapshotConsistency(true);
       db.ingestExternalFile(family, List.of(file.toString()), moving);
       return true;
     } catch (RocksDBException refused) {

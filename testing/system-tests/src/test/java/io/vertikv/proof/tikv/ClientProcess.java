@@ -42,7 +42,7 @@ record ClientProcess(String name, Process process, Path output) implements AutoC
     List<String> command = new ArrayList<>(switch (language) {
       case "go" -> List.of(BUILT.resolve("go/tikv-load").toString());
       case "java" -> Program.own(JavaClientLoad.class).command(List.of(), List.of());
-      case "python" -> List.of("python3", SOURCES.resolve("python/load.py").toString());
+      case "python" -> List.of("python3.11", SOURCES.resolve("python/load.py").toString());
       case "rust" -> List.of(BUILT.resolve("cargo/debug/tikv-load").toString());
       default -> throw new IllegalArgumentException(language);
     });

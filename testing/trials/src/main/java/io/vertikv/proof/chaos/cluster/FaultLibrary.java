@@ -25,7 +25,8 @@ public record FaultLibrary(Path file) {
       Files.copy(text, source, StandardCopyOption.REPLACE_EXISTING);
     }
     Path file = folder.resolve("faults.so").toAbsolutePath();
-    ShellCommand.run(List.of("cc", "-shared", "-fPIC", "-O1", "-o", file.toString(), source.toString(), "-ldl"));
+    ShellCommand
+        .run(List.of("cc", "-std=c23", "-shared", "-fPIC", "-O1", "-o", file.toString(), source.toString(), "-ldl"));
     return new FaultLibrary(file);
   }
 }

@@ -14,10 +14,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#define NANOS_PER_MILLI 1000000
-#define NANOS_PER_SECOND 1000000000
+static constexpr int64_t NANOS_PER_MILLI = 1000000;
+static constexpr int64_t NANOS_PER_SECOND = 1000000000;
 /* A deadline after the year 2001 is on the wall clock, since the monotonic clock counts from the boot. */
-#define WALL_SECONDS_MIN 1000000000
+static constexpr int64_t WALL_SECONDS_MIN = 1000000000;
 
 /* The layout of the file; see FaultSwitches. */
 struct switches {
@@ -33,14 +33,14 @@ static volatile struct switches *switches = &no_faults;
 static int (*real_clock_gettime)(clockid_t, struct timespec *);
 static int (*real_cond_timedwait)(pthread_cond_t *, pthread_mutex_t *, const struct timespec *);
 
-__attribute__((constructor)) static void load(void) {
+[[gnu::constructor]] static void load(void) {
   real_clock_gettime = dlsym(RTLD_NEXT, "clock_gettime");
   /* Where glibc has two versions, dlsym may return the obsolete one. */
   real_cond_timedwait = dlvsym(RTLD_NEXT, "pthread_cond_timedwait", "GLIBC_2.3.2");
   if (!real_cond_timedwait) real_cond_timedwait = dlsym(RTLD_NEXT, "pthread_cond_timedwait");
   const char *path = getenv("FAULT_SWITCHES");
   int file = path ? open(path, O_RDWR) : -1;
-  void *mapped = file < 0 ? MAP_FAILED : mmap(NULL, sizeof no_faults, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+  void *mapped = file < 0 ? MAP_FAILED : mmap(nullptr, sizeof no_faults, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
   if (mapped == MAP_FAILED) {
     perror("the file in FAULT_SWITCHES cannot be mapped");
     _exit(1);
@@ -64,7 +64,7 @@ static int64_t monotonic_millis(void) {
 static void delay_sync(void) {
   const struct timespec turn = {0, 2 * NANOS_PER_MILLI};
   int64_t began = monotonic_millis();
-  while (monotonic_millis() - began < switches->sync_delay_millis) nanosleep(&turn, NULL);
+  while (monotonic_millis() - began < switches->sync_delay_millis) nanosleep(&turn, nullptr);
 }
 
 int fsync(int file) {
@@ -88,7 +88,7 @@ ssize_t pread(int file, void *buffer, size_t bytes, off_t offset) {
   if (millis > 0) {
     const struct timespec delay = {millis / 1000, millis % 1000 * NANOS_PER_MILLI};
     __atomic_add_fetch(&switches->delayed_reads, 1, __ATOMIC_SEQ_CST);
-    nanosleep(&delay, NULL);
+    nanosleep(&delay, nullptr);
     __atomic_sub_fetch(&switches->delayed_reads, 1, __ATOMIC_SEQ_CST);
   }
   return syscall(SYS_pread64, file, buffer, bytes, offset);
