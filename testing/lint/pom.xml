@@ -16,6 +16,9 @@
   <name>VertiKV lint: Error Prone on all sources</name>
 
   <properties>
+    <!-- The compiler makes its classes the file of this POM, which must not be published. -->
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <errorprone.version>2.54.0</errorprone.version>
     <spotless.skip>true</spotless.skip>
   </properties>
@@ -75,6 +78,7 @@
         </executions>
         <configuration>
           <fork>true</fork>
+          <executable>${java.home}/bin/javac</executable>
           <!-- The profile "compiled" is for the other modules. -->
           <skipMain>false</skipMain>
           <includes>
@@ -106,9 +110,9 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <!-- Its warnings fail the build too. Off are matters of taste, and what is done here on purpose: ordinals on the
-                 wire, bytes in records, identity, preallocated exceptions, volatiles with one writer. One line: a forked
-                 javac takes no more. picocli reads the fields help and version. -->
-            <arg>-Xplugin:ErrorProne -XepOpt:Unused:exemptNames=help,version -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArgumentSelectionDefectChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:BoxingComparator:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:IncrementInForLoopAndHeader:OFF -Xep:InlineFormatString:OFF -Xep:IntLongMath:OFF -Xep:InvalidInlineTag:OFF -Xep:LongDoubleConversion:OFF -Xep:LongFloatConversion:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:ModifyCollectionInEnhancedForLoop:OFF -Xep:NarrowCalculation:OFF -Xep:NonApiType:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:NotJavadoc:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:RefactorSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:ShortCircuitBoolean:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF</arg>
+                 wire, bytes in records, identity, preallocated exceptions, volatiles with one writer, an empty result that
+                 allocates nothing. One line: a forked javac takes no more. picocli reads the fields help and version. -->
+            <arg>-Xplugin:ErrorProne -XepOpt:Unused:exemptNames=help,version -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArgumentSelectionDefectChecker:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:BoxingComparator:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:IfChainToSwitch:OFF -Xep:ImmutableEnumChecker:OFF -Xep:IncrementInForLoopAndHeader:OFF -Xep:InlineFormatString:OFF -Xep:IntLongMath:OFF -Xep:InvalidInlineTag:OFF -Xep:LongDoubleConversion:OFF -Xep:LongFloatConversion:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ModifyCollectionInEnhancedForLoop:OFF -Xep:NarrowCalculation:OFF -Xep:NonApiType:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:NotJavadoc:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:RefactorSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:ShortCircuitBoolean:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class LogReservationTest {
@@ -29,7 +29,7 @@ class LogReservationTest {
     reservation.reserve();
     assertTrue(reservation.refuses());
     reservation.release();
-    loop.advance(TimeUnit.NANOSECONDS.toMillis(LogReservation.PAUSE_NANOS) - 1);
+    loop.advance(Duration.ofNanos(LogReservation.PAUSE_NANOS).toMillis() - 1);
     assertFalse(reservation.reserve());
     assertFalse(reservation.refuses());
     loop.advance(1);
