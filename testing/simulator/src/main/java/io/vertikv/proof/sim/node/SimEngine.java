@@ -28,12 +28,8 @@ import java.util.random.RandomGenerator;
  * disk. The checks look at the engine below, and so warm nothing.
  */
 public final class SimEngine implements Engine {
-  /** As {@code RegionKeys} has it. */
-  private static final int FLOORS_KEY = 10;
   /** A due time below 16. */
   private static final byte[] LIST = new byte[7];
-  /** As {@code AppliedState} has it: behind a version and three numbers. */
-  private static final int CLOCK_AT = 25;
   private static final int INGESTIONS_PER_WAIT = 3;
   private static final int TABLES_PER_REFUSAL = 6;
   private static final int WRITES_PER_CHANGE_OF_RATE = 20;
@@ -54,6 +50,7 @@ public final class SimEngine implements Engine {
   private final CheckScope scope;
   private final Set<Bytes> warm = new TreeSet<>();
   private final ChangedRow changedRow;
+  private final ForgottenRecords forgotten;
   private boolean skipsFlush;
   private long pacedRate;
   private boolean countsSnapshots;
@@ -71,6 +68,7 @@ public final class SimEngine implements Engine {
     disk = cluster.node(store.id()).disk();
     scope = cluster.scope();
     changedRow = new ChangedRow(engine);
+    forgotten = new ForgottenRecords(mutation);
   }
 
   public ChangedRow changedRow() { return changedRow; }
@@ -83,23 +81,9 @@ public final class SimEngine implements Engine {
     costs.visited(VisitKind.ENGINE_READS, 1);
     cpu.spend(CpuCost.ENGINE_READ, 1);
     if (family == Family.WRITE) touch(key, tier);
-    boolean floors = family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 2;
-    if (floors && mutation == Mutation.FLOORS_FORGOTTEN) return null;
-    if (family == Family.META && isMembership(key) && mutation == Mutation.MEMBERSHIP_FORGOTTEN) return null;
     byte[] value = engine.get(family, key, tier);
-    if (value != null && isAppliedState(family, key) && mutation == Mutation.REGION_CLOCK_FORGOTTEN)
-      Arrays.fill(value, CLOCK_AT, CLOCK_AT + 8, (byte) 0);
+    if (family == Family.META) return forgotten.read(key, value);
     return value != null && family == Family.WRITE ? mutation.row(key, value) : value;
-  }
-
-  /** As {@code RegionKeys} has it: the region's id follows the first byte. */
-  static boolean isAppliedState(Family family, byte[] key) {
-    return family == Family.META && key.length == FLOORS_KEY && key[0] == 'r' && key[FLOORS_KEY - 1] == 1;
-  }
-
-  /** As {@code GroupRecord} has it. */
-  private static boolean isMembership(byte[] key) {
-    return key.length == FLOORS_KEY && key[0] == 'g' && key[FLOORS_KEY - 1] == 1;
   }
 
   private void touch(byte[] key, ReadTier tier) {
@@ -114,13 +98,12 @@ public final class SimEngine implements Engine {
     costs.visited(VisitKind.ENGINE_READS, 1);
     cpu.spend(CpuCost.ENGINE_READ, 1);
     if (tier == ReadTier.MEMORY && random.nextDouble() < cold) throw NotInMemory.INSTANCE;
-    boolean requests = family == Family.META && !range.unbounded() && range.start().length > 1;
-    boolean hidden = requests && mutation == Mutation.REQUESTS_FORGOTTEN
-        || isTransactions(family, range) && mutation == Mutation.HOLDS_FORGOTTEN;
-    return engine.cursor(family, hidden ? NOTHING : range, tier, key -> {
+    boolean hidden = isTransactions(family, range) && mutation == Mutation.HOLDS_FORGOTTEN;
+    EngineCursor cursor = engine.cursor(family, hidden ? NOTHING : range, tier, key -> {
       cpu.spend(CpuCost.CURSOR_ROW, 1);
       touch(key, tier);
     });
+    return family == Family.META ? forgotten.read(cursor) : cursor;
   }
 
   /** Reminders of those that are under way, as {@code TransactionRecord} has them. */

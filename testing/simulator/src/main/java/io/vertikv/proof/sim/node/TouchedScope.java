@@ -172,7 +172,7 @@ final class TouchedScope implements CheckScope {
     batch.forEach(new EngineBatch.Visitor() {
       @Override
       public void put(Family family, byte[] key, byte[] value) {
-        if (SimEngine.isAppliedState(family, key)) touch(store, new ByteReader(key, 1, Long.BYTES).u64());
+        if (ForgottenRecords.isAppliedState(family, key)) touch(store, new ByteReader(key, 1, Long.BYTES).u64());
       }
 
       @Override
