@@ -24,6 +24,8 @@ public class WorkClassesTest {
   private static final long LOOK_MILLIS = 250;
   private static final int ENTRIES_UNDER_WAY_MAX = 5;
   private static final Hardware SLOW = new Hardware(2, 8, 200 << 20, 500 * SimScheduler.MICRO);
+  /** On {@link #SLOW}, commits are often so late that a leader stops pacing its laggards, which then catch up without any floor. */
+  private static final Hardware LESS_SLOW = new Hardware(2, 4, 200 << 20, 500 * SimScheduler.MICRO);
 
   /** For {@code MutationTest}: whether a mutation that {@linkplain Mutation#needsCrowd needs a crowd} starves its class of work. */
   public static boolean starvesWork(Mutation mutation) {
@@ -36,7 +38,7 @@ public class WorkClassesTest {
   }
 
   private static boolean catchesUp(Mutation mutation) {
-    try (Crowd crowd = new Crowd(SLOW, REGIONS, Leaders.GATHERED, mutation)) {
+    try (Crowd crowd = new Crowd(LESS_SLOW, REGIONS, Leaders.GATHERED, mutation)) {
       SimCluster cluster = crowd.cluster();
       SimNode leader = oracle(cluster);
       SimNode absent = cluster.node(1 + leader.id() % cluster.nodes().size());
