@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 public record Program(String classPath, String mainClass, List<String> flags) {
   private static final String NATIVE_FOLDER = "vertikv.native.dir";
+  private static final String LIBRARY_PATH = "java.library.path";
   private static final List<String> START_UP_CACHES = List.of("-XX:AOTCache", "-XX:SharedArchiveFile");
 
   public Program { flags = List.copyOf(flags); }
@@ -60,8 +61,10 @@ public record Program(String classPath, String mainClass, List<String> flags) {
       List<String> jars = files.map(Path::toString).filter(name -> name.endsWith(".jar")).sorted().toList();
       List<String> flags = new ArrayList<>(ownFlags());
       flags.removeIf(Program::namesStartUpCache);
+      // RocksDB would load this build's library, which may be of another version than the other build's jar.
+      flags.removeIf(flag -> flag.startsWith("-D" + LIBRARY_PATH + "="));
       if (Files.isDirectory(lib.resolve("native"))) {
-        for (String path : List.of(NATIVE_FOLDER, "java.library.path"))
+        for (String path : List.of(NATIVE_FOLDER, LIBRARY_PATH))
           flags.add("-D" + path + "=" + lib.resolve("native"));
       }
       return new Program(String.join(":", jars), "io.vertikv.tools.Main", flags);
