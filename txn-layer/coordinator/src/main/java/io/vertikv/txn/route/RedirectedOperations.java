@@ -8,9 +8,9 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * The lanes of which a region has sent an operation back during one attempt, while other lanes go on. Either the operation needs another region, or
- * the region does not know whether it was done before, and another leader may know. Later operations of those lanes are sent back too. That includes
- * operations on other keys, since a write can change a key that it does not name, and the sender's route is too old to order them. For the region's loop.
+ * The lanes of which a region has sent an operation back during one attempt. The operation needs another region, or another leader, or a later moment:
+ * a leader that goes on serving refuses some operations too. Later operations of those lanes are sent back, also if the region has queued them already. That
+ * includes operations on other keys, since a write can change a key that it does not name, and the sender's route is too old to order them. For the region's loop.
  */
 public final class RedirectedOperations {
   /** Null: none was sent back in the attempt. */
@@ -19,7 +19,7 @@ public final class RedirectedOperations {
 
   /** Notes the end of an operation. @param why null: the operation is done */
   public void refused(RegionOperation operation, long ofAttempt, RegionFailure why) {
-    boolean comesAgain = why instanceof RegionFailure.Unknown || why instanceof RegionFailure.EpochNotMatch;
+    boolean comesAgain = LeaderChannel.bounces(why) || why instanceof RegionFailure.EpochNotMatch;
     if (!comesAgain || operation.lane() == null) return;
     if (lanes == null || ofAttempt != attempt) lanes = Collections.newSetFromMap(new IdentityHashMap<>());
     attempt = ofAttempt;

@@ -7,6 +7,7 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,16 @@ class RedirectedOperationsTest {
     assertTrue(sentBack.has(unsure.lane(), 3));
     assertFalse(sentBack.has(new Lane(), 3), "others do not wait for it");
     assertFalse(sentBack.has(unsure.lane(), 4), "it has come before them");
+  }
+
+  /** Seed 1533851179: a leader with uncommitted settings refused a large SUNIONSTORE, and ran the DEL that was queued behind it. */
+  @Test
+  void noQueuedOperationOvertakesOneThatIsSentAgain() {
+    for (RegionFailure refusal : List.of(new RegionFailure.NotLeader(0), new RegionFailure.Unavailable("later"))) {
+      Write refused = new Write(new Lane());
+      sentBack.refused(refused, 3, refusal);
+      assertTrue(sentBack.has(refused.lane(), 3), refusal::toString);
+    }
   }
 
   @Test
