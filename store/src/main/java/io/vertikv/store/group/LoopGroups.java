@@ -70,6 +70,8 @@ public final class LoopGroups implements Mailbox {
     admitted = stores;
   }
 
+  boolean admits(long store) { return admitted.test(store); }
+
   public void add(RaftGroup group) { groups.put(group.id(), group); }
 
   public void remove(long group) { groups.remove(group); }

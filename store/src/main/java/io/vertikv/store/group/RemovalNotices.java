@@ -129,6 +129,8 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
+    // An older copy of the folder must not confirm a departure, of which the current folder would never hear. The sender repeats its notice.
+    if (!groups.admits(fromStore)) return;
     int what;
     long id;
     long peer;

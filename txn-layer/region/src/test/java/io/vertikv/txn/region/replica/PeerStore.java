@@ -61,6 +61,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 
 /** A store whose replicas come and go, put together as the server does it. It can die at any moment and start again. */
@@ -160,6 +161,8 @@ final class PeerStore {
   ReplicaRestore newRestore(long region) { return new ReplicaRestore(engine, life.host, life.absorber, region); }
 
   HistoryHolds holds() { return life.host.holds(); }
+
+  void admit(LongPredicate stores) { life.groups.admit(stores); }
 
   Tombstones tombstones() { return life.tombstones; }
 

@@ -332,6 +332,18 @@ class ReplicasComeAndGoTest {
     assertEquals(List.of("a"), stores.store(3).keys(Family.WRITE));
   }
 
+  /** Seed 1533852352: an older copy of the folder confirmed the notice, and the current folder kept its empty replica. */
+  @Test
+  void aStoreConfirmsNoRemovalBeforeItsFolderIsKnownToBeCurrent() {
+    stores.add(REGION, 50, NEW_STORE);
+    fourth.admit(_ -> false);
+    stores.remove(REGION, 50);
+    stores.loop.elapse(10_000);
+    assertFalse(fourth.tombstones().has(REGION, 50));
+    fourth.admit(_ -> true);
+    stores.awaitGone(REGION, NEW_STORE);
+  }
+
   // ---- late, twice and for somebody else
 
   @Test
