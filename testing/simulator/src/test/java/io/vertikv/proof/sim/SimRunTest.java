@@ -76,6 +76,10 @@ class SimRunTest {
       136274837, SERVICE_CHECK REGIONS
       233021555, CHANGED_ROWS REGIONS
       1372063173, LOST_STORE SLOW_DISKS
+      1533850273, DRAINS REGIONS
+      1533851179, PIPELINES REGIONS
+      1533852189, GENERATED_COMMANDS REGIONS
+      1533852352, OLDER_COPIES REGIONS
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);

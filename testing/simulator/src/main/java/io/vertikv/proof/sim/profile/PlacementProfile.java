@@ -92,6 +92,8 @@ public final class PlacementProfile {
 
   public boolean balancesLeaders() { return present && schedulers.contains(SchedulerName.BALANCE_LEADERS); }
 
+  public boolean evictsLeaders() { return present && schedulers.contains(SchedulerName.EVICT_LEADERS); }
+
   /** Whether the stores report, at this time of the faults, a load that is too high for one store. */
   public boolean isOverloaded(long nowNanos) {
     return overloadRounds > 0 && nowNanos / FaultProfile.ROUND_NANOS / overloadRounds % 2 == 1;

@@ -88,8 +88,16 @@ public final class LayoutTrial {
 
   private void expectGathered() {
     await("the leaders do not gather without load", () -> cluster.living().stream()
-        .anyMatch(node -> node.leadsPlacement() && led(node) == cluster.ledger().all().size()));
+        .anyMatch(node -> node.leadsPlacement() && led(node) + heldByPause(node) == cluster.ledger().all().size()));
     cluster.trace().note(0, "has gathered all leaders and placement", 0, 0);
+  }
+
+  /** Only {@code evict-leaders} moves the leaders of a drained store, so they stay while an operator has paused it. */
+  private long heldByPause(SimNode leading) {
+    if (cluster.profile().placement().evictsLeaders()) return 0;
+    return placement().stream().flatMap(overview -> overview.record().stores().values().stream())
+        .filter(store -> store.draining() && store.id() != leading.id())
+        .mapToLong(store -> led(cluster.node(store.id()))).sum();
   }
 
   /**

@@ -39,6 +39,7 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
   private static final String EXEC_REFUSED = "EXECABORT Transaction discarded because of: ";
   /** These two limits are lower in the cluster than in the reference. */
   private static final String TOO_LONG = "ERR the reply would be too long";
+  private static final String NOT_STREAMED = "must fit into limits.output-buffer";
   private static final String TOO_LONG_BETWEEN_NODES = "too long to send between nodes";
   private static final String TOO_LARGE = "ERR the command would write or hold";
   /** At most, in RESP or between nodes. */
@@ -169,7 +170,9 @@ final class GeneratedCommands extends ConnectedClient implements SimTraffic {
       if (ends) reference.ask(DISCARD.words());
     } else if (tooLong) {
       WireReply expected = reference.ask(command.words());
-      SimViolation.check(bytesAtMost(expected) > cluster.profile().replyBytesMax(),
+      // The reference has a server's limit, which is above the cluster's.
+      boolean exceedsReference = expected instanceof WireReply.Failure(String why) && why.contains(NOT_STREAMED);
+      SimViolation.check(exceedsReference || bytesAtMost(expected) > cluster.profile().replyBytesMax(),
           "%.500s was answered %s, and by a plain server %.1500s", command, error, expected);
       // The reference may have written what the cluster has refused, so the client goes on with other keys.
       outcomeUnknown = !audits;
