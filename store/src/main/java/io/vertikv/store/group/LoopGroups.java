@@ -65,7 +65,7 @@ public final class LoopGroups implements Mailbox {
     breakdown = told;
   }
 
-  /** From now on the Raft messages of other stores than these are dropped. */
+  /** From now on the Raft messages and removal notices of other stores than these are dropped. */
   public void admit(LongPredicate stores) {
     admitted = stores;
   }

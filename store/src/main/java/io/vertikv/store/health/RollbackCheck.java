@@ -96,7 +96,7 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   }
 
   /**
-   * Whether Raft messages may pass between this store and that one. A folder without a generation does not wait: it is new, or an
+   * Whether Raft messages and removal notices may pass between this store and that one. A folder without a generation does not wait: it is new, or an
    * earlier release wrote it. Any thread.
    */
   public boolean admits(long other) {

@@ -20,7 +20,8 @@ public final class RedirectedOperations {
   /** Notes the end of an operation. @param why null: the operation is done */
   public void refused(RegionOperation operation, long ofAttempt, RegionFailure why) {
     boolean comesAgain = LeaderChannel.bounces(why) || why instanceof RegionFailure.EpochNotMatch;
-    if (!comesAgain || operation.lane() == null) return;
+    // A sender does not wait for its last reads when it ends an attempt, so their refusals may come during a later one.
+    if (!comesAgain || operation.lane() == null || ofAttempt < attempt) return;
     if (lanes == null || ofAttempt != attempt) lanes = Collections.newSetFromMap(new IdentityHashMap<>());
     attempt = ofAttempt;
     lanes.add(operation.lane());

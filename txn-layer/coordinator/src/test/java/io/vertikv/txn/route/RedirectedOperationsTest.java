@@ -52,6 +52,14 @@ class RedirectedOperationsTest {
   }
 
   @Test
+  void aLateRefusalOfAnEarlierAttemptChangesNothing() {
+    Write refused = new Write(new Lane());
+    sentBack.refused(refused, 4, new RegionFailure.NotLeader(0));
+    sentBack.refused(new Write(new Lane()), 3, new RegionFailure.NotLeader(0));
+    assertTrue(sentBack.has(refused.lane(), 4));
+  }
+
+  @Test
   void whoeverIsToldAnOutcomeKeepsNobodyBack() {
     Write full = new Write(new Lane());
     sentBack.refused(full, 3, new RegionFailure.DiskFull("no space left"));

@@ -50,8 +50,10 @@ final class StreamOrder {
   /** One of the attempt did not run. */
   void refuse(long ofAttempt) { refused |= ofAttempt == attempt; }
 
-  /** Whose keys do not lie in the region any more. */
-  RedirectedOperations sentBack() { return sentBack; }
+  /** The lanes whose queued operations must not run in this attempt. */
+  RedirectedOperations sentBack() {
+    return sentBack;
+  }
 
   /** Of the latest attempt. */
   ForgottenRequests forgotten() { return forgotten; }
