@@ -59,6 +59,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class SimRun {
   private static final long HEALING_NANOS = 20_000 * SimScheduler.MILLI;
+  /** A large set and its copy are some MB of log, and each sender's share of the simulator's low rate may be 125 KB a second. */
+  private static final long PACED_BACKLOG_NANOS = 30_000 * SimScheduler.MILLI;
   /** A rule has two boundaries, and a region with many inherited request ids waits before each split. */
   private static final long RULE_SPLITS_NANOS = 2 * RequestLimits.DEFAULT.keptMillis() * SimScheduler.MILLI;
   /** To find out whether the cluster is at rest costs more than a step. */
@@ -258,13 +260,20 @@ public final class SimRun {
 
   /** Until nothing is left to be done. */
   private void rest(long until) {
+    long pacedNanos = 0;
     while (!clients.idle() || !replicas.restored() || keepsHistory() || !same() || !cluster.programs().risen()
         || !tidied() || !StoreLives.unfinished(cluster).isEmpty()) {
-      if (time.nowNanos() >= until && (cluster.rule().isEmpty() || time.nowNanos() >= until + RULE_SPLITS_NANOS))
+      if (time.nowNanos() >= until && hasPacedBacklog()) pacedNanos = PACED_BACKLOG_NANOS;
+      if (time.nowNanos() >= until + pacedNanos + (cluster.rule().isEmpty() ? 0 : RULE_SPLITS_NANOS))
         throw new SimViolation("not well again: " + complaint());
       // The last check of a run is then one of the whole cluster.
       for (int i = 0; i < STEPS_PER_LOOK || !cluster.scope().isWhole(); i++) step();
     }
+  }
+
+  private boolean hasPacedBacklog() {
+    return cluster.profile().catchUpBytesPerSecond() > 0 && cluster.replicas().stream()
+        .flatMap(each -> each.group().laggards().stream()).anyMatch(lag -> lag.logBytes() > 0);
   }
 
   private boolean tidied() {
