@@ -66,6 +66,7 @@
               <relocation><pattern>io.opentelemetry.</pattern><shadedPattern>io.vertikv.shaded.io.opentelemetry.</shadedPattern></relocation>
               <relocation><pattern>io.prometheus.</pattern><shadedPattern>io.vertikv.shaded.io.prometheus.</shadedPattern></relocation>
               <relocation><pattern>org.apache.lucene.</pattern><shadedPattern>io.vertikv.shaded.org.apache.lucene.</shadedPattern></relocation>
+              <relocation><pattern>org.tartarus.</pattern><shadedPattern>io.vertikv.shaded.org.tartarus.</shadedPattern></relocation>
               <relocation><pattern>org.HdrHistogram.</pattern><shadedPattern>io.vertikv.shaded.org.HdrHistogram.</shadedPattern></relocation>
               <relocation><pattern>org.jctools.</pattern><shadedPattern>io.vertikv.shaded.org.jctools.</shadedPattern></relocation>
               <relocation>
