@@ -55,9 +55,10 @@ final class StreamInfoCommands {
     RedisStream stream = StreamReplies.existing(tx, args.key(2), CommandError.NO_SUCH_KEY);
     StreamReplies.groupOfSubcommand(stream, args).eachConsumer(consumer -> {
       boolean never = consumer.activeMillis() == StreamConsumer.NEVER;
+      // The clock may have been set back. A negative time means nothing to a client, and -1 would mean "never".
       all.add(new ReplyFields().put("name", RespReply.bulk(consumer.name())).put("pending", consumer.pendingCount())
           .put("idle", Math.max(0, tx.nowMillis() - consumer.seenMillis()))
-          .put("inactive", never ? StreamConsumer.NEVER : tx.nowMillis() - consumer.activeMillis()).map());
+          .put("inactive", never ? StreamConsumer.NEVER : Math.max(0, tx.nowMillis() - consumer.activeMillis())).map());
     });
     return RespReply.array(all);
   }
