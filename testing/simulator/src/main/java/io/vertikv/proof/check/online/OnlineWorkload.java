@@ -59,6 +59,11 @@ public interface OnlineWorkload {
 
   boolean isOver();
 
+  /** True if the workload may have work again after it was over, so that its clients must keep looking. */
+  default boolean mayResume() {
+    return false;
+  }
+
   /** What was done, for people. */
   String summary();
 }

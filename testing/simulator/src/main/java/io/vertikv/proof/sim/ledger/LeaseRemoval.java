@@ -55,6 +55,10 @@ public final class LeaseRemoval implements OnlineWorkload {
   @Override
   public boolean isOver() { return anyLease.get().isEmpty(); }
 
+  /** A CREATE of unknown outcome may take effect after the last lease was dropped. */
+  @Override
+  public boolean mayResume() { return true; }
+
   @Override
   public String summary() { return "a lease is left: " + anyLease.get().orElse("none"); }
 }

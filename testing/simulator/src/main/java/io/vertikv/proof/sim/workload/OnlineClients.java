@@ -54,7 +54,10 @@ final class OnlineClients extends ClientGroup {
     private void later(int restMillis) { within(2L * restMillis, this::begin); }
 
     private void begin() {
-      if (idle()) return;
+      if (idle()) {
+        if (workload.mayResume()) later();
+        return;
+      }
       if (connection != null && !workload.isInTransaction(number)
           && (workload.needsNewConnections() || random.nextInt(QUESTIONS_PER_NODE) == 0))
         hangUp();
