@@ -1,9 +1,11 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.mutation.Sabotage;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** The mutations by which a replica forgets a record in META. A store that opens reads the records by a cursor, and others read them by key. */
@@ -12,10 +14,11 @@ final class ForgottenRecords {
   private static final int KIND_AT = 9;
   private static final int APPLIED_STATE = 1;
   private static final int FLOORS = 2;
-  private static final int REQUESTS = 3;
   private static final int MEMBERSHIP = 1;
   /** As {@code AppliedState} has it: behind a version and three numbers. */
   private static final int CLOCK_AT = 25;
+  private static final Set<Mutation> FORGETFUL = Set.of(Mutation.FLOORS_FORGOTTEN, Mutation.REQUESTS_FORGOTTEN,
+      Mutation.MEMBERSHIP_FORGOTTEN, Mutation.REGION_CLOCK_FORGOTTEN);
 
   private final Mutation mutation;
 
@@ -33,12 +36,12 @@ final class ForgottenRecords {
     return value;
   }
 
-  EngineCursor read(EngineCursor stored) { return mutation == Mutation.NONE ? stored : new Cursor(stored); }
+  EngineCursor read(EngineCursor stored) { return FORGETFUL.contains(mutation) ? new Cursor(stored) : stored; }
 
   private boolean hides(byte[] key) {
     return switch (mutation) {
       case FLOORS_FORGOTTEN -> is(key, 'r', FLOORS);
-      case REQUESTS_FORGOTTEN -> is(key, 'r', REQUESTS);
+      case REQUESTS_FORGOTTEN -> Sabotage.isRequests(Family.META, key);
       case MEMBERSHIP_FORGOTTEN -> key.length == KIND_AT + 1 && is(key, 'g', MEMBERSHIP);
       default -> false;
     };
