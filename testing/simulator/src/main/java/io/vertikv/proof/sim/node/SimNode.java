@@ -91,6 +91,7 @@ public final class SimNode {
   public void endLingeringFaults() {
     slowScriptsEnded = true;
     device.disarm();
+    if (up()) store().failUnanswerableRequests();
   }
 
   boolean slowScriptsEnded() { return slowScriptsEnded; }

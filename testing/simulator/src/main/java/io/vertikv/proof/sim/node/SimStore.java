@@ -389,6 +389,10 @@ public final class SimStore {
     disconnected(store);
   }
 
+  void failUnanswerableRequests() {
+    for (SimLoop each : allLoops) each.executeRead(() -> transports.get(each).failUnanswerable());
+  }
+
   /** As a region does. The run must have placement. */
   public void askForTimestamp(Runnable received) {
     loop.execute(() -> TimestampRequest.of(core.loops().home().timestamps(), _ -> received.run()));

@@ -79,7 +79,7 @@ final class SimTransport implements Transport {
       loop.execute(() -> reply.failed(RequestFailure.NOT_SENT));
       return;
     }
-    Pending pending = new Pending(reply);
+    Pending pending = new Pending(reply, stores.apply(store));
     List<Pending> waiting = asked.computeIfAbsent(store, absent -> new ArrayList<>());
     waiting.removeIf(Pending::over);
     waiting.add(pending);
@@ -92,16 +92,15 @@ final class SimTransport implements Transport {
     Connection connection = connections.computeIfAbsent(store, absent -> new Connection(store));
     connection.carry(pending);
     loop.cpu().spendOnSocket(CpuCost.SOCKET_WRITE, 1, payload.length);
-    SimStore life = stores.apply(store);
-    connection.send(self, store, () -> {
+    connection.send(pending, self, store, () -> {
       SimStore there = stores.apply(store);
       // A connection ends with the life of the store, which may run an earlier program in its next one.
-      if (there == null || there != life) return;
+      if (there == null || there != pending.life) return;
       TrafficKind kind = TrafficKind.ofRequest(payload);
       costs.arrived(kind, payload.length);
       there.asked(self, payload, answer -> {
         there.cpu().spendOnSocket(CpuCost.SOCKET_WRITE, 1, answer.length);
-        connection.send(store, self, () -> {
+        connection.send(pending, store, self, () -> {
           costs.arrived(kind, answer.length);
           loop.receive(1, answer.length, () -> pending.answer(answer));
         });
@@ -125,14 +124,15 @@ final class SimTransport implements Transport {
       carried.add(request);
     }
 
-    void send(long from, long to, Runnable arrive) {
+    void send(Pending request, long from, long to, Runnable arrive) {
       if (broken) return;
       network.sendOnce(from, to, () -> {
         if (!broken) arrive.run();
-      }, this::lost);
+      }, () -> lost(request));
     }
 
-    private void lost() {
+    private void lost(Pending request) {
+      request.dropped = true;
       if (broken || !network.losesConnections()) return;
       broken = true;
       // An answer is lost on the loop of the other store.
@@ -156,6 +156,18 @@ final class SimTransport implements Transport {
     disconnected(store);
   }
 
+  /**
+   * Fails the requests that a fault has left without an answer: a message was lost, or the store's process has ended unnoticed. A real link
+   * notices both within seconds, but here only the request's deadline would. A request that a running store keeps waiting stays.
+   */
+  void failUnanswerable() {
+    List<Pending> unanswerable = new ArrayList<>();
+    asked.forEach((store, requests) -> requests.stream()
+        .filter(each -> each.dropped || each.life == null || each.life != stores.apply(store))
+        .forEach(unanswerable::add));
+    for (Pending each : unanswerable) each.fail(RequestFailure.LOST);
+  }
+
   /** As on the wire, so that nobody shares an object, and the codec is under test. */
   private static ByteBuf encode(List<GroupMessage> messages) {
     ByteBuf frame = Unpooled.buffer();
@@ -174,11 +186,18 @@ final class SimTransport implements Transport {
 
   /** An answer or a failure, whichever comes first. */
   private static final class Pending {
+    /** The process that was asked; null: the store was down. */
+    private final SimStore life;
     private ReplyTarget target;
+    /** The network has lost the request or its answer. */
+    private boolean dropped;
     /** Cancelled at the end, or each answered request would cost the run another turn. */
     private Loop.Cancellable timer;
 
-    Pending(ReplyTarget target) { this.target = target; }
+    Pending(ReplyTarget target, SimStore life) {
+      this.target = target;
+      this.life = life;
+    }
 
     boolean over() { return target == null; }
 
