@@ -24,6 +24,7 @@ public final class GroupWire {
   private final CatchUpBudget budget;
   private final BooleanSupplier announces;
   private final Map<Long, CatchUpLane> lanes = new HashMap<>();
+  private BooleanSupplier mayLeadAlone = () -> true;
   private boolean flushing;
 
   /** For groups whose peers catch up at any rate. */
@@ -40,6 +41,13 @@ public final class GroupWire {
     this.loop = loop;
     this.transport = transport;
   }
+
+  /** Before the groups start: a group's only voter waits for this condition before it first leads. */
+  public void leadAloneOnly(BooleanSupplier when) {
+    mayLeadAlone = when;
+  }
+
+  boolean mayLeadAlone() { return mayLeadAlone.getAsBoolean(); }
 
   ElectionLimiter elections() { return elections; }
 

@@ -131,6 +131,7 @@ public final class RaftGroup implements AckTarget {
   private boolean awaitsSnapshot;
   /** The replica took part before it was opened, and has had no message since. */
   private boolean awaitsFirstMessage;
+  private boolean waitsToLeadAlone;
   private boolean retired;
   /** What to do once nothing of a retired replica is under way; null: nothing. */
   private Runnable whenStill;
@@ -229,11 +230,18 @@ public final class RaftGroup implements AckTarget {
 
   // ---- feeding it
 
-  /** The only voter need not wait for anyone. */
+  /** The only voter need not wait for an election timeout. */
   public void start() {
-    Membership now = node.membership();
-    if (now.voters().size() == 1 && now.isVoter(identity.peer())) node.campaign();
+    leadAlone();
     pump();
+  }
+
+  /** An only voter commits without any message, so it would serve from an older copy of its folder before another store could object. */
+  private void leadAlone() {
+    Membership now = node.membership();
+    boolean isOnlyVoter = now.voters().size() == 1 && now.isVoter(identity.peer());
+    waitsToLeadAlone = isOnlyVoter && !host.wire().mayLeadAlone();
+    if (isOnlyVoter && !waitsToLeadAlone) node.campaign();
   }
 
   /** It leads nobody and nobody else is known to: there is no reason to wait for a timeout. */
@@ -261,7 +269,8 @@ public final class RaftGroup implements AckTarget {
       return;
     }
     long nowNanos = host.loop().nanoTime();
-    tickNode(nowNanos);
+    if (waitsToLeadAlone) leadAlone();
+    else tickNode(nowNanos);
     if (node.isLeader()) quiesceWhenIdle(nowNanos);
     else if (node.isQuiesced()) liveness.checkLeader();
     pump();

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>After a start, Raft messages pass only between this store and those that have answered. None pass until all have, or until
  * {@link #WAIT_ROUNDS} are over, because only some of the stores may know. Waiting for all without a limit would let one dead store stop
- * the cluster.
+ * the cluster. A group's only voter needs no message to commit, so it does not lead until {@link #isWaitOver}.
  *
  * <p>Used only on the home loop, except where a method says otherwise.
  */
@@ -80,6 +80,7 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   /** The position among the other stores of the next one to be told. */
   private int turn;
   private volatile Set<Long> admitted = Set.of();
+  private volatile boolean waited;
   private volatile boolean rolledBack;
 
   /** Blocks. */
@@ -103,6 +104,11 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
     return !rolledBack && (!waits || admitted.contains(other));
   }
 
+  /** True once all stores have confirmed the generation, or the silent ones have had their time. Any thread. */
+  public boolean isWaitOver() {
+    return !rolledBack && (!waits || waited);
+  }
+
   /** The transport without the Raft messages for stores that are not admitted. Any thread. */
   public Transport guard(Transport unguarded) {
     return new Guarded(unguarded);
@@ -124,7 +130,9 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   }
 
   private void admit() {
-    if (rounds == WAIT_ROUNDS || answered.containsAll(store.others().get())) admitted = Set.copyOf(answered);
+    if (rounds < WAIT_ROUNDS && !answered.containsAll(store.others().get())) return;
+    admitted = Set.copyOf(answered);
+    waited = true;
   }
 
   private void save(Generations next) {

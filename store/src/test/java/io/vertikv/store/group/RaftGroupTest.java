@@ -79,6 +79,7 @@ class RaftGroupTest {
   private SnapshotPort snapshots = SnapshotPort.NONE;
   private CatchUpBudget budget = new CatchUpBudget(0, 1 << 20);
   private boolean announces = true;
+  private boolean mayLeadAlone = true;
   private boolean diskFull;
   private boolean refusesAll;
   private ApplyWorker applyWorker;
@@ -96,10 +97,9 @@ class RaftGroupTest {
     LogSink sink = (operation, asker, target) -> refusesAll || diskFull && operation.payloadBytes() > 0
         ? LogAdmission.DISK_FULL
         : writer.append(operation, asker, target);
-    GroupHost host = new GroupHost(loop, sink, apply, engine,
-        new GroupWire(loop, new Wire(), stores, budget, () -> announces),
-        Runnable::run,
-        RaftConfig.defaults(), limits);
+    GroupWire wire = new GroupWire(loop, new Wire(), stores, budget, () -> announces);
+    wire.leadAloneOnly(() -> mayLeadAlone);
+    GroupHost host = new GroupHost(loop, sink, apply, engine, wire, Runnable::run, RaftConfig.defaults(), limits);
     PeerAddresses homes = PeerAddresses.NONE;
     for (int i = 0; i < founders.voters().size(); i++)
       homes = homes.with(founders.voters().at(i), 10 + founders.voters().at(i));
@@ -155,6 +155,23 @@ class RaftGroupTest {
     lanes.run("apply");
     loop.run();
     sent.clear();
+  }
+
+  @Test
+  void anOnlyVoterWaitsUntilItsStoreMayLeadAlone() {
+    mayLeadAlone = false;
+    open(Membership.of(PeerSet.of(1)));
+    for (int i = 0; i < 5; i++) {
+      loop.advance(TimeUnit.NANOSECONDS.toMillis(group.electionTimeoutNanos()));
+      group.tick();
+      disk();
+      assertFalse(group.leads());
+    }
+    assertTrue(group.wantsTicks());
+    mayLeadAlone = true;
+    group.tick();
+    disk();
+    assertTrue(group.leads());
   }
 
   @Test

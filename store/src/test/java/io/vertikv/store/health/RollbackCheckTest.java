@@ -54,9 +54,11 @@ class RollbackCheckTest {
     first.check.announce(2);
     loop.run();
     assertFalse(first.check.admits(2), "store 3 may know better");
+    assertFalse(first.check.isWaitOver());
     first.check.announce(3);
     loop.run();
     assertTrue(first.check.admits(2) && first.check.admits(3));
+    assertTrue(first.check.isWaitOver());
     assertNull(first.failure);
   }
 
@@ -66,7 +68,9 @@ class RollbackCheckTest {
     first.start();
     pass(RollbackCheck.WAIT_ROUNDS - 1);
     assertFalse(first.check.admits(2));
+    assertFalse(first.check.isWaitOver());
     pass(1);
+    assertTrue(first.check.isWaitOver());
     assertTrue(first.check.admits(2));
     assertFalse(first.check.admits(3));
   }
@@ -80,6 +84,7 @@ class RollbackCheckTest {
     pass(10);
     assertNotNull(first.failure);
     assertFalse(first.check.admits(2));
+    assertFalse(first.check.isWaitOver());
     assertEquals(Map.of(StoreCondition.DATA_ROLLED_BACK, "store 1 was started from an older copy of its data folder"),
         second.conditions.present());
   }

@@ -126,7 +126,10 @@ public final class StoreLoop {
     wire = newWire();
     groups = new LoopGroups(loop, dispatcher, this::unknownGroup, otherStores);
     groups.onBreakdown(this::broke);
-    if (awaitsGenerations) groups.admit(store.rollbackCheck()::admits);
+    if (awaitsGenerations) {
+      groups.admit(store.rollbackCheck()::admits);
+      wire.leadAloneOnly(store.rollbackCheck()::isWaitOver);
+    }
     snapshots = ports.snapshots().open(loop, groups, this::region);
     clock = new GroupClock(loop, ports.config().tickMillis());
     notices = new RemovalNotices(loop, transport, groups, new Removal());

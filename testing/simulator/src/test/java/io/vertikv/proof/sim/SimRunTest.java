@@ -81,6 +81,7 @@ class SimRunTest {
       1533852189, GENERATED_COMMANDS REGIONS
       1533852352, OLDER_COPIES REGIONS
       393292706, LONG_ABSENCES PIPELINES
+      1674463937, OLDER_COPIES DEMOTIONS REPLICA_MOVES
       """)
   void featuresThatMeetInRareFaultsHoldTogether(long seed, String names) throws InterruptedException {
     SimFeature[] features = Stream.of(names.split(" ")).map(SimFeature::valueOf).toArray(SimFeature[]::new);
