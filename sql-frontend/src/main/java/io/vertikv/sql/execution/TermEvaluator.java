@@ -119,14 +119,33 @@ final class TermEvaluator {
   }
 
   private Object called(Applied call) {
-    Object[] arguments = values(call.arguments());
-    if (call.function().strict()) for (Object argument : arguments) if (argument == null) return null;
+    Object[] arguments = call.function().strict() ? strictValues(call.arguments()) : values(call.arguments());
+    if (arguments == null) return null;
     scope.check();
     if (call.function().volatility() == SqlFunction.Volatility.VOLATILE) scope.transaction().stopGuessing();
     results.before(arguments);
     Object result = call.function().body().apply(new CallArguments(scope, call.argumentTypes(), arguments));
     results.after(call, result);
     return result;
+  }
+
+  /**
+   * Null if an argument is null. PostgreSQL computes the constant arguments while it plans, and drops the call if one is null. The other
+   * arguments then raise no error and have no effect.
+   */
+  private Object[] strictValues(List<Term> terms) {
+    Object[] values = new Object[terms.size()];
+    return fillWithoutNull(values, terms, true) && fillWithoutNull(values, terms, false) ? values : null;
+  }
+
+  private boolean fillWithoutNull(Object[] values, List<Term> terms, boolean constants) {
+    boolean hasNull = false;
+    for (int i = 0; i < values.length; i++) {
+      if (terms.get(i).inputs().isConstant() != constants) continue;
+      values[i] = value(terms.get(i));
+      hasNull |= values[i] == null;
+    }
+    return !hasNull;
   }
 
   private Object with(Applied binding, Object bound) {

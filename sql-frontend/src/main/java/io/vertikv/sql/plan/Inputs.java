@@ -50,5 +50,10 @@ public record Inputs(Set<Term.Variable> variables, SqlFunction.Volatility volati
     return variables.isEmpty() && !isVolatile();
   }
 
+  /** True if the value follows from literals and parameters alone. */
+  public boolean isConstant() {
+    return variables.isEmpty() && volatility == SqlFunction.Volatility.IMMUTABLE && !hasSubquery;
+  }
+
   public boolean usesAny(Collection<Term.Variable> others) { return !Collections.disjoint(variables, others); }
 }
