@@ -112,7 +112,7 @@ final class RdbExport {
       AtomicFiles.keepPrivate(file);
       long ts = CopyState.wholeMoment(link).ts();
       // A replica's feed goes on from this timestamp, which a new placement leader accepts only if it is on record.
-      TimelinePosition.now(link);
+      TimelinePosition recorded = TimelinePosition.now(link);
       if (withIndexes) RdbIndexWriter.write(ClusterIndexes.ofFirstDatabase(link, ts), rdb);
       List<WriteCommand> definitions = new ArrayList<>();
       PastReader.snapshot(link, ts, PastReader.ALL, page -> {
@@ -123,6 +123,8 @@ final class RdbExport {
         }
         progress.made();
       });
+      // A gateway outlasts a rollback of the stores, after which its pages are of another history.
+      recorded.check(link);
       for (WriteCommand definition : definitions)
         if (withIndexes && definition.db() != 0) addForVertikv(definition, rdb);
       rdb.finish();

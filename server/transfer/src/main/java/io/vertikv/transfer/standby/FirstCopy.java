@@ -51,6 +51,8 @@ final class FirstCopy {
         load(snapshot, primary);
         TimelinePosition end = snapshot.isPartial() ? catchUp(snapshot.position(), primary) : snapshot.position();
         requireAll();
+        // The link connects again by itself, so the later pages may be from older folders that were put back meanwhile.
+        end.check(primary);
         own.call("STANDBY", "SETUSERS", ReplyParts.bytes(primary.call("STANDBY", "USERS")));
         primary.call("RETENTION", "RENEW", FeedLeases.name(id), end.ts());
         FeedPosition.at(end).store(own, node);

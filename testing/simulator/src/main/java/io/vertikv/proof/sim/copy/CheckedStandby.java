@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 final class CheckedStandby {
   /** The advice in every problem that does not end by itself. */
   private static final String COPY_ANEW = "--force";
-  private static final MasterLogin NO_LOGIN = new MasterLogin("", "");
+  static final MasterLogin NO_LOGIN = new MasterLogin("", "");
 
   /** Copies of the standby's folders, with what was known when they were made. */
   private record Saved(List<SimNode.Folder> folders, int history) {}
