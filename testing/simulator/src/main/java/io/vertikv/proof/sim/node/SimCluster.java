@@ -323,6 +323,7 @@ public final class SimCluster implements MutatedReplica.Finder {
   public void crash(SimNode node, boolean power) {
     trace.note(node.id(), power ? "loses power" : "is killed", node.incarnation(), 0);
     if (power) acts(SimFeature.POWER_CUTS);
+    node.store().replicas().all().forEach(replica -> replica.probes().crashes());
     node.crash(power);
     // The others' connections break; not all of them notice.
     for (SimNode other : nodes) {

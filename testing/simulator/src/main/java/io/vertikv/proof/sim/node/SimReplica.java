@@ -38,6 +38,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   private final RegionExecutor executor;
   private final long region;
   private final BatchTimestamps timestamps;
+  private final ReplicaProbes probes = new ReplicaProbes(this);
   private final Map<Bytes, Integer> written = new TreeMap<>();
   /** The last part of a joint commit that it was given; null: none. */
   SabotagedPart lastPart;
@@ -74,6 +75,8 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
 
   @Override
   public RaftGroup group() { return hosted.group(); }
+
+  ReplicaProbes probes() { return probes; }
 
   public RegionExecutor executor() { return executor; }
 
@@ -112,6 +115,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public void roleChanged(SoftState state) {
     store.touch(region);
     store.trace("is " + state.role() + " under", state.leader(), state.term());
+    if (state.role() == RoleName.LEADER) probes.isElected();
     Mutation mutation = store.mutation();
     if (mutation == Mutation.PENDING_LAYER_KEPT && executor.serving()) return;
     executor.roleChanged(state);
@@ -137,6 +141,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
     store.trace("is at snapshot", snapshot.last().index(), region);
     appliedIndex = snapshot.last().index();
     executor.restored(snapshot);
+    probes.hasRestored(snapshot.membership());
   }
 
   // ---- on the apply lane
