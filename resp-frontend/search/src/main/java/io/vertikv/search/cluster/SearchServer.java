@@ -186,8 +186,8 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
         SnapshotRows rows = new SnapshotRows(snapshot, nowMillis, budget);
         boolean isWhole = index != null && request.round().page() == null
             && index.keys().ranges().stream().allMatch(new RangeSet(covered)::contains);
-        answer = answer(new QueryScope(view, request.db(), rows, covered, isWhole, built, budget, request.round()),
-            rows);
+        answer = answer(new QueryScope(view, request.db(), rows, covered, isWhole, built, budget, request.round(),
+            () -> held.stream().map(EngineBarrier::range).toList()), rows);
       }
       then.accept(answer);
     }
@@ -226,9 +226,12 @@ final class SearchServer implements RequestDispatcher.RequestHandler {
       boolean hasKeys = new RangeSet(scope.ranges()).overlapsAny(index.keys().ranges());
       if (hasKeys && read.countsFirst(scope) instanceof WordCounts own) return new SearchAnswer.Counts(own);
       byte[] part = read.runAtStore(scope);
-      if (asker != null && scope.isWhole() && request.isAll() && scope.ranges().equals(request.wanted()))
+      boolean isOnlyPart = asker != null && scope.isWhole() && request.isAll()
+          && scope.ranges().equals(request.wanted());
+      if (isOnlyPart && read.remainders(List.of(part), request.db(), scope.budget()).isEmpty())
         return new SearchAnswer.Merged(read.merge(List.of(part), asker, scope.budget()));
-      if (part.length > PART_BYTES_MAX) throw PART_TOO_LARGE;
+      // The only part stays on this node.
+      if (!isOnlyPart && part.length > PART_BYTES_MAX) throw PART_TOO_LARGE;
       return new SearchAnswer.Part(part);
     }
   }

@@ -3,6 +3,7 @@ package io.vertikv.search.index;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Tx;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The part of an index for which one store answers a query. The view and the rows are of the same moment, so each document in the ranges is
@@ -15,12 +16,13 @@ import java.util.List;
  * @param isWhole true: no other store answers for any document, and the round has no page
  * @param built   the share of the ranges that is indexed; 1 unless the command {@linkplain io.vertikv.search.command.ReadCommand#acceptsPart accepts a part}
  * @param round   of the command
+ * @param regions gives the ranges of the store's regions. The rows may have a transaction in one region, and not yet in another.
  */
 public record QueryScope(SearchView view, int db, Tx rows, List<KeyRange> ranges, boolean isWhole, double built,
-    QueryBudget budget, SearchRound round) {
-  /** For a query of one round. */
+    QueryBudget budget, SearchRound round, Supplier<List<KeyRange>> regions) {
+  /** For a query of one round, in which each range is a region. */
   public QueryScope(SearchView view, int db, Tx rows, List<KeyRange> ranges, boolean isWhole, double built,
       QueryBudget budget) {
-    this(view, db, rows, ranges, isWhole, built, budget, SearchRound.ONLY);
+    this(view, db, rows, ranges, isWhole, built, budget, SearchRound.ONLY, () -> ranges);
   }
 }

@@ -30,7 +30,7 @@ public interface IndexRead {
   }
 
   /**
-   * What a store has left out of its part, because it needs keys of another store. The client's node reads it in a
+   * What a store has left out of its part, because it needs keys of another region. The client's node reads it in a
    * transaction.
    *
    * @param headers of the keys that are known to be needed
@@ -62,7 +62,7 @@ public interface IndexRead {
   /** Returns this store's part. Its bytes cross nodes, so their form belongs to the cluster version. */
   byte[] runAtStore(QueryScope scope);
 
-  /** Need not be called for the part of a scope that {@linkplain QueryScope#isWhole is whole}. @param db as stored */
+  /** The reads that these parts have left out. @param db as stored */
   default List<Remainder> remainders(List<byte[]> parts, int db, QueryBudget budget) {
     return List.of();
   }

@@ -16,7 +16,7 @@ import java.util.List;
  * no name sized | 2 u8 | {@link ReducedGroups}
  * </pre>
  *
- * @param source null, or the series whose open bucket LATEST needs from another store. There are then no labels and samples.
+ * @param source null, or the series whose open bucket LATEST needs from another region. There are then no labels and samples.
  * @param labels those that the reply needs
  * @param samples none if they are among the reduced groups
  */

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One query by label. Each store runs a {@link SeriesScan}. If LATEST needs a source on another store, the client's node
+ * One query by label. Each store runs a {@link SeriesScan}. If LATEST needs a source in another region, the client's node
  * reads that series together with its source.
  */
 final class SeriesRead implements IndexRead {

@@ -11,8 +11,12 @@ import io.vertikv.search.index.QueryScope;
 import io.vertikv.search.store.RangeSet;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Tx;
+import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -32,6 +36,8 @@ final class SeriesScan {
   private final SeriesQuery query;
   private final QueryScope scope;
   private final RangeSet own;
+  /** The store's regions by their first keys; empty unless the query has LATEST. */
+  private final NavigableMap<byte[], KeyRange> regions = new TreeMap<>(Arrays::compareUnsigned);
   private final ReducedGroups groups;
   private final ByteWriter out = new ByteWriter();
   private int written;
@@ -41,6 +47,7 @@ final class SeriesScan {
     this.query = query;
     this.scope = scope;
     own = new RangeSet(scope.ranges());
+    if (query.isLatest()) for (KeyRange region : scope.regions().get()) regions.put(region.start(), region);
     groups = new ReducedGroups(query, scope.budget());
   }
 
@@ -57,14 +64,20 @@ final class SeriesScan {
     scope.budget().spend(1);
     boolean reduces = query.grouping() != null && scope.round().mayRepeat()
         && (out.length() > UNREDUCED_BYTES_MAX || written > UNREDUCED_SERIES_MAX);
-    FoundSeries found = read(query, scope.rows(), key, source -> own.contains(RedisKeys.all(source)),
-        reduces ? groups : null);
+    FoundSeries found = read(query, scope.rows(), key, source -> isBeside(source, key), reduces ? groups : null);
     if (found != null) {
       found.writeTo(out);
       written++;
     }
     scope.rows().execution().dropKept();
     charge();
+  }
+
+  /** A commit reaches the engine region by region, so only one region's rows show a source and its compaction at the same moment. */
+  private boolean isBeside(Key source, Key compaction) {
+    if (!own.contains(RedisKeys.all(source))) return false;
+    KeyRange region = regions.floorEntry(source.header()).getValue();
+    return region.contains(compaction.header());
   }
 
   private void charge() {

@@ -32,6 +32,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** One index in memory, whose keys a test divides among any number of stores. */
 public final class DividedIndex {
@@ -181,6 +182,17 @@ public final class DividedIndex {
     }
   }
 
+  /** The reads that one store with so many regions leaves to the client's node. */
+  public List<IndexRead.Remainder> remainders(ReadCommand command, int regions, Args args) {
+    try (QueryBudget budget = budget(); SearchView view = index.view()) {
+      IndexRead read = command.parser().parse(definition, args, budget);
+      byte[] part = read
+          .runAtStore(new QueryScope(view, 0, rows, List.of(share(0, 1)), true, 1, budget, SearchRound.ONLY,
+              () -> IntStream.range(0, regions).mapToObj(region -> share(region, regions)).toList()));
+      return read.remainders(List.of(part), 0, budget);
+    }
+  }
+
   /** Each of several stores has two ranges, which are not adjacent. */
   private <T> List<T> atStores(ReadCommand command, int stores, Args args, SearchRound round,
       BiFunction<IndexRead, QueryScope, T> step) {
@@ -191,7 +203,7 @@ public final class DividedIndex {
           : List.of(share(store, 2 * stores), share(store + stores, 2 * stores));
       try (QueryBudget budget = budget(); SearchView view = index.view()) {
         answers.add(step.apply(command.parser().parse(definition, args, budget),
-            new QueryScope(view, 0, rows, ranges, stores == 1, 1, budget, round)));
+            new QueryScope(view, 0, rows, ranges, stores == 1, 1, budget, round, () -> ranges)));
       }
     }
     return answers;
