@@ -30,6 +30,7 @@ final class SimSqlLine implements RawLine {
   private final Set<Connection> open = new LinkedHashSet<>();
   private final List<Runnable> withheld = new ArrayList<>();
   private Predicate<List<String>> isCutOff = _ -> false;
+  private long lastGraceNanos;
 
   SimSqlLine(SqlProcess process, Supplier<List<SimNode>> nodes) {
     this.process = process;
@@ -47,6 +48,11 @@ final class SimSqlLine implements RawLine {
     withheld.clear();
   }
 
+  /** When a region last had a lock asked for again; 0: never. With only one session, the cause is the region's grace period. */
+  long lastGraceNanos() {
+    return lastGraceNanos;
+  }
+
   void hangUp() { List.copyOf(open).forEach(Connection::close); }
 
   @Override
@@ -60,6 +66,11 @@ final class SimSqlLine implements RawLine {
 
   @Override
   public Link link() { return new Connection(); }
+
+  private static boolean saysAgain(Reply reply) {
+    return reply instanceof Reply.Items(List<Reply> items) && !items.isEmpty()
+        && items.getFirst() instanceof Reply.Text first && first.text().equals("AGAIN");
+  }
 
   private static Reply converted(WireReply reply) {
     return switch (reply) {
@@ -113,6 +124,7 @@ final class SimSqlLine implements RawLine {
       List<Reply> all = List.copyOf(replies);
       Promise<List<Reply>> answered = answer;
       replies.clear();
+      if (all.stream().anyMatch(SimSqlLine::saysAgain)) lastGraceNanos = process.cluster.time().nowNanos();
       if (ends) close();
       process.run(() -> answered.tryComplete(all));
     }

@@ -106,8 +106,8 @@ public final class SqlTrial {
   private long now() { return cluster.time().nowNanos(); }
 
   /**
-   * No request for the catalog's keys or for the first region's locks is answered. Each insert must be done all the same, if no more than
-   * the grace period of a new leader delays it. The sequence's block has room for all of them.
+   * No request for the catalog's keys or for the first region's locks is answered. Each insert must be done all the same, unless the
+   * grace period of a new leader keeps it until the lease is over. The sequence's block has room for all of them.
    */
   private void writeWithoutCatalog(SimSqlSession sql) {
     sql.sleep(2_000);
@@ -125,8 +125,10 @@ public final class SqlTrial {
       sql.process.line.reconnect();
     });
     int before = bank.acknowledged();
-    for (; now() - from < CUT_OFF_NANOS - SECOND / 2; sql.sleep(250)) bank.note(sql);
-    SimViolation.check(!needed[0], "an insert has waited for the catalog's region, after %s others",
+    long lastBeginNanos = from + CUT_OFF_NANOS - SECOND / 2;
+    for (; now() < lastBeginNanos; sql.sleep(250)) bank.note(sql);
+    SimViolation.check(!needed[0] || sql.process.line.lastGraceNanos() >= lastBeginNanos,
+        "an insert has waited for the catalog's region, after %s others",
         bank.acknowledged() - before);
     sql.process.line.reconnect();
   }
