@@ -56,6 +56,8 @@
     <test.tags>!slow</test.tags>
     <!-- A module's tests end before an optimizing compiler pays. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!-- For bin/coverage. -->
+    <test.agent/>
     <!-- Less inlining than the launcher allows, because tests and the linter end before more would pay. One flag to a property, because a forked javac takes them one by one. -->
     <jit.inline.hot>-XX:FreqInlineSize=75</jit.inline.hot>
     <jit.inline.depth>-XX:MaxInlineLevel=6</jit.inline.depth>
@@ -311,7 +313,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
-          <argLine>${test.jvm} ${test.jit}</argLine>
+          <argLine>${test.jvm} ${test.jit} ${test.agent}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <groups>${test.tags}</groups>
           <!-- Several classes at a time, in one Java, so that they share its compiled code. -->
