@@ -44,6 +44,11 @@ final class FeaturePairs {
     other.single.forEach((feature, count) -> single.merge(feature, count, Long::sum));
   }
 
+  /** The number of runs in which the feature has acted. */
+  long seedsOf(SimFeature feature) {
+    return single.get(feature);
+  }
+
   /** The pairs that no run has combined. */
   List<Pair> empty() {
     return runs.keySet().stream().filter(pair -> runs.get(pair) == 0).toList();

@@ -2,12 +2,15 @@ package io.vertikv.proof.sim;
 
 import io.vertikv.proof.check.range.RangeWorkload;
 import io.vertikv.proof.generate.CommandLines;
+import io.vertikv.proof.sim.kernel.Probe;
+import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What many runs together came to. */
@@ -83,6 +86,16 @@ final class SimTotals {
     return happened;
   }
 
+  private List<String> seldomFeatures() {
+    return Stream.of(SimFeature.values())
+        .filter(each -> each.isDrawn() && 100 * pairs.seedsOf(each) < SimFeature.ACTING_PERCENT_MIN * seeds)
+        .map(SimFeature::option).toList();
+  }
+
+  private static String listed(List<?> names) {
+    return names.isEmpty() ? "none" : names.stream().map(Object::toString).collect(Collectors.joining(", "));
+  }
+
   void took(long nanosOfCpu) { cpuNanos += nanosOfCpu; }
 
   String text() {
@@ -90,10 +103,11 @@ final class SimTotals {
     return String.format(Locale.ROOT,
         "%d seeds held: %d steps, %.2f virtual hours, %d commits, %d writes acknowledged, "
             + "%d reads, %d of unknown outcome; %.1f s of CPU: %.0f seeds and %.2f virtual hours a CPU minute%n"
-            + "%s%nwhat happened: %s%n%s%npairs that acted before the faults ended: %s%n%s",
+            + "%s%nwhat happened: %s%n%s%npairs that acted before the faults ended: %s%n%s%n"
+            + "features that acted in less than a tenth of the seeds: %s%nprobes not met: %s",
         seeds, steps, nanos / NANOS_PER_HOUR, committed, acknowledged, reads, unknown,
         cpuNanos / NANOS_PER_SECOND, seeds / minutes, nanos / NANOS_PER_HOUR / minutes,
         RangeWorkload.summary(what -> happened.getOrDefault(what.label(), 0L)), happened, commandsText(),
-        pairsUnderFaults.share(), pairs.text());
+        pairsUnderFaults.share(), pairs.text(), listed(seldomFeatures()), listed(Probe.unmet(happened)));
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.check.range.RangeTally;
+import io.vertikv.proof.sim.kernel.Probe;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.rpc.RequestKind;
@@ -25,10 +26,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FixedSeedsTest {
   private static final int SEEDS = 420;
   private static final int SHARES = 10;
-  /** Pairs that the first seeds have not combined are looked for up to here. */
+  private static final int SEEDS_PER_LOOK = 20;
+  /** Pairs and probes that the first seeds have not met are looked for up to here. */
   private static final int PAIR_SEEDS_MAX = 3_000;
   private static final int QUICK_SEEDS = 6;
-  private static final String UNRECORDED_CHANGES = "has lost unrecorded changes";
 
   /** What must have happened in the fixed set, for the set to be worth anything. */
   private static final Set<String> HAPPENS = Set.of("acknowledges", "answers a read", "is at snapshot",
@@ -48,7 +49,7 @@ class FixedSeedsTest {
       "knows of a newer cluster version", "moves to another loop its replica of", "has 1 loops", "has 4 loops",
       "returns empty under the name of", "is ready in place of", "has handed over its leaders",
       "has checked a streamed reply", "compares a generated command", "has compared a whole copy",
-      "becomes a cluster", UNRECORDED_CHANGES, "lowers the replicas", "has collected all of TiKV's garbage",
+      "becomes a cluster", "lowers the replicas", "has collected all of TiKV's garbage",
       "TiKV client commits in two phases", "TiKV client commits in one phase", "TiKV client commits async",
       "TiKV client commits another client's lock", "TiKV client is refused an old snapshot",
       "TiKV client reads commits at a resolved timestamp",
@@ -83,7 +84,7 @@ class FixedSeedsTest {
       if (totals.pairs().empty().stream().anyMatch(pair -> pair.isIn(drawn))) totals.add(allHold(LongStream.of(seed)));
     }
     // A commit goes unrecorded only in a seed with little memory for changes, and with a large value.
-    addSeeds(totals, () -> totals.happened().containsKey(UNRECORDED_CHANGES),
+    addSeeds(totals, () -> totals.happened().containsKey(Probe.UNRECORDED_CHANGES.label()),
         Set.of(SimFeature.CHANGE_FEED, SimFeature.GENERATED_COMMANDS), EnumSet.allOf(SimFeature.class));
     // The rarest events need merges and crashes, which are cheap without a front end.
     addSeeds(totals, () -> totals.happened().keySet().containsAll(HAPPENS),
@@ -91,12 +92,16 @@ class FixedSeedsTest {
     // A seed changes few definitions of indexes, and there are many commands for that.
     addSeeds(totals, () -> unsent(totals).stream().noneMatch(name -> name.startsWith("FT.")),
         Set.of(SimFeature.SEARCH), EnumSet.allOf(SimFeature.class));
+    for (long seed = SEEDS + 1; seed <= PAIR_SEEDS_MAX
+        && !Probe.unmet(totals.happened()).isEmpty(); seed += SEEDS_PER_LOOK)
+      totals.add(allHold(LongStream.range(seed, seed + SEEDS_PER_LOOK)));
     SeedSearch fenced = SeedRuns.withWriteFences();
     mustHold(fenced);
     totals.add(fenced.totals());
     System.out.println(totals.text());
     assertEquals(List.of(), totals.pairs().empty());
     assertEquals(List.of(), unsent(totals));
+    assertEquals(List.of(), Probe.unmet(totals.happened()));
     Set<String> happened = totals.happened().keySet();
     assertEquals(List.of(), HAPPENS.stream().filter(event -> !happened.contains(event)).toList(), "in no seed");
     for (RequestKind kind : RequestKind.values())

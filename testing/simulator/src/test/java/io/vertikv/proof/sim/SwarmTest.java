@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The draws of features, without running any seed. */
@@ -22,6 +23,17 @@ class SwarmTest {
     FeaturePairs pairs = new FeaturePairs();
     for (long seed = 1; seed <= 420; seed++) pairs.add(drawn(SimPlan.of(seed)));
     assertEquals(List.of(), pairs.empty());
+  }
+
+  /** A feature that is drawn in too few seeds cannot act in enough of them. */
+  @Test
+  void freeRunsDrawEachFeatureInATenthOfTheSeeds() {
+    int seeds = 3_000;
+    FeaturePairs pairs = new FeaturePairs();
+    for (long seed = 1; seed <= seeds; seed++) pairs.add(drawn(SimPlan.of(seed)));
+    List<SimFeature> seldom = Stream.of(SimFeature.values()).filter(each -> each.isDrawn() && !each.isVariant())
+        .filter(each -> 100 * pairs.seedsOf(each) < SimFeature.ACTING_PERCENT_MIN * seeds).toList();
+    assertEquals(List.of(), seldom);
   }
 
   @Test

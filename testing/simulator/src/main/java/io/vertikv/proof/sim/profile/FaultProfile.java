@@ -249,6 +249,8 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
   private int drawStores() {
     RandomGenerator draw = random.of("stores");
     int staying = swarm.isCopySite() ? 3 : has(REGIONS) ? 3 + draw.nextInt(3) : draw.nextInt(3) == 0 ? 5 : 3;
+    // A fourth replica needs a fourth store that is no gateway.
+    if (swarm.lowersReplicas()) staying = Math.max(staying, 4);
     return isPlain() || has(SimFeature.SINGLE_NODE) ? 1 : staying + (has(LOST_STORE) ? 1 : 0);
   }
 

@@ -52,7 +52,7 @@ public final class PlacementProfile {
     losesAStore = swarm.has(SimFeature.LOST_STORE);
     // The nemesis would move replicas to a gateway or a lost store, or against a rule.
     alone = random.nextInt(3) == 0 || swarm.focused() || losesAStore || swarm.has(SimFeature.GATEWAY)
-        || swarm.has(SimFeature.PLACEMENT_RULE) || swarm.has(SimFeature.GROWTH);
+        || swarm.has(SimFeature.PLACEMENT_RULE) || swarm.has(SimFeature.GROWTH) || swarm.lowersReplicas();
     returnsIt = random.nextBoolean();
     transfer = swarm.rate(SimFeature.ORACLE_OUTAGES, 0.02);
     joins = random.nextBoolean() ? 0 : random.nextDouble() * 0.02;

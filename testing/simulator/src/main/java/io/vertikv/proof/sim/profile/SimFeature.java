@@ -183,6 +183,9 @@ public enum SimFeature {
   /** The run's other faults also strike between the steps of splits, merges, commits and subscriptions. Only when it is asked for. */
   AIMED_FAULTS(Kind.FAULT, 0);
 
+  /** The share of a search's seeds in which a feature should act. */
+  public static final int ACTING_PERCENT_MIN = 10;
+
   /** The faults that leave a node half alive. A run that looks for one thing has only those that it names. */
   public static final List<SimFeature> SICKNESSES = List.of(HANGING_DISKS, DEGRADED_DISKS, CUT_LINKS, LONG_DELAYS,
       STARVED_NODES, STOPPED_NODES, LATE_TIMESTAMPS);
@@ -202,6 +205,9 @@ public enum SimFeature {
   /** What relies on three copies, or three clocks, from the first moment. */
   public static final List<SimFeature> NEED_FOUNDERS = List.of(UPGRADE, GATEWAY, REPLICA_LOWERING, BIT_FLIPS,
       OLDER_COPIES, CLOCK_STEPS, DRAINS, LOST_STORE);
+
+  /** {@link #REPLICA_LOWERING} cannot act beside these, so a free run that draws it lacks them. */
+  static final List<SimFeature> PREVENT_LOWERING = List.of(UPGRADE, PLACEMENT_RULE);
 
   /** What each cluster of a run with {@link #SECOND_COPY} may have. None of these faults loses a commit. */
   public static final List<SimFeature> AT_COPY_SITES = List.of(FRONT_END, REGIONS, MERGES, CRASHES, POWER_CUTS,
@@ -235,12 +241,40 @@ public enum SimFeature {
     return this != WRITE_FENCE && this != SQL && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
         && this != REPLICA_LOWERING && this != AIMED_FAULTS && this != SNAPSHOT_FILES && this != PACED_WRITES
         && this != CHANGED_ROWS && this != SERVICE_CHECK && this != JOINT_COMMITS && this != TRIED_LOCKS
-        && !prerequisites.contains(SERVICE_CHECK) && !isOfCopies();
+        && this != SECOND_COPY && !isVariant();
+  }
+
+  /** True for a form of the service check or of the second copy. A run plays few of those forms. */
+  public boolean isVariant() {
+    return prerequisites.contains(SERVICE_CHECK) || prerequisites.contains(SECOND_COPY);
   }
 
   boolean isOfCopies() { return this == SECOND_COPY || prerequisites.contains(SECOND_COPY); }
 
-  int percent() { return percent; }
+  /** False: a run has the feature only when it is asked for. */
+  public boolean isDrawn() { return percent > 0; }
+
+  /**
+   * Among the runs that have the prerequisites.
+   *
+   * @param isFree the run asks for no feature. Such runs are the search, in which features with many prerequisites must reach
+   *        {@link #ACTING_PERCENT_MIN} too. Other runs keep their steps for what they have asked for
+   */
+  int percent(boolean isFree) {
+    if (!isFree) return percent;
+    return switch (this) {
+      case FRONT_END, REGIONS, CHANGED_ROWS -> 85;
+      case PLACEMENT, JOINT_COMMITS -> 78;
+      case UPGRADE, DRAINS -> 62;
+      case GATEWAY, SERVICE_CHECK, CONSISTENCY_CHECKS -> 52;
+      case REPLICA_LOWERING, PLACEMENT_RULE, LOST_STORE -> 45;
+      case SQL, BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK, RECOVERY -> 37;
+      case GROWTH, STORMS -> 30;
+      case SINGLE_NODE, SNAPSHOT_FILES -> 19;
+      case SECOND_COPY, PACED_WRITES, STOPPED_NODES, SILENT_ORACLE -> 15;
+      default -> percent;
+    };
+  }
 
   List<SimFeature> prerequisites() { return prerequisites; }
 

@@ -26,6 +26,8 @@ public final class Swarm {
   private final Set<SimFeature> acted = EnumSet.noneOf(SimFeature.class);
   private final Set<SimFeature> actedUnderFaults = EnumSet.noneOf(SimFeature.class);
   private final boolean focused;
+  /** The run asks for no feature. */
+  private final boolean isFree;
   private final boolean copySite;
   private final boolean snapshotsSurvive;
   private final boolean cacheIsAlone;
@@ -49,7 +51,8 @@ public final class Swarm {
     if (focused || copySite) absent.add(SimFeature.LONG_ABSENCES);
     if (!Collections.disjoint(forced, SimFeature.NEED_OTHERS)) absent.add(SimFeature.SINGLE_NODE);
     if (!Collections.disjoint(forced, SimFeature.NEED_FOUNDERS)) absent.add(SimFeature.GROWTH);
-    if (focused || !forced.isEmpty()) absent.addAll(SimFeature.OF_FREE_RUNS);
+    isFree = !focused && forced.isEmpty();
+    if (!isFree) absent.addAll(SimFeature.OF_FREE_RUNS);
     draw(absent);
     if (has(SimFeature.SECOND_COPY)) {
       for (SimFeature each : SimFeature.values())
@@ -58,6 +61,8 @@ public final class Swarm {
     }
     if (has(SimFeature.SINGLE_NODE)) absent.addAll(SimFeature.NEED_OTHERS);
     else if (has(SimFeature.GROWTH)) absent.addAll(SimFeature.NEED_FOUNDERS);
+    draw(absent);
+    if (isFree && has(SimFeature.REPLICA_LOWERING)) absent.addAll(SimFeature.PREVENT_LOWERING);
     draw(absent);
     snapshotsSurvive = focus == Focus.SNAPSHOTS
         || !focused && Collections.disjoint(forced, END_SNAPSHOTS) && isVariant(SimFeature.SNAPSHOTS);
@@ -91,7 +96,7 @@ public final class Swarm {
       boolean open = !focused || each.kind() == SimFeature.Kind.FAULT
           || each.kind() == SimFeature.Kind.HISTORY && !hasWorkload;
       boolean possible = open && !absent.contains(each) && present.containsAll(each.prerequisites());
-      if (forced.contains(each) || possible && random.of("has " + each.option()).nextInt(100) < each.percent())
+      if (forced.contains(each) || possible && random.of("has " + each.option()).nextInt(100) < each.percent(isFree))
         present.add(each);
     }
     if (!has(SimFeature.FRONT_END)) present.add(SimFeature.DIRECT_REQUESTS);
@@ -108,6 +113,11 @@ public final class Swarm {
   /** Whether the run looks for one thing, such as a mutation. */
   public boolean focused() {
     return focused;
+  }
+
+  /** Whether the run is set up so that an operator can raise and lower the number of replicas. */
+  boolean lowersReplicas() {
+    return isFree && has(SimFeature.REPLICA_LOWERING);
   }
 
   /** See {@link Focus#COPY_SITE}. */
