@@ -2,7 +2,7 @@ package io.vertikv.store.rpc;
 
 import java.util.function.Consumer;
 
-/** A {@link Transport.ReplyTarget} of two functions, for requests that are not on a hot path. Both run on the caller's loop. */
+/** A {@link Transport.ReplyTarget} of two functions, which both run on the caller's loop. Control paths use {@link StoreRequests}. */
 public record ReplyCallbacks(Consumer<byte[]> onAnswer, Consumer<Transport.RequestFailure> onFailure)
     implements
       Transport.ReplyTarget {
