@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.txn.fanout.StoreSurvey;
 import java.util.Arrays;
 import java.util.List;
 
@@ -19,7 +20,8 @@ import java.util.List;
  * @param knownTs  resolved already
  * @param sections in order and without overlaps; the report has a digest for each
  */
-record OldestLockQuery(long freshTs, long knownTs, List<KeyRange> sections) {
+record OldestLockQuery(long freshTs, long knownTs,
+    List<KeyRange> sections) implements StoreSurvey.Query<OldestLockReport> {
   static final int SECTIONS_MAX = 256;
   private static final int VERSION = 1;
 
@@ -35,7 +37,11 @@ record OldestLockQuery(long freshTs, long knownTs, List<KeyRange> sections) {
     return sections.get(low).overlaps(rows) ? low : -1;
   }
 
-  byte[] encode() {
+  @Override
+  public OldestLockReport decodeAnswer(byte[] payload) { return OldestLockReport.decode(this, payload); }
+
+  @Override
+  public byte[] encode() {
     ByteWriter out = new ByteWriter().u8(RequestKind.OLDEST_LOCKS.code()).u8(VERSION).u64(freshTs).u64(knownTs);
     KeyRange.writeList(sections, out);
     return out.toByteArray();

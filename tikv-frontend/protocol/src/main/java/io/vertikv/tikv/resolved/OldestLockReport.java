@@ -4,9 +4,9 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.fanout.StoreSurvey;
 import io.vertikv.txn.region.RangeDigest;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The answer to an {@link OldestLockQuery}: of one loop, of one store, or of several stores together. Its size does not grow with the regions.
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * version u8 = 1 | passable ts u64 | digest u64 for each section of the query
  * </pre>
  */
-final class OldestLockReport {
+final class OldestLockReport implements StoreSurvey.Answer {
   private static final int VERSION = 1;
 
   private final OldestLockQuery query;
@@ -47,10 +47,14 @@ final class OldestLockReport {
     for (int i = 0; i < digests.length; i++) digests[i] += other.digests[i];
   }
 
+  @Override
+  public long digest(int section) { return digests[section]; }
+
   /** The sections that the reported regions do not cover exactly once. */
   List<KeyRange> unproven() {
-    return IntStream.range(0, digests.length).filter(i -> digests[i] != RangeDigest.of(query.sections().get(i)))
-        .mapToObj(query.sections()::get).toList();
+    StoreSurvey.Proof proof = new StoreSurvey.Proof(query.sections());
+    proof.add(this);
+    return proof.unproven();
   }
 
   byte[] encode() {

@@ -1,17 +1,15 @@
 package io.vertikv.tikv.resolved;
 
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.txn.fanout.StoreSurvey;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -33,8 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>As in TiKV, a pessimistic lock does not count before its prewrite, and a dead client's lock counts until a reader or the collector
  * resolves it.
  *
- * <p>{@link io.vertikv.txn.region.RangeDigest}s prove that the reports cover all keys. A split, a merge or a new leader can spoil that proof,
- * so further rounds ask for ever smaller sections. If one stays unproven, the timestamp stays where it is.
+ * <p>{@link StoreSurvey} proves that the reports cover all keys. If a section stays unproven, the timestamp stays where it is.
  *
  * <p>Only a poll starts a survey. For the home loop, except {@link #poll}.
  */
@@ -51,8 +48,6 @@ public final class OldestLockSurvey {
   static final int WAITING_POLLS_MAX = 4096;
   /** About the time of a split or of a leader's transfer. */
   private static final long ROUND_PAUSE_MILLIS = 50;
-  /** A longer key is not used to cut sections, which bounds a query. */
-  private static final int CUT_BYTES_MAX = 256;
 
   /** @param timestamps gives a fresh timestamp, later and on the loop; it waits while the oracle has no leader */
   public record Environment(Loop home, Transport transport, RouteCache routes, Consumer<LongConsumer> timestamps,
@@ -69,6 +64,7 @@ public final class OldestLockSurvey {
 
   private final Environment environment;
   private final Loop loop;
+  private final StoreSurvey<OldestLockQuery, OldestLockReport> survey;
   private final List<LongConsumer> waiting = new ArrayList<>();
   private Stage stage = Stage.IDLE;
   private long resolvedTs = NOTHING_RESOLVED;
@@ -76,6 +72,8 @@ public final class OldestLockSurvey {
   public OldestLockSurvey(Environment environment) {
     this.environment = environment;
     loop = environment.home();
+    survey = new StoreSurvey<>(loop, environment.transport(), environment.ownStore().store(),
+        environment.ownStore()::report);
   }
 
   /** Any thread. @param then gets the resolved timestamp, which never falls, later and on the caller's loop */
@@ -114,7 +112,12 @@ public final class OldestLockSurvey {
 
     private void ask(List<KeyRange> sections, Set<Long> stores) {
       rounds++;
-      new Round(new OldestLockQuery(freshTs, resolvedTs, sections), this::roundEnded).ask(stores);
+      OldestLockQuery query = new OldestLockQuery(freshTs, resolvedTs, sections);
+      survey.ask(stores, _ -> query, ANSWER_MILLIS, (reports, _) -> {
+        OldestLockReport sum = new OldestLockReport(query);
+        reports.values().forEach(sum::add);
+        roundEnded(sum, reports.keySet());
+      });
     }
 
     private void roundEnded(OldestLockReport report, Set<Long> answered) {
@@ -134,80 +137,13 @@ public final class OldestLockSurvey {
     private List<KeyRange> divided(List<KeyRange> sections) {
       RouteMap map = environment.routes().map();
       int partsMax = OldestLockQuery.SECTIONS_MAX / sections.size();
-      return sections.stream().flatMap(each -> map.divide(each, partsMax, CUT_BYTES_MAX).stream()).toList();
+      return sections.stream().flatMap(each -> map.divide(each, partsMax, StoreSurvey.CUT_BYTES_MAX).stream()).toList();
     }
 
     private void end() {
       patience.cancel();
       answerPolls();
       loop.schedule(REUSE_MILLIS, () -> stage = Stage.IDLE);
-    }
-  }
-
-  /** One query to each store. It ends as soon as all sections are proven, so a dead store that leads nothing delays nothing. */
-  private final class Round {
-    private final OldestLockQuery query;
-    /** Gets the sum of the reports, and the stores that gave them. */
-    private final BiConsumer<OldestLockReport, Set<Long>> then;
-    private final OldestLockReport sum;
-    private final Set<Long> answered = new TreeSet<>();
-    private Loop.Cancellable deadline;
-    private int missing;
-    private boolean over;
-
-    Round(OldestLockQuery query, BiConsumer<OldestLockReport, Set<Long>> then) {
-      this.query = query;
-      this.then = then;
-      sum = new OldestLockReport(query);
-    }
-
-    void ask(Set<Long> stores) {
-      missing = stores.size();
-      deadline = loop.schedule(ANSWER_MILLIS, this::end);
-      long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWER_MILLIS);
-      byte[] payload = query.encode();
-      for (long store : stores) {
-        if (store == environment.ownStore().store())
-          environment.ownStore().report(query, report -> take(store, report));
-        else environment.transport().request(store, payload, deadlineNanos, replyOf(store));
-      }
-      environment.transport().flush();
-    }
-
-    private Transport.ReplyTarget replyOf(long store) {
-      return new Transport.ReplyTarget() {
-        @Override
-        public void answered(byte[] payload) { take(store, decode(store, payload)); }
-
-        @Override
-        public void failed(Transport.RequestFailure failure) { take(store, null); }
-      };
-    }
-
-    private OldestLockReport decode(long store, byte[] payload) {
-      try {
-        return OldestLockReport.decode(query, payload);
-      } catch (MalformedBytes malformed) {
-        LOG.warn("store {} sent a report of its oldest lock that cannot be decoded: {}", store, malformed.getMessage());
-        return null;
-      }
-    }
-
-    /** @param report null: the store has not answered */
-    private void take(long store, OldestLockReport report) {
-      if (over) return;
-      if (report != null) {
-        answered.add(store);
-        sum.add(report);
-      }
-      if (--missing == 0 || sum.unproven().isEmpty()) end();
-    }
-
-    private void end() {
-      if (over) return;
-      over = true;
-      deadline.cancel();
-      then.accept(sum, answered);
     }
   }
 }

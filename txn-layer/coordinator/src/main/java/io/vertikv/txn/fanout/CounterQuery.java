@@ -20,7 +20,8 @@ import java.util.TreeSet;
  * @param sections   in order and without overlaps; each is summed up separately
  * @param liveStores empty: exact sums are wanted. Otherwise an estimate, to which these stores contribute.
  */
-record CounterQuery(long settingsNumber, List<KeyRange> sections, Set<Long> liveStores) {
+record CounterQuery(long settingsNumber, List<KeyRange> sections,
+    Set<Long> liveStores) implements StoreSurvey.Query<CounterReport> {
   static final int SECTIONS_MAX = 256;
   private static final int VERSION = 1;
 
@@ -30,7 +31,8 @@ record CounterQuery(long settingsNumber, List<KeyRange> sections, Set<Long> live
 
   static CounterQuery estimate(Set<Long> liveStores) { return new CounterQuery(0, List.of(KeyRange.ALL), liveStores); }
 
-  boolean isExact() { return liveStores.isEmpty(); }
+  @Override
+  public boolean isExact() { return liveStores.isEmpty(); }
 
   /** The index of the section that has the key; negative: none has. */
   int sectionOf(byte[] key) {
@@ -44,12 +46,20 @@ record CounterQuery(long settingsNumber, List<KeyRange> sections, Set<Long> live
     return sections.get(low).contains(key) ? low : -1;
   }
 
-  byte[] encode() {
+  @Override
+  public byte[] encode() {
     ByteWriter out = new ByteWriter().u8(RequestKind.COUNTERS.code()).u8(VERSION).varint(settingsNumber);
     KeyRange.writeList(sections, out);
     out.varint(liveStores.size());
     liveStores.forEach(out::varint);
     return out.toByteArray();
+  }
+
+  @Override
+  public CounterReport decodeAnswer(byte[] payload) {
+    CounterReport report = CounterReport.decode(payload);
+    if (report.sections().size() != sections.size()) throw new MalformedBytes("other sections than were asked for");
+    return report;
   }
 
   /** @throws MalformedBytes if the payload is no query */

@@ -19,7 +19,7 @@ import java.util.List;
  * section: digest u64 | count varint | counter i64* | count varint | (start sized | end sized)*
  * </pre>
  */
-public final class CounterReport {
+public final class CounterReport implements StoreSurvey.Answer {
   private static final int VERSION = 1;
 
   /** The regions that begin in one section of the query. */
@@ -47,6 +47,9 @@ public final class CounterReport {
   }
 
   public List<Section> sections() { return sections; }
+
+  @Override
+  public long digest(int section) { return sections.get(section).digest; }
 
   /** @param other an answer to the same query */
   void add(CounterReport other) {

@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.fanout.StoreSurvey;
 import io.vertikv.txn.region.RangeDigest;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.List;
  * version u8 = 1 | dropped u8 | range since ts u64 | count varint | digest u64* | count varint | (start sized | end sized)* | {@link FeedPage}
  * </pre>
  */
-final class FeedAnswer {
+final class FeedAnswer implements StoreSurvey.Answer {
   /** Of the skipped ranges. Further ones are left out of the digest, so their section is asked for again. */
   static final int SKIPPED_BYTES_MAX = 64 << 10;
   private static final int RANGE_OVERHEAD_BYTES = 8;
@@ -42,6 +43,9 @@ final class FeedAnswer {
   static FeedAnswer empty(FeedQuery query) {
     return new FeedAnswer(query.sections().size(), new FeedPage(query.wanted().untilTs(), query.wanted().limits()));
   }
+
+  @Override
+  public long digest(int section) { return digests[section]; }
 
   /** For a region that is counted in the section's digest. */
   void skip(int section, KeyRange region) {

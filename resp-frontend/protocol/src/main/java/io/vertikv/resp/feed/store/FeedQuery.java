@@ -8,6 +8,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.txn.fanout.StoreSurvey;
 import java.util.Arrays;
 import java.util.List;
 
@@ -21,7 +22,7 @@ import java.util.List;
  *
  * @param sections in order and without overlaps
  */
-record FeedQuery(StoreFeeds.Wanted wanted, List<KeyRange> sections) {
+record FeedQuery(StoreFeeds.Wanted wanted, List<KeyRange> sections) implements StoreSurvey.Query<FeedAnswer> {
   static final int SECTIONS_MAX = 256;
   private static final int VERSION = 1;
 
@@ -37,7 +38,11 @@ record FeedQuery(StoreFeeds.Wanted wanted, List<KeyRange> sections) {
     return ranges.get(low).contains(key) ? low : -1;
   }
 
-  byte[] encode() {
+  @Override
+  public FeedAnswer decodeAnswer(byte[] payload) { return FeedAnswer.decode(payload, sections.size()); }
+
+  @Override
+  public byte[] encode() {
     ByteWriter out = new ByteWriter().u8(RequestKind.FEED.code()).u8(VERSION).u64(wanted.afterTs())
         .u64(wanted.untilTs());
     wanted.limits().writeTo(wanted.share().writeTo(out));
