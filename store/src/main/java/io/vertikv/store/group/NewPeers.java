@@ -9,8 +9,8 @@ import io.vertikv.store.group.member.CreatePeerAnswer;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
-import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.Collection;
 import java.util.HashSet;
@@ -57,12 +57,14 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
   private static final int ASKED_MAX = 256;
 
   private final Environment place;
+  private final StoreRequests requests;
   private final Regions regions;
   private final PeerFactory peerFactory;
   private final Set<Asked> asked = new HashSet<>();
 
   public NewPeers(Environment place, Regions regions, PeerFactory peerFactory) {
     this.place = place;
+    requests = StoreRequests.within(ANSWER_NANOS, place.loop, place.transport);
     this.regions = regions;
     this.peerFactory = peerFactory;
   }
@@ -105,18 +107,13 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
     if (asked.size() >= ASKED_MAX || !asked.add(question)) return;
     CreatePeer request = new CreatePeer(group.id(), peer, new RegionRecord(region.range(), region.epoch()));
     long store = group.addresses().storeOf(peer);
-    long deadlineNanos = place.loop.nanoTime() + ANSWER_NANOS;
-    place.transport.request(store, request.encode(), deadlineNanos, new ReplyCallbacks(payload -> {
+    requests.queue(store, request.encode(), CreatePeerAnswer::decode).start(answer -> {
       asked.remove(question);
-      try {
-        told(group, peer, CreatePeerAnswer.decode(payload));
-      } catch (MalformedBytes unknown) {
-        LOG.warn("store {} sent a reply that this version cannot decode: {}", store, unknown.getMessage());
-      }
+      told(group, peer, answer);
     }, failure -> {
       asked.remove(question);
       LOG.debug("store {} was not asked for peer {} of group {}: {}", store, peer, group.id(), failure);
-    }));
+    });
   }
 
   private static void told(RaftGroup group, long peer, CreatePeerAnswer answer) {

@@ -4,9 +4,9 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.Collection;
 import java.util.HashMap;
@@ -64,6 +64,7 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
 
   private final Loop loop;
   private final Transport transport;
+  private final StoreRequests requests;
   private final LoopGroups groups;
   private final Retirement retirement;
   private final Map<Addressee, Long> toldNanos = new HashMap<>();
@@ -72,6 +73,7 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
   public RemovalNotices(Loop loop, Transport transport, LoopGroups groups, Retirement retirement) {
     this.loop = loop;
     this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.groups = groups;
     this.retirement = retirement;
   }
@@ -110,14 +112,14 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
     toldNanos.put(whom, nowNanos);
     byte[] payload = new ByteWriter(18).u8(RequestKind.DEPARTURE.code()).u8(whom.what.code).u64(whom.group)
         .u64(whom.peer).toByteArray();
-    transport.request(whom.store, payload, nowNanos + ANSWER_NANOS, new ReplyCallbacks(_ -> {
+    requests.queue(whom.store, payload, StoreRequests.AS_BYTES).start(_ -> {
       // A stale sender may have fallen silent and come back: only what is final is not said again.
       if (whom.what != What.YOURS_LEFT) return;
       if (confirmed.size() < REMEMBERED_MAX) confirmed.add(whom);
       RaftGroup group = groups.group(whom.group);
       if (group != null) group.peers().departureKnown(whom.peer);
     }, failure -> LOG.debug("store {} was not notified that peer {} has left group {}: {}", whom.store, whom.peer,
-        whom.group, failure)));
+        whom.group, failure));
   }
 
   @Override

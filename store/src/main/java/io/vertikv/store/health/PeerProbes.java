@@ -1,9 +1,8 @@
 package io.vertikv.store.health;
 
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,7 +51,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
       Supplier<ProbedStatus.Pace> pace, IntSupplier leaders, BooleanSupplier shortAnswers) {}
 
   private final Loop loop;
-  private final Transport transport;
+  private final StoreRequests requests;
   private final Sources sources;
   private final SortedMap<Long, Answer> answers = new ConcurrentSkipListMap<>();
   /** By store: the last answer, also if the link has broken since. */
@@ -64,7 +63,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
 
   public PeerProbes(Loop loop, Transport transport, Sources sources) {
     this.loop = loop;
-    this.transport = transport;
+    requests = StoreRequests.within(TIMEOUT_NANOS, loop, transport);
     this.sources = sources;
   }
 
@@ -118,10 +117,9 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     long sentInRound = round;
     Answer last = answers.get(store);
     RoundTrips known = last != null && sources.shortAnswers().getAsBoolean() ? last.status().roundTrips() : null;
-    transport.request(store, ProbeWire.request(known), nowNanos + TIMEOUT_NANOS,
-        new ReplyCallbacks(payload -> answered(store, nowNanos, sentInRound, known, payload),
-            failure -> LOG.debug("store {} has not answered a probe: {}", store, failure)));
-    transport.flush();
+    requests.ask(store, ProbeWire.request(known), payload -> ProbeWire.decode(payload, known)).start(
+        status -> answered(store, nowNanos, sentInRound, status),
+        failure -> LOG.debug("store {} has not answered a probe: {}", store, failure));
   }
 
   @Override
@@ -135,16 +133,9 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     roundTrips = null;
   }
 
-  private void answered(long store, long sentNanos, long sentInRound, RoundTrips known, byte[] payload) {
+  private void answered(long store, long sentNanos, long sentInRound, ProbedStatus status) {
     Answer last = answers.get(store);
     if (last != null && last.sentNanos() - sentNanos > 0) return;
-    ProbedStatus status;
-    try {
-      status = ProbeWire.decode(payload, known);
-    } catch (MalformedBytes malformed) {
-      LOG.warn("the status of store {} cannot be decoded: {}", store, malformed.getMessage());
-      return;
-    }
     long nowNanos = loop.nanoTime();
     Answer answer = new Answer(status, sentNanos, nowNanos, smoothed(last, nowNanos - sentNanos), sentInRound);
     answers.put(store, answer);

@@ -5,8 +5,8 @@ import io.vertikv.store.health.GenerationWire.Announcement;
 import io.vertikv.store.health.Generations.Seen;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
-import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -64,7 +64,7 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
       StoreConditions conditions, Consumer<RuntimeException> fatal) {}
 
   private final Loop loop;
-  private final Transport transport;
+  private final StoreRequests requests;
   private final Executor workers;
   private final Disk disk;
   private final Store store;
@@ -86,7 +86,7 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   /** Blocks. */
   public RollbackCheck(Loop loop, Transport transport, Executor workers, Disk disk, Store store) {
     this.loop = loop;
-    this.transport = transport;
+    requests = StoreRequests.within(TIMEOUT_NANOS, loop, transport);
     this.workers = workers;
     this.disk = disk;
     this.store = store;
@@ -170,14 +170,8 @@ public final class RollbackCheck implements RequestDispatcher.RequestHandler {
   /** Tells the store this folder's generation, and compares its answer. */
   public void announce(long other) {
     byte[] request = GenerationWire.encode(new Announcement(store.incarnation(), atStart, saved.own()));
-    transport.request(other, request, loop.nanoTime() + TIMEOUT_NANOS, new ReplyCallbacks(payload -> {
-      try {
-        compare(other, GenerationWire.seen(payload));
-      } catch (MalformedBytes malformed) {
-        LOG.warn("the answer of store {} cannot be decoded: {}", other, malformed.getMessage());
-      }
-    }, failure -> LOG.debug("store {} has not confirmed the generation: {}", other, failure)));
-    transport.flush();
+    requests.ask(other, request, GenerationWire::seen).start(known -> compare(other, known),
+        failure -> LOG.debug("store {} has not confirmed the generation: {}", other, failure));
   }
 
   private void compare(long other, Seen known) {

@@ -3,10 +3,10 @@ package io.vertikv.store.snapshot;
 import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.Crc;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.loop.Loop.Cancellable;
-import io.vertikv.store.rpc.ReplyCallbacks;
+import io.vertikv.store.rpc.NoAnswer;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.snapshot.SnapshotManifest.DataFile;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -86,7 +86,7 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
     if (!offered) return;
     byte[] abandon = SnapshotWire.encode(new SnapshotRequest.Abandon(transfer));
     // The receiver forgets an abandoned transfer in time, told or not.
-    owner.place.transport().request(task.toStore(), abandon, deadlineNanos(), new ReplyCallbacks(_ -> {}, _ -> {}));
+    requests().queue(task.toStore(), abandon, StoreRequests.AS_BYTES).start(_ -> {}, _ -> {});
   }
 
   private void opened(RegionPoint found) {
@@ -125,22 +125,17 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
   }
 
   private void ask(SnapshotRequest request) {
-    owner.place.transport().request(task.toStore(), SnapshotWire.encode(request), deadlineNanos(),
-        new ReplyCallbacks(payload -> {
-          if (outcome == null) answer(payload, request);
-        }, failure -> {
-          if (outcome == null) again("store " + task.toStore() + ": " + failure);
-        }));
+    requests().queue(task.toStore(), SnapshotWire.encode(request), SnapshotWire::answer).start(answer -> {
+      if (outcome == null) answer(answer, request);
+    }, failure -> {
+      if (outcome != null) return;
+      if (failure instanceof NoAnswer.Undecodable(String reason))
+        failed("answer of store " + task.toStore() + ": " + reason);
+      else again("store " + task.toStore() + ": " + failure);
+    });
   }
 
-  private void answer(byte[] payload, SnapshotRequest request) {
-    SnapshotAnswer answer;
-    try {
-      answer = SnapshotWire.answer(payload);
-    } catch (MalformedBytes e) {
-      failed("answer of store " + task.toStore() + ": " + e.getMessage());
-      return;
-    }
+  private void answer(SnapshotAnswer answer, SnapshotRequest request) {
     switch (answer) {
       case SnapshotAnswer.Expect expect -> expected(expect, request);
       case SnapshotAnswer.Complete() -> end(new SendOutcome.Sent(manifest.id()));
@@ -248,5 +243,8 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
 
   private long now() { return owner.place.loop().nanoTime(); }
 
-  private long deadlineNanos() { return now() + TimeUnit.MILLISECONDS.toNanos(owner.config.requestMillis()); }
+  private StoreRequests requests() {
+    return StoreRequests.within(TimeUnit.MILLISECONDS.toNanos(owner.config.requestMillis()), owner.place.loop(),
+        owner.place.transport());
+  }
 }

@@ -2,7 +2,7 @@ package io.vertikv.store.rpc.relay;
 
 import io.vertikv.store.health.PeerProbes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.HashMap;
 import java.util.List;
@@ -54,11 +54,15 @@ public final class RelayRoutes {
   }
 
   private final Environment environment;
+  private final StoreRequests pings;
   private final SortedMap<Long, Route> routes = new ConcurrentSkipListMap<>();
   /** By target: how many candidates its searches have asked since its link was last open. */
   private final Map<Long, Long> asked = new HashMap<>();
 
-  public RelayRoutes(Environment environment) { this.environment = environment; }
+  public RelayRoutes(Environment environment) {
+    this.environment = environment;
+    pings = StoreRequests.within(PING_MILLIS * NANOS_PER_MILLI, environment.loop(), environment.transport());
+  }
 
   /** The relay to a store, also for a while after the direct link has returned; 0: none. Any thread. */
   public long relayTo(long store) {
@@ -115,13 +119,10 @@ public final class RelayRoutes {
     List<Long> candidates = candidates(store);
     long present = relayTo(store);
     if (candidates.isEmpty() || candidates.contains(present)) return;
-    long deadlineNanos = environment.loop().nanoTime() + PING_MILLIS * NANOS_PER_MILLI;
     // After a failure, the next round searches again.
-    for (long relay : nextToAsk(store, candidates)) {
-      environment.transport().request(relay, RelayWire.forward(store, PING_MILLIS, RelayWire.PING), deadlineNanos,
-          new ReplyCallbacks(answer -> pinged(store, present, relay, answer), _ -> {}));
-    }
-    environment.transport().flush();
+    pings.askAll(nextToAsk(store, candidates), RelayWire.forward(store, PING_MILLIS, RelayWire.PING),
+        StoreRequests.AS_BYTES,
+        (relay, answer) -> pinged(store, present, relay, answer), (_, _) -> {});
   }
 
   /** The searches for one target go through its candidates in turn. Each target begins at another place, which spreads the relays' load. */
