@@ -1,9 +1,9 @@
 package io.vertikv.placement.host;
 
 import io.vertikv.placement.operator.Order;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
+import io.vertikv.store.rpc.NoAnswer;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -121,18 +121,12 @@ public final class PlacementClient {
   }
 
   private void send(long store, PlacementRequest request, long deadlineNanos, Consumer<PlacementAnswer> heard,
-      Consumer<Transport.RequestFailure> failed) {
-    transport.request(store, PlacementWire.encode(request), deadlineNanos,
-        new ReplyCallbacks(payload -> heard.accept(decoded(payload)), failed));
-    transport.flush();
-  }
-
-  private static PlacementAnswer decoded(byte[] payload) {
-    try {
-      return PlacementWire.answer(payload);
-    } catch (MalformedBytes e) {
-      return new PlacementAnswer.Refused(e.getMessage());
-    }
+      Consumer<NoAnswer> failed) {
+    StoreRequests.until(deadlineNanos, transport).ask(store, PlacementWire.encode(request), PlacementWire::answer)
+        .start(heard, failure -> {
+          if (failure instanceof NoAnswer.Undecodable(String reason)) heard.accept(new PlacementAnswer.Refused(reason));
+          else failed.accept(failure);
+        });
   }
 
   /** To the stores that lead the regions; what is lost on the way is ordered again. */

@@ -1,8 +1,8 @@
 package io.vertikv.placement.ids;
 
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
+import io.vertikv.store.rpc.NoAnswer;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -88,8 +88,7 @@ public final class IdClient {
     private void ask(long store, boolean redirected) {
       if (finished) return;
       long deadline = Math.min(deadlineNanos, loop.nanoTime() + PATIENCE_MILLIS * NANOS_PER_MILLI);
-      transport.request(store, IdWire.request(key), deadline, new ReplyCallbacks(payload -> {
-        IdOutcome outcome = decoded(payload);
+      StoreRequests.until(deadline, transport).ask(store, IdWire.request(key), IdWire::outcome).start(outcome -> {
         if (outcome instanceof IdOutcome.Allocated) lastGiver = store;
         if (outcome instanceof IdOutcome.NotLeader(long next) && next != 0 && next != store && !redirected) {
           ask(next, true);
@@ -97,18 +96,10 @@ public final class IdClient {
           accept(outcome);
         }
       }, failure -> accept(switch (failure) {
-        case NOT_SENT -> new IdOutcome.Unavailable("the leader is unreachable");
-        case LOST, DEADLINE -> new IdOutcome.Unknown();
-      })));
-      transport.flush();
-    }
-
-    private static IdOutcome decoded(byte[] payload) {
-      try {
-        return IdWire.outcome(payload);
-      } catch (MalformedBytes e) {
-        return new IdOutcome.Refused(e.getMessage());
-      }
+        case Transport.RequestFailure.NOT_SENT -> new IdOutcome.Unavailable("the leader is unreachable");
+        case Transport.RequestFailure.LOST, Transport.RequestFailure.DEADLINE -> new IdOutcome.Unknown();
+        case NoAnswer.Undecodable(String reason) -> new IdOutcome.Refused(reason);
+      }));
     }
 
     @Override

@@ -4,9 +4,8 @@ import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterLog;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.StoreLife;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
@@ -46,8 +45,7 @@ public final class ClusterUpgrade {
    */
   public record Members(long self, LongFunction<Optional<NodeVersion>> told, Supplier<Collection<Long>> placing) {}
 
-  private final Loop loop;
-  private final Transport transport;
+  private final StoreRequests requests;
   private final ClusterLog log;
   private final StoreVersion own;
   private final Members members;
@@ -56,8 +54,7 @@ public final class ClusterUpgrade {
   private boolean proposing;
 
   public ClusterUpgrade(Loop loop, Transport transport, ClusterLog log, StoreVersion own, Members members) {
-    this.loop = loop;
-    this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.log = log;
     this.own = own;
     this.members = members;
@@ -117,17 +114,8 @@ public final class ClusterUpgrade {
       return;
     }
     // After a failure, the store is asked again.
-    transport.request(store, wanted.request(), loop.nanoTime() + ANSWER_NANOS,
-        new ReplyCallbacks(payload -> heard(store, payload), failure -> LOG.debug("store {}: {}", store, failure)));
-    transport.flush();
-  }
-
-  private void heard(long store, byte[] payload) {
-    try {
-      reached.put(store, VersionPoint.ofAnswer(payload));
-    } catch (MalformedBytes malformed) {
-      LOG.warn("store {} sent a version report that cannot be decoded: {}", store, malformed.getMessage());
-    }
+    requests.ask(store, wanted.request(), VersionPoint::ofAnswer).start(point -> reached.put(store, point),
+        failure -> LOG.debug("store {}: {}", store, failure));
   }
 
   /** One entry for each store and program. */

@@ -2,8 +2,8 @@ package io.vertikv.placement.version;
 
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -34,6 +34,7 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   private final Executor workers;
   private final Loop loop;
   private final Transport transport;
+  private final StoreRequests requests;
   private volatile int ready;
   private boolean writing;
 
@@ -45,6 +46,7 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
     this.workers = workers;
     this.loop = loop;
     this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
   }
 
   ClusterVersion cluster() { return cluster; }
@@ -62,17 +64,9 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   public void connected(long store) {
     if (cluster.known() < Feature.FLOOR) reach(new VersionPoint(ClusterVersion.ABOVE_FLOOR, Feature.OLDEST), _ -> {});
     if (cluster.known() != Feature.FLOOR) return;
-    transport.request(store, START.request(), loop.nanoTime() + ANSWER_NANOS,
-        new ReplyCallbacks(payload -> heard(store, payload), failure -> LOG.debug("store {}: {}", store, failure)));
-    transport.flush();
-  }
-
-  private void heard(long store, byte[] payload) {
-    try {
-      if (VersionPoint.ofAnswer(payload).ready() < Feature.FLOOR) cluster.notePeerBelowFloor();
-    } catch (MalformedBytes malformed) {
-      LOG.warn("store {} sent a version report that cannot be decoded: {}", store, malformed.getMessage());
-    }
+    requests.ask(store, START.request(), VersionPoint::ofAnswer).start(point -> {
+      if (point.ready() < Feature.FLOOR) cluster.notePeerBelowFloor();
+    }, failure -> LOG.debug("store {}: {}", store, failure));
   }
 
   @Override
