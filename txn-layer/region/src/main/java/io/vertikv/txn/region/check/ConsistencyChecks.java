@@ -8,7 +8,9 @@ import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.rpc.NoAnswer;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -193,22 +195,10 @@ public final class ConsistencyChecks implements RequestDispatcher.RequestHandler
       place.home.execute(() -> answer(request, then));
       return;
     }
-    place.transport.request(store, request.encode(), place.home.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) { then.accept(decode(payload)); }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) { then.accept(CheckAnswer.failed("does not answer")); }
-    });
-    place.transport.flush();
-  }
-
-  private static CheckAnswer decode(byte[] payload) {
-    try {
-      return CheckAnswer.decode(payload);
-    } catch (MalformedBytes malformed) {
-      return CheckAnswer.failed("sent " + malformed.getMessage());
-    }
+    StoreRequests.within(ANSWER_NANOS, place.home, place.transport).ask(store, request.encode(), CheckAnswer::decode)
+        .start(then,
+            failure -> then.accept(CheckAnswer.failed(
+                failure instanceof NoAnswer.Undecodable(String reason) ? "sent " + reason : "does not answer")));
   }
 
   @Override

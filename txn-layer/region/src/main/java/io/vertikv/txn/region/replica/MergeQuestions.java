@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.merge.MergeAnswer;
 import io.vertikv.txn.region.merge.MergeEntry;
@@ -95,27 +96,11 @@ public final class MergeQuestions implements RequestDispatcher.RequestHandler {
       answer(question, said -> loop.execute(() -> answer.accept(said)));
       return;
     }
-    Transport transport = place.transports.apply(loop);
-    transport.request(store, question.encode(), loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) { answer.accept(read(store, payload)); }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        LOG.debug("store {} has not answered about the merge of region {}: {}", store, question.right(), failure);
-        answer.accept(UNKNOWN);
-      }
+    StoreRequests requests = StoreRequests.within(ANSWER_NANOS, loop, place.transports.apply(loop));
+    requests.ask(store, question.encode(), MergeAnswer::decode).start(answer, failure -> {
+      LOG.debug("store {} has not answered about the merge of region {}: {}", store, question.right(), failure);
+      answer.accept(UNKNOWN);
     });
-    transport.flush();
-  }
-
-  private static MergeAnswer read(long store, byte[] payload) {
-    try {
-      return MergeAnswer.decode(payload);
-    } catch (MalformedBytes unknown) {
-      LOG.warn("store {} sent a reply about a merge that cannot be decoded: {}", store, unknown.getMessage());
-      return UNKNOWN;
-    }
   }
 
   @Override

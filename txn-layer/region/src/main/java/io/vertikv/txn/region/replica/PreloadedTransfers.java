@@ -2,7 +2,7 @@ package io.vertikv.txn.region.replica;
 
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.store.group.RaftGroup;
-import io.vertikv.store.rpc.ReplyCallbacks;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -40,12 +40,12 @@ public final class PreloadedTransfers {
       if (group.term() == term && !transfer.to(peer))
         LOG.debug("region {}: the transfer to peer {} is refused after its preload", leader.id(), peer);
     });
-    transport.request(group.addresses().storeOf(peer), PreloadServer.request(leader.id()), deadlineNanos,
-        new ReplyCallbacks(_ -> proceed.run(), failure -> {
+    StoreRequests.until(deadlineNanos, transport)
+        .ask(group.addresses().storeOf(peer), PreloadServer.request(leader.id()), StoreRequests.AS_BYTES)
+        .start(_ -> proceed.run(), failure -> {
           LOG.debug("region {}: peer {} has not confirmed its preload: {}", leader.id(), peer, failure);
           if (failure == Transport.RequestFailure.DEADLINE) proceed.run();
-        }));
-    transport.flush();
+        });
     return true;
   }
 }
