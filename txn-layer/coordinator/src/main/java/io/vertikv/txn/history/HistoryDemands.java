@@ -4,7 +4,9 @@ import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.NoAnswer;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.mvcc.HistoryHold;
@@ -18,7 +20,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -90,6 +91,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
 
   private final Loop loop;
   private final Transport transport;
+  private final StoreRequests requests;
   private final Host host;
   private final ReadTimestamps reads;
   private final HistoryHolds holds;
@@ -123,6 +125,7 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   public HistoryDemands(Loop loop, Transport transport, Host host, ReadTimestamps reads, HistoryHolds holds) {
     this.loop = loop;
     this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.host = host;
     this.reads = reads;
     this.holds = holds;
@@ -320,46 +323,43 @@ public final class HistoryDemands implements ReadTimestamps.Rounds, RequestDispa
   }
 
   private void send(long store, byte[] request, Consumer<DemandMessage> answered, Runnable done) {
-    transport.request(store, request, loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] answer) {
-        silent.remove(store);
-        hear(store, answer).ifPresent(answered);
-        done.run();
-      }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        if (failure == Transport.RequestFailure.DEADLINE) silent.add(store);
-        missed.add(store);
-        done.run();
-      }
+    requests.queue(store, request, DemandMessage::decode).start(message -> {
+      silent.remove(store);
+      hear(store, message);
+      answered.accept(message);
+      done.run();
+    }, failure -> {
+      if (failure instanceof NoAnswer.Undecodable) silent.remove(store);
+      else missed.add(store);
+      if (failure == Transport.RequestFailure.DEADLINE) silent.add(store);
+      done.run();
     });
   }
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     start();
-    hear(fromStore, payload).ifPresent(request -> whenKept(request.awaited(), () -> {
+    DemandMessage request;
+    try {
+      request = DemandMessage.decode(payload);
+    } catch (MalformedBytes malformed) {
+      LOG.warn("the demand for history of store {} cannot be read: {}", fromStore, malformed.getMessage());
+      return;
+    }
+    hear(fromStore, request);
+    whenKept(request.awaited(), () -> {
       refresh();
       answer.accept(message(List.of(fromStore), false, ledWithin(request.location().ranges())));
       transport.flush();
-    }));
+    });
   }
 
-  private Optional<DemandMessage> hear(long store, byte[] bytes) {
-    try {
-      DemandMessage message = DemandMessage.decode(bytes);
-      heard.merge(store, new Heard(message, loop.nanoTime()),
-          (last, next) -> message.isAfter(last.message) ? next : last);
-      unheard.remove(store);
-      reads.abandonBefore(message.abandonedTs());
-      holds.put(wanted());
-      return Optional.of(message);
-    } catch (MalformedBytes malformed) {
-      LOG.warn("the demand for history of store {} cannot be read: {}", store, malformed.getMessage());
-      return Optional.empty();
-    }
+  private void hear(long store, DemandMessage message) {
+    heard.merge(store, new Heard(message, loop.nanoTime()),
+        (last, next) -> message.isAfter(last.message) ? next : last);
+    unheard.remove(store);
+    reads.abandonBefore(message.abandonedTs());
+    holds.put(wanted());
   }
 
   /** Any thread; as of the last second. */

@@ -2,8 +2,8 @@ package io.vertikv.txn.retention;
 
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.lease.DatedLeases;
 import io.vertikv.txn.lease.KnownLeases;
@@ -29,12 +29,14 @@ public final class LeasePushes implements RequestDispatcher.RequestHandler {
       Consumer<Runnable> afterTimestamps) {}
 
   private final Environment environment;
+  private final StoreRequests requests;
   private final KnownLeases known;
   /** Stores that have let a request time out. Commands do not wait for them until they answer again. */
   private final Set<Long> silent = new HashSet<>();
 
   public LeasePushes(Environment environment, KnownLeases known) {
     this.environment = environment;
+    requests = StoreRequests.within(ANSWER_NANOS, environment.loop, environment.transport);
     this.known = known;
   }
 
@@ -49,20 +51,14 @@ public final class LeasePushes implements RequestDispatcher.RequestHandler {
     silent.retainAll(stores);
     List<Long> awaited = stores.stream().filter(store -> !silent.contains(store)).toList();
     Round round = new Round(awaited.size() + 1, silent.isEmpty(), done);
-    byte[] request = LeaseWire.encode(push);
-    for (long store : stores) send(store, request, silent.contains(store) ? _ -> {} : round::ended);
-    environment.transport.flush();
-    take(push, () -> round.ended(true));
-  }
-
-  private void send(long store, byte[] request, Consumer<Boolean> ended) {
-    environment.transport.request(store, request, environment.loop.nanoTime() + ANSWER_NANOS, new ReplyCallbacks(_ -> {
+    requests.askAll(stores, LeaseWire.encode(push), StoreRequests.AS_BYTES, (store, _) -> {
       silent.remove(store);
-      ended.accept(true);
-    }, failure -> {
+      if (awaited.contains(store)) round.ended(true);
+    }, (store, failure) -> {
       if (failure == Transport.RequestFailure.DEADLINE) silent.add(store);
-      ended.accept(false);
-    }));
+      if (awaited.contains(store)) round.ended(false);
+    });
+    take(push, () -> round.ended(true));
   }
 
   @Override

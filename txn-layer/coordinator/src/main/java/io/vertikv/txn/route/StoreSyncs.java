@@ -6,11 +6,10 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks stores to bring to their disks what their logs have acknowledged: without {@code sync = always} it may not be there yet. For one loop.
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class StoreSyncs {
-  private static final Logger LOG = LoggerFactory.getLogger(StoreSyncs.class);
   private static final int VERSION = 1;
   /** Of a disk that takes longer others may say more. */
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -33,14 +31,14 @@ public final class StoreSyncs {
   }
 
   private final Loop loop;
-  private final Transport transport;
+  private final StoreRequests requests;
   private final long self;
   private final Disk disk;
 
   /** @param transport of the same loop */
   public StoreSyncs(Loop loop, Transport transport, long self, Disk disk) {
     this.loop = loop;
-    this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.self = self;
     this.disk = disk;
   }
@@ -60,27 +58,15 @@ public final class StoreSyncs {
       return;
     }
     byte[] question = new ByteWriter().u8(RequestKind.SYNCED.code()).u8(VERSION).toByteArray();
-    transport.request(store, question, loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] answer) { told.accept(read(store, answer)); }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) { told.accept(false); }
-    });
-    transport.flush();
+    requests.ask(store, question, StoreSyncs::decode).start(told, _ -> told.accept(false));
   }
 
-  private static boolean read(long store, byte[] answer) {
-    try {
-      ByteReader in = new ByteReader(answer);
-      int version = in.u8();
-      if (version != VERSION) throw new MalformedBytes("an answer of version " + version);
-      boolean synced = in.u8() == 1;
-      in.expectEnd();
-      return synced;
-    } catch (MalformedBytes malformed) {
-      LOG.warn("store {} does not report whether it has synced: {}", store, malformed.getMessage());
-      return false;
-    }
+  private static boolean decode(byte[] answer) {
+    ByteReader in = new ByteReader(answer);
+    int version = in.u8();
+    if (version != VERSION) throw new MalformedBytes("an answer of version " + version);
+    boolean synced = in.u8() == 1;
+    in.expectEnd();
+    return synced;
   }
 }

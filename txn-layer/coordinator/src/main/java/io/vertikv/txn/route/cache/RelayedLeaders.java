@@ -2,10 +2,10 @@ package io.vertikv.txn.route.cache;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RouteCodec;
@@ -17,8 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks the stores that are reached only through a relay which regions they lead. The local replicas cannot know that, because
@@ -32,11 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RelayedLeaders implements RequestDispatcher.RequestHandler {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RelayedLeaders.class);
   private static final long ANSWER_NANOS = 3_000_000_000L;
 
-  private final Loop loop;
-  private final Transport transport;
+  private final StoreRequests requests;
   private final Supplier<List<RegionRoute>> ledHere;
   private final Consumer<RouteMap> listener;
   /** The last answer of each relayed store. */
@@ -46,8 +42,7 @@ public final class RelayedLeaders implements RequestDispatcher.RequestHandler {
   /** @param listener gets all regions that are led behind a relay, after each answer */
   public RelayedLeaders(Loop loop, Transport transport, Supplier<List<RegionRoute>> ledHere,
       Consumer<RouteMap> listener) {
-    this.loop = loop;
-    this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.ledHere = ledHere;
     this.listener = listener;
   }
@@ -63,15 +58,10 @@ public final class RelayedLeaders implements RequestDispatcher.RequestHandler {
 
   private void ask(long store) {
     byte[] request = {(byte) RequestKind.LEADERS.code()};
-    transport.request(store, request, loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-
-      @Override
-      public void answered(byte[] answer) { heard(store, decode(store, answer)); }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) { heard(store, List.of()); }
-    });
-    transport.flush();
+    // The routes before an undecodable part of the answer are used too.
+    List<RegionRoute> routes = new ArrayList<>();
+    requests.ask(store, request, answer -> decodeInto(routes, answer)).start(all -> heard(store, all),
+        _ -> heard(store, routes));
   }
 
   private void heard(long store, List<RegionRoute> routes) {
@@ -90,13 +80,8 @@ public final class RelayedLeaders implements RequestDispatcher.RequestHandler {
     answer.accept(out.toByteArray());
   }
 
-  private static List<RegionRoute> decode(long store, byte[] answer) {
-    List<RegionRoute> routes = new ArrayList<>();
-    try {
-      for (ByteReader in = new ByteReader(answer); in.remaining() > 0;) routes.addAll(RouteCodec.decode(in));
-    } catch (MalformedBytes malformed) {
-      LOG.warn("the regions that store {} leads cannot be decoded: {}", store, malformed.getMessage());
-    }
+  private static List<RegionRoute> decodeInto(List<RegionRoute> routes, byte[] answer) {
+    for (ByteReader in = new ByteReader(answer); in.remaining() > 0;) routes.addAll(RouteCodec.decode(in));
     return routes;
   }
 }

@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RouteCodec;
@@ -29,8 +30,7 @@ public final class RouteLookup implements RouteSource {
   private static final Logger LOG = LoggerFactory.getLogger(RouteLookup.class);
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final Loop loop;
-  private final Transport transport;
+  private final StoreRequests requests;
   private final Supplier<List<Long>> stores;
   private int asked;
 
@@ -39,8 +39,7 @@ public final class RouteLookup implements RouteSource {
    * @param stores    all others that are known at the moment; any thread
    */
   public RouteLookup(Loop loop, Transport transport, Supplier<List<Long>> stores) {
-    this.loop = loop;
-    this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.stores = stores;
   }
 
@@ -73,26 +72,9 @@ public final class RouteLookup implements RouteSource {
     long store = others.get(Math.floorMod(asked++, others.size()));
     byte[] question = new ByteWriter().u8(RequestKind.ROUTES.code()).sized(range.start()).sized(range.end())
         .toByteArray();
-    transport.request(store, question, loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] answer) { done.accept(read(store, answer)); }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        LOG.debug("store {} does not report the locations of the regions: {}", store, failure);
-        done.accept(List.of());
-      }
+    requests.ask(store, question, answer -> RouteCodec.decode(new ByteReader(answer))).start(done, failure -> {
+      LOG.debug("store {} does not report the locations of the regions: {}", store, failure);
+      done.accept(List.of());
     });
-    transport.flush();
-  }
-
-  private static List<RegionRoute> read(long store, byte[] answer) {
-    try {
-      return RouteCodec.decode(new ByteReader(answer));
-    } catch (MalformedBytes malformed) {
-      LOG.warn("store {} sent a route reply of {} bytes that cannot be decoded: {}", store, answer.length,
-          malformed.getMessage());
-      return List.of();
-    }
   }
 }
