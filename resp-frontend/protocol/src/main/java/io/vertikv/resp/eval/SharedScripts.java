@@ -3,9 +3,8 @@ package io.vertikv.resp.eval;
 import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.store.rpc.Transport.ReplyTarget;
-import io.vertikv.store.rpc.Transport.RequestFailure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,6 +37,7 @@ public final class SharedScripts implements RequestDispatcher.RequestHandler {
   private final SlowScripts slow;
   private final Loop home;
   private final Transport transport;
+  private final StoreRequests requests;
   private final Map<Long, Other> others = new HashMap<>();
 
   /** @param transport of the home loop */
@@ -46,6 +46,7 @@ public final class SharedScripts implements RequestDispatcher.RequestHandler {
     this.slow = slow;
     this.home = home;
     this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, home, transport);
   }
 
   /**
@@ -141,22 +142,16 @@ public final class SharedScripts implements RequestDispatcher.RequestHandler {
 
   /** @param over always, behind {@code answered} */
   private void ask(long store, Other other, byte[] payload, Consumer<ScriptsWire.Answer> answered, Runnable over) {
-    transport.request(store, payload, home.nanoTime() + ANSWER_NANOS, new ReplyTarget() {
-      @Override
-      public void answered(byte[] bytes) {
-        ScriptsWire.Answer answer = ScriptsWire.answer(bytes);
-        texts.flushUntil(answer.flushedMillis());
-        answered.accept(answer);
-        over.run();
-      }
-
-      /** {@link #look} comes again. */
-      @Override
-      public void failed(RequestFailure failure) {
-        other.lost++;
-        other.current = false;
-        over.run();
-      }
+    requests.queue(store, payload, StoreRequests.AS_BYTES).start(bytes -> {
+      ScriptsWire.Answer answer = ScriptsWire.answer(bytes);
+      texts.flushUntil(answer.flushedMillis());
+      answered.accept(answer);
+      over.run();
+    }, _ -> {
+      // The next look makes a new offer.
+      other.lost++;
+      other.current = false;
+      over.run();
     });
   }
 

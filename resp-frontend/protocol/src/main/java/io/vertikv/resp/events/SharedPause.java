@@ -5,9 +5,9 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.HashMap;
 import java.util.List;
@@ -44,12 +44,14 @@ public final class SharedPause implements RequestDispatcher.RequestHandler {
 
   private final RemovalPause removals;
   private final Ports ports;
+  private final StoreRequests requests;
   /** The timer that ends each store's pause here, by that store's id. */
   private final Map<Long, Loop.Cancellable> pauses = new HashMap<>();
 
   public SharedPause(RemovalPause removals, Ports ports) {
     this.removals = removals;
     this.ports = ports;
+    requests = StoreRequests.within(ANSWER_NANOS, ports.home, ports.transport);
     removals.share(this);
   }
 
@@ -83,8 +85,7 @@ public final class SharedPause implements RequestDispatcher.RequestHandler {
 
   /** A failure needs no handling: the next tick repeats a pause, and a pause whose end is lost runs out. */
   private void tell(long store, long millis, Runnable over) {
-    ports.transport.request(store, request(millis), ports.home.nanoTime() + ANSWER_NANOS,
-        new ReplyCallbacks(_ -> over.run(), _ -> over.run()));
+    requests.queue(store, request(millis), StoreRequests.AS_BYTES).start(_ -> over.run(), _ -> over.run());
   }
 
   static byte[] request(long millis) {

@@ -7,9 +7,8 @@ import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.store.rpc.Transport.ReplyTarget;
-import io.vertikv.store.rpc.Transport.RequestFailure;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -61,6 +60,7 @@ public final class SharedSetting implements RequestDispatcher.RequestHandler {
   private final KeyspaceEvents events;
   private final Loop home;
   private final Transport transport;
+  private final StoreRequests requests;
   private final long self;
   private volatile Setting latest = Setting.NONE;
   /** What holds at each of the others, as far as it has answered. */
@@ -71,6 +71,7 @@ public final class SharedSetting implements RequestDispatcher.RequestHandler {
     this.events = events;
     this.home = home;
     this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, home, transport);
     this.self = self;
     events.share(this);
   }
@@ -109,21 +110,15 @@ public final class SharedSetting implements RequestDispatcher.RequestHandler {
     transport.flush();
   }
 
+  /** After a failure, {@link #look} tells the store again. */
   private void tell(long store, Runnable over) {
     byte[] payload = latest.writeTo(new ByteWriter().u8(RequestKind.KEYSPACE_EVENTS.code())).toByteArray();
-    transport.request(store, payload, home.nanoTime() + ANSWER_NANOS, new ReplyTarget() {
-      @Override
-      public void answered(byte[] answer) {
-        Setting there = Setting.readFrom(new ByteReader(answer));
-        hear(there);
-        others.replace(store, there);
-        over.run();
-      }
-
-      /** {@link #look} comes again. */
-      @Override
-      public void failed(RequestFailure failure) { over.run(); }
-    });
+    requests.queue(store, payload, StoreRequests.AS_BYTES).start(answer -> {
+      Setting there = Setting.readFrom(new ByteReader(answer));
+      hear(there);
+      others.replace(store, there);
+      over.run();
+    }, _ -> over.run());
   }
 
   private void hear(Setting other) {

@@ -2,7 +2,7 @@ package io.vertikv.resp.evict;
 
 import io.vertikv.store.loop.LogThrottle;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.StoreRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +20,7 @@ final class EvictionRounds {
   private final StoreEviction own;
   private final StoreEviction.Ports ports;
   private final Loop loop;
+  private final StoreRequests requests;
   private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
   private final Map<Long, RoundAnswer> answers = new TreeMap<>();
   /** Null: no rounds are running. */
@@ -31,6 +32,7 @@ final class EvictionRounds {
     this.own = own;
     this.ports = ports;
     loop = ports.home();
+    requests = StoreRequests.within(ANSWER_NANOS, loop, ports.transport());
   }
 
   /** Starts the rounds if it is this store's turn. */
@@ -51,26 +53,9 @@ final class EvictionRounds {
     answers.clear();
     awaited = 1 + others.size();
     byte[] payload = planner.request().encode();
-    for (long store : others) send(store, payload);
+    for (long store : others)
+      requests.ask(store, payload, RoundAnswer::decode).start(answer -> take(store, answer), _ -> take(store, null));
     own.answer(planner.request(), answer -> take(ports.store(), answer));
-  }
-
-  private void send(long store, byte[] payload) {
-    ports.transport().request(store, payload, loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] bytes) {
-        RoundAnswer answer = null;
-        try {
-          answer = RoundAnswer.decode(bytes);
-        } finally {
-          take(store, answer);
-        }
-      }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) { take(store, null); }
-    });
-    ports.transport().flush();
   }
 
   /** @param answer null: there is none */

@@ -6,9 +6,8 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.store.rpc.Transport.ReplyTarget;
-import io.vertikv.store.rpc.Transport.RequestFailure;
 import io.vertikv.txn.fence.WriteFence;
 import io.vertikv.txn.region.RegionGateway;
 import java.util.ArrayList;
@@ -49,6 +48,7 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
   private final RecordContent<T> content;
   private final Loop home;
   private final Transport transport;
+  private final StoreRequests requests;
   private final RecordTransactions<T> record;
   private final Copy copy;
   /** The number that each of the others has, as far as it has answered. */
@@ -72,6 +72,7 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
     this.content = content;
     this.home = home;
     this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, home, transport);
     this.record = new RecordTransactions<>(content, home, regions);
     this.copy = copy;
   }
@@ -215,22 +216,16 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
     heard.run();
   }
 
+  /** After a failure, {@link #look} tells the store again. */
   private void tell(long store, Runnable over) {
     ByteWriter out = new ByteWriter().u8(content.requestKind().code());
     if (isKnown()) out.raw(shareable());
-    transport.request(store, out.toByteArray(), home.nanoTime() + ANSWER_NANOS, new ReplyTarget() {
-      @Override
-      public void answered(byte[] answer) {
-        ByteReader in = new ByteReader(answer);
-        if (in.u8() != VERSION) throw new MalformedBytes("not an answer about a shared record of version " + VERSION);
-        others.replace(store, in.varint() - 1);
-        hear(in.rest(), over);
-      }
-
-      /** {@link #look} comes again. */
-      @Override
-      public void failed(RequestFailure failure) { over.run(); }
-    });
+    requests.queue(store, out.toByteArray(), StoreRequests.AS_BYTES).start(answer -> {
+      ByteReader in = new ByteReader(answer);
+      if (in.u8() != VERSION) throw new MalformedBytes("not an answer about a shared record of version " + VERSION);
+      others.replace(store, in.varint() - 1);
+      hear(in.rest(), over);
+    }, _ -> over.run());
   }
 
   /** What a node has configured stays with it. */

@@ -2,6 +2,7 @@ package io.vertikv.resp.signal;
 
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -47,6 +48,7 @@ public final class SqlProcesses implements RequestDispatcher.RequestHandler {
   private record Listed(int secret, Target target) {}
 
   private final Ports ports;
+  private final StoreRequests requests;
   private final ProcessIds ids;
   private final CancelRounds rounds;
   /** A session that moves names its own id. So an id may have several sessions, and a false claim displaces none. */
@@ -54,6 +56,7 @@ public final class SqlProcesses implements RequestDispatcher.RequestHandler {
 
   public SqlProcesses(Ports ports) {
     this.ports = ports;
+    requests = StoreRequests.within(ANSWER_NANOS, ports.home, ports.transport);
     ids = new ProcessIds(ports.clusterIds);
     rounds = new CancelRounds(ports.home, (keys, done) -> askAll(new SignalWire.Keys(keys), _ -> done.run()));
   }
@@ -94,15 +97,14 @@ public final class SqlProcesses implements RequestDispatcher.RequestHandler {
     else {
       // A user may claim an id here to shield a session elsewhere, so a success here does not spare the requests.
       Answers answers = new Answers(others.size(), here, done);
-      byte[] payload = SignalWire.encode(request);
-      for (long store : others) ports.transport.request(store, payload, ports.home.nanoTime() + ANSWER_NANOS, answers);
-      ports.transport.flush();
+      requests.askAll(others, SignalWire.encode(request), StoreRequests.AS_BYTES,
+          (_, answer) -> answers.add(SignalWire.outcome(answer)), (_, _) -> answers.add(UserSignal.Outcome.UNANSWERED));
       if (here == UserSignal.Outcome.DONE) done.accept(here);
     }
   }
 
   /** Combines the answers of the other stores. A success does not wait for the rest. */
-  private static final class Answers implements Transport.ReplyTarget {
+  private static final class Answers {
     private final Consumer<UserSignal.Outcome> done;
     private int missing;
     private UserSignal.Outcome outcome;
@@ -113,13 +115,7 @@ public final class SqlProcesses implements RequestDispatcher.RequestHandler {
       outcome = here;
     }
 
-    @Override
-    public void answered(byte[] payload) { add(SignalWire.outcome(payload)); }
-
-    @Override
-    public void failed(Transport.RequestFailure failure) { add(UserSignal.Outcome.UNANSWERED); }
-
-    private void add(UserSignal.Outcome answer) {
+    void add(UserSignal.Outcome answer) {
       if (outcome == UserSignal.Outcome.DONE) return;
       outcome = outcome.or(answer);
       if (--missing == 0 || outcome == UserSignal.Outcome.DONE) done.accept(outcome);

@@ -1,22 +1,19 @@
 package io.vertikv.resp.feed.store;
 
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.NoAnswer;
+import io.vertikv.store.rpc.StoreRequests;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Wakes the blocked consumers of one loop. They share one request that each store holds ({@link WatchServer}), and a request outlasts the
  * wait for which it was sent. So a commit costs a new request only at its own store.
  */
 final class CommitWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(CommitWatch.class);
   /** After a failed request. The regions of a dead store get other leaders, whose stores answer. */
   private static final long RETRY_MILLIS = 500;
   /** For the answer to arrive, once the store has held the request. */
@@ -24,6 +21,7 @@ final class CommitWatch {
 
   private final FeedSurvey.Environment environment;
   private final Loop loop;
+  private final StoreRequests requests;
   /** Each task, with the timestamp after which a commit concerns it. A session has at most one. */
   private final Map<Runnable, Long> waiting = new LinkedHashMap<>();
   /** By store: the request with the earliest timestamp that is under way. */
@@ -32,6 +30,8 @@ final class CommitWatch {
   CommitWatch(FeedSurvey.Environment environment) {
     this.environment = environment;
     loop = environment.loop();
+    requests = StoreRequests.within(TimeUnit.MILLISECONDS.toNanos(WatchServer.HOLD_MILLIS + ANSWER_MILLIS), loop,
+        environment.transport());
   }
 
   Loop.Cancellable await(long afterTs, Runnable woken) {
@@ -49,13 +49,13 @@ final class CommitWatch {
       environment.ownWatches().watch(afterTs, loop, request::ended);
       return;
     }
-    long deadlineNanos = loop.nanoTime()
-        + TimeUnit.MILLISECONDS.toNanos(WatchServer.HOLD_MILLIS + ANSWER_MILLIS);
-    environment.transport().request(store, WatchServer.request(afterTs), deadlineNanos, request);
-    environment.transport().flush();
+    requests.ask(store, WatchServer.request(afterTs), WatchServer::hasCommitted).start(request::ended, failure -> {
+      if (failure instanceof NoAnswer.Undecodable) request.ended(true);
+      else loop.schedule(RETRY_MILLIS, () -> request.ended(false));
+    });
   }
 
-  private final class Request implements Transport.ReplyTarget {
+  private final class Request {
     private final long store;
     private final long afterTs;
 
@@ -63,22 +63,6 @@ final class CommitWatch {
       this.store = store;
       this.afterTs = afterTs;
     }
-
-    @Override
-    public void answered(byte[] payload) {
-      boolean committed;
-      try {
-        committed = WatchServer.hasCommitted(payload);
-      } catch (MalformedBytes malformed) {
-        LOG.warn("store {} sent an answer to a watch for commits that cannot be decoded: {}", store,
-            malformed.getMessage());
-        committed = true;
-      }
-      ended(committed);
-    }
-
-    @Override
-    public void failed(Transport.RequestFailure failure) { loop.schedule(RETRY_MILLIS, () -> ended(false)); }
 
     void ended(boolean committed) {
       if (!held.remove(store, this)) return;
