@@ -8,10 +8,9 @@ import io.vertikv.search.store.StoreIndexes;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
-import io.vertikv.store.rpc.ReplyCallbacks;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
-import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.StoreRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -114,13 +113,9 @@ final class IndexNotices implements RequestDispatcher.RequestHandler {
 
   private void tell(List<Long> stores) {
     if (stores.isEmpty()) return;
-    Transport transport = node.transports().apply(node.home());
-    byte[] notice = new Notice(told, catalogs.revisions()).encode();
-    for (long store : stores)
-      transport.request(store, notice, node.home().nanoTime() + VALID_NANOS,
-          new ReplyCallbacks(_ -> {},
-              failure -> LOG.debug("store {} may lack a notice of indexes: {}", store, failure)));
-    transport.flush();
+    StoreRequests.within(VALID_NANOS, node.home(), node.transports().apply(node.home())).askAll(stores,
+        new Notice(told, catalogs.revisions()).encode(), StoreRequests.AS_BYTES, (_, _) -> {},
+        (store, failure) -> LOG.debug("store {} may lack a notice of indexes: {}", store, failure));
   }
 
   @Override

@@ -7,11 +7,9 @@ import io.vertikv.search.index.QueryBudget;
 import io.vertikv.search.read.IndexRead;
 import io.vertikv.search.store.RangeSet;
 import io.vertikv.store.bytes.KeyRange;
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Backoff;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.rpc.ReplyCallbacks;
-import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteMap;
 import java.util.ArrayList;
@@ -20,8 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks stores until their answers cover the wanted ranges. For one loop.
@@ -30,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * earlier one is dropped, and the stores are asked again for what is still missing.
  */
 final class SearchSurvey {
-  private static final Logger LOG = LoggerFactory.getLogger(SearchSurvey.class);
   /** If the ranges have at most so many regions, only their known leaders are asked at first. */
   private static final int ROUTED_REGIONS_MAX = 64;
   private static final long PAUSE_MILLIS_MIN = 5;
@@ -111,15 +106,9 @@ final class SearchSurvey {
     asked.addAll(stores);
     if (stores.remove(node.id()))
       ownStore.answer(request, asker, answer -> loop.execute(() -> take(node.id(), answer)));
-    if (!stores.isEmpty()) {
-      Transport transport = node.transports().apply(loop);
-      byte[] payload = request.encode();
-      long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis + GRACE_MILLIS);
-      for (long store : stores)
-        transport.request(store, payload, deadlineNanos,
-            new ReplyCallbacks(answer -> take(store, decode(store, answer)), _ -> take(store, null)));
-      transport.flush();
-    }
+    if (!stores.isEmpty())
+      StoreRequests.within(TimeUnit.MILLISECONDS.toNanos(millis + GRACE_MILLIS), loop, node.transports().apply(loop))
+          .askAll(stores, request.encode(), SearchAnswer::decode, this::take, (store, _) -> take(store, null));
     askAgainAfter(BUSY_PAUSE_MILLIS);
   }
 
@@ -130,15 +119,6 @@ final class SearchSurvey {
       else if (millisLeft() > -GRACE_MILLIS && !asked.isEmpty()) askAgainAfter(PAUSE_MILLIS_MAX);
       else fail(asked.isEmpty() ? NO_LEADER.text() : QueryBudget.TIMED_OUT.text());
     });
-  }
-
-  private static SearchAnswer decode(long store, byte[] payload) {
-    try {
-      return SearchAnswer.decode(payload);
-    } catch (MalformedBytes malformed) {
-      LOG.warn("store {} sent an answer to a query that cannot be decoded: {}", store, malformed.getMessage());
-      return null;
-    }
   }
 
   /** @param answer null: the store has not answered */
