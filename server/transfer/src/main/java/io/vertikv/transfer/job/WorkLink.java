@@ -1,5 +1,7 @@
 package io.vertikv.transfer.job;
 
+import io.vertikv.store.rpc.NoAnswer;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -35,16 +37,13 @@ final class WorkLink {
   }
 
   private void send(long store, WorkRequest request, Consumer<Reply> told) {
-    host.transport().request(store, request.encode(), host.loop().nanoTime() + DEADLINE_NANOS,
-        new Transport.ReplyTarget() {
-          @Override
-          public void answered(byte[] payload) { told.accept(new Answered(WorkAnswer.decode(payload))); }
+    StoreRequests requests = StoreRequests.within(DEADLINE_NANOS, host.loop(), host.transport());
+    requests.ask(store, request.encode(), StoreRequests.AS_BYTES).start(
+        answer -> told.accept(new Answered(WorkAnswer.decode(answer))),
+        failure -> told.accept(unanswered(store, failure)));
+  }
 
-          @Override
-          public void failed(Transport.RequestFailure failure) {
-            told.accept(new Unanswered(failure != Transport.RequestFailure.NOT_SENT, host.reaches().test(store)));
-          }
-        });
-    host.transport().flush();
+  private Unanswered unanswered(long store, NoAnswer failure) {
+    return new Unanswered(failure != Transport.RequestFailure.NOT_SENT, host.reaches().test(store));
   }
 }
