@@ -17,6 +17,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.StoreAddress;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.txn.region.replica.RegionHost;
 import io.vertx.core.Future;
@@ -78,6 +79,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
 
   private final Loop loop;
   private final Transport transport;
+  private final StoreRequests requests;
   private final Stores stores;
   private final PlacementClient placement;
   private final Supplier<List<Member>> groups;
@@ -91,6 +93,7 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
     this.placement = placement;
     this.loop = loop;
     this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.stores = stores;
     this.groups = groups;
     questions = new NodeQuestions(loop, transport, new NodeQuestions.Peers(stores.self,
@@ -240,16 +243,8 @@ public final class ClusterAdmin implements RequestDispatcher.RequestHandler {
   private void ask(long leader, Member member, Action action, long store, Consumer<JsonObject> then) {
     byte[] payload = NodeQuestions
         .request(JsonObject.of("action", action.name(), "store", store, "group", member.group().id()));
-    transport.request(leader, payload, loop.nanoTime() + ANSWER_NANOS, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] answer) { then.accept(json(answer)); }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        then.accept(answer("working", "the leader, store " + leader + ", did not answer: " + failure));
-      }
-    });
-    transport.flush();
+    requests.ask(leader, payload, ClusterAdmin::json).start(then,
+        failure -> then.accept(answer("working", "the leader, store " + leader + ", did not answer: " + failure)));
   }
 
   /** Another store asks for a step of a group that leads here, or did a moment ago. */

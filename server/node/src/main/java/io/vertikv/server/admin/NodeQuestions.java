@@ -3,6 +3,7 @@ package io.vertikv.server.admin;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -143,22 +144,16 @@ public final class NodeQuestions {
   private void send(long store, byte[] request, boolean awaited, long patienceMillis, Consumer<JsonObject> answered,
       Consumer<Absence> missed) {
     if (!awaited) missed.accept(Absence.SILENT);
-    long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
-    transport.request(store, request, deadlineNanos, new Transport.ReplyTarget() {
-      @Override
-      public void answered(byte[] payload) {
-        silent.remove(store);
-        if (!awaited) return;
-        if (parsed(Buffer.buffer(payload)).getValue("answer") instanceof JsonObject answer) answered.accept(answer);
-        else missed.accept(Absence.OLDER);
-      }
-
-      @Override
-      public void failed(Transport.RequestFailure failure) {
-        boolean late = failure == Transport.RequestFailure.DEADLINE;
-        if (late) silent.add(store);
-        if (awaited) missed.accept(late ? Absence.SILENT : Absence.NOT_CONNECTED);
-      }
+    StoreRequests requests = StoreRequests.within(TimeUnit.MILLISECONDS.toNanos(patienceMillis), loop, transport);
+    requests.queue(store, request, StoreRequests.AS_BYTES).start(payload -> {
+      silent.remove(store);
+      if (!awaited) return;
+      if (parsed(Buffer.buffer(payload)).getValue("answer") instanceof JsonObject answer) answered.accept(answer);
+      else missed.accept(Absence.OLDER);
+    }, failure -> {
+      boolean late = failure == Transport.RequestFailure.DEADLINE;
+      if (late) silent.add(store);
+      if (awaited) missed.accept(late ? Absence.SILENT : Absence.NOT_CONNECTED);
     });
   }
 

@@ -9,6 +9,7 @@ import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +46,7 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
 
   private final Loop loop;
   private final Transport transport;
+  private final StoreRequests requests;
   private final DiskRoom room;
   private final Supplier<List<Led>> regions;
   private final Set<Long> roomy = new HashSet<>();
@@ -55,6 +57,7 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
   FullDisk(Loop loop, Transport transport, DiskRoom room, Supplier<List<Led>> regions) {
     this.loop = loop;
     this.transport = transport;
+    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.room = room;
     this.regions = regions;
   }
@@ -75,7 +78,7 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
       tried = true;
       triedNanos = nowNanos;
     } else {
-      ask(led, nowNanos);
+      ask(led);
     }
   }
 
@@ -100,7 +103,7 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
     return 0;
   }
 
-  private void ask(List<Led> led, long nowNanos) {
+  private void ask(List<Led> led) {
     Set<Long> stores = new HashSet<>();
     for (Led region : led) {
       for (RaftStatus.PeerStatus peer : region.group().status().peers()) {
@@ -108,21 +111,10 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
       }
     }
     stores.remove(0L);
-    for (long store : stores) {
-      transport.request(store, new byte[]{(byte) RequestKind.ROOM.code()}, nowNanos + ANSWER_NANOS,
-          new Transport.ReplyTarget() {
-            @Override
-            public void answered(byte[] answer) {
-              if (answer.length == 1 && answer[0] == 1) roomy.add(store);
-            }
-
-            @Override
-            public void failed(Transport.RequestFailure failure) {
-              LOG.debug("store {} does not report its free space: {}", store, failure);
-            }
-          });
-    }
-    transport.flush();
+    requests.askAll(stores, new byte[]{(byte) RequestKind.ROOM.code()}, answer -> answer.length == 1 && answer[0] == 1,
+        (store, hasRoom) -> {
+          if (hasRoom) roomy.add(store);
+        }, (store, failure) -> LOG.debug("store {} does not report its free space: {}", store, failure));
   }
 
   @Override
