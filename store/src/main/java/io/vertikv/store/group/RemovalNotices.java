@@ -64,7 +64,6 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
 
   private final Loop loop;
   private final Transport transport;
-  private final StoreRequests requests;
   private final LoopGroups groups;
   private final Retirement retirement;
   private final Map<Addressee, Long> toldNanos = new HashMap<>();
@@ -73,7 +72,6 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
   public RemovalNotices(Loop loop, Transport transport, LoopGroups groups, Retirement retirement) {
     this.loop = loop;
     this.transport = transport;
-    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.groups = groups;
     this.retirement = retirement;
   }
@@ -112,6 +110,7 @@ public final class RemovalNotices implements RequestDispatcher.RequestHandler {
     toldNanos.put(whom, nowNanos);
     byte[] payload = new ByteWriter(18).u8(RequestKind.DEPARTURE.code()).u8(whom.what.code).u64(whom.group)
         .u64(whom.peer).toByteArray();
+    StoreRequests requests = StoreRequests.until(nowNanos + ANSWER_NANOS, transport);
     requests.queue(whom.store, payload, StoreRequests.AS_BYTES).start(_ -> {
       // A stale sender may have fallen silent and come back: only what is final is not said again.
       if (whom.what != What.YOURS_LEFT) return;

@@ -51,7 +51,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
       Supplier<ProbedStatus.Pace> pace, IntSupplier leaders, BooleanSupplier shortAnswers) {}
 
   private final Loop loop;
-  private final StoreRequests requests;
+  private final Transport transport;
   private final Sources sources;
   private final SortedMap<Long, Answer> answers = new ConcurrentSkipListMap<>();
   /** By store: the last answer, also if the link has broken since. */
@@ -63,7 +63,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
 
   public PeerProbes(Loop loop, Transport transport, Sources sources) {
     this.loop = loop;
-    requests = StoreRequests.within(TIMEOUT_NANOS, loop, transport);
+    this.transport = transport;
     this.sources = sources;
   }
 
@@ -117,6 +117,7 @@ public final class PeerProbes implements RequestDispatcher.RequestHandler {
     long sentInRound = round;
     Answer last = answers.get(store);
     RoundTrips known = last != null && sources.shortAnswers().getAsBoolean() ? last.status().roundTrips() : null;
+    StoreRequests requests = StoreRequests.until(nowNanos + TIMEOUT_NANOS, transport);
     requests.ask(store, ProbeWire.request(known), payload -> ProbeWire.decode(payload, known)).start(
         status -> answered(store, nowNanos, sentInRound, status),
         failure -> LOG.debug("store {} has not answered a probe: {}", store, failure));

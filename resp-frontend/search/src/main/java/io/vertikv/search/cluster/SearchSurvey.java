@@ -106,9 +106,11 @@ final class SearchSurvey {
     asked.addAll(stores);
     if (stores.remove(node.id()))
       ownStore.answer(request, asker, answer -> loop.execute(() -> take(node.id(), answer)));
-    if (!stores.isEmpty())
-      StoreRequests.within(TimeUnit.MILLISECONDS.toNanos(millis + GRACE_MILLIS), loop, node.transports().apply(loop))
-          .askAll(stores, request.encode(), SearchAnswer::decode, this::take, (store, _) -> take(store, null));
+    if (!stores.isEmpty()) {
+      long deadlineNanos = loop.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis + GRACE_MILLIS);
+      StoreRequests.until(deadlineNanos, node.transports().apply(loop)).askAll(stores, request.encode(),
+          SearchAnswer::decode, this::take, (store, _) -> take(store, null));
+    }
     askAgainAfter(BUSY_PAUSE_MILLIS);
   }
 

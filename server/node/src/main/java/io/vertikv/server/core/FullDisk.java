@@ -46,7 +46,6 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
 
   private final Loop loop;
   private final Transport transport;
-  private final StoreRequests requests;
   private final DiskRoom room;
   private final Supplier<List<Led>> regions;
   private final Set<Long> roomy = new HashSet<>();
@@ -57,7 +56,6 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
   FullDisk(Loop loop, Transport transport, DiskRoom room, Supplier<List<Led>> regions) {
     this.loop = loop;
     this.transport = transport;
-    requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
     this.room = room;
     this.regions = regions;
   }
@@ -78,7 +76,7 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
       tried = true;
       triedNanos = nowNanos;
     } else {
-      ask(led);
+      ask(led, nowNanos);
     }
   }
 
@@ -103,7 +101,7 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
     return 0;
   }
 
-  private void ask(List<Led> led) {
+  private void ask(List<Led> led, long nowNanos) {
     Set<Long> stores = new HashSet<>();
     for (Led region : led) {
       for (RaftStatus.PeerStatus peer : region.group().status().peers()) {
@@ -111,6 +109,7 @@ final class FullDisk implements RequestDispatcher.RequestHandler {
       }
     }
     stores.remove(0L);
+    StoreRequests requests = StoreRequests.until(nowNanos + ANSWER_NANOS, transport);
     requests.askAll(stores, new byte[]{(byte) RequestKind.ROOM.code()}, answer -> answer.length == 1 && answer[0] == 1,
         (store, hasRoom) -> {
           if (hasRoom) roomy.add(store);

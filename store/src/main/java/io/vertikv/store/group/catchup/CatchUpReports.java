@@ -43,8 +43,8 @@ public final class CatchUpReports implements RequestDispatcher.RequestHandler {
 
   private record Report(StoreLag lag, long second) {}
 
+  private final Loop loop;
   private final Transport transport;
-  private final StoreRequests requests;
   private final Map<Long, Report> received = new HashMap<>();
   /** The bytes that were lacking in each of the last seconds, the oldest first. */
   private final ArrayDeque<Long> recentBytes = new ArrayDeque<>();
@@ -54,8 +54,8 @@ public final class CatchUpReports implements RequestDispatcher.RequestHandler {
   private volatile CatchUpProgress progress = CatchUpProgress.DONE;
 
   public CatchUpReports(Loop loop, Transport transport) {
+    this.loop = loop;
     this.transport = transport;
-    requests = StoreRequests.within(TimeUnit.SECONDS.toNanos(SECONDS_VALID), loop, transport);
   }
 
   /** As of a second ago. Any thread. */
@@ -69,6 +69,7 @@ public final class CatchUpReports implements RequestDispatcher.RequestHandler {
     toldOfLag.forEach(store -> due.putIfAbsent(store, StoreLag.NONE));
     toldOfLag = Set.copyOf(lags.keySet());
     if (due.isEmpty()) return;
+    StoreRequests requests = StoreRequests.until(loop.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_VALID), transport);
     due.forEach((store, lag) -> requests.queue(store, encode(lag), StoreRequests.AS_BYTES).start(_ -> {},
         failure -> LOG.debug("store {} was not told of its lag: {}", store, failure)));
     transport.flush();

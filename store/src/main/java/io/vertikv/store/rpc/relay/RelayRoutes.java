@@ -54,15 +54,11 @@ public final class RelayRoutes {
   }
 
   private final Environment environment;
-  private final StoreRequests pings;
   private final SortedMap<Long, Route> routes = new ConcurrentSkipListMap<>();
   /** By target: how many candidates its searches have asked since its link was last open. */
   private final Map<Long, Long> asked = new HashMap<>();
 
-  public RelayRoutes(Environment environment) {
-    this.environment = environment;
-    pings = StoreRequests.within(PING_MILLIS * NANOS_PER_MILLI, environment.loop(), environment.transport());
-  }
+  public RelayRoutes(Environment environment) { this.environment = environment; }
 
   /** The relay to a store, also for a while after the direct link has returned; 0: none. Any thread. */
   public long relayTo(long store) {
@@ -119,8 +115,10 @@ public final class RelayRoutes {
     List<Long> candidates = candidates(store);
     long present = relayTo(store);
     if (candidates.isEmpty() || candidates.contains(present)) return;
+    long deadlineNanos = environment.loop().nanoTime() + PING_MILLIS * NANOS_PER_MILLI;
     // After a failure, the next round searches again.
-    pings.askAll(nextToAsk(store, candidates), RelayWire.forward(store, PING_MILLIS, RelayWire.PING),
+    StoreRequests.until(deadlineNanos, environment.transport()).askAll(nextToAsk(store, candidates),
+        RelayWire.forward(store, PING_MILLIS, RelayWire.PING),
         StoreRequests.AS_BYTES,
         (relay, answer) -> pinged(store, present, relay, answer), (_, _) -> {});
   }
