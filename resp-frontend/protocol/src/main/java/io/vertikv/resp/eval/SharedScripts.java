@@ -142,8 +142,7 @@ public final class SharedScripts implements RequestDispatcher.RequestHandler {
 
   /** @param over always, behind {@code answered} */
   private void ask(long store, Other other, byte[] payload, Consumer<ScriptsWire.Answer> answered, Runnable over) {
-    requests.queue(store, payload, StoreRequests.AS_BYTES).start(bytes -> {
-      ScriptsWire.Answer answer = ScriptsWire.answer(bytes);
+    requests.queue(store, payload, ScriptsWire::answer).start(answer -> {
       texts.flushUntil(answer.flushedMillis());
       answered.accept(answer);
       over.run();

@@ -113,8 +113,7 @@ public final class SharedSetting implements RequestDispatcher.RequestHandler {
   /** After a failure, {@link #look} tells the store again. */
   private void tell(long store, Runnable over) {
     byte[] payload = latest.writeTo(new ByteWriter().u8(RequestKind.KEYSPACE_EVENTS.code())).toByteArray();
-    requests.queue(store, payload, StoreRequests.AS_BYTES).start(answer -> {
-      Setting there = Setting.readFrom(new ByteReader(answer));
+    requests.queue(store, payload, answer -> Setting.readFrom(new ByteReader(answer))).start(there -> {
       hear(there);
       others.replace(store, there);
       over.run();

@@ -220,12 +220,19 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
   private void tell(long store, Runnable over) {
     ByteWriter out = new ByteWriter().u8(content.requestKind().code());
     if (isKnown()) out.raw(shareable());
-    requests.queue(store, out.toByteArray(), StoreRequests.AS_BYTES).start(answer -> {
-      ByteReader in = new ByteReader(answer);
-      if (in.u8() != VERSION) throw new MalformedBytes("not an answer about a shared record of version " + VERSION);
-      others.replace(store, in.varint() - 1);
-      hear(in.rest(), over);
+    requests.queue(store, out.toByteArray(), this::decodeAnswer).start(answer -> {
+      others.replace(store, answer.number);
+      hear(answer.newer, over);
     }, _ -> over.run());
+  }
+
+  /** @param newer the other store's content; null: it is not newer than this store's */
+  private record Answer<T>(long number, T newer) {}
+
+  private Answer<T> decodeAnswer(byte[] answer) {
+    ByteReader in = new ByteReader(answer);
+    if (in.u8() != VERSION) throw new MalformedBytes("not an answer about a shared record of version " + VERSION);
+    return new Answer<>(in.varint() - 1, decodeIfNewer(in.rest()));
   }
 
   /** What a node has configured stays with it. */
@@ -233,16 +240,20 @@ public final class SharedRecord<T> implements RequestDispatcher.RequestHandler {
     return content.encode(number() == 0 ? content.empty() : content.current());
   }
 
-  private void hear(byte[] encoded, Runnable then) {
-    if (encoded.length == 0 || content.numberOf(encoded) <= number()) then.run();
-    else adopt(content.decode(encoded), then);
+  private T decodeIfNewer(byte[] encoded) {
+    return encoded.length == 0 || content.numberOf(encoded) <= number() ? null : content.decode(encoded);
+  }
+
+  private void hear(T newer, Runnable then) {
+    if (newer == null) then.run();
+    else adopt(newer, then);
   }
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
     byte[] encoded = Arrays.copyOfRange(payload, 1, payload.length);
     long its = encoded.length == 0 ? UNKNOWN : content.numberOf(encoded);
-    hear(encoded, () -> {
+    hear(decodeIfNewer(encoded), () -> {
       ByteWriter out = new ByteWriter().u8(VERSION).varint(number() + 1);
       if (number() > its) out.raw(shareable());
       answer.accept(out.toByteArray());

@@ -97,8 +97,8 @@ public final class SqlProcesses implements RequestDispatcher.RequestHandler {
     else {
       // A user may claim an id here to shield a session elsewhere, so a success here does not spare the requests.
       Answers answers = new Answers(others.size(), here, done);
-      requests.askAll(others, SignalWire.encode(request), StoreRequests.AS_BYTES,
-          (_, answer) -> answers.add(SignalWire.outcome(answer)), (_, _) -> answers.add(UserSignal.Outcome.UNANSWERED));
+      requests.askAll(others, SignalWire.encode(request), SignalWire::outcome,
+          (_, answer) -> answers.add(answer), (_, _) -> answers.add(UserSignal.Outcome.UNANSWERED));
       if (here == UserSignal.Outcome.DONE) done.accept(here);
     }
   }

@@ -30,6 +30,7 @@ class SharedScriptsTest {
   private final Random random = new Random(5);
   /** Of each message, in percent. */
   private int lost;
+  private boolean cutsAnswers;
   private long millis = 1;
 
   private Loop loop() { return new TaskLoop(tasks, () -> 0, () -> millis); }
@@ -52,7 +53,7 @@ class SharedScriptsTest {
       else
         tasks.add(() -> stores.get((int) store).shared.asked(id, payload, answer -> {
           if (random.nextInt(100) < lost) tasks.add(() -> reply.failed(RequestFailure.LOST));
-          else tasks.add(() -> reply.answered(answer));
+          else tasks.add(() -> reply.answered(cutsAnswers ? new byte[0] : answer));
         }));
     }
 
@@ -99,6 +100,18 @@ class SharedScriptsTest {
 
   private void allKnow(Set<String> wanted) {
     for (Store store : stores) assertEquals(wanted, store.known(), "store " + store.id);
+  }
+
+  @Test
+  void anUndecodableAnswerStopsNeitherTheClientNorLaterOffers() {
+    cutsAnswers = true;
+    load(1, "return 1");
+    look();
+    cutsAnswers = false;
+    stores.set(2, new Store(2));
+    stores.get(1).shared.connected(2);
+    run();
+    allKnow(Set.of("return 1"));
   }
 
   @Test

@@ -29,6 +29,7 @@ class SharedSettingTest {
   private final Random random = new Random(5);
   /** Of each message, in percent. */
   private int lost;
+  private boolean cutsAnswers;
   private long millis = 1;
 
   private Loop loop() { return new TaskLoop(tasks, () -> 0, () -> millis); }
@@ -53,7 +54,7 @@ class SharedSettingTest {
       else
         tasks.add(() -> stores.get((int) store).setting.asked(id, payload, answer -> {
           if (random.nextInt(100) < lost) tasks.add(() -> reply.failed(RequestFailure.LOST));
-          else tasks.add(() -> reply.answered(answer));
+          else tasks.add(() -> reply.answered(cutsAnswers ? new byte[0] : answer));
         }));
     }
 
@@ -123,6 +124,13 @@ class SharedSettingTest {
       set(1, round);
       assertEquals(List.of(round, round, round), kinds(), "the last one wins");
     }
+  }
+
+  @Test
+  void anUndecodableAnswerDoesNotKeepTheClientWaiting() {
+    cutsAnswers = true;
+    set(1, 7);
+    assertEquals(List.of(7, 7, 7), kinds());
   }
 
   @Test

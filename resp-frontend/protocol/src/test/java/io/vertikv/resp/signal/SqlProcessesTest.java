@@ -57,6 +57,15 @@ class SqlProcessesTest {
   }
 
   @Test
+  void anUndecodableAnswerCountsAsNone() {
+    List<UserSignal.Outcome> outcomes = new ArrayList<>();
+    processes.signal(new UserSignal(UserSignal.Verb.TERMINATE, 258, "ada", true), outcomes::add);
+    replies.get(0).answered(new byte[0]);
+    replies.get(1).answered(SignalWire.answer(UserSignal.Outcome.ABSENT));
+    assertEquals(List.of(UserSignal.Outcome.UNANSWERED), outcomes);
+  }
+
+  @Test
   void theBytesArePinned() {
     Map.<String, SignalWire.Request>of("55010202000001020361646101",
         new SignalWire.Signal(new UserSignal(UserSignal.Verb.TERMINATE, 258, "ada", true)),

@@ -38,8 +38,8 @@ final class WorkLink {
 
   private void send(long store, WorkRequest request, Consumer<Reply> told) {
     StoreRequests requests = StoreRequests.within(DEADLINE_NANOS, host.loop(), host.transport());
-    requests.ask(store, request.encode(), StoreRequests.AS_BYTES).start(
-        answer -> told.accept(new Answered(WorkAnswer.decode(answer))),
+    requests.ask(store, request.encode(), WorkAnswer::decode).start(
+        answer -> told.accept(new Answered(answer)),
         failure -> told.accept(unanswered(store, failure)));
   }
 
