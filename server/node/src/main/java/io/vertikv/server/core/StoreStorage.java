@@ -49,7 +49,10 @@ public interface StoreStorage {
   /** The entries in which the last two runs of the process have ended. */
   List<ApplyMarks.Mark> fatalEntries();
 
-  /** For short jobs that others wait for, such as reads of the log and small records. */
+  /**
+   * For short jobs that others wait for, such as reads of the log and small records. An exception that a task of this or any other
+   * pool lets pass ends the node, so the task need not clear its flags.
+   */
   Executor workers();
 
   /** For jobs that read or write much of a region: snapshots, checks, erasures. */
