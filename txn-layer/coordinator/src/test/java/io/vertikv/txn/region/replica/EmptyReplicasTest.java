@@ -1,8 +1,10 @@
 package io.vertikv.txn.region.replica;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
@@ -13,6 +15,7 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.TestReplica;
+import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +51,32 @@ class EmptyReplicasTest {
       regions.replicas.loop.elapse(100);
     }
     assertInstanceOf(CreatePeerAnswer.Refused.class, answer[0]);
+  }
+
+  @Test
+  void anAnswerThatThrowsDelaysNoOtherRequest() throws IOException {
+    DividedRegion regions = new DividedRegion(folder);
+    EmptyReplicas replicas = new EmptyReplicas(regions.leader.host, regions.leader,
+        Tombstones.read(regions.leader.engine), regions.replicas.loop);
+    List<CreatePeerAnswer> answers = new ArrayList<>();
+    // Only the engine has the region in their way, so all requests are refused by a pass.
+    regions.leader.host.remove(TestReplicas.REGION);
+    // The first request has a pass of its own, and the next two share one.
+    replicas.create(new CreatePeer(50, 51, record("a", "b")), answers::add);
+    replicas.create(new CreatePeer(60, 61, record("b", "c")), _ -> {
+      throw new IllegalStateException("a defect");
+    });
+    replicas.create(new CreatePeer(70, 71, record("c", "d")), answers::add);
+    assertThrows(IllegalStateException.class, () -> regions.replicas.loop.elapse(100));
+
+    replicas.create(new CreatePeer(60, 61, record("b", "c")), answers::add);
+    regions.replicas.loop.elapse(100);
+
+    assertEquals(3, answers.size());
+  }
+
+  private static RegionRecord record(String start, String end) {
+    return new RegionRecord(new KeyRange(bytes(start), bytes(end)), new RegionEpoch(3, 1));
   }
 
   /** In the engine; the replica has yet to clear away what it gives up. */

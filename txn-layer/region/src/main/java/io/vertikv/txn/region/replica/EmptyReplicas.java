@@ -91,11 +91,12 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
     if (!checking) return;
     shared.workers().execute(() -> {
       Map<Long, RegionRecord> found = RegionHost.found(shared.engine());
-      List<Optional<String>> obstacles = batch.stream().map(each -> obstacle(each.request, found)).toList();
-      loop.execute(() -> {
-        for (int i = 0; i < batch.size(); i++) checked(batch.get(i), obstacles.get(i));
-        checkAll();
-      });
+      // An exception here ends the node. The loop only logs one, so each request and the next pass have tasks of their own.
+      for (Claimed each : batch) {
+        Optional<String> obstacle = obstacle(each.request, found);
+        loop.execute(() -> checked(each, obstacle));
+      }
+      loop.execute(this::checkAll);
     });
   }
 
