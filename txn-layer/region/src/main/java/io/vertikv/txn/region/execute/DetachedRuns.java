@@ -1,6 +1,5 @@
 package io.vertikv.txn.region.execute;
 
-import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.EngineSnapshot;
@@ -135,7 +134,7 @@ final class DetachedRuns {
                 : run(operation, new DetachedTx(snapshot, new PendingRows(List.of()),
                     noUnits(), moment, parts.work()), state.settings));
         }
-      } catch (EngineFailure | MalformedBytes unreadable) {
+      } catch (RuntimeException unreadable) {
         outcomes.clear();
         for (int i = 0; i < operations.size(); i++) outcomes.add(unreadable(unreadable));
       }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.host.RaftRegion;
@@ -341,6 +342,20 @@ class ReplicatedRegionTest {
   }
 
   // ---- reads of a replica
+
+  @Test
+  void aReadThatBreaksItsReplicaIsSentElsewhere() {
+    List<Runnable> jobs = new ArrayList<>();
+    follower().holdWorkers(jobs);
+    TestOperation read = get("a");
+    follower().region.reads().read(read, Freshness.STALE);
+    replicas.loop.until(() -> !jobs.isEmpty());
+    follower().engine.close();
+    replicas.loop.execute(jobs.getFirst());
+    assertThrows(IllegalStateException.class, () -> replicas.loop.elapse(1));
+    replicas.loop.elapse(1);
+    assertInstanceOf(RegionFailure.NotLeader.class, read.failure);
+  }
 
   @Test
   void aFollowersReadSeesWhatWasAcknowledged() {
