@@ -54,6 +54,9 @@ final class RdbSaver {
       LOG.warn("{} was not written: {}", file, failure.toString());
       return RespReply
           .error("ERR " + file + " was not written: " + (failure instanceof Refusal ? failure.getMessage() : failure));
+    } catch (RuntimeException defect) {
+      LOG.error("{} was not written", file, defect);
+      return RespReply.error("ERR " + file + " was not written; see the node's log");
     } finally {
       saves = after;
     }
