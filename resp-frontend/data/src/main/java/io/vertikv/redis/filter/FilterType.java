@@ -68,7 +68,7 @@ abstract sealed class FilterType<S extends FilterShape> implements ModuleType pe
     StoredFilter<S> filter = find(change.is(), change.key());
     long known = change.hasSameParts() ? find(change.was(), change.key()).edits() : 0;
     if (!EditJournal.replay(change, known, filter.edits())) {
-      // An edit has no journal if its leader learned of the first lease only between the edit and its entry.
+      // An edit of a small filter has no journal if its leader learned of the first lease only between the edit and its entry.
       if (change.hasSameParts()) change.remove();
       describeCopy(change, filter);
     }

@@ -84,7 +84,7 @@ final class StoredFilter<S extends FilterShape> {
   /** @param commands make the same changes to a copy; without their key */
   void save(Supplier<List<WriteCommand>> commands) {
     bytes.flush();
-    EditJournal.record(tx, entry.key(), generation, edits++, commands);
+    EditJournal.record(tx, entry.key(), generation, edits++, shape.sizeBytes(), commands);
     ByteWriter own = new ByteWriter().u8(VERSION).varint(edits).varint(pieces);
     shape.writeTo(own);
     entry.write(

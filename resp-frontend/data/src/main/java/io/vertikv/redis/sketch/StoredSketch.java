@@ -131,7 +131,7 @@ public final class StoredSketch {
 
   /** @param command has made the changes, and makes the same ones in an equal copy */
   public void save(byte[] newState, Args command) {
-    EditJournal.record(tx, entry.key(), generation, edits, () -> List.of(withoutKey(command)));
+    EditJournal.record(tx, entry.key(), generation, edits, length, () -> List.of(withoutKey(command)));
     save(newState);
   }
 

@@ -73,15 +73,15 @@ class FiltersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"BF, 0.01 100000, 8", "BF, 0.01 1000000000, 8", "CF, 100000, 1", "CF, 1000000000, 1"})
-  void anItemCostsTheSameInASmallAndAHugeFilter(String kind, String parameters, int rows) {
+  @CsvSource({"BF, 0.01 100000, 8, 0", "BF, 0.01 1000000000, 8, 1", "CF, 100000, 1, 0", "CF, 1000000000, 1, 1"})
+  void anItemCostsOnlyItsJournalMoreInAHugeFilter(String kind, String parameters, int rows, int journalRows) {
     run(kind + ".RESERVE k " + parameters);
-    assertEquals(1, tx.data().size());
+    assertEquals(1 + journalRows, tx.data().size());
     for (String command : List.of(".ADD", ".EXISTS")) {
       assertEquals(YES, run(kind + command + " k item"));
       assertTrue(tx.work().rows <= rows + 4, tx.work().rows + " rows");
     }
-    assertEquals(1 + rows, tx.data().size());
+    assertEquals(1 + rows + 2 * journalRows, tx.data().size());
     assertTrue(tx.data().values().stream().allMatch(row -> row.length <= 256));
   }
 
@@ -132,6 +132,27 @@ class FiltersTest {
     for (WriteCommand command : feed) run(copy, command);
     assertArrayEquals(bytes(run("DUMP k")), bytes(run(copy, WriteCommand.of(0, "DUMP", "k"))));
     assertEquals(after.expireAtMillis(), KeyEntry.of(copy, KEY).header().expireAtMillis());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BF, 0.01 100000000, 100", "BF, 0.01 100000000, 2000", "CF, 100000000, 100", "CF, 100000000, 2000"})
+  void anEditOfALargeFilterWithoutALeaseIsDescribedFromItsHeaders(String kind, String parameters, int items) {
+    run(kind + ".RESERVE k " + parameters);
+    run(kind + ".INSERT k ITEMS", items(items));
+    MemoryTx was = new MemoryTx();
+    was.data().putAll(tx.data());
+    run(kind + ".ADD k a");
+    NavigableMap<byte[], byte[]> rows = new TreeMap<>(tx.data());
+    rows.keySet().removeIf(row -> Arrays.equals(was.data().get(row), tx.data().get(row)));
+    CommittedWrite write = new CommittedWrite(1, 1, null, null, null, List.of(), rows, null);
+    Header after = KeyEntry.of(tx, KEY).header();
+    List<WriteCommand> feed = new ArrayList<>();
+    tx.resetWork();
+
+    (kind.equals("BF") ? bloom : new CuckooType()).describe(new KeyChange(KEY, 0, after, write, was, tx, feed::add));
+
+    assertEquals(3, was.work().rows + tx.work().rows);
+    assertEquals(List.of(kind + ".ADD"), feed.stream().map(WriteCommand::name).toList());
   }
 
   @Test

@@ -30,16 +30,27 @@ import java.util.function.Supplier;
  * </pre>
  */
 public final class EditJournal {
+  /**
+   * A larger value has a journal even without a lease. The leader may learn of the first lease between an edit and its entry, and
+   * the apply thread describes the whole value if that edit has no journal.
+   */
+  private static final long UNJOURNALED_BYTES_MAX = 16 << 20;
   private static final int VERSION = 1;
 
   private EditJournal() {}
 
-  public static void record(Tx tx, Key key, long generation, long edit, Supplier<List<WriteCommand>> commands) {
-    // Only the leader knows that the region will still have no change log at the commit.
-    if (tx.region().leader().isPresent() && !tx.region().leases().keep(RetentionLease.Kind.CHANGES)) return;
+  /** @param sizeBytes of the value after the edit */
+  public static void record(Tx tx, Key key, long generation, long edit, long sizeBytes,
+      Supplier<List<WriteCommand>> commands) {
+    if (sizeBytes <= UNJOURNALED_BYTES_MAX && expectsNoChangeLog(tx)) return;
     ByteWriter out = new ByteWriter().u8(VERSION);
     for (WriteCommand command : commands.get()) command.writeTo(out);
     put(tx, range(key, generation, edit, edit + 1), out.finish());
+  }
+
+  /** Only the leader knows that the region has no change log. */
+  private static boolean expectsNoChangeLog(Tx tx) {
+    return tx.region().leader().isPresent() && !tx.region().leases().keep(RetentionLease.Kind.CHANGES);
   }
 
   /** The feed describes a staged copy as a COPY of the committed source, so this transaction's edits of the source must follow it. */
