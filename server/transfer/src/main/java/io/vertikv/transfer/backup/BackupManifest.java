@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -135,8 +136,9 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
     String text = new String(get(name, storage), StandardCharsets.UTF_8).replace("\ufeff", "");
     try {
       JsonObject json = new JsonObject(text);
-      if (json.getInteger("version", 0) > VERSION)
+      if (Objects.requireNonNullElse(json.getInteger("version"), 0) > VERSION)
         throw new DamagedBackup(name + " was written by a later version of VertiKV");
+      withoutNulls(json);
       BackupManifest manifest = new BackupManifest(set.id(), set.untilTs(),
           new Source(json.getString("cluster", ""), json.getLong("bulkLength", 0L),
               json.getString("timeline", TimelinePosition.UNKNOWN),
@@ -152,6 +154,12 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
     }
   }
 
+  /** No manifest is written with a null, and the getters of {@link JsonObject} would return it instead of their default. */
+  private static JsonObject withoutNulls(Object json) {
+    if (json instanceof JsonObject object && !object.getMap().containsValue(null)) return object;
+    throw new DecodeException("an object without nulls was expected");
+  }
+
   /** What is known of a complete set, also if it is damaged or has just been pruned. Other code reports that. */
   static Source sourceOf(BackupSet set, BackupStorage storage) throws IOException {
     try {
@@ -162,7 +170,7 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
   }
 
   private static List<Part> parts(JsonObject json, String name) {
-    return json.getJsonArray(name, new JsonArray()).stream().map(JsonObject.class::cast)
+    return json.getJsonArray(name, new JsonArray()).stream().map(BackupManifest::withoutNulls)
         .map(part -> new Part(part.getString("name", ""), part.getLong("bytes", 0L), part.getLong("count", 0L),
             part.getString("sha256", "")))
         .toList();
