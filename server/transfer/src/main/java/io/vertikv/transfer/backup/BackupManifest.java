@@ -188,7 +188,7 @@ public record BackupManifest(String id, long untilTs, Source source, List<Part> 
       byte[] content = get(id + "/" + part.name, storage);
       if (!Digest.SHA_256.hex(content).equals(part.sha256))
         throw new DamagedBackup(id + "/" + part.name + " is damaged: its checksum is wrong");
-      PartFile.read(content, each);
+      PartFile.read(id + "/" + part.name, content, each);
     }
   }
 }

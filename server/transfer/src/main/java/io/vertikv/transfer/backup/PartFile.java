@@ -6,11 +6,13 @@ import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Digest;
+import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.transfer.copy.PastReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Writes commits, or the pages of a snapshot, as files of some megabytes. They hold commands and not our rows, so any later version and any number of
@@ -108,15 +110,39 @@ public final class PartFile {
     count = 0;
   }
 
-  static void read(byte[] file, PastReader.Sink each) throws IOException {
-    ByteReader in = new ByteReader(PartGzip.unpack(file));
-    int version = in.u8();
+  /** @throws DamagedBackup the file is no part; the commits before the damage were given to the sink */
+  static void read(String name, byte[] file, PastReader.Sink each) throws IOException {
+    ByteReader in = open(name, file);
+    while (in.remaining() > 0) each.accept(readCommit(name, in));
+  }
+
+  private static ByteReader open(String name, byte[] file) throws DamagedBackup {
+    ByteReader in;
+    int version;
+    try {
+      in = new ByteReader(PartGzip.unpack(file));
+      version = in.u8();
+    } catch (IOException | MalformedBytes malformed) {
+      throw damaged(name, malformed);
+    }
     if (version != VERSION && version != WITH_CONTINUED_COMMIT)
       throw new DamagedBackup("a part was written by a later version of VertiKV");
-    while (in.remaining() > 0) {
-      PastReader.Commit commit = new PastReader.Commit(in.u64(), new ArrayList<>());
-      for (long left = in.varint(); left > 0; left--) commit.commands().add(WriteCommand.readFrom(in));
-      each.accept(commit);
+    return in;
+  }
+
+  private static PastReader.Commit readCommit(String name, ByteReader in) throws DamagedBackup {
+    try {
+      PastReader.Commit commit = new PastReader.Commit(in.u64(), in.list(in.count(), WriteCommand::readFrom));
+      for (WriteCommand command : commit.commands())
+        if (command.words().isEmpty()) throw new MalformedBytes("a command without a name");
+      return commit;
+    } catch (MalformedBytes malformed) {
+      throw damaged(name, malformed);
     }
+  }
+
+  private static DamagedBackup damaged(String name, Exception cause) {
+    return new DamagedBackup(name + " is damaged: " + Objects.requireNonNullElse(cause.getMessage(), "it is cut short"),
+        cause);
   }
 }

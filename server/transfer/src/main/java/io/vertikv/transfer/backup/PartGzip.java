@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
 
 /** Compresses or unpacks one file. Slices that would hardly shrink go into stored blocks, which cost no more than a copy. For one thread. */
 final class PartGzip extends GZIPOutputStream {
   private static final int BUFFER_BYTES = 64 << 10;
   /** For a longer content, memory is taken only as the content arrives. */
   private static final int TRUSTED_BYTES_MAX = 32 << 20;
+  /** Deflate needs at least two bits for a copy of 258 bytes. */
+  private static final int GROWTH_MAX = 1_032;
   private static final int SLICE_BYTES = 256 << 10;
   private static final int SAMPLE_BYTES = 8 << 10;
   /** A slice is compressed if its sample shrinks by an eighth. */
@@ -91,10 +94,11 @@ final class PartGzip extends GZIPOutputStream {
     try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(file), BUFFER_BYTES)) {
       int said = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN).getInt(file.length - Integer.BYTES);
       if (said < 0 || said > TRUSTED_BYTES_MAX) return gzip.readAllBytes();
+      if (said / GROWTH_MAX > file.length) throw new ZipException("it is too short for the length that it says");
       byte[] content = new byte[said];
       // The last read checks the trailer.
       if (gzip.readNBytes(content, 0, said) < said || gzip.read() >= 0)
-        throw new DamagedBackup("a part has another length than it says");
+        throw new ZipException("it has another length than it says");
       return content;
     }
   }
