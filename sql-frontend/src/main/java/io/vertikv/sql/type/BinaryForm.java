@@ -24,6 +24,7 @@ public final class BinaryForm {
   private static final byte JSONB_VERSION = 1;
   /** A numeric has digits of base 10,000. */
   private static final int GROUP = 4;
+  private static final int GROUP_BASE = 10_000;
   private static final short NEGATIVE = 0x4000;
   /** The signs of NaN and of the two infinities. */
   private static final Set<Short> NOT_FINITE = Set.of((short) 0xC000, (short) 0xD000, (short) 0xF000);
@@ -191,15 +192,24 @@ public final class BinaryForm {
     int scale = Short.toUnsignedInt(in.getShort());
     if (NOT_FINITE.contains(sign)) throw NumberRanges.notFinite();
     if ((sign != 0 && sign != NEGATIVE) || scale > NumberRanges.SCALE_MAX) throw new IllegalArgumentException();
-    BigInteger base = BigInteger.TEN.pow(GROUP);
-    BigInteger digits = BigInteger.ZERO;
+    int[] values = new int[groups];
     for (int i = 0; i < groups; i++) {
-      BigInteger group = BigInteger.valueOf(Short.toUnsignedInt(in.getShort()));
-      if (group.compareTo(base) >= 0) throw new IllegalArgumentException();
-      RunningWork.check();
-      digits = digits.multiply(base).add(group);
+      values[i] = Short.toUnsignedInt(in.getShort());
+      if (values[i] >= GROUP_BASE) throw new IllegalArgumentException();
     }
-    return new BigDecimal(sign == 0 ? digits : digits.negate(), (groups - weight - 1) * GROUP).setScale(scale,
+    // Groups beyond the scale would be cut off.
+    int kept = Math.clamp(weight + 1L + Math.ceilDiv(scale, GROUP), 0, groups);
+    BigInteger digits = joined(values, 0, kept);
+    return new BigDecimal(sign == 0 ? digits : digits.negate(), (kept - weight - 1) * GROUP).setScale(scale,
         RoundingMode.DOWN);
+  }
+
+  /** The number that these groups spell. It is joined by halves, because group by group would take quadratic time and memory. */
+  private static BigInteger joined(int[] groups, int from, int to) {
+    if (to - from <= 1) return BigInteger.valueOf(from == to ? 0 : groups[from]);
+    RunningWork.check();
+    int middle = (from + to) >>> 1;
+    return joined(groups, from, middle).multiply(BigInteger.TEN.pow(GROUP * (to - middle)))
+        .add(joined(groups, middle, to));
   }
 }
