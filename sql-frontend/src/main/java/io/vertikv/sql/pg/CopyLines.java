@@ -4,11 +4,11 @@ import io.vertikv.sql.text.Backslashes;
 import io.vertikv.sql.text.CopyFormat;
 
 /** Writes the fields in the lines of COPY TO. */
-final class CopyLines {
+public final class CopyLines {
   private CopyLines() {}
 
   /** @param field null for NULL @param forcesQuotes in CSV @param isAlone the line has no other field */
-  static String field(String field, CopyFormat format, boolean forcesQuotes, boolean isAlone) {
+  public static String field(String field, CopyFormat format, boolean forcesQuotes, boolean isAlone) {
     if (field == null) return format.nullText();
     if (!format.isCsv()) return Backslashes.escape(field, format.delimiter());
     // A reader would take this line for the end of the data.

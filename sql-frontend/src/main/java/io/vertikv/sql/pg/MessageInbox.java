@@ -5,7 +5,6 @@ import io.vertikv.sql.error.SqlState;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,18 +18,14 @@ import java.util.function.Predicate;
  * each read of the socket, and outside of the monitor, for which it would otherwise wait at once.
  */
 final class MessageInbox {
-  static final int MESSAGE_BYTES_MAX = 16 << 20;
-  /** Until the client has logged in. */
-  private static final int FIRST_BYTES_MAX = 10_000;
   /** Above this the socket is not read. A larger message needs room in the budget of the whole server. */
   private static final int WAITING_BYTES_MAX = 128 << 10;
   private static final int OVERHEAD_BYTES = 64;
-  private static final String TYPES = "QPBDECSHXdcfpF";
 
   private final NetSocket socket;
   private final Context loop;
   private final Semaphore budget;
-  private final Predicate<PgMessage> opens;
+  private final MessageCutter cutter;
   /** Guarded by this, as the next three. */
   private final Deque<PgMessage> waiting = new ArrayDeque<>();
   private int waitingBytes;
@@ -42,14 +37,9 @@ final class MessageInbox {
   private volatile SqlError end;
   /** Null until the thread has waited. */
   private volatile Thread thread;
-  private volatile int bytesMax = FIRST_BYTES_MAX;
   /** Of the thread. */
   private PgMessage inUse;
-  /** These belong to the loop. The body is null while a header is read. */
-  private final ByteBuffer header = ByteBuffer.allocate(1 + Integer.BYTES).put((byte) PgMessage.STARTUP);
-  private ByteBuffer body;
-  private boolean started;
-  /** The messages of the present read. */
+  /** The messages of the present read. Of the loop. */
   private final List<PgMessage> arrived = new ArrayList<>();
 
   /**
@@ -60,13 +50,13 @@ final class MessageInbox {
     this.socket = socket;
     this.loop = loop;
     this.budget = budget;
-    this.opens = opens;
+    cutter = new MessageCutter(this::admit, opens, arrived::add);
   }
 
   /** On the loop. @throws SqlError if the bytes are no messages; the rest of the stream is then of no use */
   void received(Buffer bytes) {
     try {
-      cut(bytes);
+      for (int at = 0; at < bytes.length() && end == null;) at = cutter.take(bytes, at);
     } finally {
       if (!arrived.isEmpty()) {
         handOver();
@@ -75,42 +65,13 @@ final class MessageInbox {
     }
   }
 
-  private void cut(Buffer bytes) {
-    for (int at = 0; at < bytes.length() && end == null;) {
-      ByteBuffer target = body == null ? header : body;
-      int count = Math.min(target.remaining(), bytes.length() - at);
-      bytes.getBytes(at, at + count, target.array(), target.arrayOffset() + target.position());
-      target.position(target.position() + count);
-      at += count;
-      if (body == null && !header.hasRemaining())
-        body = ByteBuffer.allocate(admit((char) header.get(0), header.getInt(1)));
-      if (body != null && !body.hasRemaining()) complete(at == bytes.length());
-    }
-  }
-
-  private int admit(char type, int length) {
-    if (started && TYPES.indexOf(type) < 0) throw PgMessage.violation("invalid frontend message type " + (type & 0xFF));
-    int size = length - Integer.BYTES;
-    if (length < Integer.BYTES) throw PgMessage.violation("invalid message length");
-    if (size > bytesMax) throw PgMessage.violation("a message of " + size + " bytes is longer than " + bytesMax);
+  private void admit(int size) {
     if (size > WAITING_BYTES_MAX) reserve(size);
-    return size;
   }
 
   private synchronized void reserve(int size) {
     if (!budget.tryAcquire(size)) throw SqlState.OUT_OF_MEMORY.error("too many large messages at once (sql.memory)");
     reserved += size;
-  }
-
-  private void complete(boolean isLast) {
-    PgMessage message = new PgMessage((char) header.get(0), body.array());
-    body = null;
-    if (started) arrived.add(message);
-    // What follows a request for TLS unencrypted could be anybody's.
-    else if (!isLast && message.size() == Integer.BYTES)
-      throw PgMessage.violation("received unencrypted data after SSL request");
-    else started = opens.test(message);
-    header.position(started ? 0 : 1);
   }
 
   private synchronized void handOver() {
@@ -123,7 +84,7 @@ final class MessageInbox {
     }
   }
 
-  void loggedIn() { bytesMax = MESSAGE_BYTES_MAX; }
+  void loggedIn() { cutter.loggedIn(); }
 
   /** Any thread. Messages that wait are still handed over. */
   synchronized void end(SqlError why) {

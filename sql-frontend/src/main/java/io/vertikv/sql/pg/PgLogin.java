@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /** The first message of a client, and the check of its user. The cluster checks the password, and all later reads and writes. */
-final class PgLogin {
+public final class PgLogin {
   private static final int PROTOCOL_3 = 3;
   private static final int ACCEPTED = 0;
   private static final Pattern OPTION = Pattern.compile("(?:-c *|--)([\\w-]+)=((?:\\\\.|[^ \\\\])*+)");
@@ -25,7 +25,7 @@ final class PgLogin {
   private final String database;
 
   /** @throws SqlError if the message is refused */
-  PgLogin(int protocol, PgMessage message) {
+  public PgLogin(int protocol, PgMessage message) {
     if (protocol >>> Short.SIZE != PROTOCOL_3)
       throw SqlError.unsupported("frontend protocol " + (protocol >>> Short.SIZE));
     wantsNewerProtocol = (short) protocol != 0;
@@ -43,7 +43,7 @@ final class PgLogin {
       throw SqlState.INVALID_AUTHORIZATION_SPECIFICATION.error("no user name specified in startup packet");
   }
 
-  String user() { return user; }
+  public String user() { return user; }
 
   Map<String, String> settings() { return settings; }
 

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** A message of a client, read from left to right. Reading beyond its end is a violation of the protocol. */
-final class PgMessage {
+public final class PgMessage {
   /** The first message has no type. */
   static final char STARTUP = 0;
 
@@ -23,7 +23,7 @@ final class PgMessage {
 
   static SqlError violation(String what) { return SqlState.PROTOCOL_VIOLATION.error(what); }
 
-  char type() { return type; }
+  public char type() { return type; }
 
   int size() { return body.capacity(); }
 
@@ -32,11 +32,11 @@ final class PgMessage {
     return body;
   }
 
-  char code() { return (char) need(1).get(); }
+  public char code() { return (char) need(1).get(); }
 
-  int count() { return Short.toUnsignedInt(need(Short.BYTES).getShort()); }
+  public int count() { return Short.toUnsignedInt(need(Short.BYTES).getShort()); }
 
-  int integer() { return need(Integer.BYTES).getInt(); }
+  public int integer() { return need(Integer.BYTES).getInt(); }
 
   byte[] bytes(int length) {
     need(length);
@@ -45,7 +45,7 @@ final class PgMessage {
     return bytes;
   }
 
-  String string() {
+  public String string() {
     int end = body.position();
     while (end < body.limit() && body.get(end) != 0) end++;
     byte[] bytes = bytes(end - body.position());
@@ -71,7 +71,7 @@ final class PgMessage {
     return type == 'B' && end + 1 < size() && body.get(end + 1) == 0;
   }
 
-  void end() {
+  public void end() {
     if (body.hasRemaining()) throw violation("invalid message format");
   }
 }

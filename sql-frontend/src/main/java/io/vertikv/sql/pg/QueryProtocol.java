@@ -10,13 +10,11 @@ import io.vertikv.sql.session.StatementResult;
 import io.vertikv.sql.text.SqlParser;
 import io.vertikv.sql.text.SqlStatement;
 import io.vertikv.sql.text.StatementShape;
-import io.vertikv.sql.type.BinaryForm;
 import io.vertikv.sql.type.BoundParameters;
 import io.vertikv.sql.type.ColumnType;
 import io.vertikv.sql.type.Preparation;
 import io.vertikv.sql.type.ResultColumn;
 import io.vertikv.sql.type.SqlValues;
-import io.vertikv.sql.type.TextForm;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -258,15 +256,8 @@ final class QueryProtocol {
   private void bind(PgMessage message) {
     String name = message.string();
     PreparedQuery prepared = statements.get(message.string());
-    Formats valueFormats = Formats.read(message);
-    List<byte[]> values = new ArrayList<>();
-    for (int left = message.count(); left > 0; left--) {
-      int length = message.integer();
-      values.add(length == -1 ? null : message.bytes(length));
-    }
-    valueFormats.requireFor(values.size());
-    Formats formats = Formats.read(message);
-    message.end();
+    BindValues bound = new BindValues(message);
+    List<byte[]> values = bound.values();
     int needed = prepared.parameterCount();
     if (values.size() != needed)
       throw PgMessage.violation(
@@ -279,7 +270,8 @@ final class QueryProtocol {
     // A named portal may outlast its statement.
     memory.current().resize(
         OBJECT_BYTES + 2 * SqlValues.bytes(values) + name.length() + (name.isEmpty() ? 0 : prepared.memory.held()));
-    portals.put(name, new Portal(prepared, (index, type) -> value(values, valueFormats, index, type), formats,
+    portals.put(name, new Portal(prepared, (index, type) -> bound.value(index, type, session.settings().zone()),
+        bound.resultFormats(),
         memory.current().handOver()));
     out.send('2');
   }
@@ -287,15 +279,6 @@ final class QueryProtocol {
   private void analyze(PreparedQuery prepared) {
     named.analyze(prepared);
     postponed = null;
-  }
-
-  private Object value(List<byte[]> values, Formats formats, int index, ColumnType type) {
-    if (index >= values.size()) throw SqlState.UNDEFINED_PARAMETER.error("there is no parameter $" + (index + 1));
-    byte[] bytes = values.get(index);
-    if (bytes == null) return null;
-    return formats.isBinary(index)
-        ? BinaryForm.read(type, bytes)
-        : TextForm.read(type, TextForm.utf8(bytes), session.settings().zone());
   }
 
   private void describe(PgMessage message) {

@@ -61,7 +61,7 @@ public final class SqlServer extends VerticleBase {
     this.admissionOn = admissionOn;
     SqlMemory memory = new SqlMemory(
         Math.max(options.memoryBytes(), Runtime.getRuntime().maxMemory() / SqlOptions.HEAP_PARTS));
-    int budget = Math.clamp(memory.limit() / MESSAGES_PART, MessageInbox.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
+    int budget = Math.clamp(memory.limit() / MESSAGES_PART, MessageCutter.MESSAGE_BYTES_MAX, Integer.MAX_VALUE);
     shared = new Shared(options, cluster, monitor, random, new CatalogCache(),
         new ProcessTransactions(options.readCommitted(), memory, monitor::nanoTime), new StoredCounters(random),
         new Semaphore(budget), memory, new AtomicInteger());

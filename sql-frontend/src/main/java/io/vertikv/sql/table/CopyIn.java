@@ -73,14 +73,12 @@ public final class CopyIn {
     boolean inBulk = isNew && !hasSavepoints && !scope.transaction().hasUsed(table.layout())
         && table.foreignKeys().isEmpty();
     scope.transaction().serving(table.layout()).forbidRestart(table.layout());
-    CopyBytes bytes = new CopyBytes(begin.apply(positions.size()));
+    Supplier<byte[]> pieces = begin.apply(positions.size());
     if (format.freezes() && !isNew)
       throw SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error(
           "cannot perform COPY FREEZE because the table was not created or truncated in the current subtransaction");
     List<ColumnDefinition> columns = positions.stream().map(table.columns()::get).toList();
-    CopyRows input = format.isBinary()
-        ? new BinaryCopyReader(bytes, columns)
-        : new CopyReader(bytes, format, columns, scope.zone());
+    CopyRows input = CopyRows.of(pieces, format, columns, scope.zone());
     try {
       Supplier<Object[]> rows = () -> nextRow(input, wanted);
       return inBulk ? TableLoad.fill(scope, table, rows, rules, new Violations(scope, table)::duplicate) : insert(rows);

@@ -66,7 +66,7 @@ public final class BackupCheck {
   }
 
   /** @throws DamagedBackup a restore would fail on this complete set */
-  static BackupContents read(BackupSet set, BackupStorage storage, Report report) throws IOException {
+  public static BackupContents read(BackupSet set, BackupStorage storage, Report report) throws IOException {
     BackupContents contents = new BackupContents(storage, report);
     contents.read(set, BackupManifest.of(set, storage), _ -> true);
     return contents;
