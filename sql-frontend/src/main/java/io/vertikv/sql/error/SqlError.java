@@ -45,6 +45,8 @@ public final class SqlError extends RuntimeException {
         .error(what + " is not allowed: no statement runs code or uses files on the server");
   }
 
+  public static SqlError stackTooDeep() { return SqlState.STATEMENT_TOO_COMPLEX.error("stack depth limit exceeded"); }
+
   public static SqlError canceledByUser() {
     return SqlState.QUERY_CANCELED.error("canceling statement due to user request");
   }

@@ -90,7 +90,7 @@ final class QueryProtocol {
       } catch (ConnectionEnded ended) {
         throw ended;
       } catch (StackOverflowError _) {
-        fail(SqlState.STATEMENT_TOO_COMPLEX.error("stack depth limit exceeded"));
+        fail(SqlError.stackTooDeep());
       } catch (RuntimeException defect) {
         fail(new SqlError(SqlState.INTERNAL_ERROR, "internal error: " + defect, defect));
       }

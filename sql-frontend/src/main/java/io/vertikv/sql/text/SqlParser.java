@@ -18,7 +18,15 @@ public final class SqlParser {
 
   /** At least one statement. @throws SqlError if any is malformed or refused */
   public static List<SqlStatement> parse(String text, LongConsumer hold) {
-    List<SqlToken> all = SqlLexer.tokens(text, hold);
+    try {
+      return statements(SqlLexer.tokens(text, hold), hold);
+    } catch (StackOverflowError _) {
+      // NOT, CASE and JOIN nest without brackets. As in PostgreSQL, only the stack limits them.
+      throw SqlError.stackTooDeep();
+    }
+  }
+
+  private static List<SqlStatement> statements(List<SqlToken> all, LongConsumer hold) {
     List<SqlStatement> wrapped = SequelizeInsert.recognize(all, hold);
     if (wrapped != null) return wrapped;
     List<SqlStatement> statements = new ArrayList<>();
