@@ -17,18 +17,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Makes statements from the rules in {@code diff-values.txt} and {@code diff-statements.txt}, which explains the notation. */
-final class DiffGrammar {
+public final class DiffGrammar {
   /** Below it a rule takes its first choice, which leads to an end. */
   private static final int DEPTH_MAX = 9;
   private static final Pattern VARIABLE = Pattern.compile("@([A-Z])");
   private static final Pattern REFERENCE = Pattern.compile("«(?:([A-Z])=)?(['?]?)([^»*]+)(?:\\*(\\d+))?»");
 
   private final Map<String, List<String>> rules = new LinkedHashMap<>();
-  private final SplittableRandom random;
+  private SplittableRandom random;
   private final List<String> parameters = new ArrayList<>();
   private boolean takesParameters;
 
-  DiffGrammar(long seed) throws IOException {
+  public DiffGrammar(long seed) throws IOException {
     random = new SplittableRandom(seed);
     for (String file : List.of("diff-values.txt", "diff-statements.txt")) {
       try (InputStream in = DiffGrammar.class.getResourceAsStream(file)) {
@@ -52,6 +52,12 @@ final class DiffGrammar {
       // Several statements cannot have parameters.
       if (parameters.isEmpty() || !sql.contains(";")) return new DiffCase(sql, List.copyOf(parameters));
     }
+  }
+
+  /** A text of the rule that depends only on the seed. */
+  public String text(String rule, long seed) {
+    random = new SplittableRandom(seed);
+    return next(rule).sql();
   }
 
   private String choose(String rule, Map<String, String> variables, int depth) {

@@ -1,0 +1,138 @@
+package io.vertikv.proof.decoders;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives a decoder the inputs of consecutive seeds. The decoder must accept each one or refuse it with an error of its own kind, allocate
+ * no more than its bound, and end. It runs on a thread of its own, which the caller's thread watches.
+ */
+final class DecoderJudge {
+  /** Java's default on Linux for x86-64, and the smallest stack on which a node decodes. */
+  private static final long STACK_BYTES = 1 << 20;
+  private static final Duration WATCH_PAUSE = Duration.ofMillis(20);
+  /** An input is limited in processor time, so that a busy machine fails none. One that only waits gets so many times as long. */
+  private static final int WAITING_FACTOR = 10;
+  private static final int FRAMES_SHOWN = 8;
+  private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+
+  /**
+   * The inputs of one run. It ends with the inputs or the time, whichever comes first.
+   *
+   * @param inputTimeMax of the processor, for one input
+   */
+  record Plan(long firstSeed, long inputs, Duration time, Duration inputTimeMax) {}
+
+  /** @param thrown null: the input was accepted */
+  private record Outcome(Throwable thrown, long allocatedBytes) {}
+
+  private final TestedDecoder decoder;
+  private final Plan plan;
+  private final DecoderTally tally = new DecoderTally();
+  /** Null between two inputs. */
+  private volatile Damage.Damaged running;
+  private volatile boolean abandoned;
+
+  private DecoderJudge(TestedDecoder decoder, Plan plan) {
+    this.decoder = decoder;
+    this.plan = plan;
+  }
+
+  /** An input that does not end is the last one. Java cannot stop its thread, which is interrupted and left behind. */
+  static DecoderTally judge(TestedDecoder decoder, Plan plan) throws InterruptedException {
+    return new DecoderJudge(decoder, plan).run();
+  }
+
+  private DecoderTally run() throws InterruptedException {
+    FutureTask<Void> inputs = new FutureTask<>(this::judgeInputs, null);
+    Thread thread = Thread.ofPlatform().name("decoder").daemon().stackSize(STACK_BYTES).start(inputs);
+    try {
+      if (awaitEnd(thread)) inputs.get();
+      return tally;
+    } catch (ExecutionException broken) {
+      throw new IllegalStateException("the trial has failed to make an input", broken);
+    } finally {
+      abandoned = true;
+      thread.interrupt();
+    }
+  }
+
+  /** Returns false if an input does not end. */
+  private boolean awaitEnd(Thread thread) throws InterruptedException {
+    Damage.Damaged watched = null;
+    long sinceNanos = 0;
+    long sinceProcessorNanos = 0;
+    long limitNanos = plan.inputTimeMax().toNanos();
+    while (!thread.join(WATCH_PAUSE)) {
+      Damage.Damaged now = running;
+      long processorNanos = THREADS.getThreadCpuTime(thread.threadId());
+      if (now == null || watched == null || now.seed() != watched.seed()) {
+        watched = now;
+        sinceNanos = System.nanoTime();
+        sinceProcessorNanos = processorNanos;
+      } else if (processorNanos - sinceProcessorNanos > limitNanos
+          || System.nanoTime() - sinceNanos > WAITING_FACTOR * limitNanos) {
+        tally.fail(new DecoderTally.Fault(now, "time", "does not end" + frames(thread.getStackTrace())));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void judgeInputs() {
+    long beganNanos = System.nanoTime();
+    for (long done = 0; done < plan.inputs() && !abandoned; done++) {
+      judgeInput(Damage.of(decoder, plan.firstSeed() + done));
+      if (System.nanoTime() - beganNanos > plan.time().toNanos()) return;
+    }
+  }
+
+  private void judgeInput(Damage.Damaged damaged) {
+    long bytesMax = decoder.memory().bytesMax(damaged.input().bytes().length) + damaged.sample().extraBytes();
+    Outcome outcome = decode(damaged);
+    // The first call of some code also loads classes and fills their tables.
+    if (isOwn(outcome) && outcome.allocatedBytes() > bytesMax / 2) outcome = decode(damaged);
+    if (abandoned) return;
+    tally.allocated((double) outcome.allocatedBytes() / bytesMax);
+    if (!isOwn(outcome)) tally.fail(foreignError(damaged, outcome.thrown()));
+    else if (outcome.allocatedBytes() > bytesMax)
+      tally.fail(new DecoderTally.Fault(damaged, "memory " + damaged.sample().variant(),
+          "allocates " + outcome.allocatedBytes() + " bytes, and its bound is " + bytesMax));
+    else if (outcome.thrown() == null) tally.accept();
+    else tally.refuse(outcome.thrown());
+  }
+
+  private boolean isOwn(Outcome outcome) { return outcome.thrown() == null || decoder.isOwnError(outcome.thrown()); }
+
+  private Outcome decode(Damage.Damaged damaged) {
+    running = damaged;
+    long before = THREADS.getCurrentThreadAllocatedBytes();
+    try {
+      damaged.sample().call().decode(damaged.input());
+      return new Outcome(null, THREADS.getCurrentThreadAllocatedBytes() - before);
+    } catch (Throwable thrown) {
+      return new Outcome(thrown, THREADS.getCurrentThreadAllocatedBytes() - before);
+    } finally {
+      running = null;
+    }
+  }
+
+  private static DecoderTally.Fault foreignError(Damage.Damaged damaged, Throwable thrown) {
+    // A stack overflows at any frame of the recursion.
+    String place = thrown instanceof StackOverflowError
+        ? damaged.sample().variant()
+        : Stream.of(thrown.getStackTrace()).filter(frame -> frame.getClassName().startsWith("io.vertikv.")).limit(2)
+            .toList().toString();
+    return new DecoderTally.Fault(damaged, thrown.getClass().getName() + place,
+        "throws " + thrown + frames(thrown.getStackTrace()));
+  }
+
+  private static String frames(StackTraceElement[] stack) {
+    return Stream.of(stack).limit(FRAMES_SHOWN).map(frame -> "\n    at " + frame).collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,115 @@
+package io.vertikv.proof.decoders;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.proof.decoders.TestedDecoder.MemoryBound;
+import io.vertikv.proof.decoders.TestedDecoder.Vocabulary;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.MalformedBytes;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
+
+/** Decoders with a planted fault, for a format of a length, so many bytes and a checksum. */
+class DecoderJudgeTest {
+  private static final byte[] SAMPLE = {0, 0, 0, 3, 'a', 'b', 'c'};
+  private static final int INPUTS = 200;
+
+  /** @param ofLongLength runs if the length exceeds the rest, which only a repaired checksum lets the decoder see */
+  private static TestedDecoder decoder(LongConsumer ofLongLength) {
+    return new TestedDecoder(_ -> new DecoderSample("sized", SAMPLE, RdbDecoders::withChecksum, input -> {
+      byte[] body = Arrays.copyOf(input.bytes(), input.bytes().length - Long.BYTES);
+      if (!Arrays.equals(RdbDecoders.withChecksum(body), input.bytes())) throw new MalformedBytes("a wrong checksum");
+      ByteReader in = new ByteReader(body);
+      int length = in.u32();
+      if (length > in.remaining()) ofLongLength.accept(length);
+      in.skip(length);
+      in.expectEnd();
+    }), Vocabulary.of("a b", LengthForm.BIG_ENDIAN), List.of(MalformedBytes.class), new MemoryBound(64 << 10, 4));
+  }
+
+  private static DecoderTally judge(TestedDecoder decoder, long seed, long inputs) throws InterruptedException {
+    return DecoderJudge.judge(decoder,
+        new DecoderJudge.Plan(seed, inputs, Duration.ofHours(1), Duration.ofSeconds(10)));
+  }
+
+  private static void assertFinds(String description, LongConsumer fault) throws InterruptedException {
+    List<DecoderTally.Fault> faults = judge(decoder(fault), 1, INPUTS).faults();
+    assertNotEquals(List.of(), faults);
+    for (DecoderTally.Fault found : faults)
+      assertTrue(found.description().startsWith(description), found.description());
+  }
+
+  private static long endless(long depth) { return depth < 0 ? 0 : 1 + endless(depth + 1); }
+
+  @Test
+  void aRightDecoderPasses() throws InterruptedException {
+    DecoderTally tally = judge(decoder(_ -> {}), 1, INPUTS);
+    assertEquals(List.of(), tally.faults());
+    assertEquals(INPUTS, tally.accepted() + tally.refused());
+  }
+
+  @Test
+  void anExceptionOfAnotherKindFails() throws InterruptedException {
+    assertFinds("throws java.lang.IndexOutOfBoundsException", length -> Objects.checkIndex(length, 0));
+  }
+
+  @Test
+  void anOverflowOfTheStackFails() throws InterruptedException {
+    assertFinds("throws java.lang.StackOverflowError", length -> assertEquals(0, endless(length)));
+  }
+
+  @Test
+  void aLackOfMemoryFails() throws InterruptedException {
+    assertFinds("throws java.lang.OutOfMemoryError", _ -> Arrays.fill(new long[Integer.MAX_VALUE], 1));
+  }
+
+  @Test
+  void anAllocationBeyondTheBoundFailsAlthoughTheInputIsRefused() throws InterruptedException {
+    assertFinds("allocates ", length -> Arrays.fill(new byte[(int) Math.min(length, 1 << 20)], (byte) 1));
+  }
+
+  @Test
+  void anInputThatDoesNotEndFails() throws InterruptedException {
+    TestedDecoder spinning = decoder(_ -> {
+      while (!Thread.currentThread().isInterrupted()) Thread.onSpinWait();
+    });
+    DecoderTally tally = DecoderJudge.judge(spinning,
+        new DecoderJudge.Plan(1, INPUTS, Duration.ofHours(1), Duration.ofMillis(100)));
+    assertEquals(1, tally.failed());
+    assertTrue(tally.faults().getFirst().description().startsWith("does not end"));
+  }
+
+  @Test
+  void theReportNamesASeedThatReplaysTheInput() throws InterruptedException {
+    TestedDecoder faulty = decoder(length -> Objects.checkIndex(length, 0));
+    DecoderTally tally = judge(faulty, 1, INPUTS);
+    Damage.Damaged found = tally.faults().getFirst().damaged();
+    StringWriter report = new StringWriter();
+    assertFalse(DecodersCommand.report("sized", tally, new PrintWriter(report)));
+    assertTrue(report.toString().contains("trial decoders --only sized --seed " + found.seed() + " --inputs 1"),
+        report::toString);
+    assertArrayEquals(found.input().bytes(),
+        judge(faulty, found.seed(), 1).faults().getFirst().damaged().input().bytes());
+  }
+
+  @Test
+  void thePiecesOfAnInputAreItsBytes() {
+    for (long seed = 0; seed < INPUTS; seed++) {
+      DecoderInput input = Damage.of(decoder(_ -> {}), seed).input();
+      ByteWriter joined = new ByteWriter();
+      input.pieces().forEach(joined::raw);
+      assertArrayEquals(input.bytes(), joined.toByteArray());
+    }
+  }
+}
