@@ -35,7 +35,7 @@ final class DecoderJudge {
   private final Plan plan;
   private final DecoderTally tally = new DecoderTally();
   /** Null between two inputs. */
-  private volatile Damage.Damaged running;
+  private volatile SampleDamage.Damaged running;
   private volatile boolean abandoned;
 
   private DecoderJudge(TestedDecoder decoder, Plan plan) {
@@ -64,12 +64,12 @@ final class DecoderJudge {
 
   /** Returns false if an input does not end. */
   private boolean awaitEnd(Thread thread) throws InterruptedException {
-    Damage.Damaged watched = null;
+    SampleDamage.Damaged watched = null;
     long sinceNanos = 0;
     long sinceProcessorNanos = 0;
     long limitNanos = plan.inputTimeMax().toNanos();
     while (!thread.join(WATCH_PAUSE)) {
-      Damage.Damaged now = running;
+      SampleDamage.Damaged now = running;
       long processorNanos = THREADS.getThreadCpuTime(thread.threadId());
       if (now == null || watched == null || now.seed() != watched.seed()) {
         watched = now;
@@ -87,12 +87,12 @@ final class DecoderJudge {
   private void judgeInputs() {
     long beganNanos = System.nanoTime();
     for (long done = 0; done < plan.inputs() && !abandoned; done++) {
-      judgeInput(Damage.of(decoder, plan.firstSeed() + done));
+      judgeInput(SampleDamage.of(decoder, plan.firstSeed() + done));
       if (System.nanoTime() - beganNanos > plan.time().toNanos()) return;
     }
   }
 
-  private void judgeInput(Damage.Damaged damaged) {
+  private void judgeInput(SampleDamage.Damaged damaged) {
     long bytesMax = decoder.memory().bytesMax(damaged.input().bytes().length) + damaged.sample().extraBytes();
     Outcome outcome = decode(damaged);
     // The first call of some code also loads classes and fills their tables.
@@ -109,7 +109,7 @@ final class DecoderJudge {
 
   private boolean isOwn(Outcome outcome) { return outcome.thrown() == null || decoder.isOwnError(outcome.thrown()); }
 
-  private Outcome decode(Damage.Damaged damaged) {
+  private Outcome decode(SampleDamage.Damaged damaged) {
     running = damaged;
     long before = THREADS.getCurrentThreadAllocatedBytes();
     try {
@@ -122,7 +122,7 @@ final class DecoderJudge {
     }
   }
 
-  private static DecoderTally.Fault foreignError(Damage.Damaged damaged, Throwable thrown) {
+  private static DecoderTally.Fault foreignError(SampleDamage.Damaged damaged, Throwable thrown) {
     // A stack overflows at any frame of the recursion.
     String place = thrown instanceof StackOverflowError
         ? damaged.sample().variant()

@@ -22,7 +22,7 @@ final class DecoderTally {
    *
    * @param kind equal for faults that have the same cause
    */
-  record Fault(Damage.Damaged damaged, String kind, String description) {}
+  record Fault(SampleDamage.Damaged damaged, String kind, String description) {}
 
   private final Set<String> errors = new HashSet<>();
   private final Map<String, Fault> faults = new LinkedHashMap<>();

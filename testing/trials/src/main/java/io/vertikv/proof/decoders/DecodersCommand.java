@@ -66,7 +66,7 @@ public final class DecodersCommand extends TrialCommand {
     out.printf(Locale.ROOT, "%-18s %,10d %,10d %7d %5.0f %% %7d%n", name, tally.accepted(), tally.refused(),
         tally.distinctErrors(), 100 * tally.boundShareMax(), tally.failed());
     for (DecoderTally.Fault fault : tally.faults()) {
-      Damage.Damaged damaged = fault.damaged();
+      SampleDamage.Damaged damaged = fault.damaged();
       out.println("FAILED: " + name + " (" + damaged.sample().variant() + ") " + fault.description());
       out.println("  input of " + damaged.input().bytes().length + " bytes: " + shown(damaged.input().bytes()));
       out.println("  replay: bin/vertikv trial decoders --only " + name + " --seed " + damaged.seed() + " --inputs 1");

@@ -82,8 +82,8 @@ final class DumpedValues {
         ofModule("TSDB-TYPE", "TS.CREATE @ ENCODING UNCOMPRESSED CHUNK_SIZE 48 RETENTION 900 DUPLICATE_POLICY SUM",
             "TS.MADD @ 1 1 @ 2 2 @ 3 3 @ 40 4 @ 500 5"),
         ofModule("TDIS-TYPE", "TDIGEST.CREATE @ COMPRESSION 2", "TDIGEST.ADD @" + " 1 2 3 5 8 13".repeat(5)),
-        ofModule("vectorset", "VADD @ VALUES 2 1 2 a NOQUANT", "VADD @ VALUES 2 2 1 b NOQUANT SETATTR {\"n\":1}"),
-        ofModule("vectorset", "VADD @ VALUES 2 1 2 a BIN", "VADD @ VALUES 2 -2 1 b BIN"));
+        ofModule("vectorset", "VADD @ VALUES 2 1 2 1 NOQUANT", "VADD @ VALUES 2 2 1 b NOQUANT SETATTR {\"n\":1}"),
+        ofModule("vectorset", "VADD @ VALUES 2 1 2 1 BIN", "VADD @ VALUES 2 -2 1 b BIN"));
   }
 
   private static Dumped made(String name, List<String> uses, String... lines) {

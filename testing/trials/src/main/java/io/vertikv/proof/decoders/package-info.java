@@ -1,5 +1,5 @@
 /**
  * The trial that gives damaged bytes to each of our decoders, in its own process. {@code TestedDecoder} describes a decoder,
- * {@code Damage} makes its inputs, and {@code DecoderJudge} decides whether it has handled them.
+ * {@code SampleDamage} makes its inputs, and {@code DecoderJudge} decides whether it has handled them.
  */
 package io.vertikv.proof.decoders;

@@ -94,7 +94,7 @@ class DecoderJudgeTest {
   void theReportNamesASeedThatReplaysTheInput() throws InterruptedException {
     TestedDecoder faulty = decoder(length -> Objects.checkIndex(length, 0));
     DecoderTally tally = judge(faulty, 1, INPUTS);
-    Damage.Damaged found = tally.faults().getFirst().damaged();
+    SampleDamage.Damaged found = tally.faults().getFirst().damaged();
     StringWriter report = new StringWriter();
     assertFalse(DecodersCommand.report("sized", tally, new PrintWriter(report)));
     assertTrue(report.toString().contains("trial decoders --only sized --seed " + found.seed() + " --inputs 1"),
@@ -106,7 +106,7 @@ class DecoderJudgeTest {
   @Test
   void thePiecesOfAnInputAreItsBytes() {
     for (long seed = 0; seed < INPUTS; seed++) {
-      DecoderInput input = Damage.of(decoder(_ -> {}), seed).input();
+      DecoderInput input = SampleDamage.of(decoder(_ -> {}), seed).input();
       ByteWriter joined = new ByteWriter();
       input.pieces().forEach(joined::raw);
       assertArrayEquals(input.bytes(), joined.toByteArray());

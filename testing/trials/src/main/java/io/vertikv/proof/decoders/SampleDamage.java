@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /** Damages the samples of any decoder. Most inputs get one small change, because the first fault hides all that follows it. */
-final class Damage {
+final class SampleDamage {
   static final int INPUT_BYTES_MAX = 128 << 10;
   private static final int CHANGES_MAX = 8;
   private static final int SHORT_BYTES_MAX = 16;
@@ -27,14 +27,14 @@ final class Damage {
   /** Characters stand for bytes. */
   private final StringBuilder bytes = new StringBuilder();
 
-  private Damage(TestedDecoder decoder, long seed) {
+  private SampleDamage(TestedDecoder decoder, long seed) {
     this.decoder = decoder;
     random = new SplittableRandom(seed);
   }
 
   /** The input of this seed. One in sixteen is not damaged. */
   static Damaged of(TestedDecoder decoder, long seed) {
-    return new Damage(decoder, seed).damaged(seed);
+    return new SampleDamage(decoder, seed).damaged(seed);
   }
 
   private Damaged damaged(long seed) {
