@@ -29,6 +29,7 @@ import io.vertikv.proof.copies.CopiesCommand;
 import io.vertikv.proof.copy.BackupTestCommand;
 import io.vertikv.proof.copy.MoveTestCommand;
 import io.vertikv.proof.crash.CrashTestCommand;
+import io.vertikv.proof.decoders.DecodersCommand;
 import io.vertikv.proof.differential.ScriptComparisonCommand;
 import io.vertikv.proof.differential.trial.DifferentialCommand;
 import io.vertikv.proof.differential.trial.RecordAnswersCommand;
@@ -96,7 +97,7 @@ public final class ProofMain {
         new GoYcsbCommand(), new StoryCommand(), new ReopenCommand(), new StandbyTrialCommand(),
         new MoveTestCommand(), new RoundTripCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
-        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new ConsoleCommand(),
+        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new DecodersCommand(), new ConsoleCommand(),
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
         new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(),
         new SqlSchedulesCommand(),
