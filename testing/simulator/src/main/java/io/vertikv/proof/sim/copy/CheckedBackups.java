@@ -30,8 +30,9 @@ import java.util.random.RandomGenerator;
 
 /**
  * Backs up one site into one storage, beside the faults. After each backup that reports success, the storage's latest moment is
- * restored into a new node, and must be a state of the primary from the time of the backup. A backup may fail, and an increment may
- * become a full backup, only if the primary has lost commits. Some backups and restores are jobs of their cluster.
+ * restored into a new node, and must be a state of the primary from the time of the backup. An increment may become a full backup
+ * only if the primary has lost commits, and a backup may fail only with one of the {@link LossFailures}.
+ * Some backups and restores are jobs of their cluster.
  */
 final class CheckedBackups {
   private static final Duration KEPT = Duration.ofDays(2);
@@ -43,7 +44,8 @@ final class CheckedBackups {
   private static final int NO_HISTORY = -1;
 
   /** A backup that has begun, and is not yet checked. */
-  private record Begun(CopyJob job, boolean asksForFull, int history, long at, AtomicLong fullOnesBefore) {}
+  private record Begun(CopyJob job, boolean isClusterJob, boolean asksForFull, int history, long at,
+      AtomicLong fullOnesBefore) {}
 
   private final CopyWorld world;
   private final Histories histories;
@@ -90,7 +92,7 @@ final class CheckedBackups {
       fullOnesBefore.set(fullOnes());
       if (asJob) jobs.backUp(folder, !full, report);
       else local.run();
-    }), full, histories.present(), histories.now(), fullOnesBefore);
+    }), asJob, full, histories.present(), histories.now(), fullOnesBefore);
     // The next round of an archive would not know what the job has written.
     if (asJob) chain = null;
   }
@@ -144,6 +146,8 @@ final class CheckedBackups {
     } catch (IOException failure) {
       if (backup.history == histories.present())
         throw new SimViolation("a backup has failed, though no commit was lost: " + failure.getMessage(), failure);
+      if (!LossFailures.explain(failure, backup.isClusterJob))
+        throw new SimViolation("a backup has failed in a way that no loss explains: " + failure.getMessage(), failure);
       world.note("a backup fails during a loss", 0);
       chain = null;
       return false;
