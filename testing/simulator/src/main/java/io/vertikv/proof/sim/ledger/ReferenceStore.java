@@ -189,6 +189,8 @@ public final class ReferenceStore {
 
   public LeaseLosses losses() { return format; }
 
+  public FilterJournals journals() { return format.journals(); }
+
   /** The name of a lease that some region has in its own state, and that has not lapsed by this time. */
   public Optional<String> anyLease(long nowMillis) {
     return copies.keySet().stream()

@@ -13,12 +13,15 @@ public final class WatchedChanges implements ChangeFormat, LeaseLosses {
   private static final String OVER_THE_LIMIT = "the changes of one key need more than memory.work";
 
   private final ChangeFormat format;
+  private final FilterJournals journals = new FilterJournals();
   private long deletionTs;
   private long unrecordedTs;
   /** Of the entry that is being applied. */
   private boolean unrecorded;
 
   WatchedChanges(ChangeFormat format) { this.format = format; }
+
+  FilterJournals journals() { return journals; }
 
   /** The only exception for which a store may leave a commit unrecorded. */
   public static boolean isOverTheLimit(Throwable defect) {
@@ -28,6 +31,7 @@ public final class WatchedChanges implements ChangeFormat, LeaseLosses {
   @Override
   public void describe(CommittedWrite write, Consumer<byte[]> records) {
     if (!write.deletedRanges().isEmpty() || swaps(write)) deletionTs = Math.max(deletionTs, write.ts());
+    journals.logged(write);
     try {
       format.describe(write, records);
     } catch (IllegalStateException defect) {
@@ -51,6 +55,7 @@ public final class WatchedChanges implements ChangeFormat, LeaseLosses {
   void applied(long entryTs) {
     if (unrecorded) unrecordedTs = Math.max(unrecordedTs, entryTs);
     unrecorded = false;
+    journals.check();
   }
 
   /** An unrecorded entry may hide a deletion. */

@@ -1,7 +1,9 @@
 package io.vertikv.proof.sim.mutation;
 
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
+import java.util.Map;
 import java.util.NavigableMap;
 
 /** What mutations need of a simulated replica. */
@@ -25,4 +27,7 @@ public interface MutatedReplica {
 
   /** Where a mutation keeps the rows that scans have found. */
   NavigableMap<byte[], byte[]> scannedRows();
+
+  /** Where a mutation keeps the versions of the rows that coordinators have copied; one map for the whole store. */
+  Map<Bytes, Long> copiedVersions();
 }

@@ -55,6 +55,7 @@ import io.vertikv.resp.evict.EvictionPolicy;
 import io.vertikv.resp.evict.SizeLimit;
 import io.vertikv.resp.node.FrontPorts;
 import io.vertikv.sql.session.SqlAdmission;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.health.ProbedStatus;
@@ -84,6 +85,7 @@ import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.wire.OperationReader;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -351,6 +353,8 @@ public enum Mutation {
       return new BatchSabotage(operation, BatchSabotage.Fault.GUESS_BELIEVED);
     }
   },
+  /** A prewrite does not compare the versions of rows that its batch has copied from a leader on the same store. */
+  COPIED_ROWS_NOT_CHECKED(SimFeature.SINGLE_NODE, SimFeature.JOBS),
   /** A store counts its busy regions as covered, and does not list them, so that DBSIZE misses their keys. */
   SKIPPED_REGIONS_NOT_LISTED(REGIONS, PIPELINES),
   /** A key wakes no client that waits on several regions. */
@@ -477,6 +481,8 @@ public enum Mutation {
       };
     }
   },
+  /** CF.DEL takes its region to have no lease on changes, and writes no journal. */
+  FILTER_EDITS_NOT_JOURNALED(CHANGE_FEED, SimFeature.FILTERS),
   /** A store that starts a replica takes its empty copy of the lease record for recent, and so collects what leases need. */
   STALE_LEASE_RECORD_TRUSTED(CHANGE_FEED, SimFeature.PLACEMENT, CRASHES),
   /** A leader reports a timestamp as resolved without waiting for the writes that are under way. */
@@ -663,6 +669,20 @@ public enum Mutation {
       return SearchSabotage.claimingGaps(handler);
     }
   },
+  /** Some lists of changed keys for the index of labels do not reach the engine. The other indexes get all of theirs. */
+  LABEL_LISTS_LOST(SimFeature.SEARCH) {
+    @Override
+    public EngineBatch written(EngineBatch batch) { return SearchSabotage.withoutSomeListsOfLabels(batch); }
+  },
+  /** TS.ADD changes its series, and not the destinations of its rules, if one of them lies in another region. */
+  DISTANT_DESTINATIONS_NOT_WRITTEN(SimFeature.SERIES_RULES, REGIONS),
+  /** A commit under SQL's lease on the schema has no deadline. */
+  SQL_COMMITS_OUTLAST_LEASES(SimFeature.SQL) {
+    @Override
+    public OpenTransaction transaction(OpenTransaction transaction) {
+      return RangeSabotage.without(transaction, "commitBefore", null);
+    }
+  },
   /** MSET does not look at the write fence. */
   FENCE_NOT_CHECKED(SimFeature.WRITE_FENCE, SimFeature.REGIONS),
   /** A thread that sleeps until a timer, as the apply thread does while it gathers entries, is not woken earlier. */
@@ -782,6 +802,8 @@ public enum Mutation {
       case FENCE_NOT_CHECKED -> command.name().equals("MSET") ? command.with(CommandSpec.Trait.CHECKS_WRITER) : command;
       case SCRIPT_RUN_TWICE -> FrontSabotage.runningTwice(command);
       case OWN_WRITES_NOT_STAGED -> FrontSabotage.forgettingOwnWrites(command);
+      case FILTER_EDITS_NOT_JOURNALED -> TypeSabotage.overlookingLeases(command);
+      case DISTANT_DESTINATIONS_NOT_WRITTEN -> TypeSabotage.droppingDistantWrites(command);
       case DELIVERIES_NOT_PENDING -> FrontSabotage.withoutPendingEntries(command);
       default -> command;
     };
@@ -845,6 +867,7 @@ public enum Mutation {
       case EARLY_TIMESTAMPS_SERVE_ANY_PREWRITE -> MisstatedNeed.withoutTransaction(operation);
       case EARLY_TIMESTAMPS_UNDERCUT_COMMITS -> MisstatedNeed.withoutCommitTs(operation);
       case COMMIT_TIMESTAMP_IGNORED -> StepSabotage.of(operation, StepSabotage.Fault.NOT_BACKDATED);
+      case COPIED_ROWS_NOT_CHECKED -> RowCopySabotage.believingCopies(operation, replica.copiedVersions());
       case READS_WAIT_FOR_TIMESTAMPS -> Sabotage.readAsWrite(operation);
       default -> needs.contains(SimFeature.TIKV) || needs.contains(SimFeature.ETCD)
           ? TikvSabotage.operation(this, operation)
@@ -901,6 +924,13 @@ public enum Mutation {
   /** An operation over several regions, before its coordinator gets it. */
   public RegionOperation member(RegionOperation operation) {
     return operation;
+  }
+
+  /** As {@link #member(RegionOperation)}, at a store with these {@link MutatedReplica#copiedVersions}. */
+  public RegionOperation member(RegionOperation operation, Map<Bytes, Long> copiedVersions) {
+    return this == COPIED_ROWS_NOT_CHECKED
+        ? RowCopySabotage.notingCopies(operation, copiedVersions)
+        : member(operation);
   }
 
   /** As the change feed sees a leader. */

@@ -283,7 +283,8 @@ final class SimProbe implements CoreProbe {
 
   @Override
   public CommandSpec command(CommandSpec command) {
-    return charged(mutation.command(command));
+    return charged(cluster.ledger().reference().journals().watch(mutation.command(command),
+        () -> store.core().store().host().holds().leases().view().leases()));
   }
 
   private CommandSpec charged(CommandSpec command) {
@@ -411,7 +412,8 @@ final class SimProbe implements CoreProbe {
           && cluster.node(store.id()).frontRandom().nextInt(SLOW_EVERY) == 0;
       store.cpu().spend(CpuCost.OPERATION, 1);
       if (slow) store.acts(SimFeature.SLOW_SCRIPTS);
-      coordinator.run(mutation.member(slow ? new SlowOperation(operation) : operation), failure -> {
+      RegionOperation member = slow ? new SlowOperation(operation) : operation;
+      coordinator.run(mutation.member(member, store.replicas().copiedVersions), failure -> {
         store.trace(
             "is asked over several regions" + (failure == null ? "" : ", " + failure.getClass().getSimpleName()), 0, 0);
         end.accept(failure);

@@ -107,6 +107,9 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   public NavigableMap<byte[], byte[]> scannedRows() { return scannedRows; }
 
   @Override
+  public Map<Bytes, Long> copiedVersions() { return store.replicas().copiedVersions; }
+
+  @Override
   public boolean isBeingWritten(byte[] key) { return written.getOrDefault(Bytes.of(key), 0) > 0; }
 
   // ---- on the loop

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.placement.tso.PlacementState;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.server.core.PlacementPeer;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
 
 /** The replicas of one incarnation of a store, as the checks and the nemesis see them. */
 public final class SimReplicas {
+  /** See {@link SimReplica#copiedVersions}. */
+  final Map<Bytes, Long> copiedVersions = new TreeMap<>();
   private final SimStore store;
   private final SortedMap<Long, SimReplica> held = new TreeMap<>();
   private final Map<RegionExecutor, SimReplica> unopened = new IdentityHashMap<>();

@@ -22,8 +22,9 @@ final class SqlBank {
   private static final String NOTES = "notes";
   private static final List<String> LEVELS = List.of("read committed", "read committed", "repeatable read",
       "serializable");
+  private static final String INDEX_NOTES = "create index if not exists by_value on notes (v)";
   /** A change that has committed without an answer makes its repetition fail, so all of these may be repeated. */
-  private static final List<String> CHANGES = List.of("create index if not exists by_value on notes (v)",
+  private static final List<String> CHANGES = List.of(INDEX_NOTES,
       "create index if not exists by_balance on accounts (balance)", "drop index if exists by_value",
       "create unique index if not exists by_value on notes (v)", "alter table notes alter v type int using v + 0",
       "drop index if exists by_balance", "alter table accounts add column if not exists extra int default 1",
@@ -94,6 +95,16 @@ final class SqlBank {
   /** Before the change, so that a dropped index has been compared with its table. */
   void changeSchema(SimSqlSession sql) {
     if (attempt(() -> audit(sql))) attempt(() -> sql.run(CHANGES.get(random.nextInt(CHANGES.size()))));
+  }
+
+  void indexNotes(SimSqlSession sql) {
+    while (!attempt(() -> sql.run(INDEX_NOTES))) sql.sleep(100);
+  }
+
+  /** The insert may be refused. */
+  void noteAndAudit(SimSqlSession sql) {
+    attempt(() -> note(sql));
+    while (!attempt(() -> audit(sql))) sql.sleep(100);
   }
 
   void note(SimSqlSession sql) {

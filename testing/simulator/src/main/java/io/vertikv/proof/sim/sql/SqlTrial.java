@@ -64,6 +64,7 @@ public final class SqlTrial {
         SimViolation.check(admitsLeases || !leasesExist, "the catalog admits no leases, though all stores have them");
         if (admitsLeases) writeWithoutCatalog(sql);
         else bank.noteOldCatalog();
+        if (admitsLeases && random.nextBoolean()) LateCommit.run(bank, sql, work -> start(newProcess(false), work));
       });
       runUnderFaults();
       runAlone(bank::checkAtEnd);
