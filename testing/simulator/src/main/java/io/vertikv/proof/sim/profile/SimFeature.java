@@ -263,13 +263,15 @@ public enum SimFeature {
   int percent(boolean isFree) {
     if (!isFree) return percent;
     return switch (this) {
+      case JOINT_COMMITS, BIT_FLIPS -> 95;
       case FRONT_END, REGIONS, CHANGED_ROWS -> 85;
-      case PLACEMENT, JOINT_COMMITS -> 78;
-      case UPGRADE, DRAINS -> 62;
+      case PLACEMENT -> 78;
+      case UPGRADE, DRAINS, CRASHES, BLACKOUTS, LEADER_TRANSFERS -> 62;
       case GATEWAY, SERVICE_CHECK, CONSISTENCY_CHECKS -> 52;
-      case REPLICA_LOWERING, PLACEMENT_RULE, LOST_STORE -> 45;
-      case SQL, BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK, RECOVERY -> 37;
-      case GROWTH, STORMS -> 30;
+      case REPLICA_LOWERING, PLACEMENT_RULE, LOST_STORE, SQL -> 45;
+      case BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK, RECOVERY, TRIED_LOCKS -> 37;
+      case GROWTH, LIBRARIES -> 32;
+      case STORMS, LONG_REPLIES -> 26;
       case SINGLE_NODE, SNAPSHOT_FILES -> 19;
       case SECOND_COPY, PACED_WRITES, STOPPED_NODES, SILENT_ORACLE -> 15;
       default -> percent;
