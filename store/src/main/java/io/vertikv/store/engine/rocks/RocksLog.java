@@ -1,87 +1,65 @@
 package io.vertikv.store.engine.rocks;
 
-import static io.vertikv.store.engine.rocks.RocksManifest.BLOCK_BYTES;
 import static io.vertikv.store.engine.rocks.RocksManifest.HEADER_BYTES;
 
 import io.vertikv.store.engine.EngineFailure;
 import java.io.File;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.CRC32C;
+import java.util.Arrays;
+import java.util.Comparator;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * Tells damage from a torn end in RocksDB's own log, whose fragments are those of {@link RocksManifest}. No recovery mode of RocksDB does
- * that. Its default silently drops all batches from a damaged one on. {@code TolerateCorruptedTailRecords} refuses a wrong checksum, but
- * takes a damaged length for the end of the log. That mode also refuses a record that ends in zeros, which a power cut leaves where the
- * file system has stored the file's new size before its last sectors.
+ * Tells damage from a torn end in RocksDB's own log. No recovery mode of RocksDB does that. Its default silently drops all batches from a
+ * damaged one on. {@code TolerateCorruptedTailRecords} refuses a wrong checksum, but takes a damaged length for the end of the log. That
+ * mode also refuses a record with blank sectors, which a power cut leaves where the file system has stored the file's new size first.
+ *
+ * <p>Every logged write asks for a sync. RocksDB merges concurrent writes into one record, and syncs it before it appends the next. So only
+ * the last record of a log can be unsynced, and any subset of its sectors may be missing. A bad record is damage if no missing sector
+ * explains it, or if a later record was begun.
+ *
+ * <p>Two kinds of damage look exactly like a power cut, and lose batches silently: a shortened file or zeroed sectors, if they leave no
+ * trace of a later record; and any damage to a fragment of the last record whose own bytes fill a sector, or end the file, with zeros.
  */
 final class RocksLog {
-  private static final int SECTOR_BYTES = 512;
-  private static final int LENGTH_OFFSET = 4;
-  private static final int TYPE_OFFSET = 6;
+  /** After it has dropped a torn record, RocksDB begins the next log with a batch that has only a sequence number and a count. */
+  private static final int EMPTY_RECORD_BYTES = HEADER_BYTES + Long.BYTES + Integer.BYTES;
 
   private RocksLog() {}
 
   /** Reads the logs of a closed database. Throws an {@link EngineFailure} of kind CORRUPTION if one is damaged. */
   static WALRecoveryMode recoveryMode(Path folder) {
-    File[] logs = folder.toFile().listFiles((_, name) -> name.matches("[0-9]+\\.log"));
-    boolean unwritten = false;
+    File[] files = folder.toFile().listFiles((_, name) -> name.matches("[0-9]+\\.log"));
     // Opening the database creates the folder, or says what is wrong with it.
-    if (logs != null) for (File log : logs) unwritten |= endsUnwritten(log.toPath());
-    return unwritten ? WALRecoveryMode.PointInTimeRecovery : WALRecoveryMode.TolerateCorruptedTailRecords;
-  }
-
-  private static boolean endsUnwritten(Path file) {
-    ByteBuffer log = read(file);
-    int zerosFrom = log.limit();
-    while (zerosFrom > 0 && log.get(zerosFrom - 1) == 0) zerosFrom--;
-    int written = Math.min(log.limit(), Math.ceilDiv(zerosFrom, SECTOR_BYTES) * SECTOR_BYTES);
-    int at = 0;
-    while (at < zerosFrom && isSound(log, at)) at = next(log, at);
-    if (at < zerosFrom && !isTorn(log, at, written))
-      throw new EngineFailure(EngineFailure.Kind.CORRUPTION, file + " has a damaged record at byte " + at, null);
-    return at < log.limit() && zerosFrom < log.limit();
-  }
-
-  private static ByteBuffer read(Path file) {
-    try {
-      return ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
-    } catch (IOException failure) {
-      throw new EngineFailure(EngineFailure.Kind.IO, "reading " + file + " failed: " + failure.getMessage(), failure);
+    if (files == null) return WALRecoveryMode.TolerateCorruptedTailRecords;
+    Arrays.sort(files, Comparator.comparing((File file) -> file.getName().length()).thenComparing(File::getName));
+    boolean blank = false;
+    for (File file : files) {
+      LogFragments log = LogFragments.read(file.toPath());
+      int unsound = log.firstUnsound();
+      if (!isTornFrom(log, unsound))
+        throw new EngineFailure(EngineFailure.Kind.CORRUPTION, file + " has a damaged record at byte " + unsound, null);
+      // A batch proves that the older logs were synced, or are obsolete. RocksDB must not stop at one of them and drop that batch.
+      if (unsound > EMPTY_RECORD_BYTES) blank = false;
+      blank |= unsound < log.size() && (log.lacksHeader(unsound) || log.hasBlankSector(unsound + HEADER_BYTES, log.size()));
     }
+    return blank ? WALRecoveryMode.PointInTimeRecovery : WALRecoveryMode.TolerateCorruptedTailRecords;
   }
 
-  private static boolean isSound(ByteBuffer log, int at) {
-    if (at + HEADER_BYTES > log.limit() || end(log, at) > log.limit()) return false;
-    CRC32C crc = new CRC32C();
-    crc.update(log.slice(at + TYPE_OFFSET, end(log, at) - at - TYPE_OFFSET));
-    return RocksManifest.masked(crc) == log.getInt(at);
-  }
-
-  /** A fragment whose checksum fits another length was written whole. */
-  private static boolean isTorn(ByteBuffer log, int at, int written) {
-    if (at + HEADER_BYTES > written) return true;
-    if (end(log, at) <= written) return false;
-    CRC32C crc = new CRC32C();
-    for (int i = at + TYPE_OFFSET; i < log.limit(); i++) {
-      crc.update(log.get(i));
-      if (RocksManifest.masked(crc) == log.getInt(at)) return false;
-    }
+  /** Whether the rest of the log can be the remains of one record. That record has one fragment in each block. */
+  private static boolean isTornFrom(LogFragments log, int unsound) {
+    for (int at = unsound; at < log.size(); at = LogFragments.blockEnd(at))
+      if (!canBeOfLastRecord(log, at, at == unsound)) return false;
     return true;
   }
 
-  private static int end(ByteBuffer log, int at) {
-    return at + HEADER_BYTES + Short.toUnsignedInt(log.getShort(at + LENGTH_OFFSET));
-  }
-
-  /** The rest of a block is padding if no header fits there. */
-  private static int next(ByteBuffer log, int at) {
-    int end = end(log, at);
-    int rest = BLOCK_BYTES - end % BLOCK_BYTES;
-    return rest < HEADER_BYTES ? end + rest : end;
+  private static boolean canBeOfLastRecord(LogFragments log, int at, boolean mayBegin) {
+    int blockEnd = LogFragments.blockEnd(at);
+    if (!log.isSound(at)) {
+      if (log.lacksHeader(at)) return log.recordsBetween(at, blockEnd).findAny().isEmpty();
+      if (!log.lacksPayload(at)) return false;
+    }
+    if (log.beginsRecord(at) && !mayBegin) return false;
+    return log.endsRecord(at) ? log.end(at) >= log.size() : log.end(at) == blockEnd;
   }
 }

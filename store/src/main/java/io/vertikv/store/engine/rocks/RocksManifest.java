@@ -27,9 +27,9 @@ final class RocksManifest {
   /** No fragment crosses the end of a block. */
   static final int BLOCK_BYTES = 32 << 10;
   static final int HEADER_BYTES = 7;
-  private static final int WHOLE = 1;
-  private static final int FIRST = 2;
-  private static final int LAST = 4;
+  static final int WHOLE = 1;
+  static final int FIRST = 2;
+  static final int LAST = 4;
   private static final int MASK_ROTATION = 15;
   private static final int MASK_DELTA = 0xa282ead8;
 

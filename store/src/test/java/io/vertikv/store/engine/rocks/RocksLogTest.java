@@ -2,6 +2,7 @@ package io.vertikv.store.engine.rocks;
 
 import static io.vertikv.store.engine.rocks.RandomRows.key;
 import static io.vertikv.store.engine.rocks.RandomRows.value;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -16,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -23,10 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.WALRecoveryMode;
 
 /** What a start makes of the batches that {@link RocksEngine#writeDurably} has logged. */
 class RocksLogTest {
   private static final int BLOCK = RocksManifest.BLOCK_BYTES;
+  private static final int SECTOR = 512;
   /** The header of a fragment, that of a batch, and the put's own bytes for a value of 16 KiB or more. */
   private static final int RECORD_OVERHEAD = 29;
 
@@ -104,6 +108,95 @@ class RocksLogTest {
       assertEquals(1, rows(engine));
       engine.writeDurably(new EngineBatch().put(Family.META, key(1), key(1)));
     }
+    try (RocksEngine engine = open()) {
+      assertEquals(2, rows(engine));
+    }
+  }
+
+  /** The bytes without this sector. A sector that the synced bytes share keeps those. */
+  private static byte[] without(byte[] bytes, int sector, int syncedBytes) {
+    byte[] left = bytes.clone();
+    Arrays.fill(left, Math.max(syncedBytes, sector * SECTOR), Math.min(bytes.length, (sector + 1) * SECTOR), (byte) 0);
+    return left;
+  }
+
+  /** The second record begins at byte 20,029, and has fragments in four blocks. */
+  @ParameterizedTest
+  @ValueSource(ints = {39, 40, 63, 64, 65, 128, 192})
+  void aHoleInTheLastRecordLosesOnlyItsOwnBatch(int sector) throws IOException {
+    byte[] bytes = write(20_000, 80_000);
+    Files.write(log, without(bytes, sector, 20_000 + RECORD_OVERHEAD));
+    try (RocksEngine engine = open()) {
+      assertEquals(1, rows(engine));
+      engine.writeDurably(new EngineBatch().put(Family.META, key(1), key(1)));
+    }
+    try (RocksEngine engine = open()) {
+      assertEquals(2, rows(engine));
+    }
+  }
+
+  /** The last record's header lies within a sector, across two in each way, and after the padding of a block. */
+  @ParameterizedTest
+  @ValueSource(ints = {20_000, 20_474, 20_475, 20_476, 20_477, 20_478, 20_479, 20_480, BLOCK - 7, BLOCK - 3})
+  void anySubsetOfTheUnsyncedSectorsIsAccepted(int syncedBytes) throws IOException {
+    byte[] bytes = write(syncedBytes - RECORD_OVERHEAD, 50_000);
+    Random random = new Random(syncedBytes);
+    for (int cut = 0; cut < 30; cut++) {
+      byte[] left = bytes;
+      int oneLostIn = 2 << random.nextInt(5);
+      for (int sector = syncedBytes / SECTOR; sector * SECTOR < bytes.length; sector++)
+        if (random.nextInt(oneLostIn) == 0) left = without(left, sector, syncedBytes);
+      Files.write(log, Arrays.copyOf(left, cut % 2 == 0 ? random.nextInt(syncedBytes, bytes.length) : bytes.length));
+      assertDoesNotThrow(() -> RocksLog.recoveryMode(folder));
+    }
+    try (RocksEngine engine = open()) {
+      assertEquals(1, rows(engine));
+    }
+  }
+
+  @Test
+  void aZeroedSectorBeforeTheLastRecordIsRefused() throws IOException {
+    byte[] bytes = write(700, 10, 40_000, 10, 10, 2_000, 1_000, 10);
+    for (int sector = 0; (sector + 1) * SECTOR < bytes.length; sector++) {
+      Files.write(log, without(bytes, sector, 0));
+      assertRefused(() -> RocksLog.recoveryMode(folder));
+    }
+  }
+
+  /** The file's size shows that a record was begun after the first one, which therefore was synced. */
+  @Test
+  void zerosFromWithinASyncedRecordToTheEndAreRefused() throws IOException {
+    byte[] bytes = write(2_000, 2_000);
+    Files.write(log, Arrays.copyOf(Arrays.copyOf(bytes, SECTOR), bytes.length));
+    assertRefused(() -> open().close());
+  }
+
+  @Test
+  void aHoleDoesNotExcuseAFlippedBitInAnotherFragment() throws IOException {
+    byte[] bytes = without(write(40_000), 1, 0);
+    bytes[BLOCK + 100] ^= 1;
+    Files.write(log, bytes);
+    assertRefused(() -> open().close());
+  }
+
+  @Test
+  void aHoleInAnOlderLogDoesNotDropTheBatchesOfANewerOne() throws IOException {
+    byte[] bytes = write(2_000);
+    Files.write(log, without(bytes, 1, 0));
+    assertEquals(WALRecoveryMode.PointInTimeRecovery, RocksLog.recoveryMode(folder));
+    Files.write(log.resolveSibling("001000.log"), bytes);
+    assertRefused(() -> open().close());
+  }
+
+  /** A second power cut may undo the removal of the torn log. */
+  @Test
+  void aTornLogThatIsObsoleteIsIgnored() throws IOException {
+    byte[] torn = without(write(20_000, 20_000), 45, 0);
+    Files.write(log, torn);
+    try (RocksEngine engine = open()) {
+      engine.writeDurably(new EngineBatch().put(Family.META, key(1), key(1)));
+    }
+    Files.write(log, torn);
     try (RocksEngine engine = open()) {
       assertEquals(2, rows(engine));
     }
