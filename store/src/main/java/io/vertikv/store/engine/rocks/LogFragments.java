@@ -23,7 +23,8 @@ final class LogFragments {
 
   private final ByteBuffer bytes;
 
-  private LogFragments(byte[] bytes) {
+  /** The bytes begin at the start of a block. */
+  LogFragments(byte[] bytes) {
     this.bytes = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
@@ -93,6 +94,8 @@ final class LogFragments {
     }
     return false;
   }
+
+  ByteBuffer payload(int at) { return bytes.slice(at + HEADER_BYTES, end(at) - at - HEADER_BYTES); }
 
   int end(int at) { return at + HEADER_BYTES + Short.toUnsignedInt(bytes.getShort(at + LENGTH_OFFSET)); }
 

@@ -33,6 +33,7 @@ final class RocksFamilies {
 
   /** Opens or creates the database; what failed leaves nothing open. */
   static RocksFamilies open(Path folder, RocksOptions options) throws RocksDBException {
+    ManifestEnd.dropIfTorn(folder);
     options.database().setWalRecoveryMode(RocksLog.recoveryMode(folder));
     List<ColumnFamilyHandle> found = new ArrayList<>();
     RocksFamilies families = new RocksFamilies(

@@ -1,0 +1,96 @@
+package io.vertikv.store.engine.rocks;
+
+import static io.vertikv.store.engine.rocks.RocksManifest.BLOCK_BYTES;
+import static io.vertikv.store.engine.rocks.RocksManifest.HEADER_BYTES;
+
+import io.vertikv.store.engine.EngineFailure;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes what a power cut has left of an unsynced write to RocksDB's MANIFEST. RocksDB ignores an edit that the file's end cuts off. But
+ * it refuses an edit with a blank sector, and skips the rest of the block after a blank header, to go on with the edits of the next block.
+ *
+ * <p>Each write is synced before the next begins, and before RocksDB acts on it. It may have several edits, such as one for each family
+ * of a flush. RocksDB stamps them together with its next file number, so two numbers behind a hole show that the hole was synced.
+ * Zeroed sectors that are followed by the edits of only one write cannot be told from a power cut.
+ */
+final class ManifestEnd {
+  private static final Logger LOG = LoggerFactory.getLogger(ManifestEnd.class);
+  /** Only the file's end is read, which is far more than one write has. */
+  private static final int READ_BYTES_MAX = 16 << 20;
+  private static final int LOG_NUMBER_TAG = 2;
+  private static final int NEXT_FILE_TAG = 3;
+  private static final int PREVIOUS_LOG_TAG = 9;
+
+  private ManifestEnd() {}
+
+  /** For a closed database. Throws an {@link EngineFailure} of kind CORRUPTION if the end is damaged. */
+  static void dropIfTorn(Path folder) {
+    Path current = folder.resolve("CURRENT");
+    try {
+      // Opening the database creates these files, or says what is wrong with them.
+      if (!Files.isRegularFile(current)) return;
+      String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
+      if (name.matches("MANIFEST-[0-9]+") && Files.isRegularFile(folder.resolve(name))) check(folder.resolve(name));
+    } catch (IOException failure) {
+      throw new EngineFailure(EngineFailure.Kind.IO, "checking the MANIFEST in " + folder + " failed: " + failure.getMessage(),
+          failure);
+    }
+  }
+
+  private static void check(Path manifest) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(manifest.toFile(), "rw")) {
+      long from = Math.max(0, file.length() - READ_BYTES_MAX) / BLOCK_BYTES * BLOCK_BYTES;
+      byte[] bytes = new byte[(int) (file.length() - from)];
+      file.seek(from);
+      file.readFully(bytes);
+      LogFragments edits = new LogFragments(bytes);
+      int unsound = edits.firstUnsound();
+      if (unsound + HEADER_BYTES > edits.size()) return;
+      if (!isTornFrom(edits, unsound)) {
+        throw new EngineFailure(EngineFailure.Kind.CORRUPTION, manifest + " has a damaged record at byte " + (from + unsound),
+            null);
+      }
+      if (!edits.lacksHeader(unsound) && edits.end(unsound) > edits.size()) return;
+      LOG.warn("{} ends with a torn write, whose last {} bytes are dropped", manifest, edits.size() - unsound);
+      file.setLength(from + unsound);
+      file.getFD().sync();
+    }
+  }
+
+  /** The first edit was synced before CURRENT named the file. */
+  private static boolean isTornFrom(LogFragments edits, int unsound) {
+    if (unsound == 0 || !(edits.lacksHeader(unsound) || edits.lacksPayload(unsound))) return false;
+    return edits.recordsBetween(unsound, edits.size()).mapToObj(edits::payload).flatMapToLong(ManifestEnd::nextFileNumber)
+        .distinct().count() <= 1;
+  }
+
+  /** Empty if the edit has none, or the end of a block divides it. Only the numbers of two logs come before it. */
+  private static LongStream nextFileNumber(ByteBuffer edit) {
+    while (true) {
+      long tag = varint(edit);
+      long value = varint(edit);
+      if (tag == NEXT_FILE_TAG && value >= 0) return LongStream.of(value);
+      if (tag != LOG_NUMBER_TAG && tag != PREVIOUS_LOG_TAG) return LongStream.empty();
+    }
+  }
+
+  /** Returns -1 at the end of the bytes. */
+  private static long varint(ByteBuffer bytes) {
+    long value = 0;
+    for (int shift = 0; bytes.hasRemaining(); shift += 7) {
+      byte next = bytes.get();
+      value |= (next & 0x7FL) << shift;
+      if (next >= 0) return value;
+    }
+    return -1;
+  }
+}

@@ -1,0 +1,108 @@
+package io.vertikv.store.engine.rocks;
+
+import static io.vertikv.store.engine.rocks.RandomRows.key;
+import static io.vertikv.store.engine.rocks.RandomRows.value;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a start makes of a MANIFEST that lacks sectors. Each flush here writes an edit of about 800 bytes for each family. */
+class ManifestEndTest {
+  private static final int SECTOR = 512;
+  private static final int FLUSHES = 5;
+
+  @TempDir
+  Path folder;
+  private Path manifest;
+  private byte[] bytes;
+  /** The file's size before each flush. */
+  private final List<Integer> sizes = new ArrayList<>();
+
+  private RocksEngine open() { return RocksEngine.open(folder, RocksConfig.defaults(64 << 20)); }
+
+  private static byte[] longKey(int row) { return value(row, 0, 350); }
+
+  @BeforeEach
+  void flushSeveralTimes() throws IOException {
+    try (RocksEngine engine = open()) {
+      manifest = folder.resolve(Files.readString(folder.resolve("CURRENT")).strip());
+      for (int row = 0; row < FLUSHES; row++) {
+        sizes.add((int) Files.size(manifest));
+        EngineBatch batch = new EngineBatch();
+        for (Family family : Family.values()) batch.put(family, longKey(row), key(row));
+        engine.write(batch);
+        engine.flush();
+      }
+    }
+    bytes = Files.readAllBytes(manifest);
+  }
+
+  private byte[] without(int sector, int syncedBytes) {
+    byte[] left = bytes.clone();
+    Arrays.fill(left, Math.max(syncedBytes, sector * SECTOR), Math.min(bytes.length, (sector + 1) * SECTOR), (byte) 0);
+    return left;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3, 5})
+  void aHoleInTheLastWriteLosesOnlyThatFlush(int sector) throws IOException {
+    Files.write(manifest, without(sizes.getLast() / SECTOR + sector, sizes.getLast()));
+    for (int start = 0; start < 2; start++) {
+      try (RocksEngine engine = open()) {
+        for (Family family : Family.values()) {
+          assertNotNull(engine.get(family, longKey(FLUSHES - 2), ReadTier.DISK));
+          assertNull(engine.get(family, longKey(FLUSHES - 1), ReadTier.DISK));
+        }
+      }
+    }
+  }
+
+  @Test
+  void noSectorOfTheLastWriteTakesAnEarlierEditWithIt() throws IOException {
+    for (int sector = sizes.getLast() / SECTOR; sector * SECTOR < bytes.length; sector++) {
+      Files.write(manifest, without(sector, sizes.getLast()));
+      ManifestEnd.dropIfTorn(folder);
+      assertTrue(Files.size(manifest) >= sizes.getLast());
+    }
+  }
+
+  @Test
+  void aZeroedSectorBeforeTheLastTwoWritesIsRefused() throws IOException {
+    for (int sector = 0; (sector + 1) * SECTOR <= sizes.get(FLUSHES - 2); sector++) assertRefused(without(sector, 0));
+  }
+
+  @Test
+  void aFlippedBitInTheLastWriteIsRefused() throws IOException {
+    // The last byte may be a zero, which alone in its sector looks blank.
+    for (int at = sizes.getLast(); at < bytes.length - SECTOR; at += 5) {
+      byte[] flipped = bytes.clone();
+      flipped[at] ^= 0x40;
+      assertRefused(flipped);
+    }
+  }
+
+  private void assertRefused(byte[] damaged) throws IOException {
+    Files.write(manifest, damaged);
+    assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, () -> ManifestEnd.dropIfTorn(folder)).kind());
+    assertArrayEquals(damaged, Files.readAllBytes(manifest));
+  }
+}
