@@ -41,7 +41,8 @@ final class ManifestEnd {
       String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
       if (name.matches("MANIFEST-[0-9]+") && Files.isRegularFile(folder.resolve(name))) check(folder.resolve(name));
     } catch (IOException failure) {
-      throw new EngineFailure(EngineFailure.Kind.IO, "checking the MANIFEST in " + folder + " failed: " + failure.getMessage(),
+      throw new EngineFailure(EngineFailure.Kind.IO,
+          "checking the MANIFEST in " + folder + " failed: " + failure.getMessage(),
           failure);
     }
   }
@@ -56,7 +57,8 @@ final class ManifestEnd {
       int unsound = edits.firstUnsound();
       if (unsound + HEADER_BYTES > edits.size()) return;
       if (!isTornFrom(edits, unsound)) {
-        throw new EngineFailure(EngineFailure.Kind.CORRUPTION, manifest + " has a damaged record at byte " + (from + unsound),
+        throw new EngineFailure(EngineFailure.Kind.CORRUPTION,
+            manifest + " has a damaged record at byte " + (from + unsound),
             null);
       }
       if (!edits.lacksHeader(unsound) && edits.end(unsound) > edits.size()) return;
@@ -69,7 +71,8 @@ final class ManifestEnd {
   /** The first edit was synced before CURRENT named the file. */
   private static boolean isTornFrom(LogFragments edits, int unsound) {
     if (unsound == 0 || !(edits.lacksHeader(unsound) || edits.lacksPayload(unsound))) return false;
-    return edits.recordsBetween(unsound, edits.size()).mapToObj(edits::payload).flatMapToLong(ManifestEnd::nextFileNumber)
+    return edits.recordsBetween(unsound, edits.size()).mapToObj(edits::payload)
+        .flatMapToLong(ManifestEnd::nextFileNumber)
         .distinct().count() <= 1;
   }
 

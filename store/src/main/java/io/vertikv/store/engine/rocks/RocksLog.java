@@ -41,7 +41,8 @@ final class RocksLog {
         throw new EngineFailure(EngineFailure.Kind.CORRUPTION, file + " has a damaged record at byte " + unsound, null);
       // A batch proves that the older logs were synced, or are obsolete. RocksDB must not stop at one of them and drop that batch.
       if (unsound > EMPTY_RECORD_BYTES) blank = false;
-      blank |= unsound < log.size() && (log.lacksHeader(unsound) || log.hasBlankSector(unsound + HEADER_BYTES, log.size()));
+      blank |= unsound < log.size()
+          && (log.lacksHeader(unsound) || log.hasBlankSector(unsound + HEADER_BYTES, log.size()));
     }
     return blank ? WALRecoveryMode.PointInTimeRecovery : WALRecoveryMode.TolerateCorruptedTailRecords;
   }

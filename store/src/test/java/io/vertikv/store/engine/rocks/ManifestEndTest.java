@@ -102,7 +102,8 @@ class ManifestEndTest {
 
   private void assertRefused(byte[] damaged) throws IOException {
     Files.write(manifest, damaged);
-    assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, () -> ManifestEnd.dropIfTorn(folder)).kind());
+    assertEquals(EngineFailure.Kind.CORRUPTION,
+        assertThrows(EngineFailure.class, () -> ManifestEnd.dropIfTorn(folder)).kind());
     assertArrayEquals(damaged, Files.readAllBytes(manifest));
   }
 }
