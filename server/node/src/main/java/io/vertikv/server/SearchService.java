@@ -20,7 +20,8 @@ final class SearchService implements Service {
   /** Far more than processors, so that long queries only slow the others down. Threads are started when they are needed. */
   private static final int QUERY_THREADS_MAX = 64;
   private static final int INDEX_THREADS_MIN = 4;
-  private static final int COMMIT_SECONDS = 60;
+  /** The property is for trials whose nodes live for less than a minute. */
+  private static final int COMMIT_SECONDS = Math.max(1, Integer.getInteger("vertikv.search.commit.seconds", 60));
   private static final long BACKLOG_KEYS_MAX = 1_000_000;
   /** A small open index takes about a third of this, so the most indexes that a store opens take half its heap. */
   private static final long HEAP_BYTES_PER_INDEX = 256 << 10;

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Everything in a server at rest: the elements under each key. */
 record Contents(Map<String, List<String>> keys) {
@@ -20,10 +21,16 @@ record Contents(Map<String, List<String>> keys) {
 
   /** Reads all there is, found by SCAN; DBSIZE must count the same. */
   static Contents read(int port) throws IOException {
+    return read(port, _ -> false);
+  }
+
+  /** The same without the keys of another load. */
+  static Contents read(int port, Predicate<String> foreign) throws IOException {
     try (RespWire wire = Credentials.APP.connect(port)) {
-      List<String> names = List.copyOf(scan(wire));
-      if (!wire.ask("DBSIZE").equals(new WireReply.Number(names.size())))
-        throw new TrialFailed("SCAN finds " + names.size() + " keys, DBSIZE says " + wire.ask("DBSIZE"));
+      Set<String> all = scan(wire);
+      if (!wire.ask("DBSIZE").equals(new WireReply.Number(all.size())))
+        throw new TrialFailed("SCAN finds " + all.size() + " keys, DBSIZE says " + wire.ask("DBSIZE"));
+      List<String> names = all.stream().filter(foreign.negate()).toList();
       Map<String, List<String>> keys = new HashMap<>();
       for (int from = 0; from < names.size(); from += KEYS_AT_ONCE)
         read(wire, names.subList(from, Math.min(names.size(), from + KEYS_AT_ONCE)), keys);

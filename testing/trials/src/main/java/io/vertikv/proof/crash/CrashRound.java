@@ -21,7 +21,7 @@ record CrashRound(int number, Signal signal, long acknowledgements, long delayMi
   private static final int DELAY_MICROS_MAX = 3_000;
   private static final int REGIONS_MAX = 16;
   /** Room for little: segments of the log are filled, flushed and given back all the time. */
-  private static final List<String> TIGHT = List.of("--log-segment-size", "1MiB", "--log-total-size", "4MiB",
+  static final List<String> TIGHT = List.of("--log-segment-size", "1MiB", "--log-total-size", "4MiB",
       "--memory-memtables", "8MiB", "--memory-block-cache", "8MiB", "--memory-version-cache", "1MiB");
 
   static CrashRound draw(CrashPlan plan, int number) {

@@ -139,7 +139,7 @@ public final class CrashTest {
     }
   }
 
-  private static List<Journal> joined(List<Future<Journal>> clients) throws InterruptedException {
+  static List<Journal> joined(List<Future<Journal>> clients) throws InterruptedException {
     List<Journal> journals = new ArrayList<>();
     for (Future<Journal> client : clients) {
       try {

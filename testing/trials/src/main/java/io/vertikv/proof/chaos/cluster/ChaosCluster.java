@@ -105,6 +105,11 @@ public final class ChaosCluster implements AutoCloseable {
   public void start() throws IOException, InterruptedException {
     startFounders();
     startSpares();
+    awaitReadiness();
+  }
+
+  /** Until every node says on its admin port that it is ready. */
+  public void awaitReadiness() throws IOException, InterruptedException {
     for (ChaosNode node : nodes) awaitReadiness(node);
   }
 

@@ -129,6 +129,11 @@ public final class ChaosNode {
     javaFlags = flags;
   }
 
+  /** From its next start on, beside its other flags for Java. */
+  public void addJavaFlag(String flag) {
+    javaFlags = Stream.concat(javaFlags.stream(), Stream.of(flag)).toList();
+  }
+
   public void start() throws IOException {
     List<String> arguments = launcher.arguments(ports, proxy.port(), data);
     if (ownCommand.isEmpty() && switches.isEmpty() && disk.isEmpty() && POOL.takes(program, javaFlags, arguments)) {

@@ -43,6 +43,7 @@ public final class SearchClients implements SideLoad {
   private final Endpoints endpoints;
   private final LoadPlan plan;
   private final int writers;
+  private final SplittableRandom seeds;
   private final Map<SearchedData, WriteLedger> ledgers = new EnumMap<>(SearchedData.class);
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<String> problems = new ConcurrentLinkedQueue<>();
@@ -55,6 +56,7 @@ public final class SearchClients implements SideLoad {
   private SearchClients(Endpoints endpoints, LoadPlan plan) {
     this.endpoints = endpoints;
     this.plan = plan;
+    seeds = new SplittableRandom(plan.seed());
     writers = Math.ceilDiv(plan.clients(), 2);
   }
 
@@ -62,15 +64,26 @@ public final class SearchClients implements SideLoad {
   public static SearchClients start(Endpoints endpoints, LoadPlan plan) throws IOException, InterruptedException {
     SearchClients load = new SearchClients(endpoints, plan);
     for (SearchedData data : DATA) load.fill(data);
-    SplittableRandom seeds = new SplittableRandom(plan.seed());
+    load.resume();
+    return load;
+  }
+
+  /** Whether these clients write this key. */
+  public static boolean owns(String key) {
+    return key.startsWith(SearchedData.PREFIX);
+  }
+
+  /** Starts the clients again after {@link #pauseAndCompare}. */
+  public void resume() {
+    over = false;
+    threads.clear();
     for (int i = 0; i < plan.clients(); i++) {
       int client = i;
       SplittableRandom random = seeds.split();
-      load.threads.add(Thread.ofPlatform().daemon().name("search client " + client)
-          .uncaughtExceptionHandler((thread, defect) -> load.problem(thread.getName() + ": " + defect))
-          .start(() -> load.run(client, random)));
+      threads.add(Thread.ofPlatform().daemon().name("search client " + client)
+          .uncaughtExceptionHandler((thread, defect) -> problem(thread.getName() + ": " + defect))
+          .start(() -> run(client, random)));
     }
-    return load;
   }
 
   /** Half of the documents are older than their index. */
@@ -187,20 +200,28 @@ public final class SearchClients implements SideLoad {
 
   @Override
   public String finish() throws InterruptedException {
-    over = true;
-    for (Thread each : threads) each.join();
+    List<String> compared = pauseAndCompare();
     List<String> lines = new ArrayList<>(List.of("search: " + progress()));
     for (QueryForm form : QueryForm.values()) {
       lines.add(String.format(Locale.ROOT, "  %,d answers of %s", answered.get(form.ordinal()), form.title()));
       if (answered.get(form.ordinal()) == 0) problem("no " + form.title() + " was answered");
     }
     refusals.forEach((reason, count) -> lines.add(String.format(Locale.ROOT, "  %,d times: %s", count, reason)));
+    lines.addAll(compared);
+    return String.join(System.lineSeparator(), lines);
+  }
+
+  /** Stops the clients, and compares the rows with their writes and with every node's answers. Returns lines for the output. */
+  public List<String> pauseAndCompare() throws InterruptedException {
+    over = true;
+    for (Thread each : threads) each.join();
+    List<String> lines = new ArrayList<>();
     try {
       for (SearchedData data : DATA) lines.add(FinalAnswers.compare(endpoints, data, ledgers.get(data), this::problem));
     } catch (IOException broken) {
       throw new TrialFailed("a node has ended the connection while nothing was wrong", broken);
     }
-    return String.join(System.lineSeparator(), lines);
+    return lines;
   }
 
   @Override

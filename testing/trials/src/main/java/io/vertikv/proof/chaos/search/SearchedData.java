@@ -12,6 +12,8 @@ enum SearchedData {
   /** Large enough for a store to index it. */
   VECTOR_SET(3_000);
 
+  static final String PREFIX = "searched-";
+
   private final int documents;
 
   SearchedData(int documents) {
@@ -24,7 +26,7 @@ enum SearchedData {
 
   /** The name of the index, or the key of the vector set. */
   String title() {
-    return "searched-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** A key, or an element of the vector set. */

@@ -1,0 +1,90 @@
+package io.vertikv.proof.power;
+
+import io.vertikv.proof.chaos.cluster.ChaosCluster;
+import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.chaos.cluster.ChaosNode;
+import io.vertikv.proof.power.disk.Losses;
+import io.vertikv.proof.power.disk.PowerSupply;
+import io.vertikv.proof.power.disk.VolatileDisk;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** A cluster whose nodes each have their data on a {@link VolatileDisk}. Nodes are named by their indexes. */
+final class PoweredCluster implements AutoCloseable {
+  private final ChaosCluster cluster;
+  private final List<VolatileDisk> disks = new ArrayList<>();
+  private boolean keepsData;
+
+  /** Takes over a cluster that has not been started. */
+  PoweredCluster(ChaosCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void start() throws IOException, InterruptedException {
+    for (ChaosNode node : cluster.nodes()) disks.add(VolatileDisk.mount(node.data()));
+    cluster.start();
+  }
+
+  /** Puts the disks of these nodes on one new supply. */
+  PowerSupply connect(List<Integer> nodes) {
+    PowerSupply supply = new PowerSupply();
+    for (int node : nodes) disks.get(node).connect(supply);
+    return supply;
+  }
+
+  /** After their supply has failed: kills the nodes, and drops a part of what they have not synced. */
+  void cut(List<Integer> nodes, RandomGenerator random, Losses losses) throws IOException, InterruptedException {
+    requireRunning();
+    for (int node : nodes) sendKill(cluster.node(node));
+    for (int node : nodes) disks.get(node).cut(random, losses);
+    for (int node : nodes) cluster.node(node).kill();
+  }
+
+  /** Does not wait, because a process that waits for a disk without power ends only when that disk is mounted anew. */
+  private static void sendKill(ChaosNode node) {
+    if (node.isUp()) ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly);
+  }
+
+  void launch(List<Integer> nodes) throws IOException {
+    for (int node : nodes) cluster.node(node).start();
+  }
+
+  void awaitReady(List<Integer> nodes) throws IOException, InterruptedException {
+    for (int node : nodes) cluster.node(node).awaitReady();
+    cluster.awaitReadiness();
+  }
+
+  void requireRunning() {
+    for (ChaosNode node : cluster.nodes())
+      if (node.hasEndedByItself()) throw new ChaosFailed(node.name() + " has ended by itself, see " + node.output());
+  }
+
+  /** The disks vanish at the close, so it first copies each beside its mount. */
+  void keepData() { keepsData = true; }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      try (cluster) {
+        cluster.nodes().forEach(PoweredCluster::sendKill);
+        for (VolatileDisk disk : disks) disk.remount();
+      }
+      if (keepsData) for (ChaosNode node : cluster.nodes().subList(0, disks.size())) copy(node);
+    } finally {
+      closeFrom(0);
+    }
+  }
+
+  private static void copy(ChaosNode node) throws IOException {
+    node.copyData(node.data().resolveSibling(node.data().getFileName() + "-data"));
+  }
+
+  private void closeFrom(int first) throws IOException {
+    if (first == disks.size()) return;
+    try (VolatileDisk _ = disks.get(first)) {
+      closeFrom(first + 1);
+    }
+  }
+}
