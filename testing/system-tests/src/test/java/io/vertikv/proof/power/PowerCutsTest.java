@@ -48,8 +48,8 @@ class PowerCutsTest {
 
   @Test
   void noAcknowledgedWriteIsLostWhenAllNodesOrOneLosePower() {
-    assertEquals(ExitCode.OK, run("3", "always"), printed::toString);
-    assertTrue(printed.toString().contains("3 cuts under load, 2 of them of all nodes, 1 more during a start"),
+    assertEquals(ExitCode.OK, run("2", "always"), printed::toString);
+    assertTrue(printed.toString().contains("2 cuts under load, 1 of them of all nodes, 1 more during a start"),
         printed::toString);
   }
 

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.search;
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
+import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.search.SearchWire;
 import io.vertikv.proof.wire.WireReply;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
 final class FinalAnswers {
   /** Neighbouring documents at one version have all tags and all words. */
   private static final int QUERIES_PER_FORM = Math.max(DocumentVersion.TAGS.size(), DocumentVersion.WORDS.size());
+  private static final int ROWS_AT_ONCE = 200;
 
   private FinalAnswers() {}
 
@@ -48,8 +50,12 @@ final class FinalAnswers {
       Consumer<String> problem) throws IOException, InterruptedException {
     List<DocumentVersion> rows = new ArrayList<>();
     try (RespWire wire = Credentials.APP.connect(endpoints.port(0))) {
+      List<WireReply> replies = readVersions(wire, data, writes.documents());
       for (int document = 0; document < writes.documents(); document++) {
-        WireReply reply = SearchWire.askPatiently(wire, data.readVersion(document));
+        WireReply reply = replies.get(document);
+        if (SearchWire.isRefusal(reply)) reply = SearchWire.askPatiently(wire, data.readVersion(document));
+        else if (reply instanceof WireReply.Failure(String message))
+          throw new TrialFailed(data.title() + ": " + message);
         DocumentVersion row = reply instanceof WireReply.Nil
             ? DocumentVersion.written(document, 0).deleted()
             : DocumentVersion.written(document, SearchedData.versionIn(reply));
@@ -61,6 +67,17 @@ final class FinalAnswers {
       }
     }
     return rows;
+  }
+
+  private static List<WireReply> readVersions(RespWire wire, SearchedData data, int documents) throws IOException {
+    List<WireReply> replies = new ArrayList<>();
+    for (int from = 0; from < documents; from += ROWS_AT_ONCE) {
+      int to = Math.min(documents, from + ROWS_AT_ONCE);
+      for (int document = from; document < to; document++) wire.write(data.readVersion(document));
+      wire.flush();
+      while (replies.size() < to) replies.add(wire.read());
+    }
+    return replies;
   }
 
   /** A vector set is asked for all its elements, since VCARD does not use the index. */
