@@ -6,7 +6,7 @@ import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.search.SearchClients;
 import io.vertikv.proof.crash.AuditedWrites;
 import io.vertikv.proof.power.disk.FileKind;
-import io.vertikv.proof.power.disk.Losses;
+import io.vertikv.proof.power.disk.CutLosses;
 import io.vertikv.proof.power.disk.PowerSupply;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.Shape;
@@ -50,7 +50,7 @@ final class PowerCutsTrial {
   private final Path folder;
   private final PrintWriter out;
   private final SplittableRandom random;
-  private final Losses losses = new Losses();
+  private final CutLosses losses = new CutLosses();
   private final List<String> problems = new ArrayList<>();
   private int cuts;
   private int cutsOfAll;
@@ -170,7 +170,7 @@ final class PowerCutsTrial {
     print("%-14s %16s %13s %17s %22s", "unsynced", "sectors dropped", "sectors kept", "files with holes",
         "folder changes undone");
     for (FileKind kind : FileKind.values()) {
-      Losses.Counts counts = losses.of(kind);
+      CutLosses.Counts counts = losses.of(kind);
       print("%-14s %,16d %,13d %,17d %,22d", kind.title(), counts.droppedSectors(), counts.keptSectors(),
           counts.holes(),
           counts.folderChanges());

@@ -3,7 +3,7 @@ package io.vertikv.proof.power;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
-import io.vertikv.proof.power.disk.Losses;
+import io.vertikv.proof.power.disk.CutLosses;
 import io.vertikv.proof.power.disk.PowerSupply;
 import io.vertikv.proof.power.disk.VolatileDisk;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class PoweredCluster implements AutoCloseable {
   }
 
   /** After their supply has failed: kills the nodes, and drops a part of what they have not synced. */
-  void cut(List<Integer> nodes, RandomGenerator random, Losses losses) throws IOException, InterruptedException {
+  void cut(List<Integer> nodes, RandomGenerator random, CutLosses losses) throws IOException, InterruptedException {
     requireRunning();
     for (int node : nodes) sendKill(cluster.node(node));
     for (int node : nodes) disks.get(node).cut(random, losses);

@@ -87,7 +87,7 @@ final class FileSectors {
   }
 
   /** Draws one of the states that the disk may have, which is synced from then on. */
-  Losses.Counts cut(RandomGenerator random) {
+  CutLosses.Counts cut(RandomGenerator random) {
     SortedMap<Integer, byte[]> newest = new TreeMap<>();
     for (int index : earlierSectors.keySet()) newest.put(index, sector(index));
     while (beforeTruncation != null && random.nextBoolean()) take(beforeTruncation);
@@ -115,14 +115,14 @@ final class FileSectors {
     return states.get(random.nextBoolean() ? 0 : random.nextInt(states.size()));
   }
 
-  private Losses.Counts compareWith(SortedMap<Integer, byte[]> newest) {
+  private CutLosses.Counts compareWith(SortedMap<Integer, byte[]> newest) {
     long dropped = 0;
     boolean hole = false;
     for (Map.Entry<Integer, byte[]> sector : newest.entrySet()) {
       if (!Arrays.equals(sector.getValue(), sector(sector.getKey()))) dropped++;
       else hole |= dropped > 0;
     }
-    return new Losses.Counts(dropped, newest.size() - dropped, hole ? 1 : 0, 0);
+    return new CutLosses.Counts(dropped, newest.size() - dropped, hole ? 1 : 0, 0);
   }
 
   private void take(FileSectors other) {

@@ -51,7 +51,7 @@ public final class VolatileDisk implements AutoCloseable {
   public void connect(PowerSupply next) { supply = next; }
 
   /** Drops a random part of what is unsynced, and mounts the rest anew, so that the kernel has cached nothing. */
-  public void cut(RandomGenerator random, Losses losses) throws IOException {
+  public void cut(RandomGenerator random, CutLosses losses) throws IOException {
     detach();
     tree.cut(random, losses);
     remount();

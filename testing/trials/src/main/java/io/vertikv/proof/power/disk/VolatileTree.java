@@ -69,17 +69,17 @@ final class VolatileTree {
   }
 
   /** Draws one of the states that the disk may have, which is synced from then on. */
-  void cut(RandomGenerator random, Losses losses) {
+  void cut(RandomGenerator random, CutLosses losses) {
     for (int lost = random.nextInt(unsynced.size() + 1); lost > 0; lost--) {
       Change change = unsynced.removeLast();
       for (Name name : change.names().reversed()) set(name.folder(), name.name(), name.earlier());
-      losses.add(change.kind(), new Losses.Counts(0, 0, 0, 1));
+      losses.add(change.kind(), new CutLosses.Counts(0, 0, 0, 1));
     }
     unsynced.clear();
     cutContents(root, random, losses);
   }
 
-  private static void cutContents(Inode inode, RandomGenerator random, Losses losses) {
+  private static void cutContents(Inode inode, RandomGenerator random, CutLosses losses) {
     losses.add(inode.kind(), inode.contents.cut(random));
     for (Inode entry : inode.entries.values()) cutContents(entry, random, losses);
   }

@@ -46,7 +46,7 @@ class EnginePowerCutsTest {
   void theEngineOpensWithAllDurableAndFlushedRowsAfterEachCut() throws IOException, InterruptedException {
     assumeTrue(VolatileDisk.isPossible(folder), "this process cannot mount FUSE");
     SplittableRandom random = new SplittableRandom(1);
-    Losses losses = new Losses();
+    CutLosses losses = new CutLosses();
     try (VolatileDisk disk = VolatileDisk.mount(folder.resolve("disk"))) {
       for (int cut = 0; cut < CUTS; cut++) {
         PowerSupply supply = new PowerSupply();
@@ -64,7 +64,7 @@ class EnginePowerCutsTest {
   }
 
   /** The engine cannot be killed here. It reaches the disk through a link, which goes before the cut, so that it only gets errors. */
-  private void cutUnderWrites(VolatileDisk disk, PowerSupply supply, SplittableRandom random, Losses losses)
+  private void cutUnderWrites(VolatileDisk disk, PowerSupply supply, SplittableRandom random, CutLosses losses)
       throws IOException, InterruptedException {
     Path link = Files.createSymbolicLink(Files.createTempDirectory(folder, "run").resolve("disk"),
         folder.resolve("disk"));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class VolatileDiskTest {
   private final SplittableRandom random = new SplittableRandom(1);
-  private final Losses losses = new Losses();
+  private final CutLosses losses = new CutLosses();
 
   @TempDir
   private Path folder;
@@ -102,7 +102,7 @@ class VolatileDiskTest {
       disk.cut(random, losses);
       assertEquals(128 + 9, sync.waitFor());
       assertEquals("kept", Files.readString(first));
-      Losses.Counts counts = losses.total();
+      CutLosses.Counts counts = losses.total();
       assertEquals(1, counts.droppedSectors() + counts.keptSectors() + counts.folderChanges());
     }
   }

@@ -23,9 +23,9 @@ class VolatileTreeTest {
     for (int cut = 0; cut < 2_000; cut++) {
       VolatileTree tree = new VolatileTree();
       work.accept(tree);
-      tree.cut(random, new Losses());
+      tree.cut(random, new CutLosses());
       String state = shown(tree.root());
-      tree.cut(random, new Losses());
+      tree.cut(random, new CutLosses());
       assertEquals(state, shown(tree.root()), "what a cut leaves is synced");
       states.add(state);
     }
@@ -116,10 +116,11 @@ class VolatileTreeTest {
       VolatileTree tree = new VolatileTree();
       Inode file = synced(tree, "f", "a");
       write(file, 1, "bc");
-      Losses losses = new Losses();
+      CutLosses losses = new CutLosses();
       tree.cut(random, losses);
       long kept = shown(file).replace(".", "").length() - 1L;
-      assertEquals(new Losses.Counts(2 - kept, kept, shown(file).equals("a.c") ? 1 : 0, 0), losses.of(FileKind.OTHERS));
+      assertEquals(new CutLosses.Counts(2 - kept, kept, shown(file).equals("a.c") ? 1 : 0, 0),
+          losses.of(FileKind.OTHERS));
     }
   }
 

@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /** Sums up what power cuts have done to unsynced writes, by kind of file. For one thread. */
-public final class Losses {
+public final class CutLosses {
   /**
    * The sums for one kind of file.
    *
