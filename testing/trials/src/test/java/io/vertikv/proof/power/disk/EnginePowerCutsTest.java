@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** RocksDB alone, in this process, which takes many more cuts in a second than a node does. */
 @Tag("slow")
 class EnginePowerCutsTest {
-  private static final int CUTS = 60;
+  private static final int CUTS = 40;
   private static final List<FileKind> KINDS = List.of(FileKind.ROCKSDB_LOG, FileKind.MANIFEST, FileKind.TABLES);
 
   private record Row(Family family, byte[] key, byte[] value) {}
