@@ -27,7 +27,8 @@ record PowerCut(List<Integer> nodes, int acknowledgements, Optional<FileKind> ai
 
   static PowerCut draw(int number, RandomGenerator random) {
     List<Integer> nodes = number % 2 == 0 ? List.of(0, 1, 2) : List.of(random.nextInt(NODES));
-    Optional<FileKind> aim = AIMS.stream().skip(number % (AIMS.size() + 1)).findFirst();
+    // The first cut has no aim, since a node that has just synced its log could make up for the others even under sync = never.
+    Optional<FileKind> aim = AIMS.stream().skip(Math.floorMod(number - 1, AIMS.size() + 1)).findFirst();
     int syncs = 1 + random.nextInt(aim.equals(Optional.of(FileKind.LUCENE)) ? LUCENE_SYNCS_MAX : SYNCS_MAX);
     int startSyncs = number % START_CUT_EVERY == 1 ? 1 + random.nextInt(START_SYNCS_MAX * nodes.size()) : 0;
     return new PowerCut(nodes, random.nextInt(ACKNOWLEDGEMENTS_MIN, ACKNOWLEDGEMENTS_MAX), aim, syncs, startSyncs);
