@@ -37,7 +37,7 @@ final class KilledJobs {
     try (MeteredS3 storage = new MeteredS3(bucket)) {
       long keyTransfers;
       long tableTransfers;
-      try (keyBank; TableBank tableBank = new TableBank(source)) {
+      try (keyBank; TableBank tableBank = new TableBank(source.sqlPorts(), source.login())) {
         keyBank.open();
         tableBank.open();
         writeTikvKeys(source);
@@ -52,7 +52,7 @@ final class KilledJobs {
       new JobUnderKills(target, storage, report, data.bytes(), "loading the snapshot").run("restore");
       data.requireIn(target);
       requireTransfers("Redis keys", keyBank.auditAt(target.anyNode().redisPort()).transfers(), keyTransfers);
-      requireTransfers("SQL tables", TableBank.audit(target), tableTransfers);
+      requireTransfers("SQL tables", new TableBank(target.sqlPorts(), target.login()).audit(), tableTransfers);
       requireTikvKeys(target);
       report.say("the restored cluster has all %,d keys of the file, and %,d of TiKV", data.keys(), TIKV_KEYS);
       fixtures.leaveLoaded(target);

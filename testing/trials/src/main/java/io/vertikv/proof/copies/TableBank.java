@@ -1,5 +1,6 @@
 package io.vertikv.proof.copies;
 
+import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.Poll;
 import io.vertikv.proof.run.TrialFailed;
 import java.sql.Connection;
@@ -8,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -18,22 +20,28 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A bank in two SQL tables. Each transfer changes two balances and adds a row to the ledger, so the ledger explains every balance. */
-final class TableBank implements AutoCloseable {
+public final class TableBank implements AutoCloseable {
   private static final int ACCOUNTS = 50;
   private static final int BALANCE = 1_000;
   private static final int PAUSE_MILLIS = 20;
   private static final int TIMEOUT_SECONDS = 60;
 
-  private final CopiedCluster cluster;
+  private final List<Integer> ports;
+  private final Credentials login;
+  private final Thread teller = Thread.ofPlatform().daemon().name("SQL teller").unstarted(this::work);
   private final AtomicLong acknowledged = new AtomicLong();
   private volatile String lastError = "none";
   private volatile boolean closed;
 
-  TableBank(CopiedCluster cluster) { this.cluster = cluster; }
+  /** @param ports for SQL, of all nodes */
+  public TableBank(List<Integer> ports, Credentials login) {
+    this.ports = List.copyOf(ports);
+    this.login = login;
+  }
 
   /** Creates the tables, and starts the transfers. */
-  void open() {
-    try (Connection connection = connect(cluster, 0); Statement sql = connection.createStatement()) {
+  public void open() {
+    try (Connection connection = connect(0); Statement sql = connection.createStatement()) {
       sql.execute("CREATE TABLE accounts (id integer PRIMARY KEY, balance integer NOT NULL)");
       sql.execute("CREATE TABLE ledger (id serial PRIMARY KEY, payer integer, payee integer, amount integer)");
       sql.execute("CREATE INDEX ON ledger (payer)");
@@ -42,19 +50,19 @@ final class TableBank implements AutoCloseable {
     } catch (SQLException failed) {
       throw new TrialFailed("the bank's tables cannot be created", failed);
     }
-    Thread.ofPlatform().daemon().name("SQL teller").start(this::work);
+    teller.start();
   }
 
-  private static Connection connect(CopiedCluster cluster, int node) throws SQLException {
+  private Connection connect(int node) throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:postgresql://127.0.0.1:" + cluster.sqlPorts().get(node) + "/vertikv?socketTimeout=" + TIMEOUT_SECONDS,
-        cluster.login().user(), cluster.login().password());
+        "jdbc:postgresql://127.0.0.1:" + ports.get(node) + "/vertikv?socketTimeout=" + TIMEOUT_SECONDS,
+        login.user(), login.password());
   }
 
   private void work() {
     SplittableRandom random = new SplittableRandom(1);
-    for (int node = 0; !closed; node = (node + 1) % CopiedCluster.NODES) {
-      try (Connection connection = connect(cluster, node)) {
+    for (int node = 0; !closed; node = (node + 1) % ports.size()) {
+      try (Connection connection = connect(node)) {
         while (!closed) {
           transfer(connection, random);
           acknowledged.incrementAndGet();
@@ -88,9 +96,29 @@ final class TableBank implements AutoCloseable {
     return acknowledged.get();
   }
 
+  /** How many transfers were acknowledged so far. Any thread. */
+  public long acknowledged() {
+    return acknowledged.get();
+  }
+
+  /** Blocks until the teller has ended its last transfer. */
+  public void stop() throws InterruptedException {
+    close();
+    teller.join();
+  }
+
+  /** Drops the tables, so that another bank can be opened. */
+  public void drop() {
+    try (Connection connection = connect(0); Statement sql = connection.createStatement()) {
+      sql.execute("DROP TABLE IF EXISTS accounts, ledger");
+    } catch (SQLException failed) {
+      throw new TrialFailed("the bank's tables cannot be dropped", failed);
+    }
+  }
+
   /** Checks a cluster without a teller, and returns its number of transfers. A further one shows that the sequence has come back. */
-  static long audit(CopiedCluster cluster) {
-    try (Connection connection = connect(cluster, 0); Statement sql = connection.createStatement()) {
+  public long audit() {
+    try (Connection connection = connect(0); Statement sql = connection.createStatement()) {
       Map<Integer, Integer> explained = new TreeMap<>();
       for (int id = 0; id < ACCOUNTS; id++) explained.put(id, BALANCE);
       long transfers = 0;

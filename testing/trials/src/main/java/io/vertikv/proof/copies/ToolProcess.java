@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * One command of {@code vertikv} as a child process. Linux forgets the counters of a process that has ended, but adds them to those of
  * its parent. So a shell runs the command, and then copies its own counters to files.
  */
-final class ToolProcess implements AutoCloseable {
+public final class ToolProcess implements AutoCloseable {
   private static final String SHELL_SCRIPT = "\"$@\"; code=$?; cat /proc/$$/stat > \"$0.stat\"; "
       + "cat /proc/$$/io > \"$0.io\"; exit $code";
   private static final Duration PATIENCE = Duration.ofHours(1);
@@ -31,7 +31,7 @@ final class ToolProcess implements AutoCloseable {
   private static final double TICKS_PER_SECOND = 100;
 
   /** @param traffic of files and sockets together */
-  record Ended(String printed, double cpuSeconds, FileTraffic traffic) {
+  public record Ended(String printed, double cpuSeconds, FileTraffic traffic) {
     String lastLine() { return printed.lines().reduce("", (_, line) -> line); }
   }
 
@@ -46,7 +46,7 @@ final class ToolProcess implements AutoCloseable {
   }
 
   /** A word may be a list or an array of words. The output goes to a new file in the folder. */
-  static ToolProcess start(Program program, Path folder, Object... words) throws IOException {
+  public static ToolProcess start(Program program, Path folder, Object... words) throws IOException {
     List<String> arguments = flattened(words).toList();
     Path output = Files.createTempFile(folder, arguments.getFirst(), ".log");
     List<String> command = new ArrayList<>(List.of("sh", "-c", SHELL_SCRIPT, output.toString()));
@@ -82,7 +82,7 @@ final class ToolProcess implements AutoCloseable {
   }
 
   /** Blocks until the command ends. @throws TrialFailed it has another exit code, or does not end */
-  Ended await(int code) throws IOException, InterruptedException {
+  public Ended await(int code) throws IOException, InterruptedException {
     try {
       if (!shell.waitFor(PATIENCE)) throw failure("has not ended");
     } finally {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a node's process holds at one moment. Only on Linux. */
-record ProcessCounts(long mappings, long openFiles, long threads, long heapKibibytes) {
+public record ProcessCounts(long mappings, long openFiles, long threads, long heapKibibytes) {
   private static final int PARTS = 3;
   private static final int GROWTH_PERCENT_MAX = 5;
 
@@ -26,7 +26,7 @@ record ProcessCounts(long mappings, long openFiles, long threads, long heapKibib
       new Count("KiB of live heap", ProcessCounts::heapKibibytes, 2048));
 
   /** Makes the process collect its garbage. */
-  static ProcessCounts of(long pid) throws IOException, InterruptedException {
+  public static ProcessCounts of(long pid) throws IOException, InterruptedException {
     Path process = Path.of("/proc", Long.toString(pid));
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     String histogram = Executables.output(List.of(jcmd, Long.toString(pid), "GC.class_histogram"),

@@ -20,7 +20,7 @@ public final class TikvBankCommand extends TrialCommand {
   private static final int COMMITS_MAX = 1_000;
 
   @Option(names = "--clients", paramLabel = "N", defaultValue = "12",
-      description = "How many clients share the " + TikvBankTrial.ACCOUNTS + " accounts. Default: ${DEFAULT-VALUE}.")
+      description = "How many clients share the " + TikvBankLoad.ACCOUNTS + " accounts. Default: ${DEFAULT-VALUE}.")
   private int clients;
 
   @Option(names = "--kills", paramLabel = "N", defaultValue = "6",

@@ -28,7 +28,8 @@ public final class TikvCluster implements AutoCloseable {
   private final PlacementRequests placement;
   private final Map<TikvApi, List<Integer>> ports;
 
-  private TikvCluster(ChaosCluster cluster) throws IOException {
+  /** Gives the ports to a cluster of three nodes that has not started yet. */
+  public TikvCluster(ChaosCluster cluster) throws IOException {
     this.cluster = cluster;
     placement = new PlacementRequests(cluster);
     ports = Map.of(TikvApi.TXN, cluster.givePorts("--tikv-port"), TikvApi.RAW, cluster.givePorts("--tikv-raw-port"));

@@ -64,6 +64,11 @@ public enum FaultKind {
     return this == MERGE || this == CLOCK_STEP || this == CUT_LINK || this == LONG_DELAY;
   }
 
+  /** Whether the fault ends the processes of the victims that were drawn for it. */
+  boolean restartsVictims() {
+    return this == KILL || this == LOST_INDEX || this == DAMAGED_INDEX;
+  }
+
   /** As on the command line. */
   public String option() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -30,6 +30,7 @@ public final class Nemesis implements AutoCloseable {
   private final ChaosCluster cluster;
   private final ServiceProbes service;
   private final Schedule schedule;
+  private final List<Integer> killable;
   private final Map<FaultKind, Integer> struck = new EnumMap<>(FaultKind.class);
   private final CountDownLatch leave = new CountDownLatch(1);
   private final Thread thread;
@@ -38,10 +39,11 @@ public final class Nemesis implements AutoCloseable {
   private volatile String present = "";
   private volatile RuntimeException failure;
 
-  private Nemesis(ChaosCluster cluster, ServiceProbes service, Schedule schedule, long seed) {
+  private Nemesis(ChaosCluster cluster, ServiceProbes service, Schedule schedule, long seed, List<Integer> killable) {
     this.cluster = cluster;
     this.service = service;
     this.schedule = schedule;
+    this.killable = List.copyOf(killable);
     this.damage = new Random(seed);
     this.merges = new MergeChurn(cluster, seed, failed -> failure = failed);
     this.thread = Thread.ofPlatform().name("nemesis").unstarted(this::run);
@@ -49,7 +51,13 @@ public final class Nemesis implements AutoCloseable {
 
   /** @param service is told which nodes are sick, and when */
   public static Nemesis start(ChaosCluster cluster, ServiceProbes service, List<FaultKind> kinds, long seed) {
-    Nemesis nemesis = new Nemesis(cluster, service, new Schedule(cluster.nodes().size(), kinds, seed), seed);
+    return start(cluster, service, kinds, seed, cluster.nodes().stream().map(ChaosNode::index).toList());
+  }
+
+  /** @param killable the only nodes whose processes a fault may end, unless it is all-down or disk-full; at least one */
+  public static Nemesis start(ChaosCluster cluster, ServiceProbes service, List<FaultKind> kinds, long seed,
+      List<Integer> killable) {
+    Nemesis nemesis = new Nemesis(cluster, service, new Schedule(cluster.nodes().size(), kinds, seed), seed, killable);
     if (kinds.contains(FaultKind.MERGE)) nemesis.merges.start();
     nemesis.thread.start();
     return nemesis;
@@ -147,7 +155,9 @@ public final class Nemesis implements AutoCloseable {
     if (strike.atLeader() && leader.isPresent() && !places.contains(leader.getAsInt()))
       places.set(0, leader.getAsInt());
     if (strike.kind() == FaultKind.CUT_LINK) return List.of(cluster.node(places.getFirst()));
-    return places.stream().map(cluster::node).toList();
+    if (strike.kind().restartsVictims())
+      places.replaceAll(place -> killable.contains(place) ? place : killable.get(place % killable.size()));
+    return places.stream().distinct().map(cluster::node).toList();
   }
 
   private void kill(List<ChaosNode> victims, Strike strike) throws IOException, InterruptedException {

@@ -1,6 +1,8 @@
 package io.vertikv.proof.chaos.load;
 
+import io.vertikv.proof.workload.WorkloadKind;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -9,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * All clients, era after era, until {@link #finish}. The seed decides what each client asks, one after the other; which
@@ -36,6 +39,7 @@ public final class Load {
   private final ScheduledExecutorService calendar = Executors
       .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("eras").factory());
   private final AtomicInteger unjudged = new AtomicInteger();
+  private final Map<WorkloadKind, LongAdder> acknowledged = new EnumMap<>(WorkloadKind.class);
   private LoadRound present;
   private volatile boolean ending;
 
@@ -44,6 +48,7 @@ public final class Load {
     this.endpoints = endpoints;
     this.opener = opener;
     this.judge = new RoundChecker(new RetryingReader(endpoints, opener), plan.folder());
+    for (WorkloadKind kind : plan.workloads()) acknowledged.put(kind, new LongAdder());
   }
 
   public static Load start(LoadPlan plan, Endpoints endpoints, LoadSession.Opener opener) {
@@ -78,6 +83,13 @@ public final class Load {
   }
 
   public Meter meter() { return meter; }
+
+  /** How many requests of one of the plan's workloads were acknowledged so far. */
+  public long acknowledged(WorkloadKind kind) {
+    return acknowledged.get(kind).sum();
+  }
+
+  void countAcknowledged(WorkloadKind kind) { acknowledged.get(kind).increment(); }
 
   /** What was found so far. */
   public List<String> problems() {

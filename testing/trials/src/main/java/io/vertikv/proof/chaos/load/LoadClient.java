@@ -73,6 +73,7 @@ final class LoadClient implements Runnable {
         case RequestOutcome.Unknown maybe -> invocation.unknown();
         case RequestOutcome.Strange odd -> invocation.unknown();
       }
+      if (fate instanceof RequestOutcome.Done) load.countAcknowledged(course.kind());
       load.meter().count(request, fate, sentNanos, System.nanoTime());
     } catch (IOException broken) {
       invocation.unknown();

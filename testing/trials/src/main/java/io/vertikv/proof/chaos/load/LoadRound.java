@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  */
 final class LoadRound {
   /** A workload and what its clients have seen. */
-  record Course(Workload workload, HistoryRecorder recorder) {}
+  record Course(WorkloadKind kind, Workload workload, HistoryRecorder recorder) {}
 
   private final int number;
   private final List<Course> courses;
@@ -29,7 +29,7 @@ final class LoadRound {
     this.inside = new AtomicInteger(clients);
     List<Course> all = new ArrayList<>();
     for (WorkloadKind kind : kinds)
-      all.add(new Course(kind.on("era" + number), HistoryRecorder.ofManyThreads()));
+      all.add(new Course(kind, kind.on("era" + number), HistoryRecorder.ofManyThreads()));
     courses = List.copyOf(all);
   }
 

@@ -155,7 +155,7 @@ public final class SearchClients implements SideLoad {
   private void query(RoamingSession session, SearchedData data, QueryForm form, DocumentVersion sought) {
     WriteLedger ledger = ledgers.get(data);
     List<String> command = form.command(data, sought);
-    long began = ledger.now();
+    long began = ledger.beginRead();
     try {
       WireReply reply = session.ask(command);
       if (reply instanceof WireReply.Failure(String message)) {
@@ -168,6 +168,8 @@ public final class SearchClients implements SideLoad {
       answered.incrementAndGet(form.ordinal());
     } catch (IOException broken) {
       count(command, "the connection was lost");
+    } finally {
+      ledger.endRead(began);
     }
   }
 
@@ -188,6 +190,9 @@ public final class SearchClients implements SideLoad {
   }
 
   @Override
+  public long successes() { return Math.min(acknowledged.sum(), answers()); }
+
+  @Override
   public List<String> problems() {
     return List.copyOf(problems);
   }
@@ -195,7 +200,14 @@ public final class SearchClients implements SideLoad {
   /** The counts so far. */
   public String progress() {
     return String.format(Locale.ROOT, "%,d writes acknowledged, %,d unknown; %,d answers checked", acknowledged.sum(),
-        unknown.sum(), IntStream.range(0, answered.length()).mapToLong(answered::get).sum());
+        unknown.sum(), answers());
+  }
+
+  private long answers() { return IntStream.range(0, answered.length()).mapToLong(answered::get).sum(); }
+
+  /** Bounds the memory of a long run. Any thread, before {@link #finish}. */
+  public void forgetReplacedWrites() {
+    ledgers.values().forEach(WriteLedger::forgetReplaced);
   }
 
   @Override

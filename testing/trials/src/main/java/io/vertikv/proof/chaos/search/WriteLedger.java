@@ -2,6 +2,8 @@ package io.vertikv.proof.chaos.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
  * The writes of some documents, in the order of one logical clock. Each document has one writer at a time. Thread-safe.
@@ -32,6 +34,8 @@ final class WriteLedger {
   private record Writes(List<Entry> ordered, List<Entry> unknown) {}
 
   private final List<Writes> documents = new ArrayList<>();
+  /** When the reads began that are under way. */
+  private final NavigableSet<Long> openReads = new TreeSet<>();
   private long clock;
   private int versions;
   private DocumentVersion newest;
@@ -54,6 +58,23 @@ final class WriteLedger {
   /** Call it before a read is sent, and after its reply. */
   synchronized long now() {
     return ++clock;
+  }
+
+  /** The same as {@link #now}, for a read that may overlap {@link #forgetReplaced}. */
+  synchronized long beginRead() {
+    openReads.add(now());
+    return clock;
+  }
+
+  synchronized void endRead(long began) {
+    openReads.remove(began);
+  }
+
+  /** Drops the writes that neither an open read nor a later one may see. */
+  synchronized void forgetReplaced() {
+    long oldestRead = openReads.isEmpty() ? now() : openReads.first();
+    for (Writes writes : documents)
+      while (writes.ordered.size() > 1 && writes.ordered.get(1).acknowledged < oldestRead) writes.ordered.removeFirst();
   }
 
   /** What the last acknowledged write of any document has left. */

@@ -116,6 +116,9 @@ public final class CacheLoad implements SideLoad {
   }
 
   @Override
+  public long successes() { return Math.min(written.sum(), told()); }
+
+  @Override
   public List<String> problems() { return new ArrayList<>(problems); }
 
   @Override

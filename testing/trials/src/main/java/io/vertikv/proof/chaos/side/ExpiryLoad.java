@@ -116,6 +116,9 @@ final class ExpiryLoad implements SideLoad {
   }
 
   @Override
+  public long successes() { return checked.sum(); }
+
+  @Override
   public List<String> problems() { return List.copyOf(problems); }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -33,6 +34,7 @@ final class OnlineLoad implements SideLoad {
   /** Its own lock. */
   private final OnlineWorkload workload;
   private final List<Thread> threads = new ArrayList<>();
+  private final LongAdder answered = new LongAdder();
   private int asking;
   private volatile boolean over;
 
@@ -86,6 +88,7 @@ final class OnlineLoad implements SideLoad {
     Runnable end;
     try {
       List<WireReply> replies = session.askAll(pipeline.stream().map(OnlineWorkload.Question::command).toList());
+      answered.add(replies.stream().filter(reply -> !(reply instanceof WireReply.Failure)).count());
       end = () -> {
         for (int i = 0; i < replies.size(); i++) RequestOutcome.tell(pipeline.get(i), replies.get(i));
       };
@@ -99,6 +102,9 @@ final class OnlineLoad implements SideLoad {
   }
 
   private void problem(String what) { if (problems.size() < PROBLEMS_MAX) problems.add(what); }
+
+  @Override
+  public long successes() { return answered.sum(); }
 
   @Override
   public List<String> problems() { return new ArrayList<>(problems); }

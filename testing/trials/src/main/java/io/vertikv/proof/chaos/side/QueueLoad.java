@@ -73,8 +73,7 @@ public final class QueueLoad implements SideLoad {
         round.end(forgottenMillis);
         round.judge(new RetryingReader(endpoints, opener));
         if (round.hasProblems()) problem("history of queues: " + round.write(folder));
-        rounds++;
-        given += round.ledger().given();
+        count(round);
       } while (leave.getCount() > 0);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
@@ -83,9 +82,18 @@ public final class QueueLoad implements SideLoad {
     }
   }
 
+  private synchronized void count(QueueRound ended) {
+    rounds++;
+    given += ended.ledger().given();
+    present = null;
+  }
+
   private void problem(String what) {
     if (problems.size() < PROBLEMS_MAX) problems.add(what);
   }
+
+  @Override
+  public synchronized long successes() { return given + (present == null ? 0 : present.ledger().given()); }
 
   @Override
   public List<String> problems() { return new ArrayList<>(problems); }
@@ -101,6 +109,6 @@ public final class QueueLoad implements SideLoad {
   public void abandon() {
     leave.countDown();
     thread.interrupt();
-    if (present != null) present.abandon();
+    if (present instanceof QueueRound round) round.abandon();
   }
 }

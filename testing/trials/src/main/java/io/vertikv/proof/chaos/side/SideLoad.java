@@ -7,6 +7,9 @@ public interface SideLoad {
   /** What was found so far. Any thread. */
   List<String> problems();
 
+  /** How many requests have had their intended effect so far. Any thread. */
+  long successes();
+
   /** Ends what is under way and judges it; the servers must be well by now. Says what was done. */
   String finish() throws InterruptedException;
 

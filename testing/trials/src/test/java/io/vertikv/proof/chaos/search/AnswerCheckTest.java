@@ -49,6 +49,22 @@ class AnswerCheckTest {
   }
 
   @Test
+  void aReplacedWriteIsForgottenOnlyWhenNoOpenReadMaySeeIt() {
+    long began = ledger.beginRead();
+    ledger.acknowledged(write(3, false));
+    write(3, false);
+    ledger.forgetReplaced();
+    assertEquals(List.of(2, 1, 0), versionsOfDocument3Since(began));
+    ledger.endRead(began);
+    ledger.forgetReplaced();
+    assertEquals(List.of(2, 1), versionsOfDocument3Since(began));
+  }
+
+  private List<Integer> versionsOfDocument3Since(long began) {
+    return ledger.possible(3, began, ledger.now()).stream().map(DocumentVersion::version).toList();
+  }
+
+  @Test
   void aDeletedOrReplacedVersionMustNotBeFound() {
     List<AnswerCheck.Found> stale = answer(ALL);
     ledger.acknowledged(write(3, false));
