@@ -1,0 +1,48 @@
+package io.vertikv.proof.soak;
+
+import io.vertikv.proof.run.NodeProcess;
+import io.vertikv.proof.run.Program;
+import io.vertikv.proof.run.Shape;
+import io.vertikv.tools.Main;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How the nodes of this trial are started, so that their sizes can be measured and level off early. */
+final class SoakNodes {
+  static final int HEAP_MEBIBYTES = 384;
+  /** Small bounds for everything that grows up to a bound. */
+  static final List<String> SETTINGS = List.of("--memory-block-cache", "8MiB", "--memory-memtables", "8MiB",
+      "--memory-memtables-max", "8MiB", "--memory-version-cache", "1MiB", "--memory-scripts", "1MiB",
+      "--log-segment-size",
+      "2MiB", "--log-total-size", "8MiB", "--log-retention-size", "16MiB", "--engine-table-size", "1MiB",
+      "--engine-read-depth", "8", "--check-interval", "1m");
+  /** Turkish changes the case of i and I differently, Egyptian Arabic has other digits, and this zone's offset has 45 minutes. */
+  static final List<String> OTHER_LOCALE = List.of("-Duser.language=tr", "-Duser.country=TR",
+      "-Duser.language.format=ar",
+      "-Duser.country.format=EG", "-Duser.timezone=Pacific/Chatham");
+
+  private SoakNodes() {}
+
+  /**
+   * The words before {@code start}. The whole heap is resident from the start, so the rest of the resident size is native memory.
+   * The number of malloc's arenas is that of the product's launcher.
+   */
+  static List<String> command(Path dumps, List<String> javaFlags) {
+    List<String> flags = new ArrayList<>(NodeProcess.memoryFlags(HEAP_MEBIBYTES, dumps));
+    flags.addAll(List.of("-Xms" + HEAP_MEBIBYTES + "m", "-XX:+AlwaysPreTouch"));
+    flags.addAll(javaFlags);
+    List<String> command = new ArrayList<>(List.of("env", "MALLOC_ARENA_MAX=2"));
+    command.addAll(Program.own(Main.class).command(flags, List.of()));
+    return command;
+  }
+
+  /** Starts a node that is a cluster of its own, and does not wait for it. The caller establishes the shape. */
+  static NodeProcess launchSingle(Shape shape, Path data) throws IOException {
+    List<String> command = new ArrayList<>(command(data.getParent(), List.of()));
+    command.addAll(List.of("start", "--port", "0", "--admin-port", "0", "--node-port", "0", "--data", data.toString()));
+    command.addAll(shape.flags(SETTINGS));
+    return NodeProcess.launch(command, Path.of(data + ".log"));
+  }
+}
