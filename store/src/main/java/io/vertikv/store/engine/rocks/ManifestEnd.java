@@ -4,12 +4,15 @@ import static io.vertikv.store.engine.rocks.RocksManifest.BLOCK_BYTES;
 import static io.vertikv.store.engine.rocks.RocksManifest.HEADER_BYTES;
 
 import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,13 +22,17 @@ import org.slf4j.LoggerFactory;
  * it refuses an edit with a blank sector, and skips the rest of the block after a blank header, to go on with the edits of the next block.
  *
  * <p>Each write is synced before the next begins, and before RocksDB acts on it. It may have several edits, such as one for each family
- * of a flush. RocksDB stamps them together with its next file number, so two numbers behind a hole show that the hole was synced.
- * Zeroed sectors that are followed by the edits of only one write cannot be told from a power cut.
+ * of a flush. RocksDB stamps each edit with its next file number, which seldom changes within one write. So a hole counts as damage if
+ * two numbers follow it, if more follows it than a write has, or if it lies below the {@link ManifestMark}. Other zeroed sectors cannot
+ * be told from a power cut.
  */
 final class ManifestEnd {
   private static final Logger LOG = LoggerFactory.getLogger(ManifestEnd.class);
+  private static final String DROPPED_FILE = "TORN";
   /** Only the file's end is read, which is far more than one write has. */
   private static final int READ_BYTES_MAX = 16 << 20;
+  /** A flush of all families writes a few KiB. A longer write with a hole is refused. */
+  private static final int DROPPED_BYTES_MAX = 64 << 10;
   private static final int LOG_NUMBER_TAG = 2;
   private static final int NEXT_FILE_TAG = 3;
   private static final int PREVIOUS_LOG_TAG = 9;
@@ -48,6 +55,8 @@ final class ManifestEnd {
   }
 
   private static void check(Path manifest) throws IOException {
+    OptionalLong synced = ManifestMark.of(manifest);
+    if (synced.isEmpty()) return;
     try (RandomAccessFile file = new RandomAccessFile(manifest.toFile(), "rw")) {
       long from = Math.max(0, file.length() - READ_BYTES_MAX) / BLOCK_BYTES * BLOCK_BYTES;
       byte[] bytes = new byte[(int) (file.length() - from)];
@@ -56,21 +65,23 @@ final class ManifestEnd {
       LogFragments edits = new LogFragments(bytes);
       int unsound = edits.firstUnsound();
       if (unsound + HEADER_BYTES > edits.size()) return;
-      if (!isTornFrom(edits, unsound)) {
+      if (from + unsound < synced.getAsLong() || !isTornFrom(edits, unsound)) {
         throw new EngineFailure(EngineFailure.Kind.CORRUPTION,
             manifest + " has a damaged record at byte " + (from + unsound),
             null);
       }
       if (!edits.lacksHeader(unsound) && edits.end(unsound) > edits.size()) return;
+      // The cut is for good, and a start may still find that it was damage.
+      AtomicFiles.replace(manifest.resolveSibling(DROPPED_FILE), Arrays.copyOfRange(bytes, unsound, bytes.length));
       LOG.warn("{} ends with a torn write, whose last {} bytes are dropped", manifest, edits.size() - unsound);
       file.setLength(from + unsound);
       file.getFD().sync();
     }
   }
 
-  /** The first edit was synced before CURRENT named the file. */
   private static boolean isTornFrom(LogFragments edits, int unsound) {
-    if (unsound == 0 || !(edits.lacksHeader(unsound) || edits.lacksPayload(unsound))) return false;
+    if (edits.size() - unsound > DROPPED_BYTES_MAX || !(edits.lacksHeader(unsound) || edits.lacksPayload(unsound)))
+      return false;
     return edits.recordsBetween(unsound, edits.size()).mapToObj(edits::payload)
         .flatMapToLong(ManifestEnd::nextFileNumber)
         .distinct().count() <= 1;

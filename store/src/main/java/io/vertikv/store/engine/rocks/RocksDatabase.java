@@ -23,11 +23,14 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One opening of the database, with everything that holds its handles. Its user stands in the engine's {@link Gate}.
  */
 final class RocksDatabase {
+  private static final Logger LOG = LoggerFactory.getLogger(RocksDatabase.class);
   /** The readahead of all exports must fit into the operating system's cache, whose size is about that of the engine's. */
   private static final int CACHE_PER_READAHEAD = 16;
   private static final long READAHEAD_BYTES_MAX = 256 << 20;
@@ -68,7 +71,7 @@ final class RocksDatabase {
     RocksConfig config = options.config();
     for (Family family : Family.values())
       catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling()));
-    ingestion = new RocksIngestion(db, this::flush);
+    ingestion = new RocksIngestion(db, this::flush, markAtStart(folder));
     runs = new RunTables(db, families, options, folder, freeBytes, tableSet.readLock());
     blobFiles = new BlobFiles(db, folder);
     blobRepair = new BlobRepair(db, handle(Family.WRITE), folder, blobFiles);
@@ -264,5 +267,16 @@ final class RocksDatabase {
     pool.close();
     reads.close();
     handles.close();
+  }
+
+  /** A full disk must not keep the store from starting. Without a mark, the next start cuts nothing off the MANIFEST. */
+  private static ManifestMark markAtStart(Path folder) {
+    ManifestMark mark = new ManifestMark(folder);
+    try {
+      mark.advance();
+    } catch (EngineFailure failure) {
+      LOG.warn("{}", failure.getMessage());
+    }
+    return mark;
   }
 }

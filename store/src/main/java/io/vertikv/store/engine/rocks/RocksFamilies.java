@@ -33,8 +33,8 @@ final class RocksFamilies {
 
   /** Opens or creates the database; what failed leaves nothing open. */
   static RocksFamilies open(Path folder, RocksOptions options) throws RocksDBException {
-    ManifestEnd.dropIfTorn(folder);
     options.database().setWalRecoveryMode(RocksLog.recoveryMode(folder));
+    ManifestEnd.dropIfTorn(folder);
     List<ColumnFamilyHandle> found = new ArrayList<>();
     RocksFamilies families = new RocksFamilies(
         RocksDB.open(options.database(), folder.toString(), present(folder, options), found), options);

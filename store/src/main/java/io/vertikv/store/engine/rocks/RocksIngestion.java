@@ -36,15 +36,17 @@ final class RocksIngestion {
 
   private final RocksDB db;
   private final RocksCall flush;
+  private final ManifestMark mark;
   private final AtomicLong sequenceAtFlush = new AtomicLong(-1);
   /** By family: the files of level 0 at the last attempt. */
   private final Map<ColumnFamilyHandle, Integer> level0Files = new HashMap<>();
   /** The failed flushes and compactions at the last attempt. */
   private long failures;
 
-  RocksIngestion(RocksDB db, RocksCall flush) {
+  RocksIngestion(RocksDB db, RocksCall flush, ManifestMark mark) {
     this.db = db;
     this.flush = flush;
+    this.mark = mark;
   }
 
   /** The engine's user asks for a flush. Any thread. */
@@ -69,6 +71,7 @@ final class RocksIngestion {
       flush.run();
       add(family, from, taken, true);
     }
+    mark.advance();
     return taken.size();
   }
 

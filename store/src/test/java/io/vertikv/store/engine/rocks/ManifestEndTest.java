@@ -100,6 +100,30 @@ class ManifestEndTest {
     }
   }
 
+  @Test
+  void aHoleBelowTheMarkIsRefusedThoughItLooksLikeAPowerCut() throws IOException {
+    new ManifestMark(folder).advance();
+    assertRefused(without(sizes.getLast() / SECTOR + 1, 0));
+  }
+
+  @Test
+  void aManifestWithoutAMarkIsLeftToRocksDb() throws IOException {
+    byte[] torn = without(sizes.getLast() / SECTOR + 1, 0);
+    Files.write(manifest, torn);
+    Files.delete(folder.resolve("SYNCED"));
+    assertThrows(EngineFailure.class, () -> open().close());
+    assertArrayEquals(torn, Files.readAllBytes(manifest));
+  }
+
+  @Test
+  void theDroppedBytesAreKept() throws IOException {
+    byte[] torn = without(sizes.getLast() / SECTOR + 1, 0);
+    Files.write(manifest, torn);
+    ManifestEnd.dropIfTorn(folder);
+    assertArrayEquals(Arrays.copyOfRange(torn, (int) Files.size(manifest), torn.length),
+        Files.readAllBytes(folder.resolve("TORN")));
+  }
+
   private void assertRefused(byte[] damaged) throws IOException {
     Files.write(manifest, damaged);
     assertEquals(EngineFailure.Kind.CORRUPTION,

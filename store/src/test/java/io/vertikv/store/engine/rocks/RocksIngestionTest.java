@@ -26,6 +26,7 @@ import io.vertikv.store.snapshot.RegionErasure;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +90,15 @@ class RocksIngestionTest {
 
   private List<String> tables() {
     return engine.tables(Family.WRITE).stream().map(EngineTable::name).sorted().toList();
+  }
+
+  @Test
+  void theMarkOfTheManifestFollowsAnIngestion() throws IOException {
+    Path place = folder.resolve("engine");
+    Path manifest = place.resolve(Files.readString(place.resolve("CURRENT")).strip());
+    long before = Files.size(manifest);
+    ingest(export(0, 0, MIB));
+    assertTrue(ManifestMark.of(manifest).orElseThrow() > before);
   }
 
   /** The regions come in no order, and clients overwrite rows in all that have come. */
