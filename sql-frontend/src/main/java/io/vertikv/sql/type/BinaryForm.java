@@ -192,6 +192,7 @@ public final class BinaryForm {
     int scale = Short.toUnsignedInt(in.getShort());
     if (NOT_FINITE.contains(sign)) throw NumberRanges.notFinite();
     if ((sign != 0 && sign != NEGATIVE) || scale > NumberRanges.SCALE_MAX) throw new IllegalArgumentException();
+    if (in.remaining() < groups * Short.BYTES) throw new BufferUnderflowException();
     int[] values = new int[groups];
     for (int i = 0; i < groups; i++) {
       values[i] = Short.toUnsignedInt(in.getShort());

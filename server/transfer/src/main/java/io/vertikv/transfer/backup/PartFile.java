@@ -126,7 +126,7 @@ public final class PartFile {
       throw damaged(name, malformed);
     }
     if (version != VERSION && version != WITH_CONTINUED_COMMIT)
-      throw new DamagedBackup("a part was written by a later version of VertiKV");
+      throw new DamagedBackup(name + " was written by a later version of VertiKV");
     return in;
   }
 

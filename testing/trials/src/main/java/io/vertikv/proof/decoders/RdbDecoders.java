@@ -147,8 +147,8 @@ final class RdbDecoders {
   }
 
   private static void use(Dumped value, ScratchTx tx) {
-    for (String line : Stream.of(List.of("DUMP @"), value.uses(), List.of("DUMP @", "DEL @")).flatMap(List::stream)
-        .toList()) {
+    runOnAnyType("DUMP @", tx);
+    for (String line : value.uses()) {
       int savepoint = tx.savepoint();
       try {
         tx.run(DumpedValues.words(line));
@@ -156,6 +156,16 @@ final class RdbDecoders {
         // The damage may have made a valid value that this command does not fit, such as one of another type.
         tx.rollbackTo(savepoint);
       }
+    }
+    runOnAnyType("DUMP @", tx);
+    runOnAnyType("DEL @", tx);
+  }
+
+  private static void runOnAnyType(String line, ScratchTx tx) {
+    try {
+      tx.run(DumpedValues.words(line));
+    } catch (CommandError refusal) {
+      throw new IllegalStateException(line + " refuses a value that was restored: " + refusal.text(), refusal);
     }
   }
 

@@ -7,7 +7,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +34,27 @@ class DecodersTest {
     assertEquals(INPUTS, tally.accepted() + tally.refused());
     assertTrue(tally.accepted() > INPUTS / 20 && tally.refused() > INPUTS / 20 && tally.distinctErrors() > 1,
         report::toString);
+  }
+
+  /** Damage to a sample that is always refused would never get behind the check that refuses it. */
+  @ParameterizedTest
+  @MethodSource("decoders")
+  void eachVariantHasAnUndamagedSampleThatIsAccepted(String name) throws IOException {
+    TestedDecoder decoder = TestedDecoders.named(name);
+    Map<String, Exception> refusals = new TreeMap<>();
+    Set<String> accepted = new HashSet<>();
+    for (int seed = 1; seed <= INPUTS; seed++) {
+      DecoderSample sample = decoder.samples().apply(new SplittableRandom(seed));
+      if (accepted.contains(sample.variant())) continue;
+      try {
+        sample.call().decode(new DecoderInput(sample.seal().apply(sample.bytes()), seed));
+        accepted.add(sample.variant());
+      } catch (IOException | RuntimeException refusal) {
+        refusals.put(sample.variant(), refusal);
+      }
+    }
+    refusals.keySet().removeAll(accepted);
+    assertEquals(Map.of(), refusals);
   }
 
   @Test
