@@ -1,5 +1,7 @@
 package io.vertikv.proof;
 
+import io.vertikv.proof.power.PowerCutsCommand;
+import io.vertikv.proof.soak.SoakCommand;
 import io.vertikv.proof.benchmark.BenchmarkCommand;
 import io.vertikv.proof.benchmark.DistanceCommand;
 import io.vertikv.proof.benchmark.GoYcsbCommand;
@@ -89,7 +91,8 @@ public final class ProofMain {
   }
 
   private static List<TrialCommand> trials() {
-    return List.of(new SimCommand(), new CrashTestCommand(), new DifferentialCommand(), new ChaosCommand(),
+    return List.of(new SimCommand(), new CrashTestCommand(), new PowerCutsCommand(), new DifferentialCommand(),
+        new ChaosCommand(),
         new FailoverCommand(), new RollingCommand(), new UpgradeCommand(), new AwayCommand(), new GrowCommand(),
         new HotCommand(), new BankCommand(), new BusyCommand(), new MemoryCommand(), new GrowthCommand(),
         new ScaleCommand(), new BenchmarkCommand(), new PauseCommand(), new ManyCommand(), new OracleCommand(),
@@ -97,14 +100,16 @@ public final class ProofMain {
         new GoYcsbCommand(), new StoryCommand(), new ReopenCommand(), new StandbyTrialCommand(),
         new MoveTestCommand(), new RoundTripCommand(),
         new BackupTestCommand(), new KubernetesCommand(),
-        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new DecodersCommand(), new ConsoleCommand(),
+        new ProgramsCommand(), new ScriptComparisonCommand(), new ScriptFuzzCommand(), new DecodersCommand(),
+        new ConsoleCommand(),
         new PushDownCommand(), new TikvBankCommand(), new TidbCommand(),
         new EvictionCommand(), new PgbenchCommand(), new PgDumpCommand(), new SqlDiffCommand(),
         new SqlSchedulesCommand(),
         new SentinelTrialCommand(), new SickCommand(), new JobsCommand(),
         new NeighboursCommand(), new DistanceCommand(), new VolumeCommand(), new CatchUpCommand(),
         new CopiesCommand(), new SearchChaosCommand(), new SearchBenchCommand(), new SearchScaleCommand(),
-        new OverloadCommand(), new VectorRecallCommand(), new SeriesBenchCommand(), new RecordAnswersCommand());
+        new OverloadCommand(), new VectorRecallCommand(), new SeriesBenchCommand(), new RecordAnswersCommand(),
+        new SoakCommand());
   }
 
   private static String alias(String trial) {

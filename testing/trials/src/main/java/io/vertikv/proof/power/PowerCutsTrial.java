@@ -1,5 +1,6 @@
 package io.vertikv.proof.power;
 
+import io.vertikv.proof.chaos.ReplicaComparison;
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadPlan;
@@ -88,8 +89,10 @@ final class PowerCutsTrial {
       try {
         if (untilCuts - cuts >= CUTS_FOR_CLASS_ARCHIVE) cluster.shareClasses(place.resolve("classes.jsa"));
         for (ChaosNode node : cluster.nodes()) node.addJavaFlag(FREQUENT_COMMITS);
+        ReplicaComparison.prepare(cluster);
         powered.start();
         cutUnderLoad(cluster, powered, untilCuts);
+        if (problems.isEmpty()) print("%s", ReplicaComparison.run(cluster, PowerCut.NODES));
       } catch (TrialFailed | IOException failed) {
         problems.add("after " + cuts + " cuts: " + failed);
       }

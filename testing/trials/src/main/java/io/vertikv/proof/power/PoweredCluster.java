@@ -69,7 +69,7 @@ final class PoweredCluster implements AutoCloseable {
     try {
       try (cluster) {
         cluster.nodes().forEach(PoweredCluster::sendKill);
-        for (VolatileDisk disk : disks) disk.remount();
+        remountFrom(0);
       }
       if (keepsData) for (ChaosNode node : cluster.nodes().subList(0, disks.size())) copy(node);
     } finally {
@@ -79,6 +79,16 @@ final class PoweredCluster implements AutoCloseable {
 
   private static void copy(ChaosNode node) throws IOException {
     node.copyData(node.data().resolveSibling(node.data().getFileName() + "-data"));
+  }
+
+  /** A killed node ends only when its disk answers or is gone, so one disk's failure must not spare the others. */
+  private void remountFrom(int first) throws IOException {
+    if (first == disks.size()) return;
+    try {
+      disks.get(first).remount();
+    } finally {
+      remountFrom(first + 1);
+    }
   }
 
   private void closeFrom(int first) throws IOException {

@@ -53,6 +53,11 @@ class LeakRuleTest {
   }
 
   @Test
+  void aLeakIsFoundThoughItPausesForOnePart() {
+    assertEquals(LeakRule.Trend.GROWING, judge(at -> 1_000L * (Math.min(at, 45) + Math.max(0, at - 60))));
+  }
+
+  @Test
   void fewSamplesOrAShortSpanGetNoVerdict() {
     List<Long> leak = series(LeakRule.SAMPLES_MIN, at -> 1_000L * at);
     assertEquals(LeakRule.Trend.GROWING, LeakRule.judge(leak, LeakRule.SPAN_MIN, SLACK));
