@@ -9,14 +9,17 @@ import java.util.regex.Pattern;
 final class LossFailures {
   /** As {@code JobBoard} has it. */
   private static final Pattern NO_SUCH_JOB = Pattern.compile("ERR there is no such job among the last \\d+");
+  /** The answer of {@code RegionTour} to a snapshot's timestamp, if clocks have gone back together with the folders. */
+  private static final String TIMESTAMP_NOT_REACHED = "ERR that time is in the future";
 
   private LossFailures() {}
 
-  /** True if the cluster has lost the position that the backup has read, or the record of its job. */
+  /** True if the cluster has lost the position or the timestamp that the backup has read, or the record of its job. */
   static boolean explain(IOException failure, boolean ofJob) {
+    String cause = String.valueOf(failure.getMessage());
+    if (cause.equals(TIMESTAMP_NOT_REACHED)) return true;
     if (!ofJob) return failure instanceof Refusal refusal && refusal.is(ErrorKind.OTHER_TIMELINE);
     // A failed job keeps only the text of its cause.
-    String cause = String.valueOf(failure.getMessage());
     return ErrorKind.of(cause) == ErrorKind.OTHER_TIMELINE || NO_SUCH_JOB.matcher(cause).matches();
   }
 }

@@ -14,7 +14,8 @@ class LossFailuresTest {
   private static final String NO_SUCH_JOB = "ERR there is no such job among the last 10";
 
   @Test
-  void aLossExplainsALostPositionAndALostJob() {
+  void aLossExplainsALostPositionTimestampOrJob() {
+    assertTrue(LossFailures.explain(new Refusal("ERR that time is in the future"), false));
     assertTrue(LossFailures.explain(new Refusal(ErrorKind.OTHER_TIMELINE.text()), false));
     assertTrue(LossFailures.explain(new IOException(ErrorKind.OTHER_TIMELINE.text()), true));
     assertTrue(LossFailures.explain(new Refusal(NO_SUCH_JOB), true));
