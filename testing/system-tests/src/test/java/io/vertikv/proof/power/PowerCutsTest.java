@@ -23,6 +23,7 @@ import picocli.CommandLine;
 
 /** {@code vertikv trial power-cuts}, with a few cuts. */
 @Tag("slow")
+@Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class PowerCutsTest {
   private final StringWriter printed = new StringWriter();

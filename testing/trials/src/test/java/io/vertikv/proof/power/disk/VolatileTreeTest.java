@@ -56,7 +56,7 @@ class VolatileTreeTest {
 
   private static void write(Inode file, long sector, String sectors) {
     file.contents.write(sector * SECTOR,
-        ByteBuffer.wrap(sectors.replaceAll(".", "$0".repeat(SECTOR)).getBytes(US_ASCII)));
+        ByteBuffer.wrap(sectors.replaceAll("\\p{ASCII}", "$0".repeat(SECTOR)).getBytes(US_ASCII)));
   }
 
   @Test
