@@ -24,7 +24,7 @@ record Contents(Map<String, List<String>> keys) {
     return read(port, _ -> false);
   }
 
-  /** The same without the keys of another load. */
+  /** Reads all keys except those of another load. */
   static Contents read(int port, Predicate<String> foreign) throws IOException {
     try (RespWire wire = Credentials.APP.connect(port)) {
       Set<String> all = scan(wire);

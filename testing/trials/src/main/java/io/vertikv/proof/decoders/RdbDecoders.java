@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /**
  * The readers of Redis' format RDB: RESTORE, RESTORE-PART and files. A value that was restored is also read, changed and dumped, because

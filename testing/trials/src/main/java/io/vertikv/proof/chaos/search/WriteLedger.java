@@ -60,7 +60,7 @@ final class WriteLedger {
     return ++clock;
   }
 
-  /** The same as {@link #now}, for a read that may overlap {@link #forgetReplaced}. */
+  /** Returns {@link #now}, for a read that may overlap {@link #forgetReplaced}. */
   synchronized long beginRead() {
     openReads.add(now());
     return clock;
