@@ -153,7 +153,8 @@ public final class StoreSurvey<Q extends StoreSurvey.Query<A>, A extends StoreSu
         if (store == ownStore) askOwnStore.accept(query, answer -> take(store, answer));
         else
           requests
-              .queue(store, encoded.computeIfAbsent(query, Query::encode), bytes -> over ? null : query.decodeAnswer(bytes))
+              .queue(store, encoded.computeIfAbsent(query, Query::encode),
+                  bytes -> over ? null : query.decodeAnswer(bytes))
               .start(answer -> take(store, answer), _ -> take(store, null));
       });
       transport.flush();
