@@ -9,7 +9,8 @@ import java.util.function.Supplier;
 
 /** What happened: always as a hash, which tells whether two runs were the same; as text only when somebody will read it. */
 public final class SimTrace {
-  private static final int LINES_MAX = 60;
+  /** A cause may lie far back, so a replay can ask for more. */
+  private static final int LINES_MAX = Integer.getInteger("sim.trace.lines", 60);
   private static final int FRAMES_MAX = 12;
   private static final long PRIME = 0x100000001b3L;
 
