@@ -185,6 +185,8 @@ public final class SimCommand extends TrialCommand {
         plan.seed(), result.held() ? "everything held" : "VIOLATION: " + result.violation(), result.traceHash(),
         result.steps(), result.virtualNanos() / NANOS_PER_SECOND, result.committed(), result.acknowledged());
     out.println("features: " + SimFeature.options(plan.profile().swarm().present()));
+    plan.afterSecondCopy()
+        .ifPresent(next -> out.println("features of the run after it: " + SimFeature.options(next.featuresOfLastRun())));
     if (!result.held()) out.println("again: " + plan.command());
   }
 

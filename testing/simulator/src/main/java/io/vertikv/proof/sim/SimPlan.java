@@ -9,6 +9,7 @@ import io.vertikv.proof.sim.profile.IdleProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.profile.SizedProfile;
 import io.vertikv.proof.sim.profile.Swarm;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +50,17 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text, bo
   SimPlan withSize(ClusterSize other) {
     return new SimPlan(seed, steps, mutation, text, ranges, with, without, Optional.of(other));
   }
+
+  /** Empty unless the seed has drawn {@link SimFeature#SECOND_COPY} without being asked. That run would exclude most other features. */
+  Optional<SimPlan> afterSecondCopy() {
+    if (!profile().swarm().hasDrawnSecondCopy()) return Optional.empty();
+    Set<SimFeature> absent = EnumSet.of(SimFeature.SECOND_COPY);
+    absent.addAll(without);
+    return Optional.of(new SimPlan(seed, steps, mutation, text, ranges, with, absent, size));
+  }
+
+  /** The features of the seed's run of one cluster, if it has one. */
+  Set<SimFeature> featuresOfLastRun() { return afterSecondCopy().orElse(this).profile().swarm().present(); }
 
   boolean isIdle() {
     return size.isEmpty() && (with.contains(SimFeature.IDLE_CLUSTER) || mutation.focus() == Focus.IDLE);

@@ -128,6 +128,11 @@ public final class SimRun {
 
   /** Runs the plan once, whatever comes of it. */
   public static SimResult once(SimPlan plan) {
+    SimResult first = play(plan);
+    return first.held() ? plan.afterSecondCopy().map(next -> play(next).after(first)).orElse(first) : first;
+  }
+
+  private static SimResult play(SimPlan plan) {
     Queue<Throwable> logged = new ConcurrentLinkedQueue<>();
     return SilentLog.during(defect -> {
       // The consumers check what follows from it, and SimProbe checks each quarantine.
@@ -230,6 +235,7 @@ public final class SimRun {
     if (cluster.profile().placement().alone() && plan.mutation() == Mutation.NONE) restartGracefully();
     if (FreshRoutes.applies(cluster)) new FreshRoutes(cluster, this::step).await();
     if (rows.strike()) awaitRepair();
+    if (accidents.startWithFlippedBit()) rest(time.nowNanos() + HEALING_NANOS);
     if (cluster.has(SimFeature.QUEUES)) new QueueOrderTrial(cluster, this::step).run();
     if (LayoutTrial.applies(cluster)) new LayoutTrial(cluster, this::step).run();
     if (cluster.has(SimFeature.SERVICE_CHECK)) new ServiceTrial(cluster, this::step).run();

@@ -80,7 +80,7 @@ class FixedSeedsTest {
     SimTotals totals = allHold(slowSeeds());
     // Any change of the product changes what acts in a seed, so later seeds that draw a missing pair may stand in.
     for (long seed = SEEDS + 1; seed <= PAIR_SEEDS_MAX && !totals.pairs().empty().isEmpty(); seed++) {
-      Set<SimFeature> drawn = SimPlan.of(seed).profile().swarm().present();
+      Set<SimFeature> drawn = SimPlan.of(seed).featuresOfLastRun();
       if (totals.pairs().empty().stream().anyMatch(pair -> pair.isIn(drawn))) totals.add(allHold(LongStream.of(seed)));
     }
     // A commit goes unrecorded only in a seed with little memory for changes, and with a large value.

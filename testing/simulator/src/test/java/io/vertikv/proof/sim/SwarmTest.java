@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The draws of features, without running any seed. */
 class SwarmTest {
-  private static Set<SimFeature> drawn(SimPlan plan) { return plan.profile().swarm().present(); }
+  private static Set<SimFeature> drawn(SimPlan plan) { return plan.featuresOfLastRun(); }
 
   @Test
   void theFixedSeedsDrawEveryPairOfFeatures() {
@@ -30,8 +30,12 @@ class SwarmTest {
   void freeRunsDrawEachFeatureInATenthOfTheSeeds() {
     int seeds = 3_000;
     FeaturePairs pairs = new FeaturePairs();
-    for (long seed = 1; seed <= seeds; seed++) pairs.add(drawn(SimPlan.of(seed)));
-    List<SimFeature> seldom = Stream.of(SimFeature.values()).filter(each -> each.isDrawn() && !each.isVariant())
+    for (long seed = 1; seed <= seeds; seed++) {
+      Set<SimFeature> ofBothRuns = new HashSet<>(drawn(SimPlan.of(seed)));
+      ofBothRuns.addAll(SimPlan.of(seed).profile().swarm().present());
+      pairs.add(ofBothRuns);
+    }
+    List<SimFeature> seldom = Stream.of(SimFeature.values()).filter(SimFeature::isDrawn)
         .filter(each -> 100 * pairs.seedsOf(each) < SimFeature.ACTING_PERCENT_MIN * seeds).toList();
     assertEquals(List.of(), seldom);
   }

@@ -12,6 +12,8 @@ import java.util.random.RandomGenerator;
 final class CommitLosses {
   private static final int ROUNDS_PER_UNSEEN_LOSS = 5;
 
+  /** In a run that has another kind of loss too. */
+  private static final int LOSSES_PER_PUT_BACK = 3;
   private static final int COPIES_PER_LEAP = 2;
   /** More than the oracle's window, and less than the time for which a primary keeps what its standby has applied. */
   private static final long LEAP_MILLIS = 10_000;
@@ -60,7 +62,7 @@ final class CommitLosses {
 
   /** Strikes, if the run has such a fault. Returns when the primary answers again; its clients are then stopped. */
   void strike() throws IOException {
-    boolean sparesFolders = !unseen && (copies.isEmpty() || random.nextBoolean());
+    boolean sparesFolders = !unseen && (copies.isEmpty() || random.nextInt(LOSSES_PER_PUT_BACK) > 0);
     if (sparesFolders && !primary.syncs()) {
       note(SimFeature.UNSYNCED_WRITES, "the primary loses power without a sync");
       bank.stop();

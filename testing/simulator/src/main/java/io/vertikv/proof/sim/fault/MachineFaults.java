@@ -49,6 +49,25 @@ public final class MachineFaults {
     steps.end();
   }
 
+  /**
+   * After the faults. Few logs have a sealed segment by the time their store is down, so a run in which no flipped bit has acted gets one.
+   *
+   * @return whether a store has been restarted
+   */
+  public boolean startWithFlippedBit() {
+    Swarm swarm = cluster.profile().swarm();
+    if (!swarm.has(SimFeature.BIT_FLIPS) || swarm.acted().contains(SimFeature.BIT_FLIPS)) return false;
+    SimNode node = cluster.living().stream().filter(each -> each.up() && each.sealedSegments() > 0).findFirst()
+        .orElse(null);
+    if (node == null) return false;
+    cluster.crash(node, false);
+    node.damage(random);
+    cluster.restart(node);
+    node.repair();
+    if (!node.up()) cluster.restart(node);
+    return true;
+  }
+
   private void later() {
     cluster.time().after(random.nextLong(LOOK_MILLIS_MAX * SimScheduler.MILLI), () -> {
       if (gone) return;

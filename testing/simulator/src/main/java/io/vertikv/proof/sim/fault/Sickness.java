@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /**
  * One fault that leaves a node half alive, from its beginning until {@link #end}.
  *
- * @param kind one of {@link SimFeature#LASTING_FAULTS}
+ * @param kind one of {@link SimFeature#SICKNESSES}, or a fault of the service check at one node
  * @param other the far end of a cut link; for other kinds, {@code node}
  * @param delayNanos added to a log write, a turn of a loop, a round trip or an answer with timestamps at that node; 0 for other kinds
  */

@@ -223,13 +223,13 @@ public final class SimNode {
    * very last file may be none yet.
    */
   public void damage(RandomGenerator by) {
-    List<Long> segments = device.sequences();
-    int sealed = segments.size() - 2;
-    if (sealed < 1) return;
-    long segment = segments.get(by.nextInt(sealed));
+    if (sealedSegments() == 0) return;
+    long segment = device.sequences().get(by.nextInt(sealedSegments()));
     damaged = new DamagedBit(segment, by.nextLong(8L * device.bytes(segment).length));
     device.flip(damaged.segment, damaged.bit);
   }
+
+  public int sealedSegments() { return Math.max(0, device.sequences().size() - 2); }
 
   /** Stands for a new store in place of the damaged one, with what that one had promised. */
   public void repair() {

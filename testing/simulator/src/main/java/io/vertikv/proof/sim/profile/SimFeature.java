@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What a run may have or lack: a part of the cluster, a workload or a kind of fault. Each has its own draw ({@link Swarm}).
@@ -33,19 +32,19 @@ public enum SimFeature {
   RETENTION(Kind.CLUSTER, 50),
   /** A front end answers short reads itself, as a server does. Without this feature, every read takes a region's queue. */
   DIRECT_READS(Kind.CLUSTER, 50, FRONT_END),
-  /** The run ends with one lasting fault, during which clients must be served: one of its {@link #LASTING_FAULTS}, or any if it has none. */
+  /** The run ends with lasting faults, during which clients must be served: each of the next five, and one of its {@link #SICKNESSES}. */
   SERVICE_CHECK(Kind.CLUSTER, 30, PLACEMENT, FRONT_END),
-  /** That fault is instead that requests for timestamps get no answer. */
+  /** Requests for timestamps get no answer. */
   SILENT_ORACLE(Kind.CLUSTER, 10, SERVICE_CHECK),
-  /** That fault is instead that all nodes are equally slow. */
+  /** All nodes are equally slow. */
   OVERLOAD(Kind.CLUSTER, 15, SERVICE_CHECK),
-  /** That fault may also be that one event loop of a node does not run. */
+  /** One event loop of a node does not run. */
   BLOCKED_LOOP(Kind.CLUSTER, 20, SERVICE_CHECK),
-  /** That fault may also be that one node's requests for timestamps get no answer. */
+  /** One node's requests for timestamps get no answer. */
   LOST_TIMESTAMPS(Kind.CLUSTER, 20, SERVICE_CHECK),
-  /** That fault may also be that one node's wall clock is wrong by an hour. */
+  /** One node's wall clock is wrong by an hour. */
   WRONG_CLOCK(Kind.CLUSTER, 20, SERVICE_CHECK),
-  /** If that fault has cost a slow store its leaders, the run goes on until it gets some back. */
+  /** The sickness makes a store slow. If that costs the store its leaders, the run goes on until it gets some back. */
   RECOVERY(Kind.CLUSTER, 10, SERVICE_CHECK),
 
   /** Requests that bypass the front end, and are duplicated and reordered. Every run without a front end has them. */
@@ -102,7 +101,7 @@ public enum SimFeature {
 
   /**
    * Another kind of run: a primary with a standby, backups and a consumer. Of the other features it has only those that need it, and
-   * {@link #AT_COPY_SITES}. It is not drawn if other features are asked for.
+   * {@link #AT_COPY_SITES}. A seed that draws it plays its usual run afterwards. It is not drawn if other features are asked for.
    */
   SECOND_COPY(Kind.CLUSTER, 3, FRONT_END),
   /** The standby becomes the primary. */
@@ -189,9 +188,6 @@ public enum SimFeature {
   /** The faults that leave a node half alive. A run that looks for one thing has only those that it names. */
   public static final List<SimFeature> SICKNESSES = List.of(HANGING_DISKS, DEGRADED_DISKS, CUT_LINKS, LONG_DELAYS,
       STARVED_NODES, STOPPED_NODES, LATE_TIMESTAMPS);
-  /** Those, and the ones that only the service check has. */
-  public static final List<SimFeature> LASTING_FAULTS = Stream
-      .concat(SICKNESSES.stream(), Stream.of(BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK)).toList();
 
   /** What acts only between nodes, or is corrected only by them: a single node follows its clock, and has no copy of its data. */
   public static final List<SimFeature> NEED_OTHERS = List.of(REPLICA_MOVES, PLACEMENT, CONSISTENCY_CHECKS, BIT_FLIPS,
@@ -241,15 +237,10 @@ public enum SimFeature {
     return this != WRITE_FENCE && this != SQL && this != IDLE_CLUSTER && this != SINGLE_NODE && this != GROWTH
         && this != REPLICA_LOWERING && this != AIMED_FAULTS && this != SNAPSHOT_FILES && this != PACED_WRITES
         && this != CHANGED_ROWS && this != SERVICE_CHECK && this != JOINT_COMMITS && this != TRIED_LOCKS
-        && this != SECOND_COPY && !isVariant();
+        && !isOfCopies() && !prerequisites.contains(SERVICE_CHECK);
   }
 
-  /** True for a form of the service check or of the second copy. A run plays few of those forms. */
-  public boolean isVariant() {
-    return prerequisites.contains(SERVICE_CHECK) || prerequisites.contains(SECOND_COPY);
-  }
-
-  boolean isOfCopies() { return this == SECOND_COPY || prerequisites.contains(SECOND_COPY); }
+  public boolean isOfCopies() { return this == SECOND_COPY || prerequisites.contains(SECOND_COPY); }
 
   /** False: a run has the feature only when it is asked for. */
   public boolean isDrawn() { return percent > 0; }
@@ -263,17 +254,17 @@ public enum SimFeature {
   int percent(boolean isFree) {
     if (!isFree) return percent;
     return switch (this) {
-      case JOINT_COMMITS, BIT_FLIPS -> 95;
-      case FRONT_END, REGIONS, CHANGED_ROWS -> 85;
-      case PLACEMENT -> 78;
-      case UPGRADE, DRAINS, CRASHES, BLACKOUTS, LEADER_TRANSFERS -> 62;
-      case GATEWAY, SERVICE_CHECK, CONSISTENCY_CHECKS -> 52;
-      case REPLICA_LOWERING, PLACEMENT_RULE, LOST_STORE, SQL -> 45;
-      case BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK, RECOVERY, TRIED_LOCKS -> 37;
-      case GROWTH, LIBRARIES -> 32;
+      case JOINT_COMMITS, LOST_MAJORITY -> 95;
+      case FRONT_END, REGIONS, CHANGED_ROWS, SWITCHOVERS -> 85;
+      case PLACEMENT, RECOVERY -> 78;
+      case UPGRADE, DRAINS, CRASHES, BLACKOUTS, LEADER_TRANSFERS, SILENT_ORACLE -> 62;
+      case GATEWAY, SERVICE_CHECK, CONSISTENCY_CHECKS, OVERLOAD, BLOCKED_LOOP, LOST_TIMESTAMPS, WRONG_CLOCK -> 52;
+      case REPLICA_LOWERING, PLACEMENT_RULE, LOST_STORE, UNSYNCED_WRITES, BIT_FLIPS -> 45;
+      case TRIED_LOCKS -> 37;
+      case GROWTH, LIBRARIES, SQL, SECOND_COPY -> 33;
       case STORMS, LONG_REPLIES -> 26;
       case SINGLE_NODE, SNAPSHOT_FILES -> 19;
-      case SECOND_COPY, PACED_WRITES, STOPPED_NODES, SILENT_ORACLE -> 15;
+      case PACED_WRITES, STOPPED_NODES -> 15;
       default -> percent;
     };
   }

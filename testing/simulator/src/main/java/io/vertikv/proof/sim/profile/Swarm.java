@@ -120,6 +120,8 @@ public final class Swarm {
     return isFree && has(SimFeature.REPLICA_LOWERING);
   }
 
+  public boolean hasDrawnSecondCopy() { return isFree && has(SimFeature.SECOND_COPY); }
+
   /** See {@link Focus#COPY_SITE}. */
   public boolean isCopySite() { return copySite; }
 

@@ -9,6 +9,7 @@ import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.service.ServiceWatch.Promise;
 import io.vertikv.proof.sim.workload.SteadyClient;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,8 +17,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * The last phase of a run, on the cluster that the other faults have left. One fault lasts while {@link SteadyClient}s read, write and run
- * transactions over two regions at every node. It ends only when all have their replies, so a request that waits for the cure fails the run.
+ * The last phase of a run, on the cluster that the other faults have left. One fault after the other lasts while {@link SteadyClient}s read, write and run
+ * transactions over two regions at every node. A fault ends only when all have their replies, so a request that waits for the cure fails the run.
  */
 public final class ServiceTrial {
   private static final int ROUNDS_TO_SPLIT = 10;
@@ -26,6 +27,11 @@ public final class ServiceTrial {
   /** With these, the sick node's own clients are owed only a reply. */
   private static final List<SimFeature> OF_MACHINES = List.of(SimFeature.HANGING_DISKS, SimFeature.DEGRADED_DISKS,
       SimFeature.STARVED_NODES, SimFeature.STOPPED_NODES, SimFeature.BLOCKED_LOOP, SimFeature.LOST_TIMESTAMPS);
+  /** The faults that no other phase has. Overload comes first, while no store is slow. */
+  private static final List<SimFeature> OF_THIS_TRIAL = List.of(SimFeature.OVERLOAD, SimFeature.SILENT_ORACLE,
+      SimFeature.WRONG_CLOCK, SimFeature.LOST_TIMESTAMPS, SimFeature.BLOCKED_LOOP);
+  private static final List<SimFeature> SLOWING = List.of(SimFeature.DEGRADED_DISKS, SimFeature.STARVED_NODES,
+      SimFeature.STOPPED_NODES);
 
   private final SimCluster cluster;
   private final RandomGenerator random;
@@ -52,15 +58,30 @@ public final class ServiceTrial {
     cluster.network().keepOrder();
     List<SimNode> members = members();
     prepare(members);
-    List<SimFeature> kinds = SimFeature.LASTING_FAULTS.stream().filter(cluster::has).toList();
-    SimFeature kind = pick(kinds.isEmpty() ? SimFeature.LASTING_FAULTS : kinds);
-    if (cluster.has(SimFeature.SILENT_ORACLE)) silenceOracle();
-    else if (cluster.has(SimFeature.OVERLOAD)) overload();
-    else if (kind == SimFeature.LATE_TIMESTAMPS) delayTimestamps(members);
-    else sicken(kind);
-    watch.promise(new Promise("the time after the fault", 0, _ -> majorities.existWithout(null)));
-    watch.serveAll();
+    for (SimFeature fault : drawFaults()) {
+      watch.resume();
+      watch.pass(2);
+      switch (fault) {
+        case SILENT_ORACLE -> silenceOracle();
+        case OVERLOAD -> overload();
+        case LATE_TIMESTAMPS -> delayTimestamps(members);
+        default -> sicken(fault);
+      }
+      watch.promise(new Promise("the time after " + fault.option(), 0, _ -> majorities.existWithout(null)));
+      watch.serveAll();
+    }
     slowness.expectRecovery();
+  }
+
+  /** A sickness comes last, because its store may exit or stay slow for long. */
+  private List<SimFeature> drawFaults() {
+    List<SimFeature> faults = new ArrayList<>(OF_THIS_TRIAL.stream().filter(cluster::has).toList());
+    boolean recovers = cluster.has(SimFeature.RECOVERY);
+    List<SimFeature> possible = recovers ? SLOWING : SimFeature.SICKNESSES;
+    List<SimFeature> drawn = possible.stream().filter(cluster::has).toList();
+    if (!drawn.isEmpty()) faults.add(pick(drawn));
+    else if (recovers || faults.isEmpty()) faults.add(pick(possible));
+    return faults;
   }
 
   private void prepare(List<SimNode> members) {
@@ -71,7 +92,6 @@ public final class ServiceTrial {
     if (regions.lieApart()) cluster.trace().note(0, "checks service in three regions", 0, 0);
     for (String tag : ServiceRegions.TAGS) regions.transfer(tag, pick(members));
     members.forEach(this::addClients);
-    watch.pass(2);
   }
 
   /** The process of a removed store would have ended. */
@@ -133,7 +153,7 @@ public final class ServiceTrial {
 
   /** No node is healthy, so only replies are due. */
   private void overload() {
-    SimFeature kind = pick(List.of(SimFeature.DEGRADED_DISKS, SimFeature.STARVED_NODES, SimFeature.STOPPED_NODES));
+    SimFeature kind = pick(SLOWING);
     List<Sickness> all = Sickness.beginEverywhere(kind, cluster, random);
     watch.promise(new Promise(kind.option() + " at all stores", all.getFirst().delayNanos(), _ -> false));
     slowness.expectNoneSlow();

@@ -80,6 +80,11 @@ final class ServiceWatch {
     return clients.keySet().stream().anyMatch(promise.covers());
   }
 
+  /** After {@link #serveAll}: all clients start again. */
+  void resume() {
+    clients.keySet().forEach(SteadyClient::resume);
+  }
+
   /** Stops these clients, and waits for their last replies. */
   void rest(Predicate<SteadyClient> which) {
     clients.keySet().stream().filter(which).forEach(SteadyClient::stop);

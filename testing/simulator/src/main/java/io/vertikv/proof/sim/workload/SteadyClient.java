@@ -88,6 +88,13 @@ public final class SteadyClient extends ConnectedClient {
     return unservedNanos;
   }
 
+  /** After {@link #finish}: the client starts again, and goes on without end. */
+  public void resume() {
+    finishedAtTurn = Long.MAX_VALUE;
+    stopped = false;
+    if (askedNanos == NOT_WAITING) after(random.nextLong(REST_NANOS_MAX));
+  }
+
   /** It goes on, or starts again, until it has been served once more for each counter. */
   public void finish() {
     finishedAtTurn = turn + counters.size();
