@@ -58,6 +58,10 @@ final class ManifestEnd {
     OptionalLong synced = ManifestMark.of(manifest);
     if (synced.isEmpty()) return;
     try (RandomAccessFile file = new RandomAccessFile(manifest.toFile(), "rw")) {
+      if (file.length() < synced.getAsLong()) {
+        throw new EngineFailure(EngineFailure.Kind.CORRUPTION,
+            manifest + " has " + file.length() + " bytes, but " + synced.getAsLong() + " were synced", null);
+      }
       long from = Math.max(0, file.length() - READ_BYTES_MAX) / BLOCK_BYTES * BLOCK_BYTES;
       byte[] bytes = new byte[(int) (file.length() - from)];
       file.seek(from);

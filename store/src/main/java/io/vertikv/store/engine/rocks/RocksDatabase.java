@@ -23,14 +23,11 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One opening of the database, with everything that holds its handles. Its user stands in the engine's {@link Gate}.
  */
 final class RocksDatabase {
-  private static final Logger LOG = LoggerFactory.getLogger(RocksDatabase.class);
   /** The readahead of all exports must fit into the operating system's cache, whose size is about that of the engine's. */
   private static final int CACHE_PER_READAHEAD = 16;
   private static final long READAHEAD_BYTES_MAX = 256 << 20;
@@ -44,6 +41,7 @@ final class RocksDatabase {
   final WritePacer pacer;
   final VacatedRanges vacated;
   final RocksIngestion ingestion;
+  final ManifestMark mark;
   final BlobRepair blobRepair;
   final BlobReadahead readahead;
   final Map<Family, TableCatalog> catalogs = new EnumMap<>(Family.class);
@@ -71,7 +69,9 @@ final class RocksDatabase {
     RocksConfig config = options.config();
     for (Family family : Family.values())
       catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling()));
-    ingestion = new RocksIngestion(db, this::flush, markAtStart(folder));
+    mark = new ManifestMark(folder);
+    mark.advance();
+    ingestion = new RocksIngestion(db, this::flush, mark);
     runs = new RunTables(db, families, options, folder, freeBytes, tableSet.readLock());
     blobFiles = new BlobFiles(db, folder);
     blobRepair = new BlobRepair(db, handle(Family.WRITE), folder, blobFiles);
@@ -108,6 +108,7 @@ final class RocksDatabase {
     try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
       db.flush(wait, families);
     }
+    mark.advance();
   }
 
   /** See {@link RocksEngine#ingest}. */
@@ -267,16 +268,5 @@ final class RocksDatabase {
     pool.close();
     reads.close();
     handles.close();
-  }
-
-  /** A full disk must not keep the store from starting. Without a mark, the next start cuts nothing off the MANIFEST. */
-  private static ManifestMark markAtStart(Path folder) {
-    ManifestMark mark = new ManifestMark(folder);
-    try {
-      mark.advance();
-    } catch (EngineFailure failure) {
-      LOG.warn("{}", failure.getMessage());
-    }
-    return mark;
   }
 }

@@ -99,7 +99,10 @@ public final class RocksEngine implements Engine {
   public byte[] get(Family family, byte[] key, ReadTier tier) {
     gate.enter();
     try {
-      return open.reads.get(family, key, tier);
+      byte[] value = open.reads.get(family, key, tier);
+      // RocksDB also flushes by itself, and the caller may cut the Raft log up to this value.
+      if (tier == ReadTier.FLUSHED) open.mark.advance();
+      return value;
     } finally {
       gate.leave();
     }

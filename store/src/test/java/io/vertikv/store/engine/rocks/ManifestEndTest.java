@@ -41,12 +41,15 @@ class ManifestEndTest {
 
   private static byte[] longKey(int row) { return value(row, 0, 350); }
 
+  /** Leaves the mark where it is during the last flush. */
   @BeforeEach
   void flushSeveralTimes() throws IOException {
+    byte[] mark = {};
     try (RocksEngine engine = open()) {
       manifest = folder.resolve(Files.readString(folder.resolve("CURRENT")).strip());
       for (int row = 0; row < FLUSHES; row++) {
         sizes.add((int) Files.size(manifest));
+        mark = Files.readAllBytes(folder.resolve("SYNCED"));
         EngineBatch batch = new EngineBatch();
         for (Family family : Family.values()) batch.put(family, longKey(row), key(row));
         engine.write(batch);
@@ -54,6 +57,7 @@ class ManifestEndTest {
       }
     }
     bytes = Files.readAllBytes(manifest);
+    Files.write(folder.resolve("SYNCED"), mark);
   }
 
   private byte[] without(int sector, int syncedBytes) {
@@ -86,7 +90,8 @@ class ManifestEndTest {
   }
 
   @Test
-  void aZeroedSectorBeforeTheLastTwoWritesIsRefused() throws IOException {
+  void aZeroedSectorBeforeTheLastTwoWritesIsRefusedAboveTheMarkToo() throws IOException {
+    Files.writeString(folder.resolve("SYNCED"), manifest.getFileName() + " " + sizes.getFirst() + "\n");
     for (int sector = 0; (sector + 1) * SECTOR <= sizes.get(FLUSHES - 2); sector++) assertRefused(without(sector, 0));
   }
 

@@ -1,0 +1,121 @@
+package io.vertikv.store.engine.rocks;
+
+import static io.vertikv.store.engine.rocks.RandomRows.key;
+import static io.vertikv.store.engine.rocks.RandomRows.value;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.file.AtomicFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Raft log gives up what the engine has reported as flushed, so no start may take damage to that flush for a power cut. */
+class ManifestMarkTest {
+  private static final int SECTOR = 512;
+  /** With this key, each family's edit spans sectors. */
+  private static final byte[] LONG_KEY = value(1, 0, 350);
+
+  @TempDir
+  Path folder;
+
+  private RocksEngine open() { return RocksEngine.open(folder, RocksConfig.defaults(64 << 20)); }
+
+  private Path manifest() throws IOException {
+    return folder.resolve(Files.readString(folder.resolve("CURRENT")).strip());
+  }
+
+  private static void writeToAllFamilies(RocksEngine engine) {
+    EngineBatch batch = new EngineBatch();
+    for (Family family : Family.values()) batch.put(family, LONG_KEY, key(1));
+    engine.write(batch);
+  }
+
+  @Test
+  void damageToAFlushThatHasReturnedIsRefusedAndDeletesNoTable() throws IOException {
+    int before;
+    try (RocksEngine engine = open()) {
+      before = (int) Files.size(manifest());
+      writeToAllFamilies(engine);
+      engine.flush();
+    }
+    assertDamageIsRefusedFrom(before);
+  }
+
+  @Test
+  @Timeout(60)
+  void damageToAFlushOfRocksDbItselfIsRefusedOnceAReadHasSeenIt() throws IOException {
+    int before;
+    try (RocksEngine engine = open()) {
+      before = (int) Files.size(manifest());
+      writeToAllFamilies(engine);
+      for (int row = 2; engine.get(Family.META, LONG_KEY, ReadTier.FLUSHED) == null; row++) {
+        EngineBatch batch = new EngineBatch();
+        batch.put(Family.WRITE, key(row), value(row, 0, 100_000));
+        engine.write(batch);
+        engine.awaitCompactions();
+      }
+    }
+    assertDamageIsRefusedFrom(before);
+  }
+
+  @Test
+  void aMarkThatCannotBeWrittenIsRemovedAndTheFlushSucceeds() throws IOException {
+    try (RocksEngine engine = open()) {
+      Path obstacle = Files.createDirectory(folder.resolve("SYNCED" + AtomicFiles.DRAFT));
+      writeToAllFamilies(engine);
+      engine.flush();
+      assertTrue(ManifestMark.of(manifest()).isEmpty());
+      Files.delete(obstacle);
+      writeToAllFamilies(engine);
+      engine.flush();
+      assertEquals(OptionalLong.of(Files.size(manifest())), ManifestMark.of(manifest()));
+    }
+  }
+
+  @Test
+  void aPowerCutMayTakeAnEditThatWasHalfWrittenWhenTheMarkAdvanced() throws IOException {
+    open().close();
+    int written = 2 * SECTOR - (int) (Files.size(manifest()) % SECTOR);
+    byte[] edit = RocksManifest.framed(value(2, 0, 2_000), Files.size(manifest()));
+    Files.write(manifest(), Arrays.copyOf(edit, written), StandardOpenOption.APPEND);
+    new ManifestMark(folder).advance();
+    Files.write(manifest(), new byte[edit.length - written], StandardOpenOption.APPEND);
+    open().close();
+  }
+
+  /** Zeroes each sector of the flush in turn, and shortens the file. With the right bytes back, the rows must be there. */
+  private void assertDamageIsRefusedFrom(int flushBegins) throws IOException {
+    Path manifest = manifest();
+    byte[] sound = Files.readAllBytes(manifest);
+    assertTrue(sound.length > flushBegins + 3 * SECTOR);
+    for (int at = Math.ceilDiv(flushBegins, SECTOR) * SECTOR; at + SECTOR <= sound.length; at += SECTOR) {
+      byte[] zeroed = sound.clone();
+      Arrays.fill(zeroed, at, at + SECTOR, (byte) 0);
+      assertRefused(manifest, zeroed);
+    }
+    assertRefused(manifest, Arrays.copyOf(sound, flushBegins));
+    assertRefused(manifest, Arrays.copyOf(sound, flushBegins + SECTOR));
+    Files.write(manifest, sound);
+    try (RocksEngine engine = open()) {
+      for (Family family : Family.values()) assertArrayEquals(key(1), engine.get(family, LONG_KEY, ReadTier.DISK));
+    }
+  }
+
+  private void assertRefused(Path manifest, byte[] damaged) throws IOException {
+    Files.write(manifest, damaged);
+    assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, () -> open().close()).kind());
+  }
+}
