@@ -5,13 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.vertikv.proof.ProofMain;
 import io.vertikv.proof.power.disk.VolatileDisk;
+import io.vertikv.proof.run.Poll;
+import io.vertikv.proof.run.Program;
 import io.vertikv.server.shell.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,5 +63,27 @@ class PowerCutsTest {
   void withoutSyncsTheTrialFindsLostWrites() {
     assertEquals(ExitCode.FAILED, run("3", "never"), printed::toString);
     assertTrue(printed.toString().contains(" has lost "), printed::toString);
+    for (String kept : List.of("node1-after-cut", "node1-data"))
+      assertTrue(Files.isRegularFile(folder.resolve("trial/cluster1/" + kept + "/engine/CURRENT")), kept);
+  }
+
+  @Test
+  void aSignalLeavesNoNodeAndNoMount() throws IOException, InterruptedException {
+    Path output = folder.resolve("output");
+    Process trial = new ProcessBuilder(Program.own(ProofMain.class).command(List.of(),
+        List.of("trial", "power-cuts", "--cuts=9", "--folder=" + folder.resolve("trial")))).redirectErrorStream(true)
+        .redirectOutput(output.toFile()).start();
+    List<ProcessHandle> nodes = List.of();
+    try {
+      assertTrue(Poll.until(Duration.ofMinutes(1), 20, () -> trial.children().count() == PowerCut.NODES));
+      nodes = trial.children().toList();
+      trial.destroy();
+      assertTrue(trial.waitFor(1, TimeUnit.MINUTES));
+      for (ProcessHandle node : nodes) assertTrue(Poll.until(Duration.ofSeconds(10), 20, () -> !node.isAlive()));
+      assertTrue(Files.readString(output).contains("a signal has stopped the trial"), Files.readString(output));
+    } finally {
+      trial.destroy();
+      nodes.forEach(ProcessHandle::destroyForcibly);
+    }
   }
 }

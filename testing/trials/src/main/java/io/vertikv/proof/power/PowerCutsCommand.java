@@ -47,7 +47,10 @@ public final class PowerCutsCommand extends TrialCommand {
     }
     long drawn = seedOrNew(seed);
     out.println("power cuts, seed " + drawn + ": " + cuts + " cuts, sync = " + sync + ", in " + place);
-    boolean passed = new PowerCutsTrial(shape.shape(), sync, drawn, place, out).run(cuts);
+    boolean passed;
+    try (SignalCleanup cleanup = SignalCleanup.ofThisThread()) {
+      passed = new PowerCutsTrial(shape.shape(), sync, drawn, place, out, cleanup::isSignalled).run(cuts);
+    }
     if (!passed) {
       out.println("FAILED; data and output are in " + place + "; once more: vertikv trial power-cuts --cuts " + cuts
           + " --seed "

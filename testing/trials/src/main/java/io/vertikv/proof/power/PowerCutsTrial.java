@@ -6,10 +6,11 @@ import io.vertikv.proof.chaos.cluster.ChaosNode;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.search.SearchClients;
 import io.vertikv.proof.crash.AuditedWrites;
-import io.vertikv.proof.power.disk.FileKind;
 import io.vertikv.proof.power.disk.CutLosses;
+import io.vertikv.proof.power.disk.DiskWork;
 import io.vertikv.proof.power.disk.PowerSupply;
 import io.vertikv.proof.run.Poll;
+import io.vertikv.proof.run.Program;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.tools.Main;
@@ -22,8 +23,10 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 
 /**
  * Cuts the power of a cluster's nodes under the writes of the crash trial and the clients of the search trial. After each cut the nodes
@@ -33,9 +36,9 @@ import java.util.SplittableRandom;
 final class PowerCutsTrial {
   /** The disks lie in the heap, and each audit reads all keys, so a new cluster begins after so many cuts. */
   private static final int CUTS_PER_CLUSTER = 25;
-  /** From so many cuts on, each kind of file must have lost sectors. */
-  private static final int CUTS_FOR_ALL_KINDS = 50;
-  private static final int CUTS_FOR_CLASS_ARCHIVE = 4;
+  /** Recording a start-up cache takes as long as it saves in about so many cuts. */
+  private static final int CUTS_FOR_OWN_CACHE = 10;
+  private static final int RECORDED_ACKNOWLEDGEMENTS = 2_000;
   private static final int CONNECTIONS = 3;
   private static final int SEARCH_CLIENTS = 2;
   private static final int SEARCH_REQUESTS_PER_SECOND = 60;
@@ -43,61 +46,73 @@ final class PowerCutsTrial {
   private static final Duration AIM_PATIENCE = Duration.ofSeconds(10);
   private static final Duration START_PATIENCE = Duration.ofMinutes(2);
   private static final Duration LOOK = Duration.ofMillis(100);
-  /** Each commit of an index also writes RocksDB's log, and flushes the engine. */
-  private static final String FREQUENT_COMMITS = "-Dvertikv.search.commit.seconds=3";
+  /** Each commit of an index also writes RocksDB's log. */
+  private static final String FREQUENT_COMMITS = "-Dvertikv.search.commit.seconds=1";
 
   private final Shape shape;
   private final String sync;
   private final Path folder;
   private final PrintWriter out;
+  private final BooleanSupplier signalled;
   private final SplittableRandom random;
-  private final CutLosses losses = new CutLosses();
+  private final CutTally tally = new CutTally();
   private final List<String> problems = new ArrayList<>();
-  private int cuts;
-  private int cutsOfAll;
-  private int startCuts;
-  private long acknowledged;
+  private final long beganNanos = System.nanoTime();
+  private long lapNanos = beganNanos;
+  private Program program = QuickStart.program();
+  private int wanted;
 
-  PowerCutsTrial(Shape shape, String sync, long seed, Path folder, PrintWriter out) {
+  /** @param signalled whether a signal is ending this process */
+  PowerCutsTrial(Shape shape, String sync, long seed, Path folder, PrintWriter out, BooleanSupplier signalled) {
     this.shape = shape;
     this.sync = sync;
     this.folder = folder;
     this.out = out;
+    this.signalled = signalled;
     random = new SplittableRandom(seed);
   }
 
   /** Prints a line for each cut, and returns true if all held. */
-  boolean run(int wanted) throws IOException, InterruptedException {
-    while (cuts < wanted && problems.isEmpty()) runCluster(Math.min(wanted, cuts + CUTS_PER_CLUSTER));
-    printLosses();
-    if (problems.isEmpty()) requireLosses();
+  boolean run(int cuts) throws IOException {
+    wanted = cuts;
+    while (tally.cuts() < wanted && problems.isEmpty()) runCluster(Math.min(wanted, tally.cuts() + CUTS_PER_CLUSTER));
+    tally.print(out);
+    if (problems.isEmpty()) problems.addAll(tally.shortcomings());
     problems.stream().limit(PROBLEMS_SHOWN_MAX).forEach(out::println);
-    if (!problems.isEmpty()) return false;
-    print(
-        "nothing lost, and every node started by itself: %d cuts under load, %d of them of all nodes, %d more during a start; "
-            + "%,d writes acknowledged",
-        cuts, cutsOfAll, startCuts, acknowledged);
-    return true;
+    if (problems.isEmpty()) print("nothing lost, and every node started by itself: %s", tally.summary());
+    return problems.isEmpty();
   }
 
-  private void runCluster(int untilCuts) throws IOException, InterruptedException {
-    Path place = Files.createDirectories(folder.resolve("cluster" + (cuts / CUTS_PER_CLUSTER + 1)));
+  private void runCluster(int untilCuts) throws IOException {
+    Path place = Files.createDirectories(folder.resolve("cluster" + (tally.cuts() / CUTS_PER_CLUSTER + 1)));
     List<String> settings = new ArrayList<>(List.of("--sync", sync));
     settings.addAll(AuditedWrites.TIGHT_SETTINGS);
     ChaosCluster cluster = ChaosCluster.of(shape, PowerCut.NODES, Main.class, place, settings);
     try (PoweredCluster powered = new PoweredCluster(cluster)) {
       try {
-        if (untilCuts - cuts >= CUTS_FOR_CLASS_ARCHIVE) cluster.shareClasses(place.resolve("classes.jsa"));
-        for (ChaosNode node : cluster.nodes()) node.addJavaFlag(FREQUENT_COMMITS);
+        for (ChaosNode node : cluster.nodes()) {
+          node.run(program);
+          node.addJavaFlag(FREQUENT_COMMITS);
+        }
         ReplicaComparison.prepare(cluster);
         powered.start();
         cutUnderLoad(cluster, powered, untilCuts);
         if (problems.isEmpty()) print("%s", ReplicaComparison.run(cluster, PowerCut.NODES));
-      } catch (TrialFailed | IOException failed) {
-        problems.add("after " + cuts + " cuts: " + failed);
+      } catch (RuntimeException | IOException | InterruptedException failed) {
+        noteFailure(failed);
       }
       if (!problems.isEmpty()) powered.keepData();
     }
+  }
+
+  private void noteFailure(Exception failure) {
+    if (signalled.getAsBoolean()) {
+      problems.add("a signal has stopped the trial after " + tally.cuts() + " cuts");
+      return;
+    }
+    if (failure instanceof InterruptedException) Thread.currentThread().interrupt();
+    problems.add("after " + tally.cuts() + " cuts: " + failure);
+    failure.printStackTrace(out);
   }
 
   private void cutUnderLoad(ChaosCluster cluster, PoweredCluster powered, int untilCuts)
@@ -106,18 +121,12 @@ final class PowerCutsTrial {
     SearchClients search = SearchClients.start(cluster.endpoints(),
         new LoadPlan(SEARCH_CLIENTS, SEARCH_REQUESTS_PER_SECOND, List.of(), 0, random.nextLong(), folder));
     try {
-      while (true) {
-        long beganNanos = System.nanoTime();
-        PowerCut cut = PowerCut.draw(cuts, random);
-        writes.write(cut.nodes().stream().map(node -> cluster.node(node).redisPort()).toList(), CONNECTIONS,
-            cut.acknowledgements(), random.nextLong());
-        writes.expectEnd();
-        String struck = strike(powered, cut, random.split());
-        AuditedWrites.Outcome outcome = check(cluster.node(cut.nodes().getFirst()), writes, search);
-        powered.requireRunning();
-        print("cut %d, %s: %,d writes acknowledged, %d unknown, %,d keys; %.0f s", cuts, struck, outcome.acknowledged(),
-            outcome.unknown(), outcome.keys(), (System.nanoTime() - beganNanos) / 1e9);
-        if (cuts == untilCuts || !problems.isEmpty()) break;
+      print("a new cluster with its indexes: %.0f s", lapSeconds());
+      if (tally.cuts() == 0 && wanted >= CUTS_FOR_OWN_CACHE && QuickStart.canRecord())
+        recordCache(cluster, powered, writes, search);
+      while (problems.isEmpty()) {
+        cutOnce(cluster, powered, writes, search);
+        if (tally.cuts() == untilCuts) break;
         search.resume();
       }
       print("search: %s", search.progress());
@@ -126,67 +135,93 @@ final class PowerCutsTrial {
     }
   }
 
-  /** Returns when the nodes are ready again, and says what was done. */
-  private String strike(PoweredCluster powered, PowerCut cut, SplittableRandom drops)
+  /** One node starts, and serves the load and the checks once, while Java records which classes it uses. */
+  private void recordCache(ChaosCluster cluster, PoweredCluster powered, AuditedWrites writes, SearchClients search)
       throws IOException, InterruptedException {
-    long droppedBefore = losses.total().droppedSectors();
-    PowerSupply supply = powered.connect(cut.nodes());
-    cut.aim().ifPresent(kind -> supply.failBeforeSync(Set.of(kind), cut.syncs()));
-    boolean met = cut.aim().isPresent() && supply.awaitFailure(AIM_PATIENCE);
-    supply.fail();
-    powered.cut(cut.nodes(), drops, losses);
-    cuts++;
-    if (cut.nodes().size() == PowerCut.NODES) cutsOfAll++;
-    if (cut.startSyncs() > 0) cutDuringStart(powered, cut, drops);
-    powered.launch(cut.nodes());
-    powered.awaitReady(cut.nodes());
-    return cut.whom() + (met ? " before a sync of " + cut.aim().orElseThrow().title() : "")
-        + (cut.startSyncs() > 0 ? ", and before sync " + cut.startSyncs() + " of the start" : "") + ", "
-        + (losses.total().droppedSectors() - droppedBefore) + " sectors dropped";
+    Path cache = folder.resolve("nodes.aot");
+    ChaosNode node = cluster.node(0);
+    node.stop();
+    node.run(QuickStart.recording(cache));
+    powered.start(List.of(node.index()));
+    cluster.spreadLeaders();
+    check(node, writes, search);
+    search.resume();
+    writes.write(List.of(node.redisPort()), CONNECTIONS, RECORDED_ACKNOWLEDGEMENTS, random.nextLong());
+    writes.expectEnd();
+    node.stop();
+    if (!Files.isRegularFile(cache)) throw new TrialFailed("Java has written no start-up cache, see " + node.output());
+    program = QuickStart.using(cache);
+    for (ChaosNode each : cluster.nodes()) each.run(program);
+    powered.start(List.of(node.index()));
+    check(node, writes, search);
+    search.resume();
+    print("a start-up cache for the nodes: %.0f s", lapSeconds());
   }
 
-  private void cutDuringStart(PoweredCluster powered, PowerCut cut, SplittableRandom drops)
+  private void cutOnce(ChaosCluster cluster, PoweredCluster powered, AuditedWrites writes, SearchClients search)
+      throws IOException, InterruptedException {
+    PowerCut cut = PowerCut.draw(tally.cuts(), random);
+    SplittableRandom drops = random.split();
+    writes.write(cut.nodes().stream().map(node -> cluster.node(node).redisPort()).toList(), CONNECTIONS,
+        cut.acknowledgements(), random.nextLong());
+    writes.expectEnd();
+    strike(powered, cut, drops);
+    double loadSeconds = lapSeconds();
+    if (cut.startSyncs() > 0) strikeDuringStart(powered, cut, drops);
+    powered.start(cut.nodes());
+    double startSeconds = lapSeconds();
+    AuditedWrites.Outcome outcome = check(cluster.node(cut.nodes().getFirst()), writes, search);
+    powered.requireRunning();
+    tally.addWrites(outcome.acknowledged(), outcome.unknown());
+    double minutes = (System.nanoTime() - beganNanos) / 60e9;
+    print(
+        "  %,d writes acknowledged, %d unknown, %,d keys; load %.1f s, start %.1f s, checks %.1f s; %.1f minutes so far",
+        outcome.acknowledged(), outcome.unknown(), outcome.keys(), loadSeconds, startSeconds, lapSeconds(), minutes);
+  }
+
+  private void strike(PoweredCluster powered, PowerCut cut, SplittableRandom drops)
       throws IOException, InterruptedException {
     PowerSupply supply = powered.connect(cut.nodes());
-    supply.failBeforeSync(EnumSet.allOf(FileKind.class), cut.startSyncs());
+    cut.aim().ifPresent(work -> supply.failBeforeSync(Set.of(work), cut.syncs()));
+    Optional<DiskWork> met = cut.aim().isPresent() && supply.awaitFailure(AIM_PATIENCE) ? cut.aim() : Optional.empty();
+    supply.fail();
+    String name = "cut %d of %d, %s%s".formatted(tally.cuts() + 1, wanted, cut.whom(),
+        met.map(work -> " during " + work.title()).orElse(""));
+    CutLosses lost = powered.cut(name, cut.nodes(), drops);
+    tally.addCut(cut, met, lost);
+    print("%s: %,d sectors dropped", name, lost.total().droppedSectors());
+  }
+
+  private void strikeDuringStart(PoweredCluster powered, PowerCut cut, SplittableRandom drops)
+      throws IOException, InterruptedException {
+    PowerSupply supply = powered.connect(cut.nodes());
+    supply.failBeforeSync(EnumSet.allOf(DiskWork.class), cut.startSyncs());
     powered.launch(cut.nodes());
     Poll.until(START_PATIENCE, 0, () -> {
       powered.requireRunning();
       return supply.awaitFailure(LOOK);
     });
     supply.fail();
-    powered.cut(cut.nodes(), drops, losses);
-    startCuts++;
+    String name = "another cut before sync " + cut.startSyncs() + " of the start";
+    CutLosses lost = powered.cut(name, cut.nodes(), drops);
+    tally.addStartCut(lost);
+    print("  %s: %,d sectors dropped", name, lost.total().droppedSectors());
   }
 
   private AuditedWrites.Outcome check(ChaosNode reader, AuditedWrites writes, SearchClients search)
       throws IOException, InterruptedException {
     search.pauseAndCompare();
     AuditedWrites.Outcome outcome = writes.audit(reader.redisPort());
-    acknowledged += outcome.acknowledged();
     problems.addAll(outcome.problems());
     problems.addAll(search.problems());
     return outcome;
   }
 
-  private void printLosses() {
-    print("%-14s %16s %13s %17s %22s", "unsynced", "sectors dropped", "sectors kept", "files with holes",
-        "folder changes undone");
-    for (FileKind kind : FileKind.values()) {
-      CutLosses.Counts counts = losses.of(kind);
-      print("%-14s %,16d %,13d %,17d %,22d", kind.title(), counts.droppedSectors(), counts.keptSectors(),
-          counts.holes(),
-          counts.folderChanges());
-    }
-  }
-
-  /** RocksDB's text log is never synced, so its losses show nothing. */
-  private void requireLosses() {
-    List<FileKind> spared = EnumSet.complementOf(EnumSet.of(FileKind.OTHERS)).stream()
-        .filter(kind -> losses.of(kind).droppedSectors() == 0).toList();
-    if (spared.size() == FileKind.values().length - 1 || (cuts >= CUTS_FOR_ALL_KINDS && !spared.isEmpty()))
-      problems.add(
-          "the cuts show too little, since they dropped nothing of " + spared.stream().map(FileKind::title).toList());
+  /** The time since the last call. */
+  private double lapSeconds() {
+    long before = lapNanos;
+    lapNanos = System.nanoTime();
+    return (lapNanos - before) / 1e9;
   }
 
   private void print(String format, Object... values) { out.println(String.format(Locale.ROOT, format, values)); }

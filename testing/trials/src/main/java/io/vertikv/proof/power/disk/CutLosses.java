@@ -26,6 +26,8 @@ public final class CutLosses {
 
   void add(FileKind kind, Counts more) { counts.merge(kind, more, Counts::plus); }
 
+  public void addAll(CutLosses more) { more.counts.forEach(this::add); }
+
   public Counts of(FileKind kind) { return counts.getOrDefault(kind, Counts.NONE); }
 
   public Counts total() { return counts.values().stream().reduce(Counts.NONE, Counts::plus); }

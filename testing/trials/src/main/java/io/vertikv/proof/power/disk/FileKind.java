@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** The kinds of files in a node's data folder. */
 public enum FileKind {
-  RAFT_LOG("Raft log", "/log/.*"),
+  RAFT_LOG("Raft log", "/log(/.*)?"),
   ROCKSDB_LOG("RocksDB's log", "/engine/\\d+\\.log"),
   TABLES("tables", "/(engine|snapshots)/.*\\.(sst|blob|run)"),
   MANIFEST("manifest", "/engine/(MANIFEST-\\d+|CURRENT)"),

@@ -1,6 +1,9 @@
 package io.vertikv.proof.power.disk;
 
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +40,26 @@ final class FileSectors {
       int bytes = (int) Math.min(Math.min(SECTOR_BYTES - within, into.remaining()), size - at);
       into.put(sector(indexOf(at)), within, bytes);
       at += bytes;
+    }
+  }
+
+  /** The present bytes, as a synced file. */
+  FileSectors copy() {
+    FileSectors copy = new FileSectors();
+    copy.sectors = new ArrayList<>(sectors);
+    copy.size = size;
+    return copy;
+  }
+
+  /** Writes no sectors of zeros, since a node reserves far more than it fills. */
+  void saveAs(Path path) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+      for (int index = 0; index < sectors.size(); index++) {
+        if (Arrays.equals(sector(index), ZEROS)) continue;
+        file.seek((long) index * SECTOR_BYTES);
+        file.write(sector(index));
+      }
+      file.setLength(size);
     }
   }
 

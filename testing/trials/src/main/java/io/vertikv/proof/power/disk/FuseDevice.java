@@ -39,6 +39,8 @@ final class FuseDevice {
 
   private final Path folder;
   private final int descriptor;
+  /** Belongs to the one thread that receives and sends. */
+  private final MemorySegment transferState = Arena.ofAuto().allocate(CALL_STATE);
 
   private FuseDevice(Path folder, int descriptor) {
     this.folder = folder;
@@ -66,7 +68,7 @@ final class FuseDevice {
   boolean receive(ByteBuffer request) throws IOException {
     long bytes;
     do
-      bytes = call(READ, descriptor, MemorySegment.ofBuffer(request.clear()), (long) request.capacity());
+      bytes = transfer(READ, request.clear());
     while (bytes == -EINTR || bytes == -ENOENT);
     if (bytes == -ENODEV || bytes == -ECONNABORTED) return false;
     request.limit((int) checked("read a request for " + folder, bytes));
@@ -75,7 +77,7 @@ final class FuseDevice {
 
   /** After an unmount, the kernel does not know the request any more. */
   void send(ByteBuffer reply) throws IOException {
-    long bytes = call(WRITE, descriptor, MemorySegment.ofBuffer(reply), (long) reply.remaining());
+    long bytes = transfer(WRITE, reply);
     if (bytes != -ENOENT) checked("answer a request for " + folder, bytes);
   }
 
@@ -100,6 +102,17 @@ final class FuseDevice {
     Linker linker = Linker.nativeLinker();
     return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(result, parameters),
         Linker.Option.captureCallState("errno"));
+  }
+
+  /** As {@link #call}, without its allocations, because each request of the kernel takes two. */
+  private long transfer(MethodHandle function, ByteBuffer bytes) {
+    try {
+      long result = (long) function.invokeExact(transferState, descriptor, MemorySegment.ofBuffer(bytes),
+          (long) bytes.remaining());
+      return result == -1 ? -transferState.get(JAVA_INT, ERRNO_OFFSET) : result;
+    } catch (Throwable defect) {
+      throw new IllegalStateException("a call of the C library is malformed", defect);
+    }
   }
 
   /** Returns the result, or the negative errno. */

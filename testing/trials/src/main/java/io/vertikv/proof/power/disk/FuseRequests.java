@@ -62,7 +62,7 @@ final class FuseRequests {
   private static final long CACHED_SECONDS = 3_600;
 
   private final VolatileTree tree;
-  private final Predicate<Inode> maySync;
+  private final Predicate<DiskWork> maySync;
   private final int user = FuseDevice.user();
   private final int group = FuseDevice.group();
   /** The inodes that the kernel knows, and how often it has been given each. A removed file lives until the kernel forgets it. */
@@ -73,7 +73,7 @@ final class FuseRequests {
   private long handles;
 
   /** A sync that {@code maySync} refuses is neither done nor answered. */
-  FuseRequests(VolatileTree tree, Predicate<Inode> maySync) {
+  FuseRequests(VolatileTree tree, Predicate<DiskWork> maySync) {
     this.tree = tree;
     this.maySync = maySync;
     known.put(tree.root().number, tree.root());
@@ -83,8 +83,12 @@ final class FuseRequests {
   boolean answer(ByteBuffer request, ByteBuffer reply) {
     ByteBuffer body = request.slice(REQUEST_HEADER_BYTES, request.limit() - REQUEST_HEADER_BYTES)
         .order(request.order());
-    int error = run(request.getInt(4), known.get(request.getLong(16)), body,
-        reply.clear().position(REPLY_HEADER_BYTES));
+    int opcode = request.getInt(4);
+    Inode inode = known.get(request.getLong(16));
+    reply.clear().position(REPLY_HEADER_BYTES);
+    int error = opcode == FSYNC || opcode == FSYNCDIR
+        ? sync(inode, request.getInt(32))
+        : run(opcode, inode, body, reply);
     reply.putInt(0, reply.position()).putInt(4, -error).putLong(8, request.getLong(8)).flip();
     return error != NO_REPLY;
   }
@@ -117,7 +121,6 @@ final class FuseRequests {
       case UNLINK, RMDIR -> remove(inode, name(in));
       case RENAME -> rename(inode, known.get(in.getLong(0)), name(in.position(8)), name(in));
       case FALLOCATE -> allocate(inode, in);
-      case FSYNC, FSYNCDIR -> sync(inode);
       case FORGET -> forget(inode.number, in.getLong(0));
       case BATCH_FORGET -> forgetAll(in);
       case RELEASE -> OK;
@@ -180,8 +183,8 @@ final class FuseRequests {
     return OK;
   }
 
-  private int sync(Inode inode) {
-    if (!maySync.test(inode)) return NO_REPLY;
+  private int sync(Inode inode, int thread) {
+    if (!maySync.test(DiskWork.of(inode, thread))) return NO_REPLY;
     tree.sync(inode);
     return OK;
   }

@@ -22,6 +22,7 @@ final class Inode {
   String path = "";
   /** A sync stores the tree's folder changes up to this one. */
   long neededChange;
+  boolean wasSynced;
 
   Inode(long number, int mode) {
     this.number = number;

@@ -8,15 +8,15 @@ import java.util.concurrent.TimeUnit;
 /** The power of some disks, which fails once, for all of them at the same moment. Thread-safe. */
 public final class PowerSupply {
   private final CountDownLatch failed = new CountDownLatch(1);
-  private Set<FileKind> watched = Set.of();
+  private Set<DiskWork> watched = Set.of();
   private int syncsLeft;
 
   /**
-   * Lets the power fail when the disks are asked for the last of so many syncs of these kinds. Most files are unsynced for only a
+   * Lets the power fail when the disks are asked for the last of so many syncs of this work. Most files are unsynced for only a
    * millisecond, which a cut at a random moment would seldom meet.
    */
-  public synchronized void failBeforeSync(Set<FileKind> kinds, int syncs) {
-    watched = Set.copyOf(kinds);
+  public synchronized void failBeforeSync(Set<DiskWork> work, int syncs) {
+    watched = Set.copyOf(work);
     syncsLeft = syncs;
   }
 
@@ -30,7 +30,7 @@ public final class PowerSupply {
 
   boolean hasFailed() { return failed.getCount() == 0; }
 
-  synchronized void beforeSync(FileKind kind) {
-    if (watched.contains(kind) && --syncsLeft == 0) fail();
+  synchronized void beforeSync(DiskWork work) {
+    if (watched.contains(work) && --syncsLeft == 0) fail();
   }
 }

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
@@ -21,17 +23,25 @@ public final class VolatileDisk implements AutoCloseable {
   private final Thread atExit = Thread.ofPlatform().unstarted(this::unmountAtExit);
   private volatile PowerSupply supply = new PowerSupply();
   private volatile Throwable defect;
+  private Optional<DiskImage> afterCut = Optional.empty();
   /** Null while the folder is not mounted. */
   private FuseDevice device;
-  private Thread server;
+  private CompletableFuture<Void> served;
+  /** The process is ending, so nobody would undo another mount. */
+  private boolean exiting;
 
   private VolatileDisk(Path folder) { this.folder = folder; }
 
   /** Creates the folder, and mounts an empty disk on it. Needs Linux with FUSE, and the right to mount. */
   public static VolatileDisk mount(Path folder) throws IOException {
     VolatileDisk disk = new VolatileDisk(Files.createDirectories(folder).toAbsolutePath());
-    disk.attach();
     Runtime.getRuntime().addShutdownHook(disk.atExit);
+    try {
+      disk.attach();
+    } catch (IOException refused) {
+      disk.close();
+      throw refused;
+    }
     return disk;
   }
 
@@ -54,27 +64,47 @@ public final class VolatileDisk implements AutoCloseable {
   public void cut(RandomGenerator random, CutLosses losses) throws IOException {
     detach();
     tree.cut(random, losses);
-    remount();
-  }
-
-  /** Fails the requests that wait, and gives the disk power again. Nothing is lost. */
-  public void remount() throws IOException {
-    detach();
+    afterCut = Optional.of(new DiskImage(tree.root()));
     supply = new PowerSupply();
     attach();
   }
 
+  /** The files as the last cut has left them. */
+  public Optional<DiskImage> afterLastCut() { return afterCut; }
+
+  /** The files as programs saw them last. Only after {@link #close}. */
+  public DiskImage atClose() {
+    return new DiskImage(tree.root());
+  }
+
+  /** Fails the requests that wait, so that killed programs can end. */
   @Override
   public void close() throws IOException {
-    Runtime.getRuntime().removeShutdownHook(atExit);
-    detach();
+    try {
+      detach();
+    } finally {
+      removeHook();
+    }
+  }
+
+  private synchronized void removeHook() {
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException shuttingDown) {
+      exiting = true;
+    }
   }
 
   private synchronized void attach() throws IOException {
+    if (exiting) throw new IOException(folder + " is not mounted, because the process is ending");
     FuseDevice mounted = FuseDevice.mount(folder);
     device = mounted;
-    server = Thread.ofPlatform().daemon().name("disk " + folder.getFileName())
-        .uncaughtExceptionHandler((_, thrown) -> defect = thrown).start(() -> serve(mounted));
+    served = CompletableFuture
+        .runAsync(() -> serve(mounted), Thread.ofPlatform().daemon().name("disk " + folder.getFileName())::start)
+        .exceptionally(thrown -> {
+          defect = thrown;
+          return null;
+        });
   }
 
   private void serve(FuseDevice mounted) {
@@ -88,27 +118,23 @@ public final class VolatileDisk implements AutoCloseable {
     }
   }
 
-  private boolean maySync(Inode inode) {
-    supply.beforeSync(inode.kind());
+  private boolean maySync(DiskWork work) {
+    supply.beforeSync(work);
     return !supply.hasFailed();
   }
 
   private synchronized void detach() throws IOException {
     if (device == null) return;
     device.unmount();
-    try {
-      server.join();
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while unmounting " + folder, stopped);
-    } finally {
-      device.close();
-      device = null;
-    }
+    // The unmount ends the server's thread at once, so an interrupted caller can wait for it too.
+    served.join();
+    device.close();
+    device = null;
     if (defect != null) throw new IOException("the disk at " + folder + " had stopped answering", defect);
   }
 
-  private void unmountAtExit() {
+  private synchronized void unmountAtExit() {
+    exiting = true;
     try {
       detach();
     } catch (IOException failed) {

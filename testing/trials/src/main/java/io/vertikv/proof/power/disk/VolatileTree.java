@@ -65,6 +65,7 @@ final class VolatileTree {
 
   void sync(Inode inode) {
     inode.contents.sync();
+    inode.wasSynced = true;
     while (!unsynced.isEmpty() && unsynced.getFirst().number() <= inode.neededChange) unsynced.removeFirst();
   }
 

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EnginePowerCutsTest {
   private static final int CUTS = 40;
   private static final List<FileKind> KINDS = List.of(FileKind.ROCKSDB_LOG, FileKind.MANIFEST, FileKind.TABLES);
+  private static final List<DiskWork> AIMS = List.of(DiskWork.ROCKSDB_LOG, DiskWork.MANIFEST, DiskWork.FLUSH,
+      DiskWork.COMPACTION);
 
   private record Row(Family family, byte[] key, byte[] value) {}
 
@@ -50,8 +52,8 @@ class EnginePowerCutsTest {
     try (VolatileDisk disk = VolatileDisk.mount(folder.resolve("disk"))) {
       for (int cut = 0; cut < CUTS; cut++) {
         PowerSupply supply = new PowerSupply();
-        if (cut % 4 == 0) supply.failBeforeSync(EnumSet.allOf(FileKind.class), 1 + random.nextInt(20));
-        else supply.failBeforeSync(Set.of(KINDS.get(cut % 4 - 1)), 1 + random.nextInt(8));
+        if (cut % 5 == 0) supply.failBeforeSync(EnumSet.allOf(DiskWork.class), 1 + random.nextInt(20));
+        else aim(supply, AIMS.get(cut % 5 - 1), random);
         disk.connect(supply);
         cutUnderWrites(disk, supply, random.split(), losses);
       }
@@ -61,6 +63,11 @@ class EnginePowerCutsTest {
     }
     for (FileKind kind : KINDS) assertTrue(losses.of(kind).droppedSectors() > 0, kind + " has lost nothing");
     assertTrue(losses.total().holes() > 0);
+  }
+
+  /** Compactions are rare, so a cut meets one of the next two. */
+  private static void aim(PowerSupply supply, DiskWork work, SplittableRandom random) {
+    supply.failBeforeSync(Set.of(work), 1 + random.nextInt(work == DiskWork.COMPACTION ? 2 : 8));
   }
 
   /** The engine cannot be killed here. It reaches the disk through a link, which goes before the cut, so that it only gets errors. */

@@ -76,6 +76,20 @@ class VolatileDiskTest {
   }
 
   @Test
+  void theImageOfACutIgnoresLaterWrites(@TempDir Path saved) throws IOException {
+    try (VolatileDisk disk = VolatileDisk.mount(folder)) {
+      Path file = Files.writeString(Files.createDirectory(folder.resolve("log")).resolve("file"), "synced");
+      sync(file);
+      disk.cut(random, losses);
+      Files.writeString(file, "later");
+      Files.createFile(folder.resolve("new"));
+      disk.afterLastCut().orElseThrow().saveAs(saved);
+    }
+    assertEquals(List.of(saved.resolve("log")), list(saved));
+    assertEquals("synced", Files.readString(saved.resolve("log/file")));
+  }
+
+  @Test
   void aLongFolderIsListedAndEmptied() throws IOException {
     try (VolatileDisk _ = VolatileDisk.mount(folder)) {
       Path many = Files.createDirectory(folder.resolve("many"));
@@ -91,7 +105,7 @@ class VolatileDiskTest {
   void theSyncAtWhichThePowerFailsNeverReturns() throws IOException, InterruptedException {
     try (VolatileDisk disk = VolatileDisk.mount(folder)) {
       PowerSupply supply = new PowerSupply();
-      supply.failBeforeSync(Set.of(FileKind.OTHERS), 2);
+      supply.failBeforeSync(Set.of(DiskWork.OTHERS), 2);
       disk.connect(supply);
       Path first = Files.writeString(folder.resolve("first"), "kept");
       Path second = Files.writeString(folder.resolve("second"), "at risk");
