@@ -3,6 +3,7 @@ package io.vertikv.proof.power;
 import io.vertikv.proof.power.disk.DiskWork;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -19,6 +20,8 @@ record PowerCut(List<Integer> nodes, int acknowledgements, Optional<DiskWork> ai
   private static final List<DiskWork> AIMS = List.of(DiskWork.LOG_APPEND, DiskWork.INDEX_COMMIT, DiskWork.MANIFEST,
       DiskWork.ROCKSDB_LOG, DiskWork.FLUSH, DiskWork.COMPACTION, DiskWork.LOG_ROLL, DiskWork.OTHERS,
       DiskWork.LOG_APPEND, DiskWork.INDEX_COMMIT);
+  private static final Set<DiskWork> AFTER_MANY_BYTES = Set.of(DiskWork.LOG_ROLL, DiskWork.FLUSH, DiskWork.COMPACTION,
+      DiskWork.MANIFEST, DiskWork.OTHERS);
   private static final int ACKNOWLEDGEMENTS_MIN = 100;
   private static final int ACKNOWLEDGEMENTS_MAX = 600;
   private static final int START_SYNCS_MAX = 16;
@@ -40,6 +43,11 @@ record PowerCut(List<Integer> nodes, int acknowledgements, Optional<DiskWork> ai
       case LOG_APPEND, FLUSH, OTHERS -> 4;
       case LOG_ROLL, ROCKSDB_LOG, COMPACTION, MANIFEST -> 2;
     };
+  }
+
+  /** Whether the work that this cut aims at comes only after megabytes of writes. */
+  boolean needsBulk() {
+    return aim.filter(AFTER_MANY_BYTES::contains).isPresent();
   }
 
   String whom() { return nodes.size() == NODES ? "all nodes" : "node " + (nodes.getFirst() + 1); }

@@ -117,7 +117,7 @@ final class PowerCutsTrial {
 
   private void cutUnderLoad(ChaosCluster cluster, PoweredCluster powered, int untilCuts)
       throws IOException, InterruptedException {
-    AuditedWrites writes = new AuditedWrites(SearchClients::owns);
+    AuditedWrites writes = new AuditedWrites(key -> SearchClients.owns(key) || BulkWrites.owns(key));
     SearchClients search = SearchClients.start(cluster.endpoints(),
         new LoadPlan(SEARCH_CLIENTS, SEARCH_REQUESTS_PER_SECOND, List.of(), 0, random.nextLong(), folder));
     try {
@@ -165,7 +165,12 @@ final class PowerCutsTrial {
     writes.write(cut.nodes().stream().map(node -> cluster.node(node).redisPort()).toList(), CONNECTIONS,
         cut.acknowledgements(), random.nextLong());
     writes.expectEnd();
+    int port = cluster.node(cut.nodes().getFirst()).redisPort();
+    SplittableRandom values = random.split();
+    Thread bulk = Thread.ofPlatform().daemon().name("bulk writes").unstarted(() -> BulkWrites.run(port, values));
+    if (cut.needsBulk()) bulk.start();
     strike(powered, cut, drops);
+    bulk.join();
     double loadSeconds = lapSeconds();
     if (cut.startSyncs() > 0) strikeDuringStart(powered, cut, drops);
     powered.start(cut.nodes());
