@@ -130,6 +130,7 @@ final class LoneRun {
       if (batch.needsPrewrite()) plan.addAll(PrewritePhase.plan(home, tx, batch.id, unique, _ -> null));
     }, failure -> {
       if (stages.hasWanted()) batch.retries.retryAtOnce();
+      else if (failure == OffLoopRun.IMPOSSIBLE) batch.retries.failed(failure);
       else if (failure != null) batch.retries.refused(failure);
       else if (!plan.isEmpty()) batch.prewrite(plan, batch.closures.isEmpty());
       else new ProofPhase(batch).start();

@@ -23,6 +23,8 @@ final class OffLoopRun implements RunPlace.Worker {
     void fetch(Consumer<RegionFailure> then);
   }
 
+  /** The operation itself needs what no transaction can give. A fetch fails with an equal value when regions have moved. */
+  static final RegionFailure IMPOSSIBLE = new RegionFailure.SeveralRegions();
   private static final RegionFailure STOPPING = new RegionFailure.Unavailable("the node is stopping");
 
   private final Coordinator home;
@@ -61,7 +63,7 @@ final class OffLoopRun implements RunPlace.Worker {
     } catch (WorkMemory.Lacking lacking) {
       return lacking.failure();
     } catch (SpansUnits impossible) {
-      return new RegionFailure.SeveralRegions();
+      return failure != null ? failure : IMPOSSIBLE;
     } catch (RuntimeException defect) {
       if (failure != null) return failure;
       Coordinator.LOG.error("an operation over several regions failed: {}", operation, defect);
