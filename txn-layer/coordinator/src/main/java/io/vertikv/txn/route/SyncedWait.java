@@ -89,11 +89,14 @@ final class SyncedWait implements ReplicationWaitHandle {
 
   private int disks(Holders region) { return (int) region.stores().stream().filter(synced::contains).count(); }
 
-  /** The holders of a commit are a majority. Where one of them does not answer, the route says whether the others are. */
+  /**
+   * True if the commit is on the disks of a majority. All its holders are one, unless the leader has left out a replica that is out of service.
+   * The route counts learners too, so half of its stores suffice then. If a holder does not answer, the others must be more than half.
+   */
   private boolean isDurable(Holders region) {
     int disks = disks(region);
-    if (disks == region.stores().size()) return true;
     RegionRoute route = known.find(region.key());
+    if (disks == region.stores().size()) return route == null || 2 * disks >= route.stores().size();
     return route != null && disks > Math.max(route.stores().size(), region.stores().size()) / 2;
   }
 
