@@ -129,7 +129,6 @@ final class InteractiveCommit implements PrewritePhase.Listener {
     }, failure -> {
       if (adoptsSettingsOf(failure) && isPatient()) check(then);
       else if (failure != null) told.accept(failure);
-      else if (tx.ranges() == null) then.accept(false);
       else new RangePhase(home, tx).check(then, told);
     });
   }
