@@ -279,4 +279,50 @@ class OffLoopRunTest {
     assertNull(ended.getFirst());
     assertEquals(List.of("6", "1"), List.of(value("a"), value("z")));
   }
+
+  @Test
+  void aDefectOrAnImpossibleScanOnTheWorkerFailsTheScriptAndReleasesItsLocks() {
+    Script broken = start(Mode.WRITE, tx -> {
+      compute(tx, 1);
+      increment(tx, "a");
+      throw new IllegalStateException("a defect");
+    });
+    Script backwards = start(Mode.WRITE, tx -> {
+      compute(tx, 1);
+      increment(tx, "z");
+      return tx.scan(KeyRange.ALL, Direction.BACKWARD);
+    });
+    loop.until(() -> broken.isDone() && backwards.isDone());
+    assertEquals(new RegionFailure.Defect("a defect"), broken.failure);
+    assertEquals(new RegionFailure.SeveralRegions(), backwards.failure);
+    for (String key : List.of("a", "z")) assertEquals("1", result(submit(key, TestOperation.increment(key, null))));
+  }
+
+  @Test
+  void aScriptWhoseReadMeetsASplitBeginsAgain() {
+    List<RegionFailure> faults = new ArrayList<>(List.of(new RegionFailure.SeveralRegions()));
+    regions.faults = (step, _) -> step.equals("ReadUnits") && !faults.isEmpty() ? faults.removeFirst() : null;
+    Script script = start(Mode.WRITE, tx -> {
+      compute(tx, 1);
+      return increment(tx, "a") + increment(tx, "z");
+    });
+    assertEquals(2, result(script));
+    assertEquals(List.of(), faults);
+  }
+
+  @Test
+  void aScriptOfAnOpenTransactionFailsWithTheLockThatItDoesNotGet() {
+    regions.faults = (step, key) -> step.equals("Lock") && key.equals("z") ? new RegionFailure.LockTimeout() : null;
+    OpenTransaction transaction = regions.coordinator.begin();
+    transaction.lockFirst();
+    Script script = new Script(Mode.WRITE, tx -> {
+      compute(tx, 1);
+      return increment(tx, "a") + increment(tx, "z");
+    });
+    transaction.submit(script);
+    transaction.flush();
+    loop.until(script::isDone);
+    assertEquals(new RegionFailure.LockTimeout(), script.failure);
+    assertEquals("1", result(submit("a", TestOperation.increment("a", null))));
+  }
 }

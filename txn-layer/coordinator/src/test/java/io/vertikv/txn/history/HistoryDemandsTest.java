@@ -61,6 +61,12 @@ class HistoryDemandsTest {
         HexFormat.of().formatHex(bytes));
     assertEquals(message, DemandMessage.decode(bytes));
     assertThrows(MalformedBytes.class, () -> DemandMessage.decode(Arrays.copyOf(bytes, bytes.length + 1)));
+    // The kind, the version and the scope.
+    for (int at : List.of(0, 1, 18)) {
+      byte[] unknown = bytes.clone();
+      unknown[at] = 99;
+      assertThrows(MalformedBytes.class, () -> DemandMessage.decode(unknown));
+    }
   }
 
   @Test

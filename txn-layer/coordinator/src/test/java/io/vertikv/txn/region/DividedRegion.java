@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 
 /** A region with three replicas that can be split in two, and a coordinator whose operations find both. A unit is a single key here. */
 public final class DividedRegion {
@@ -36,6 +37,8 @@ public final class DividedRegion {
   /** So do all steps for this region; null: for none. */
   private RegionRoute silent;
   private final List<Runnable> delayed = new ArrayList<>();
+  /** Gives the failure that the coordinator hears for a step, by its name and first key; null: none. Only an unknown step runs. */
+  public BiFunction<String, String, RegionFailure> faults = (_, _) -> null;
   private final RouteCache routes = new RouteCache();
   /** Of the first region. */
   public TestReplica leader;
@@ -65,6 +68,11 @@ public final class DividedRegion {
       steps.add(operation.toString());
       byte[][] first = new byte[1][];
       operation.routingKeys(key -> { if (first[0] == null) first[0] = key; });
+      RegionFailure fault = faults.apply(operation.toString(), TestOperation.text(first[0]));
+      if (fault != null) {
+        fail(first[0], operation, fault);
+        return;
+      }
       boolean named = operation.toString().equals(delayedName);
       if (named && delaysOne) delayedName = null;
       if (named || silent != null && routes.find(first[0]).equals(silent))
@@ -74,6 +82,17 @@ public final class DividedRegion {
 
     @Override
     public void flush() {}
+  }
+
+  private void fail(byte[] key, RegionOperation step, RegionFailure fault) {
+    if (!(fault instanceof RegionFailure.Unknown)) {
+      replicas.loop.schedule(1, () -> step.failed(fault));
+      return;
+    }
+    submitTo(key, new ForwardingOperation(step) {
+      @Override
+      public void completed() { step.failed(fault); }
+    });
   }
 
   /** Runs the loop until the coordinator sends a step of this name, and keeps that from its region. */

@@ -1,14 +1,17 @@
 package io.vertikv.txn.region;
 
+import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.lock.LockFirstTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,5 +80,44 @@ class OpenTransactionTest {
     TestOperation read = get("a");
     begin(read).rollBack();
     assertEquals("0", read.result);
+  }
+
+  @Test
+  void aDefectOfOneOperationFailsTheLaterOnesAndTheCommit() {
+    TestOperation broken = new TestOperation(Mode.WRITE, null, tx -> {
+      tx.put(bytes("n"), bytes("1"));
+      throw new IllegalStateException("a defect");
+    });
+    TestOperation later = get("n");
+    RegionFailure defect = new RegionFailure.Defect("a defect");
+    assertEquals(defect, commit(begin(put("a", "1"), broken, later)));
+    assertEquals(List.of(defect, defect), List.of(broken.failure, later.failure));
+    assertUnchanged();
+  }
+
+  @Test
+  void anOperationThatNeedsAllRegionsIsRefusedAndNothingIsCommitted() {
+    TestOperation count = new TestOperation(Mode.READ, null, tx -> tx.region().counter(0));
+    assertEquals(new RegionFailure.SeveralRegions(), commit(begin(put("a", "1"), count)));
+    assertUnchanged();
+  }
+
+  @Test
+  void aLockInARegionThatKeepsMovingIsGivenUpWithTheEarlierLocks() {
+    regions.faults = (step, key) -> step.equals("Lock") && key.equals("n") ? new RegionFailure.NotLeader(0) : null;
+    OpenTransaction transaction = begin();
+    transaction.lockFirst();
+    transaction.submit(new LockFirstTest.Append("a", "1"));
+    transaction.submit(new LockFirstTest.Append("n", "1"));
+    assertInstanceOf(RegionFailure.Unavailable.class, commit(transaction));
+    assertUnchanged();
+    assertNull(commit(begin(put("a", "2"))));
+  }
+
+  private void assertUnchanged() {
+    TestOperation first = get("a");
+    TestOperation second = get("n");
+    begin(first, second).rollBack();
+    assertEquals(List.of("0", "0"), List.of(first.result, second.result));
   }
 }

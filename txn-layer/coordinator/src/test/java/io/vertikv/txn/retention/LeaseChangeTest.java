@@ -102,4 +102,16 @@ class LeaseChangeTest {
     assertEquals(hex("08 01 38 0161"), Bytes.of(PlacementWire.encode(new PlacementRequest.Leases(NAME))));
     assertEquals(hex("01 38 0161"), Bytes.of(PlacementWire.encode(new PlacementAnswer.Leases(NAME))));
   }
+
+  @Test
+  void unknownKindsAndVerdictsAreRefused() {
+    assertThrows(MalformedBytes.class, () -> LeaseWire.command(hex("01 06")));
+    DatedLeases dated = new DatedLeases(9, record);
+    byte[] answer = LeaseWire.encode(new LeaseAnswer(LeaseAnswer.Verdict.DONE, dated, 3)).array().clone();
+    answer[1] = (byte) LeaseAnswer.Verdict.values().length;
+    assertThrows(MalformedBytes.class, () -> LeaseWire.answer(Bytes.of(answer)));
+    byte[] push = LeaseWire.encode(new LeaseWire.Push(dated, true));
+    push[0]++;
+    assertThrows(MalformedBytes.class, () -> LeaseWire.push(push));
+  }
 }

@@ -41,7 +41,7 @@ class CopiesWireTest {
 
   @Test
   void whatNobodyWroteIsRefused() {
-    for (String text : new String[]{"a8 02 01 61 03", "a8 01 01 61 03 00", "a8 01 05 61"})
+    for (String text : new String[]{"a8 01 01 61 8080808008", "a8 02 01 61 03", "a8 01 01 61 03 00", "a8 01 05 61"})
       assertThrows(MalformedBytes.class, () -> read(text), text);
     assertThrows(MalformedBytes.class, () -> read(QUESTION).recall(hex("02 01 62")));
   }

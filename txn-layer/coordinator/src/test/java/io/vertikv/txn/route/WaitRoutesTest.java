@@ -86,4 +86,16 @@ class WaitRoutesTest {
 
     assertEquals(1, cluster.cache.settings().number());
   }
+
+  @Test
+  void aWaitThatIsTooLongToTravelIsRefusedAtItsOwnStore() {
+    RouteConfig config = RouteCluster.withLimits(RouteConfig.defaults(),
+        new RouteConfig.Limits(1, 99, 99, 99, 99, 1, 99, 1, 1));
+    RegionsCluster narrow = new RegionsCluster(config);
+    Note.Waiting wait = new Note.Waiting("x." + "y".repeat(96) + "?");
+    narrow.router.await(wait);
+    narrow.time.pass(10);
+    assertEquals(new RegionFailure.TooLarge(100, 99), wait.failure);
+    assertEquals(0, narrow.wire.requests);
+  }
 }

@@ -9,6 +9,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Decision.Intent;
 import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.route.ActionOperation;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +36,8 @@ class TransactionResolverTest implements RegionGateway {
   private final List<State> states = new ArrayList<>();
   private int steps;
   private int checksOfPrimary;
+  /** The record whose region has no leader; -1: none. */
+  private int unreachable = -1;
 
   private static byte[] key(int record) { return new ByteWriter().u64(record).toByteArray(); }
 
@@ -41,7 +45,12 @@ class TransactionResolverTest implements RegionGateway {
   public void submit(RegionOperation operation) {
     steps++;
     loop.schedule(1, () -> {
-      run((Decision) ((ActionOperation) operation).action());
+      Decision decision = (Decision) ((ActionOperation) operation).action();
+      if (new ByteReader(decision.key()).u64() == unreachable) {
+        operation.failed(new RegionFailure.Unavailable("no leader"));
+        return;
+      }
+      run(decision);
       operation.completed();
     });
   }
@@ -112,5 +121,37 @@ class TransactionResolverTest implements RegionGateway {
     prepare(records);
     report(1, 2);
     assertAllAre(State.COMMITTED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PREPARED", "COMMITTED"})
+  void aCoordinatorWithoutTheTimestampCommitsAllRecordsAndReleasesOnce(State ofPrimary) {
+    prepare(3);
+    states.set(0, ofPrimary);
+    int[] releases = {0};
+    resolvers.getFirst().findTsAndCommit(key(0), () -> releases[0]++);
+    assertAllAre(State.COMMITTED);
+    assertEquals(1, releases[0]);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aRecordThatCannotBeReachedLeavesTheTransactionUndecidedButReleased(int record) {
+    prepare(3);
+    unreachable = record;
+    int[] releases = {0};
+    resolvers.getFirst().findTsAndCommit(key(0), () -> releases[0]++);
+    assertAllAre(State.PREPARED);
+    assertEquals(1, releases[0]);
+  }
+
+  @Test
+  void aRollbackThatComesAfterAnotherNodesCommitCommitsTheOtherRecords() {
+    prepare(3);
+    states.set(0, State.COMMITTED);
+    List<State> told = new ArrayList<>();
+    resolvers.getFirst().rollBack(key(0), List.of(key(1), key(2)), told::add);
+    assertAllAre(State.COMMITTED);
+    assertEquals(List.of(State.COMMITTED), told);
   }
 }

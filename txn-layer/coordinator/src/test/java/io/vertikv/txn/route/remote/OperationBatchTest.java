@@ -43,6 +43,7 @@ import io.vertikv.txn.route.wire.PortableOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -80,6 +81,8 @@ class OperationBatchTest implements Transport, RegionGateway {
   private boolean runsLong;
   /** The answers to batches are lost, after the stores have run them. */
   private boolean losesAnswers;
+  /** Replaces the answers to batches; null: nothing does. */
+  private byte[] garbage;
   /** With which the regions of {@link #fails} answer in a batch. */
   private RegionFailure failure = new RegionFailure.NotLeader(0);
   /** With which a leader answers a request for one region; null: with the outcome. */
@@ -192,7 +195,7 @@ class OperationBatchTest implements Transport, RegionGateway {
     if (unreachable.contains(store)) home.execute(() -> reply.failed(RequestFailure.NOT_SENT));
     else if (payload[0] == RequestKind.OPERATIONS.code()) answerRepetition(OperationRequest.decode(payload), reply);
     else if (losesAnswers) servers.get(store).asked(1, payload, _ -> reply.failed(RequestFailure.LOST));
-    else servers.get(store).asked(1, payload, reply::answered);
+    else servers.get(store).asked(1, payload, answer -> reply.answered(garbage == null ? answer : garbage));
   }
 
   private void answerRepetition(OperationRequest request, ReplyTarget reply) {
@@ -429,5 +432,36 @@ class OperationBatchTest implements Transport, RegionGateway {
     time.settle();
     assertEquals(List.of("010000", "01010104000000070102"), answers.stream().map(HexFormat.of()::formatHex).toList());
     assertThrows(MalformedBytes.class, () -> OperationBatchResponse.decode(answers.getLast(), 2));
+  }
+
+  /** Bytes that are no answer, an answer for an operation that was not sent, and an outcome that is too short. */
+  @ParameterizedTest
+  @ValueSource(strings = {"63", "0101090000", "0101000000"})
+  void theWritesOfAnAnswerThatCannotBeReadAreRepeatedUnderTheirIds(String answer) {
+    regions(6);
+    mode = RegionOperation.Mode.WRITE;
+    garbage = HexFormat.of().parseHex(answer);
+    runAll();
+    assertEquals(List.of(), gaps());
+    assertRepeatedUnderTheirIds(1, 2, 4, 5);
+  }
+
+  @Test
+  void aWriteWhoseOutcomeWasReadBeforeTheGarbageIsNotRepeated() {
+    regions(3);
+    mode = RegionOperation.Mode.WRITE;
+    unreachable.add(3L);
+    garbage = HexFormat.of().parseHex("0102" + "000400000001" + "0000" + "00");
+    runAll();
+    assertEquals(List.of(2), gaps());
+    assertRepeatedUnderTheirIds();
+  }
+
+  @Test
+  void aRequestOfAnUnknownPaceOrWithTooManyOperationsIsRefused() {
+    assertThrows(MalformedBytes.class, () -> OperationBatchRequest.decode(HexFormat.of().parseHex("29016300")));
+    List<Item> items = Collections.nCopies(OperationBatchRequest.ITEMS_MAX + 1, new Item(1, null, Bytes.EMPTY));
+    byte[] request = new OperationBatchRequest(Pace.WRITES, items).encode();
+    assertThrows(MalformedBytes.class, () -> OperationBatchRequest.decode(request));
   }
 }

@@ -205,6 +205,16 @@ class RouteWireTest {
   }
 
   @Test
+  void anAttemptEndsWhenALaneHasTooManyForgottenRequests() {
+    StreamOrder order = new StreamOrder(new StreamOrder.Lanes());
+    assertTrue(order.admits(3, 0, 1));
+    for (int i = 1; i <= 1_024; i++) order.forgotten().add(order.lane(1), new RequestId(7, i, false));
+    assertTrue(order.admits(3, 1, 2));
+    assertFalse(order.admits(3, 2, 1));
+    assertTrue(order.admits(4, 0, 1));
+  }
+
+  @Test
   void anAttemptEndsWithItsFirstGap() {
     StreamOrder order = new StreamOrder(new StreamOrder.Lanes());
     assertTrue(order.admits(3, 0, 1));
@@ -218,5 +228,19 @@ class RouteWireTest {
     order.refuse(4);
     assertFalse(order.admits(4, 2, 1));
     assertFalse(order.admits(6, 1, 1));
+  }
+
+  @Test
+  void aWaitOfAnOperationThatCannotWaitIsRefused() {
+    List<byte[]> answers = new ArrayList<>();
+    RouteCluster.ledBy(2).servers.get(2L).asked(1, WaitRequest.wait(2, 255, 7, new byte[]{1, 'a'}), answers::add);
+    assertInstanceOf(RegionFailure.Defect.class, OperationResponse.decode(answers.getFirst()).failure());
+  }
+
+  @Test
+  void aRequestThatEndsBeforeItsRegionGoesToTheHomeLoop() {
+    OperationServer server = RouteCluster.ledBy(2).servers.get(2L);
+    assertEquals(2, server.groupOf(hex(NAMED)));
+    assertEquals(0, server.groupOf(hex("02 01 00")));
   }
 }

@@ -1,0 +1,192 @@
+package io.vertikv.txn.coordinate;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.put;
+import static io.vertikv.txn.region.TestOperation.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.DividedRegion;
+import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.route.Handover;
+import io.vertikv.txn.route.Note;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Batches over two regions whose steps are refused, or lose their answers. Keys from "m" on lie in the second region. */
+class FailedStepsTest {
+  private static final RegionFailure LOST = new RegionFailure.Unknown("the connection was lost");
+
+  @TempDir
+  Path folder;
+  private DividedRegion regions;
+
+  @BeforeEach
+  void split() throws IOException {
+    regions = new DividedRegion(TestReplicas.single(folder));
+    regions.leader.run(put("a", "0"), put("z", "0"));
+    regions.splitKnown("m");
+  }
+
+  private TestOperation start(Lane lane, Function<Tx, Object> body, String... declared) {
+    TestOperation operation = new TestOperation(Mode.WRITE, lane, body) {
+      @Override
+      public void keys(Consumer<byte[]> each) { Stream.of(declared).forEach(key -> each.accept(bytes(key))); }
+
+      @Override
+      public boolean is(OperationTrait trait) {
+        return trait == OperationTrait.MAY_CLOSE_REGIONS && declared.length == 0;
+      }
+    };
+    regions.coordinator.run(operation, failure -> {
+      if (failure == null) operation.completed();
+      else operation.failed(failure);
+    });
+    return operation;
+  }
+
+  private static Object appendToBoth(Tx tx) {
+    for (String key : List.of("a", "z")) TestOperation.append(key, "+").run(tx);
+    return "OK";
+  }
+
+  private TestOperation write(Lane lane) { return start(lane, FailedStepsTest::appendToBoth, "a", "z"); }
+
+  private TestOperation read(Lane lane) { return start(lane, tx -> text(tx.get(bytes("a"))), "a"); }
+
+  private RegionFailure failureOf(TestOperation operation) {
+    regions.replicas.loop.until(operation::isDone);
+    return operation.failure;
+  }
+
+  private void failInSecondRegion(String name, RegionFailure failure) {
+    regions.faults = (step, key) -> step.equals(name) && key.compareTo("m") >= 0 ? failure : null;
+  }
+
+  /** Both regions take a write at once, so no lock, closure or record is left. */
+  private void assertBothAreFreeWith(String value) {
+    regions.faults = (_, _) -> null;
+    long sinceMillis = regions.replicas.loop.wallMillis();
+    for (String key : List.of("a", "z")) {
+      TestOperation append = TestOperation.append(key, "!");
+      regions.submitTo(bytes(key), append);
+      assertNull(failureOf(append));
+      assertEquals(value + "!", append.result);
+    }
+    assertTrue(regions.replicas.loop.wallMillis() - sinceMillis < 100);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ReadUnits", "Lock"})
+  void aLostAnswerBeforeThePrewriteIsNoUnknownOutcome(String step) {
+    regions.coordinator.alwaysTryLocks();
+    failInSecondRegion(step, LOST);
+    assertInstanceOf(RegionFailure.Unavailable.class, failureOf(write(null)));
+    assertBothAreFreeWith("0");
+  }
+
+  @Test
+  void aLostAnswerToAScanIsNoUnknownOutcomeAndOpensTheRegions() {
+    failInSecondRegion("RegionScan", LOST);
+    TestOperation scan = start(null, tx -> {
+      try (Cursor all = tx.scan(KeyRange.ALL, Direction.FORWARD)) {
+        while (all.next()) tx.put(all.key(), bytes("scanned"));
+      }
+      return "OK";
+    });
+    assertInstanceOf(RegionFailure.Unavailable.class, failureOf(scan));
+    assertBothAreFreeWith("0");
+  }
+
+  static List<RegionFailure> lastingRefusals() {
+    return List.of(new RegionFailure.TooLarge(2, 1), new RegionFailure.Defect("a defect"),
+        new RegionFailure.DiskFull("no room"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lastingRefusals")
+  void aLastingRefusalOfOnePrewriteRollsTheOtherBackAndIsNotRepeated(RegionFailure refusal) {
+    failInSecondRegion("Prewrite", refusal);
+    assertEquals(refusal, failureOf(write(null)));
+    assertEquals(2, regions.steps.stream().filter("Prewrite"::equals).count());
+    assertBothAreFreeWith("0");
+  }
+
+  @Test
+  void aPrewriteWhoseAnswerIsLostIsRolledBackAndTakesEffectOnce() {
+    List<RegionFailure> faults = new ArrayList<>(List.of(LOST));
+    regions.faults = (step, _) -> step.equals("Prewrite") && !faults.isEmpty() ? faults.removeFirst() : null;
+    assertNull(failureOf(write(null)));
+    assertEquals(1, regions.counters.rolledBack.sum());
+    assertBothAreFreeWith("0+");
+  }
+
+  /** The rollback reaches the primary, but the coordinator does not learn that. */
+  @Test
+  void anUnknownCommitIsUnknownOnlyForTheMembersThatHaveWritten() {
+    regions.faults = (step, _) -> step.equals("Prewrite") || step.equals("Decision") ? LOST : null;
+    Lane lane = new Lane();
+    TestOperation first = read(lane);
+    List<TestOperation> writers = List.of(write(lane), write(lane));
+    TestOperation last = read(lane);
+    assertInstanceOf(RegionFailure.Unavailable.class, failureOf(first));
+    for (TestOperation writer : writers) assertInstanceOf(RegionFailure.Unknown.class, failureOf(writer));
+    assertNull(failureOf(last));
+    assertEquals("0", last.result);
+  }
+
+  /** An answer that calls the member not run would make its own node run it again. */
+  @Test
+  void anUnknownCommitOfAnotherNodesMemberIsAnsweredAsUnknown() {
+    regions.faults = (step, _) -> step.equals("Prewrite") || step.equals("Decision") ? LOST : null;
+    ByteWriter form = new ByteWriter();
+    Handover.of(bytes("z"), List.of(Note.write("w")), true, _ -> {}).writeTo(form);
+    Handover handover = Handover.read(new ByteReader(form.toByteArray()),
+        _ -> new TestOperation(Mode.WRITE, null, FailedStepsTest::appendToBoth));
+    handover.name(new RequestId(7, 1, false));
+    List<RegionFailure> ends = new ArrayList<>();
+    regions.coordinator.takeOver(handover, ends::add);
+    regions.replicas.loop.until(() -> !ends.isEmpty());
+    assertInstanceOf(RegionFailure.Unknown.class, ends.getFirst());
+  }
+
+  @Test
+  void aTaskThatThrowsAfterTheCommitKeepsNoMemberFromItsReply() {
+    IllegalStateException defect = new IllegalStateException("a defect");
+    TestOperation first = start(null, tx -> {
+      tx.execution().afterCommit(() -> { throw defect; });
+      return appendToBoth(tx);
+    }, "a", "z");
+    TestOperation second = write(null);
+    assertEquals(defect, assertThrows(IllegalStateException.class, () -> regions.replicas.loop.elapse(100)));
+    assertNull(failureOf(first));
+    assertNull(failureOf(second));
+    assertBothAreFreeWith("0++");
+  }
+}
