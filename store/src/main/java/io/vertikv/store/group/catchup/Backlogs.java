@@ -2,7 +2,6 @@ package io.vertikv.store.group.catchup;
 
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.GroupLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -121,16 +120,10 @@ public final class Backlogs {
       return piece;
     }
 
+    /** A damaged entry is thrown on the worker, which takes the replica or the store out of service. A loop would only log it. */
     private void read(Piece piece) {
-      try {
-        List<LogEntry> entries = group.read(piece.first, piece.end);
-        environment.loop.execute(() -> loaded(piece, entries));
-      } catch (CorruptLog damage) {
-        // The group's owner, not a worker, is to fail of it.
-        environment.loop.execute(() -> {
-          throw damage;
-        });
-      }
+      List<LogEntry> entries = group.read(piece.first, piece.end);
+      environment.loop.execute(() -> loaded(piece, entries));
     }
 
     private void loaded(Piece piece, List<LogEntry> entries) {
