@@ -77,8 +77,11 @@ public final class HandshakeCodec {
     int newest = in.remaining() == 0 ? 0 : in.u16();
     if (newest == 0) return NodeVersion.UNTOLD;
     int length = in.u8();
-    if (length > NodeVersion.PROGRAM_BYTES_MAX) throw new MalformedBytes("a version of " + length + " bytes");
-    return new NodeVersion(printable(in.copy(length)), newest);
+    String program = printable(in.copy(length));
+    // Bytes that are no UTF-8 become longer when they are decoded.
+    if (Math.max(length, program.getBytes(StandardCharsets.UTF_8).length) > NodeVersion.PROGRAM_BYTES_MAX)
+      throw new MalformedBytes("a version of " + length + " bytes");
+    return new NodeVersion(program, newest);
   }
 
   /** What a challenge takes behind the version. */
