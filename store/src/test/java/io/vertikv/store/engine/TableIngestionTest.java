@@ -195,4 +195,26 @@ class TableIngestionTest {
     assertThrows(MalformedBytes.class,
         () -> IngestionMarker.decode(marker.key(), HexFormat.of().parseHex("0102626300")));
   }
+
+  @Test
+  void aRunWhoseIngestionFailsIsWrittenWithItsBatch() {
+    FailingEngine engine = new FailingEngine(new MemoryEngine());
+    engine.fail(FailingEngine.Call.INGEST, EngineFailure.Kind.DISK_FULL);
+    apply(engine, withRun(new EngineBatch(), "ab", "1"));
+    assertEquals("1 a1 b1", state(engine));
+    assertEquals(List.of(), IngestionMarker.all(engine));
+  }
+
+  @Test
+  void aStartDeletesTheTableOfALostBatchUnreadIfItIsDamagedButNotIfTheDiskFails() {
+    FailingEngine engine = new FailingEngine(new MemoryEngine());
+    TableIngestion.ingestRuns(engine, withRun(new EngineBatch(), "ab", "1"));
+    assertEquals("- a1 b1", state(engine));
+    engine.fail(FailingEngine.Call.GET, EngineFailure.Kind.IO);
+    assertThrows(EngineFailure.class, () -> TableIngestion.recover(engine));
+    engine.fail(FailingEngine.Call.GET, EngineFailure.Kind.CORRUPTION);
+    TableIngestion.recover(engine);
+    engine.recover();
+    assertEquals("-", state(engine));
+  }
 }

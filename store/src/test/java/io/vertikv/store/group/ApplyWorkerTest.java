@@ -14,12 +14,15 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.FailingEngine;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.entry.EntryBytes;
+import io.vertikv.store.group.entry.EntryCodec;
 import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.loop.SerialWork;
 import io.vertikv.store.raftlog.LogOperation;
+import io.vertikv.store.raftlog.Logs;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.StoredEntry;
@@ -363,6 +366,35 @@ class ApplyWorkerTest {
     assertTrue(lanes.step("apply") > 0, "it comes back by itself");
     worker.close();
     assertEquals(SerialWork.ENDED, lanes.step("apply"));
+    loop.run();
+    assertEquals(List.of(), applied);
+  }
+
+  @Test
+  void aReplayOfMoreThanOneReadGoesOnBeforeLaterTasks() throws IOException {
+    SegmentedLog log = SegmentedLog.open(Logs.device(), Logs.ROOMY);
+    EntryBytes large = new EntryBytes(Bytes.of(new byte[(2 << 20) + 1]));
+    log.write(List.of(new LogOperation.Append(1, Optional.empty(), LongStream.of(1, 2)
+        .mapToObj(index -> EntryCodec.stored(new LogEntry(index, 1, EntryKind.COMMAND, large))).toList())));
+    worker.start("apply");
+    worker.replay(target(1), loop, new ApplyWorker.Past(log.group(1), LostPeers.NONE), 1, 2);
+    submit(2);
+    assertEquals(0, lanes.step("apply"));
+    loop.run();
+    assertEquals(List.of((byte) 1), applied);
+    lanes.step("apply");
+    loop.run();
+    assertEquals(List.of((byte) 1, (byte) 1, (byte) 2), applied);
+  }
+
+  @Test
+  void aFailedWriteThatIsNoFullDiskEndsTheLane() {
+    FailingEngine broken = new FailingEngine(memory);
+    broken.fail(FailingEngine.Call.WRITE, EngineFailure.Kind.IO);
+    ApplyWorker failing = new ApplyWorker(lanes, broken, WriteBehind.NONE, ApplyWorkerTest::fail);
+    failing.start("apply");
+    failing.submit(target(1), loop, List.of());
+    assertThrows(EngineFailure.class, () -> lanes.step("apply"));
     loop.run();
     assertEquals(List.of(), applied);
   }

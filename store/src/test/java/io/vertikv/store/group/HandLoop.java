@@ -14,7 +14,7 @@ public final class HandLoop implements Loop {
   private long nanos;
 
   /** The timers that are due become tasks. */
-  void advance(long millis) {
+  public void advance(long millis) {
     nanos += millis * 1_000_000;
     List<Timer> due = timers.stream().filter(timer -> timer.dueNanos <= nanos).toList();
     timers.removeAll(due);

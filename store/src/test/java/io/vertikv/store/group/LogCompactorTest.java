@@ -1,10 +1,13 @@
 package io.vertikv.store.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.FailingEngine;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.raftlog.Logs;
@@ -75,6 +78,36 @@ class LogCompactorTest {
       engine.write(new EngineBatch().delete(Family.META, KEY));
       for (int i = 0; i < 100; i++) keeper.check();
       assertEquals(Bytes.of(VALUE), Bytes.of(engine.get(Family.META, KEY, ReadTier.FLUSHED)), "once");
+    }
+  }
+
+  @Test
+  void aFlushThatFindsTheDiskFullIsRepeatedAndAnyOtherFailureIsThrown() {
+    try (FailingEngine engine = new FailingEngine(new MemoryEngine())) {
+      LogCompactor compactor = new LogCompactor(engine, Runnable::run, log, () -> BOUNDS, () -> true);
+      Logs.writeEach(log, Logs.append(1, 1, 1, "x".repeat(200)));
+      engine.write(new EngineBatch().put(Family.META, KEY, VALUE));
+      engine.fail(FailingEngine.Call.FLUSH, EngineFailure.Kind.DISK_FULL);
+      compactor.check();
+      engine.fail(FailingEngine.Call.FLUSH, EngineFailure.Kind.IO);
+      assertThrows(EngineFailure.class, compactor::check);
+      engine.recover();
+      compactor.check();
+      assertEquals(Bytes.of(VALUE), Bytes.of(engine.get(Family.META, KEY, ReadTier.FLUSHED)));
+    }
+  }
+
+  @Test
+  void oneCheckRunsAtATime() {
+    try (MemoryEngine engine = new MemoryEngine()) {
+      List<Runnable> workers = new ArrayList<>();
+      LogCompactor compactor = new LogCompactor(engine, workers::add, log, () -> BOUNDS, () -> true);
+      compactor.check();
+      compactor.check();
+      assertEquals(1, workers.size());
+      workers.getFirst().run();
+      compactor.check();
+      assertEquals(2, workers.size());
     }
   }
 }

@@ -196,6 +196,17 @@ class RecoveryTableTest {
     assertInstanceOf(GroupHealth.Quarantined.class, SegmentedLog.open(device, ROOMY).group(1).health());
   }
 
+  @Test
+  void onlyTheLastSegmentMayLackItsHeader() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
+    writeEach(log, append(1, 1, 1, "a"));
+    device.create(2, 4096).close();
+    device.syncDirectory();
+    device.flip(1, 8 * 20);
+    assertEquals("the header of segment 1 is damaged",
+        assertThrows(CorruptLog.class, () -> SegmentedLog.open(device, SMALL)).getMessage());
+  }
+
   private void fill() throws IOException {
     SegmentedLog log = SegmentedLog.open(device, SMALL);
     for (int i = 1; i < 60; i++) writeEach(log, append(1, i, 1, "x".repeat(200)));

@@ -15,10 +15,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.log.SimLogDevice;
+import io.vertikv.store.raftlog.device.LogDevice;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SegmentedLogTest {
   private final SimLogDevice device = Logs.device();
@@ -271,5 +277,61 @@ class SegmentedLogTest {
       assertEquals(1, log.segmentCount());
     }
     assertEquals(List.of(1L), device.list());
+  }
+
+  static Stream<LogOperation> operationsThatBreakARule() {
+    return Stream.of(new LogOperation.Compact(1, 1), new LogOperation.Compact(1, 4), new LogOperation.Truncate(1, 2),
+        append(1, 2, 2, "compacted"), new LogOperation.Reset(1, StoredState.NONE, new StoredMark(1, 1)),
+        new LogOperation.Append(1, Optional.empty(), List.of(Logs.entry(4, 1, "d"), Logs.entry(6, 1, "f"))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("operationsThatBreakARule")
+  void anOperationThatBreaksARulePoisonsTheLogAndIsNotStored(LogOperation operation) throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
+    writeEach(log, append(1, 1, 1, "a", "b", "c"), new LogOperation.Compact(1, 2));
+    assertInstanceOf(IllegalArgumentException.class,
+        assertThrows(LogPoisoned.class, () -> log.write(List.of(operation))).getCause());
+    assertFalse(log.reclaimable());
+    assertEquals(List.of("c"), payloads(reopened(device, SMALL).group(1)));
+  }
+
+  @Test
+  void aReadOfNoEntriesIsEmptyAndOneBeyondTheLogIsAnError() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
+    writeEach(log, append(1, 1, 1, "a", "b"));
+    GroupLog group = log.group(1);
+    assertEquals(List.of(), group.cached(3, 3, 100));
+    assertEquals(2, group.endWithin(2, 2, 100));
+    assertEquals(3, group.endWithin(3, 4, 100));
+    assertThrows(IndexOutOfBoundsException.class, () -> group.entries(2, 1, 100));
+    assertThrows(IndexOutOfBoundsException.class, () -> group.entries(1, 4, 100));
+  }
+
+  @Test
+  void aFailedReadOfAnEntryThatHasNotMovedIsThrown() throws IOException {
+    writeEach(SegmentedLog.open(device, SMALL), append(1, 1, 1, "a"));
+    SegmentedLog log = reopened(device, SMALL);
+    log.closeFiles();
+    assertThrows(UncheckedIOException.class, () -> payloads(log.group(1)));
+  }
+
+  @Test
+  void aNewLogDoesNotOpenOnAFullDisk() {
+    device.full(true);
+    assertThrows(LogDevice.NoSpace.class, () -> SegmentedLog.open(device, SMALL));
+  }
+
+  @Test
+  void aLogWithoutRoomForAnotherRecordClosesWithAllThatWasWritten() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
+    writeEach(log, append(1, 1, 1, "x".repeat(3000)), append(2, 1, 1, "y".repeat(3000)), new LogOperation.Remove(1));
+    device.full(true);
+    long term = 0;
+    while (log.write(List.of(state(2, term + 1, 0, 0))) == WriteOutcome.WRITTEN) term++;
+    log.close();
+    SegmentedLog reopened = reopened(device, SMALL);
+    assertEquals(term, reopened.group(2).state().term());
+    assertEquals(List.of("y".repeat(3000)), payloads(reopened.group(2)));
   }
 }

@@ -9,6 +9,8 @@ import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.FailingEngine;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.HandLoop;
 import java.util.ArrayList;
@@ -78,5 +80,32 @@ class TombstoneTest {
     loop.run();
     assertTrue(durable[0] && stones.has(7, 21));
     assertTrue(Tombstones.read(engine.crash(new SplittableRandom(1))).has(7, 21));
+  }
+
+  @Test
+  void aStoneThatTheDiskHasNoRoomForCountsOnlyOnceItIsFlushed() {
+    FailingEngine full = new FailingEngine(engine);
+    Tombstones stones = Tombstones.read(full);
+    List<Long> durable = new ArrayList<>();
+    full.fail(FailingEngine.Call.FLUSH, EngineFailure.Kind.DISK_FULL);
+    stones.put(new Tombstone(7, 21), Runnable::run, loop, () -> durable.add(7L));
+    loop.run();
+    assertFalse(stones.has(7, 21));
+    assertEquals(List.of(), durable);
+    full.recover();
+    loop.advance(1000);
+    loop.run();
+    assertEquals(List.of(7L), durable);
+    assertTrue(stones.has(7, 21) && Tombstones.read(engine.crash(new SplittableRandom(1))).has(7, 21));
+  }
+
+  @Test
+  void anotherFailureOfTheEngineIsThrownOnTheWorker() {
+    FailingEngine broken = new FailingEngine(engine);
+    Tombstones stones = Tombstones.read(broken);
+    broken.fail(FailingEngine.Call.WRITE, EngineFailure.Kind.IO);
+    assertThrows(EngineFailure.class, () -> stones.put(new Tombstone(7, 21), Runnable::run, loop, () -> {}));
+    loop.run();
+    assertFalse(stones.has(7, 21));
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.LogModel;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.RandomOperations;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -173,6 +175,45 @@ class FileLogDeviceTest {
   void aReadBehindTheEndOfAShortFileFails() throws IOException {
     try (LogDevice device = open(); LogFile file = device.create(1, 4096)) {
       assertThrows(IOException.class, () -> file.read(java.nio.ByteBuffer.allocate(10), 4090));
+    }
+  }
+
+  @Test
+  void aSegmentThatWasShortenedIsNamedByItsFile() throws IOException {
+    try (LogDevice device = open(); SegmentedLog log = SegmentedLog.open(device, SMALL)) {
+      writeEach(log, append(1, 1, 1, "x".repeat(3000)), append(1, 2, 1, "y".repeat(3000)));
+    }
+    Path first = folder.resolve("0000000000000001.log");
+    Files.write(first, Arrays.copyOf(Files.readAllBytes(first), 1000));
+    String said = assertThrows(CorruptLog.class, () -> SegmentedLog.open(open(), SMALL)).getMessage();
+    assertTrue(said.startsWith(first + " ends at 1000 instead of "), said);
+  }
+
+  @Test
+  void anEmptyFileThatACrashLeftAsTheLastSegmentIsReplaced() throws IOException {
+    try (LogDevice device = open(); SegmentedLog log = SegmentedLog.open(device, SMALL)) {
+      writeEach(log, append(1, 1, 1, "a"));
+    }
+    Files.createFile(folder.resolve("0000000000000002.log"));
+    try (LogDevice device = open(); SegmentedLog log = SegmentedLog.open(device, SMALL)) {
+      writeEach(log, append(1, 2, 1, "b"));
+      assertEquals(List.of("a", "b"), payloads(log.group(1)));
+    }
+  }
+
+  @Test
+  void aFullDiskKeepsOneSpareAndGivesItUpForASegmentOfAnotherSize() throws IOException {
+    try (LogDevice device = open()) {
+      for (long sequence = 1; sequence <= 2; sequence++) device.create(sequence, 4096).close();
+    }
+    try (LogDevice device = FileLogDevice.open(folder, Long.MAX_VALUE)) {
+      device.delete(1);
+      device.delete(2);
+      assertEquals(1, files(".spare"));
+      device.create(3, 4096).close();
+      device.delete(3);
+      assertThrows(LogDevice.NoSpace.class, () -> device.create(4, 8192));
+      assertEquals(0, files(".spare"));
     }
   }
 

@@ -2,9 +2,12 @@ package io.vertikv.store.raftlog.writer;
 
 import static io.vertikv.store.raftlog.Logs.append;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.store.group.HandLanes;
 import io.vertikv.store.group.HandLoop;
+import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.store.raftlog.Logs;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
@@ -17,6 +20,7 @@ class WritingOnTheLoopTest {
   private final HandLoop loop = new HandLoop();
   private final HandLanes lanes = new HandLanes();
   private final List<Long> acknowledged = new ArrayList<>();
+  private final SimLogDevice device = Logs.device();
   private LogWriter writer;
   private long nanos;
   /** By so much the clock advances at each reading. */
@@ -24,7 +28,7 @@ class WritingOnTheLoopTest {
   private long index;
 
   private void start(SyncMode mode) throws IOException {
-    SegmentedLog log = SegmentedLog.open(Logs.device(), new RaftLogConfig(1 << 20, 4096, 0, 4, 1024));
+    SegmentedLog log = SegmentedLog.open(device, new RaftLogConfig(1 << 20, 4096, 0, 4, 1024));
     writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(mode), () -> nanos += stepNanos, took -> {},
         failure -> {
           throw new AssertionError(failure);
@@ -115,5 +119,39 @@ class WritingOnTheLoopTest {
     turn(10);
     assertEquals(9, acknowledged.size());
     assertEquals(1, lanes.wakes());
+  }
+
+  @Test
+  void aWriteThatFailsOnTheLoopIsNotAcknowledgedAndFailsTheLane() throws IOException {
+    start(SyncMode.NEVER);
+    device.failNextWrite();
+    turn(10);
+    assertEquals(1, lanes.wakes());
+    assertThrows(LogPoisoned.class, () -> lanes.run("log-writer"));
+    loop.run();
+    assertEquals(List.of(), acknowledged);
+  }
+
+  @Test
+  void aClosingWriterLeavesItsLastBatchToTheLaneAndPromisesNoSync() throws IOException {
+    start(SyncMode.NEVER);
+    writer.append(append(1, 1, 1, "x"), loop, operation -> acknowledged.add(operation.group()));
+    writer.close();
+    List<Boolean> synced = new ArrayList<>();
+    writer.whenSynced(loop, synced::add);
+    loop.run();
+    assertEquals(List.of(false), synced);
+    assertEquals(List.of(), acknowledged);
+    lanes.run("log-writer");
+    loop.run();
+    assertEquals(List.of(1L), acknowledged);
+  }
+
+  @Test
+  void aGroupThatWaitsForRoomInAnEmptyQueueIsWokenAtOnce() throws IOException {
+    start(SyncMode.NEVER);
+    writer.whenRoom(loop, () -> acknowledged.add(1L));
+    loop.run();
+    assertEquals(List.of(1L), acknowledged);
   }
 }

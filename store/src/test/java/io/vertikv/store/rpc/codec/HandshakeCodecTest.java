@@ -1,8 +1,5 @@
 package io.vertikv.store.rpc.codec;
 
-import java.util.List;
-import java.util.Optional;
-import io.vertikv.store.rpc.ClusterSecret;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,9 +7,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.rpc.ClusterSecret;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.version.NodeVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HandshakeCodecTest {
@@ -100,6 +101,27 @@ class HandshakeCodecTest {
         read(HandshakeCodec.reasonBytes(new Refused("no\nadmittance\u001b[31m"))).reason());
     assertEquals(Refused.REASON_BYTES_MAX, HandshakeCodec.reasonBytes(new Refused("x".repeat(5000))).length);
     assertThrows(MalformedBytes.class, () -> read("x".repeat(301).getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** A byte that is no UTF-8 is decoded as a character of three bytes. */
+  @Test
+  void aVersionThatIsTooLongOnceItIsDecodedIsMalformed() {
+    byte[] invalid = new byte[NodeVersion.PROGRAM_BYTES_MAX / 2];
+    Arrays.fill(invalid, (byte) 0xFF);
+    for (byte[] program : List.of(invalid, new byte[NodeVersion.PROGRAM_BYTES_MAX + 1])) {
+      ByteBuf bytes = Unpooled.buffer();
+      HandshakeCodec.write(bytes, new Welcome(1, STORE, NodeVersion.UNTOLD, Optional.empty()));
+      bytes.writeShort(3).writeByte(program.length).writeBytes(program);
+      assertThrows(MalformedBytes.class, () -> HandshakeCodec.readWelcome(reader(bytes)));
+    }
+  }
+
+  @Test
+  void anUnknownChallengeOrAnIncarnationOfZeroIsMalformed() {
+    ByteBuf bytes = Unpooled.buffer();
+    HandshakeCodec.write(bytes, new Welcome(1, STORE, new NodeVersion("1", 6), Optional.empty()));
+    assertThrows(MalformedBytes.class, () -> HandshakeCodec.readWelcome(reader(bytes.copy().setLong(18, 0))));
+    assertThrows(MalformedBytes.class, () -> HandshakeCodec.readWelcome(reader(bytes.writeByte(3).writeZero(16))));
   }
 
   private static Refused read(byte[] reason) {
