@@ -1,6 +1,7 @@
 package io.vertikv.store.engine.rocks;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,10 +77,10 @@ final class RocksTombstones {
     if (--restLooks > 0) return Optional.empty();
     Obstacle met = obstacle.getAndSet(null);
     if (met == null || met.ahead.isEmpty()) return Optional.empty();
-    KeyRange run = runOf(met);
-    long bytes = LiveTable.size(rewrittenWith(run));
+    Optional<KeyRange> run = runOf(met);
+    long bytes = run.map(found -> LiveTable.size(rewrittenWith(found))).orElse(0L);
     restLooks = Math.max(OBSTACLE_LOOKS_MIN, bytes / BYTES_PER_LOOK);
-    return 2 * bytes > freeBytes ? Optional.empty() : Optional.of(run);
+    return 2 * bytes > freeBytes ? Optional.empty() : run;
   }
 
   /**
@@ -89,19 +90,23 @@ final class RocksTombstones {
   boolean isWorthClearing(KeyRange range, RocksSizes sizes, LongSupplier freeBytes) throws RocksDBException {
     long deadBytes = sizes.bytes(range);
     return deadBytes >= BYTES_MIN && 2 * (LiveTable.size(rewrittenWith(range)) - deadBytes) <= freeBytes.getAsLong()
-        && runOf(new Obstacle(range, true)).equals(range);
+        && runOf(new Obstacle(range, true)).equals(Optional.of(range));
   }
 
-  /** Up to the first live entry behind the run. */
-  private KeyRange runOf(Obstacle met) throws RocksDBException {
+  /** Up to the first live entry behind the run. Empty: there is damage, which must break only the replica that reads it. */
+  private Optional<KeyRange> runOf(Obstacle met) throws RocksDBException {
     try (ReadOptions options = new ReadOptions().setFillCache(false);
         BoundedIterator bounded = BoundedIterator.fresh(db, family, options, met.ahead)) {
       RocksIterator live = bounded.iterator();
       if (met.forward) live.seekToFirst();
       else live.seekToLast();
       live.status();
-      if (!live.isValid()) return met.ahead;
-      return met.forward ? new KeyRange(met.ahead.start(), live.key()) : new KeyRange(live.key(), met.ahead.end());
+      if (!live.isValid()) return Optional.of(met.ahead);
+      return Optional
+          .of(met.forward ? new KeyRange(met.ahead.start(), live.key()) : new KeyRange(live.key(), met.ahead.end()));
+    } catch (RocksDBException unread) {
+      if (RocksFailures.kind(unread.getStatus()) != EngineFailure.Kind.CORRUPTION) throw unread;
+      return Optional.empty();
     }
   }
 
