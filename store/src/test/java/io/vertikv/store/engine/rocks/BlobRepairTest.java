@@ -5,15 +5,21 @@ import static io.vertikv.store.engine.rocks.RandomRows.put;
 import static java.util.stream.IntStream.range;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
+import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.TableExport;
 import io.vertikv.store.snapshot.RegionErasure;
 import io.vertikv.store.snapshot.device.DiskSnapshots;
@@ -153,6 +159,25 @@ class BlobRepairTest {
       assertFalse(Files.exists(folder.resolve(BlobRepair.SUSPECT_FILE)));
       assertEquals(0, engine.stats().backgroundErrors());
       check(engine, range(0, 2 * ROWS), 0, BYTES);
+    }
+  }
+
+  /** The search for the end of the deleted rows reads the first living one. */
+  @Test
+  void aDamagedValueBehindManyDeletedRowsDoesNotStopTheEngine() throws IOException {
+    damage(BYTES / 2);
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      EngineBatch deletions = new EngineBatch();
+      for (int row = 0; row < 2 * RocksReads.SKIPPED_MAX; row++)
+        deletions.delete(Family.WRITE, new ByteWriter().u8('a').u32(row).toByteArray());
+      engine.write(deletions);
+      try (EngineCursor rows = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK_BOUNDED)) {
+        assertSame(NotInMemory.TOMBSTONES, assertThrows(NotInMemory.class, rows::next));
+      }
+      engine.compactDeleted();
+      check(engine, range(1, ROWS), 0, BYTES);
+      assertEquals(EngineFailure.Kind.CORRUPTION,
+          assertThrows(EngineFailure.class, () -> check(engine, range(0, 1), 0, BYTES)).kind());
     }
   }
 }

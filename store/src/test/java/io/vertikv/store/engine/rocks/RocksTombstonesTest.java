@@ -106,4 +106,21 @@ class RocksTombstonesTest {
       findsTheLiving(engine, ReadTier.DISK);
     }
   }
+
+  @Test
+  void whatAReaderGaveUpInOnItsWayBackIsCompactedToo() {
+    try (RocksEngine engine = afterAGreatDeletion()) {
+      engine.write(new EngineBatch().put(Family.WRITE, key(0), key(0)));
+      assertSame(NotInMemory.TOMBSTONES, assertThrows(NotInMemory.class, () -> keyBeforeTheLast(engine)));
+      engine.compactDeleted();
+      assertArrayEquals(key(0), keyBeforeTheLast(engine));
+    }
+  }
+
+  private static byte[] keyBeforeTheLast(RocksEngine engine) {
+    try (EngineCursor cursor = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK_BOUNDED)) {
+      assertTrue(cursor.seekBack(key(DELETED - 1)));
+      return cursor.key();
+    }
+  }
 }

@@ -58,4 +58,12 @@ class CreatePeerTest {
     assertEquals(300, ReplicaRecord.peer(engine, 7));
     assertEquals(0, ReplicaRecord.peer(engine, 8));
   }
+
+  @Test
+  void aRequestWithoutARegionAPeerOrKeysIsRefused() {
+    RegionRecord noKeys = new RegionRecord(new KeyRange(new byte[]{1}, new byte[]{1}), REQUEST.record().epoch());
+    for (CreatePeer wrong : List.of(new CreatePeer(0, 300, REQUEST.record()), new CreatePeer(7, 0, REQUEST.record()),
+        new CreatePeer(7, 300, noKeys)))
+      assertThrows(MalformedBytes.class, () -> CreatePeer.decode(wrong.encode()));
+  }
 }

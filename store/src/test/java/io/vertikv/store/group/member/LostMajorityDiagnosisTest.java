@@ -25,7 +25,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Peer n lives on store 10 + n. */
-class LostMajorityTest {
+class LostMajorityDiagnosisTest {
   private static final long GROUP = 4;
   private static final Membership THREE = Membership.of(PeerSet.of(1, 2, 3));
   private static final PeerAddresses HOMES = PeerAddresses.of(Map.of(1L, 11L, 2L, 12L, 3L, 13L, 4L, 14L, 5L, 15L));
@@ -33,7 +33,7 @@ class LostMajorityTest {
   private final MemoryEngine engine = new MemoryEngine();
   private final SegmentedLog log = SegmentedLog.open(Logs.device(), Logs.ROOMY);
 
-  LostMajorityTest() throws IOException {}
+  LostMajorityDiagnosisTest() throws IOException {}
 
   private void append(Membership members, Attachment homes) {
     LogEntry entry = new LogEntry(log.group(GROUP).lastIndex() + 1, 1, EntryKind.MEMBERSHIP,
