@@ -123,7 +123,11 @@ public final class RawTransaction extends RawReader {
    */
   public Future<Void> commit() { return conversation.commit(readsSnapshot); }
 
-  /** Internal: a form of SQL.LOGIN, after which the commit fails with a conflict from this time of the cluster on. */
+  /**
+   * Internal: a form of SQL.LOGIN, after which the commit fails with a conflict from this time on.
+   *
+   * @param millis a wall time of the cluster, or the time in the reply to a LEASE plus a few seconds
+   */
   public Future<Void> commitBefore(long millis) {
     return write(Command.words("SQL.LOGIN", "DEADLINE", Long.toString(millis)));
   }

@@ -16,6 +16,11 @@ import java.util.List;
 final class CatalogVersion {
   /** A larger commit might miss the lease's deadline, and one more key means little to it. */
   private static final long LEASED_BYTES_MAX = 1 << 20;
+  /**
+   * A region that cannot tell whether the deadline has passed refuses every commit under the lease, as if after a conflict. So a statement
+   * reads the version after this many refusals. Fewer would send ordinary conflicts to the catalog's region.
+   */
+  private static final int REFUSALS_MAX = 3;
   /** What a written key costs a commit beside its bytes. */
   private static final int KEY_BYTES = 160;
 
@@ -38,7 +43,7 @@ final class CatalogVersion {
 
   /** Whether {@link #commitUnderLease} is worth trying. */
   boolean isLeasedFor(StoredCatalog catalog, long writtenBytes) {
-    return writtenBytes <= LEASED_BYTES_MAX && isLeased(catalog);
+    return writtenBytes <= LEASED_BYTES_MAX && locks.leasedRefusals() < REFUSALS_MAX && isLeased(catalog);
   }
 
   Future<Buffer> newest(StoredCatalog catalog) {
@@ -100,6 +105,7 @@ final class CatalogVersion {
     } catch (SqlError failure) {
       isSettled = failure.state() != SqlState.STATEMENT_COMPLETION_UNKNOWN
           && failure.state() != SqlState.CONNECTION_FAILURE;
+      if (failure.isWorthRepeating()) locks.noteLeasedRefusal();
       throw failure;
     } finally {
       grant.endCommit(isSettled);

@@ -33,6 +33,8 @@ final class NodeTransaction extends StoreTransaction {
   private boolean replacesCatalog;
   /** False if it works on the catalog, and so must know the stored version. */
   private boolean usesLease = true;
+  /** False if the client has got rows before the commit, which therefore has only one try. */
+  private boolean mayRepeat = true;
   private boolean runsQuery;
   /** The version is among its reads, so it cannot follow a later catalog. */
   private boolean bound;
@@ -146,6 +148,12 @@ final class NodeTransaction extends StoreTransaction {
     use(table);
     open();
     confirm();
+  }
+
+  @Override
+  public OpenQuery later() {
+    mayRepeat = false;
+    return super.later();
   }
 
   @Override
@@ -274,7 +282,7 @@ final class NodeTransaction extends StoreTransaction {
     lockKeys(unlocked, RowLock.Strength.NO_KEY_UPDATE, TableLocks.Purpose.WRITE);
     locks.confirm();
     boolean isLeased = !bound && isLeased();
-    if (isLeased && writtenBytes > 0 && versions.commitUnderLease(open, catalog)) return;
+    if (isLeased && writtenBytes > 0 && mayRepeat && versions.commitUnderLease(open, catalog)) return;
     if (!isLeased || writtenBytes > 0) bind(!bound && followsCatalog());
     locks.confirm();
     if (replacesCatalog) versions.commitChange(open, catalog);

@@ -149,7 +149,7 @@ final class PendingCommit {
    * @param lockNames gives for each key the name of a lock that must be free, or 0
    */
   boolean applyExpecting(CatalogVersion versions, StoredCatalog catalog, ToLongFunction<Buffer> lockNames) {
-    if (!isExpectable() || !versions.isLeased(catalog) || !locks.expectationsExist()) return false;
+    if (!isExpectable() || !versions.isLeasedFor(catalog, heldBytes) || !locks.expectationsExist()) return false;
     locks.confirm();
     StorageTransaction transaction = locks.raw().begin(RawMode.SERIALIZABLE);
     try {

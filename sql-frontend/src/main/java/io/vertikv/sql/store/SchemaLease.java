@@ -34,7 +34,7 @@ final class SchemaLease {
 
   private static final Logger LOG = LoggerFactory.getLogger(SchemaLease.class);
   private static final LockClaim SHARED = new LockClaim(0, LockClaim.Mode.SHARE);
-  /** The leader ends a silent lease after five seconds. The difference covers the error of the regions' clocks. */
+  /** The leader ends a silent lease after five seconds. The difference covers the drift between monotonic clocks. */
   private static final long USABLE_MILLIS = 3_500;
   private static final long USABLE_NANOS = USABLE_MILLIS * 1_000_000;
   /** So long after a commit was sent, its deadline has passed in every region. */
@@ -63,7 +63,7 @@ final class SchemaLease {
 
     boolean isValid() { return tenure.grant == this && tenure.isConfirmed(); }
 
-    /** Returns the commit's deadline in the cluster's time, or 0 if the grant has ended. Unless it has, {@link #endCommit} must follow. */
+    /** Returns the commit's deadline on the clock of the lease's leader, or 0 if the grant has ended. Unless it has, {@link #endCommit} must follow. */
     long beginCommit() {
       return tenure.beginCommit(this);
     }

@@ -42,6 +42,8 @@ public final class SessionLocks {
   private final Map<LockClaim, Long> countsBefore = new HashMap<>();
   private long grants;
   private int tries;
+  /** How many commits under the lease on the schema have been refused since the last statement ended. */
+  private int leasedRefusals;
   private boolean tookAdvisory;
   private boolean tookKeys;
 
@@ -206,8 +208,13 @@ public final class SessionLocks {
     countsBefore.clear();
   }
 
+  int leasedRefusals() { return leasedRefusals; }
+
+  void noteLeasedRefusal() { leasedRefusals++; }
+
   public void endStatement() {
     tries = 0;
+    leasedRefusals = 0;
     countsBefore.clear();
     releaseSpare();
     if (tookKeys && !ofTransaction.isEmpty() && !shared.readCommitted() && !usesAdvisory())

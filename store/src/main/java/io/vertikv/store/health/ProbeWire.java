@@ -14,6 +14,7 @@ import io.vertikv.store.rpc.RequestKind;
  *          | sync ms u32 | lag ms u32 | slow u8 | leaders u32 | count u32 | (store u64 | round trip µs u32)*
  *          version u8 = 2 | the same up to leaders: the round trips are those of the digest
  *          version u8 = 3 or 4 | as 1 or 2, with the pressure in percent u8 after slow; only if that is not 0
+ *          version u8 = 5 to 8 | as 1 to 4, with a reading of the monotonic clock u64 after confirmed
  * </pre>
  */
 final class ProbeWire {
@@ -21,6 +22,8 @@ final class ProbeWire {
   private static final int SHORT_VERSION = 2;
   /** Is added to either version. */
   private static final int WITH_PRESSURE = 2;
+  /** Is added to any of those four versions. */
+  private static final int WITH_MONOTONIC = 4;
 
   private ProbeWire() {}
 
@@ -36,8 +39,10 @@ final class ProbeWire {
     ProbedStatus.Clocks clocks = status.clocks();
     ProbedStatus.Pace pace = status.pace();
     boolean hasPressure = pace.pressurePercent() > 0;
-    ByteWriter out = new ByteWriter().u8(version(isShort, hasPressure));
+    boolean hasMonotonic = clocks.monotonicMillis() != 0;
+    ByteWriter out = new ByteWriter().u8(version(isShort, hasPressure, hasMonotonic));
     out.u64(clocks.systemMillis()).u64(clocks.clusterMillis()).u8(clocks.confirmed() ? 1 : 0);
+    if (hasMonotonic) out.u64(clocks.monotonicMillis());
     out.u32(pace.stalledSeconds()).u32(pace.timestampWaitSeconds()).u32(pace.syncMillis()).u32(pace.lagMillis());
     out.u8(pace.slow() ? 1 : 0);
     if (hasPressure) out.u8(pace.pressurePercent());
@@ -46,8 +51,9 @@ final class ProbeWire {
     return out.toByteArray();
   }
 
-  private static int version(boolean isShort, boolean hasPressure) {
-    return (isShort ? SHORT_VERSION : VERSION) + (hasPressure ? WITH_PRESSURE : 0);
+  private static int version(boolean isShort, boolean hasPressure, boolean hasMonotonic) {
+    return (isShort ? SHORT_VERSION : VERSION) + (hasPressure ? WITH_PRESSURE : 0)
+        + (hasMonotonic ? WITH_MONOTONIC : 0);
   }
 
   /**
@@ -57,10 +63,11 @@ final class ProbeWire {
   static ProbedStatus decode(byte[] answer, RoundTrips known) {
     ByteReader in = new ByteReader(answer);
     int version = answer.length > 0 ? answer[0] : VERSION;
-    boolean hasPressure = version > SHORT_VERSION;
-    boolean isShort = known != null && version == version(true, hasPressure);
-    in.expectVersion(version(isShort, hasPressure), "a store's status");
-    ProbedStatus.Clocks clocks = new ProbedStatus.Clocks(in.u64(), in.u64(), in.u8() != 0);
+    boolean hasMonotonic = version > SHORT_VERSION + WITH_PRESSURE;
+    boolean hasPressure = version > version(true, false, hasMonotonic);
+    boolean isShort = known != null && version == version(true, hasPressure, hasMonotonic);
+    in.expectVersion(version(isShort, hasPressure, hasMonotonic), "a store's status");
+    ProbedStatus.Clocks clocks = new ProbedStatus.Clocks(in.u64(), in.u64(), in.u8() != 0, hasMonotonic ? in.u64() : 0);
     ProbedStatus.Pace pace = new ProbedStatus.Pace(in.u32(), in.u32(), in.u32(), in.u32(), in.u8() != 0,
         hasPressure ? in.u8() : 0);
     int leaders = in.u32();

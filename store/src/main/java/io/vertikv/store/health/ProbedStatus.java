@@ -9,13 +9,21 @@ package io.vertikv.store.health;
 public record ProbedStatus(Clocks clocks, Pace pace, int leaders, RoundTrips roundTrips) {
 
   /**
-   * Milliseconds since 1970, read when the probe was answered.
+   * Read when the probe was answered. Wall times are milliseconds since 1970.
    *
    * @param systemMillis the machine's wall clock
    * @param clusterMillis the time that the store uses
    * @param confirmed that time was once compared with a majority's
+   * @param monotonicMillis a reading of {@link MonotonicClocks}; 0 until the cluster's version lets stores report that
    */
-  public record Clocks(long systemMillis, long clusterMillis, boolean confirmed) {}
+  public record Clocks(long systemMillis, long clusterMillis, boolean confirmed, long monotonicMillis) {
+    /** Only the wall times. */
+    public Clocks(long systemMillis, long clusterMillis, boolean confirmed) {
+      this(systemMillis, clusterMillis, confirmed, 0);
+    }
+
+    public Clocks withMonotonic(long reading) { return new Clocks(systemMillis, clusterMillis, confirmed, reading); }
+  }
 
   /**
    * @param stalledSeconds for how long its log or one of its loops has made no progress

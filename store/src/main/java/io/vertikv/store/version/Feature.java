@@ -140,7 +140,9 @@ public enum Feature {
   /** The answer to a probe has the pressure of the store's engine, by which other stores pace their background work. */
   PROBED_PRESSURE(35),
   /** A transaction may lock those of its units that are free, and learn which others are not. */
-  TRIED_LOCKS(36);
+  TRIED_LOCKS(36),
+  /** The answer to a probe has the store's monotonic clock, on which the deadlines of commits under SQL's lease lie. */
+  MONOTONIC_DEADLINES(37);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -76,7 +76,26 @@ class PeerProbesTest {
     byte[] whole = ProbeWire.answer(ProbeWire.request(null), status);
     assertEquals("03" + common + "00000001" + "0000000000000002" + "00000064", HexFormat.of().formatHex(whole));
     assertEquals(status, ProbeWire.decode(whole, trips));
-    whole[0] = 5;
+    whole[0] = 9;
+    assertThrows(MalformedBytes.class, () -> ProbeWire.decode(whole, trips));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, '', 05, 06", "100, 64, 07, 08"})
+  void anAnswerWithAMonotonicClockHasVersionsOfItsOwn(int pressure, String pressureHex, String version,
+      String shortVersion) {
+    RoundTrips trips = RoundTrips.of(new TreeMap<>(Map.of(2L, 100)), Integer::intValue);
+    ProbedStatus status = new ProbedStatus(CLOCKS.withMonotonic(0x4000_0000_0000_0102L),
+        new ProbedStatus.Pace(0, 0, 0, 0, false, pressure), 7, trips);
+    String common = "00".repeat(16) + "01" + "4000000000000102" + "00".repeat(17) + pressureHex + "00000007";
+    byte[] shortAnswer = ProbeWire.answer(ProbeWire.request(trips), status);
+    assertEquals(shortVersion + common, HexFormat.of().formatHex(shortAnswer));
+    assertEquals(status, ProbeWire.decode(shortAnswer, trips));
+    assertThrows(MalformedBytes.class, () -> ProbeWire.decode(shortAnswer, null));
+    byte[] whole = ProbeWire.answer(ProbeWire.request(null), status);
+    assertEquals(version + common + "00000001" + "0000000000000002" + "00000064", HexFormat.of().formatHex(whole));
+    assertEquals(status, ProbeWire.decode(whole, trips));
+    whole[0] += 4;
     assertThrows(MalformedBytes.class, () -> ProbeWire.decode(whole, trips));
   }
 

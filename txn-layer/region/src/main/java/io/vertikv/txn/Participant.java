@@ -1,6 +1,7 @@
 package io.vertikv.txn;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.txn.named.NamedLockRequest;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -146,6 +147,12 @@ public interface Participant {
 
   /** Takes effect at once. The operation may have to wait, and then runs again. @param ofRows the names stand for keys of this region */
   NamedLockRequest.Response lockNames(NamedLockRequest request, boolean ofRows, LongSupplier random);
+
+  /** The store's {@linkplain MonotonicClocks monotonic clock} at the moment from which {@link #lockNames} counts a lease in this run. */
+  long leaseReading();
+
+  /** See {@link MonotonicClocks#isBefore}. */
+  boolean isBefore(long deadline);
 
   /**
    * Takes one of SQL's locks on rows in the strongest mode, and releases it at once. False: a session holds the lock, waits for it, or may

@@ -164,6 +164,12 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
       }
 
       @Override
+      public long leaseReading() { throw new UnsupportedOperationException("only a store has a monotonic clock"); }
+
+      @Override
+      public boolean isBefore(long deadline) { return false; }
+
+      @Override
       public boolean passRowLock(long name) {
         throw new UnsupportedOperationException("only a region has named locks");
       }

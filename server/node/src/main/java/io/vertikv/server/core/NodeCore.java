@@ -8,6 +8,7 @@ import io.vertikv.store.group.StoreHeartbeats;
 import io.vertikv.store.group.catchup.CatchUpProgress;
 import io.vertikv.store.health.ClockComparison;
 import io.vertikv.store.health.PeerProbes;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
@@ -125,12 +126,20 @@ public final class NodeCore {
     PeerProbes opened = new PeerProbes(home, ports.links().transport(home),
         new PeerProbes.Sources(
             ports.probe().performs(CoreProbe.Duty.PROBE_STORES) ? ports.member()::otherStores : List::of,
-            ports.links().clock()::readings,
+            this::probedClocks,
             ports.probe().reportedPace(() -> health().pace()),
             () -> routing == null ? 0 : routing.replicas().led(),
             () -> ports.version().supports(Feature.SHORT_PROBE_ANSWERS)));
+    opened.onAnswer(store.monotonicClocks()::answered);
     store.handle(RequestKind.PROBE, opened);
     return opened;
+  }
+
+  private ProbedStatus.Clocks probedClocks() {
+    ProbedStatus.Clocks wall = ports.links().clock().readings();
+    return ports.version().supports(Feature.MONOTONIC_DEADLINES)
+        ? wall.withMonotonic(store.monotonicClocks().reading())
+        : wall;
   }
 
   /** Any thread. */
@@ -241,6 +250,7 @@ public final class NodeCore {
     ports.background().secondPassed(health.backgroundSignals(frontEnd != null && frontEnd.haveClientsWaited()));
     probes.everySecond();
     clocks.everySecond();
+    store.monotonicClocks().everySecond();
     if (ports.probe().performs(CoreProbe.Duty.COUNT_GENERATIONS)) store.rollbackCheck().everySecond();
     checkRelays();
     store.quarantine().everySecond();

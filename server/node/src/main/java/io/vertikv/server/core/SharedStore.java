@@ -8,6 +8,7 @@ import io.vertikv.store.group.StoreSupports;
 import io.vertikv.store.group.Succession;
 import io.vertikv.store.group.catchup.CatchUpBudget;
 import io.vertikv.store.group.member.Tombstones;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.health.ReplicationTime;
 import io.vertikv.store.health.RollbackCheck;
 import io.vertikv.store.health.StoreConditions;
@@ -40,6 +41,7 @@ public final class SharedStore {
   private final RegionHost host;
   private final RollbackCheck rollbackCheck;
   private final StoreSupports supports;
+  private final MonotonicClocks monotonicClocks;
   private final Succession succession;
   private final UsageMeter usage;
   private final CatchUpBudget catchUpBudget;
@@ -54,7 +56,10 @@ public final class SharedStore {
     Engine engine = storage.engine();
     CoreConfig config = ports.config();
     rollbackCheck = openRollbackCheck();
-    supports = new StoreSupports(ports.secureRandom().get().nextLong());
+    long processId = ports.secureRandom().get().nextLong();
+    supports = new StoreSupports(processId);
+    monotonicClocks = new MonotonicClocks(processId, ports.links().home()::nanoTime,
+        config.raft().clockDriftPermille());
     succession = new Succession(ports.store());
     usage = new UsageMeter(storage.clientWorkers(), ports.links().home()::nanoTime);
     catchUpBudget = new CatchUpBudget(config.catchUpBytesPerSecond(),
@@ -77,7 +82,7 @@ public final class SharedStore {
         new RegionHost.Shared(engine, storage.log(), storage.writer(), storage::apply, storage.workers(),
             storage.longWorkers(), storage.splitWorkers(), usage.workers(),
             config.raft(), config.limits(), config.region(), ports.probe()::machine,
-            ports.probe().breakdown(quarantine), ports.version()),
+            ports.probe().breakdown(quarantine), ports.version(), monotonicClocks),
         config.changeFormat(), config.units().counting());
   }
 
@@ -128,6 +133,8 @@ public final class SharedStore {
   RollbackCheck rollbackCheck() { return rollbackCheck; }
 
   StoreSupports supports() { return supports; }
+
+  MonotonicClocks monotonicClocks() { return monotonicClocks; }
 
   public Succession succession() { return succession; }
 

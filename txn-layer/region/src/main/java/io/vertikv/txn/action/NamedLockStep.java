@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
@@ -56,14 +57,17 @@ public final class NamedLockStep extends Action {
     this.version = version;
   }
 
-  /** True if it needs {@link io.vertikv.store.version.Feature#SQL_LEASES}. Only then it has the time and the settings. */
+  /** True if it needs {@link Feature#SQL_LEASES}. Only then it has the time and the settings. */
   public boolean isExtended() {
     return key.length > 0 || request.verb() == Verb.LEASE || request.verb() == Verb.BLOCKED;
   }
 
   public NamedLockRequest.Response response() { return response; }
 
-  /** The region's time when it answered. */
+  /**
+   * When the region answered a LEASE: a reading of its store's {@linkplain io.vertikv.store.health.MonotonicClocks monotonic clock}, or its wall
+   * time before {@link Feature#MONOTONIC_DEADLINES}.
+   */
   public long millis() { return millis; }
 
   /** The number of the region's shared settings, or {@link #FENCED}. A restore and a change of the cluster's role raise it. */
@@ -91,7 +95,7 @@ public final class NamedLockStep extends Action {
         ? region.lockNames(request, key.length > 0, () -> tx.random().nextLong())
         : new NamedLockRequest.Response(Status.MOVED, 0, 0, List.of());
     if (request.verb() != Verb.LEASE) return;
-    millis = tx.nowMillis();
+    millis = tx.supports(Feature.MONOTONIC_DEADLINES) ? region.leaseReading() : tx.nowMillis();
     settings = WriteFence.admits(tx, WriteFence.CLIENTS) ? tx.region().settings().number() : FENCED;
   }
 

@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.LeaderDuties;
@@ -340,12 +341,18 @@ public final class Prewrite extends Action {
   }
 
   private Verdict check(Tx tx, Participant region) {
-    if (open != null && open.deadlineMillis() != 0 && tx.nowMillis() >= open.deadlineMillis()) return Verdict.CHANGED;
+    if (open != null && mayBeLate(tx, region)) return Verdict.CHANGED;
     if (!isClosed(region) || !region.isFree(record.held()) || !region.isFree(delegated())) return Verdict.CONFLICT;
     if (!areNew(tx, record.effects().requests())) return Verdict.CONFLICT;
     if (!isAsExpected(tx)) return open == null ? Verdict.CONFLICT : Verdict.CHANGED;
     if (!conditions().stream().allMatch(condition -> condition.holds(tx, region))) return Verdict.CHANGED;
     return open == null || open.ranges().stream().allMatch(region::isUnchanged) ? Verdict.PREPARED : Verdict.CONFLICT;
+  }
+
+  private boolean mayBeLate(Tx tx, Participant region) {
+    long deadline = open.deadlineMillis();
+    if (deadline == 0) return false;
+    return MonotonicClocks.isReading(deadline) ? !region.isBefore(deadline) : tx.nowMillis() >= deadline;
   }
 
   /** Like any write in one region, it runs only once because of its request id. */

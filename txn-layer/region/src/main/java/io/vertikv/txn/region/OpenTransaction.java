@@ -76,8 +76,11 @@ public interface OpenTransaction extends RegionGateway {
   void commit(Consumer<RegionFailure> end);
 
   /**
-   * Before {@link #commit}: a region whose time has reached this one refuses the writes, as after a conflict. So a lease can end although a
-   * commit of its holder is still on its way. Needs {@link io.vertikv.store.version.Feature#SQL_LEASES}.
+   * Before {@link #commit}: a region refuses the writes, as after a conflict, unless it knows that this time has not come. So a lease can end
+   * although a commit of its holder is still on its way. Needs {@link io.vertikv.store.version.Feature#SQL_LEASES}.
+   *
+   * @param millis on a store's {@linkplain io.vertikv.store.health.MonotonicClocks monotonic clock}, or a wall time, which each region
+   *        compares with its own
    */
   void commitBefore(long millis);
 

@@ -15,6 +15,7 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.group.Succession;
 import io.vertikv.store.group.entry.EntryCodec;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.raftlog.GroupLog;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
@@ -117,10 +118,11 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this),
         new SnapshotBudget(SNAPSHOTS));
+    MonotonicClocks clocks = new MonotonicClocks(0, all.loop::nanoTime, 0);
     host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, this::work, this::work, this::work,
         new ClientWorkers(new ColdReads(engine, this::work, 4, all.loop::nanoTime), this::work, scriptJobs::add),
         TestReplicas.raft(), LIMITS, all.config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
-        all.version), ChangeFormat.NOTHING);
+        all.version, clocks), ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),
         all.addresses);
     wire = new GroupWire(all.loop, this, ConnectedStores.create(succession));

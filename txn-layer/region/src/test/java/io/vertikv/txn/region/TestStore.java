@@ -16,6 +16,7 @@ import io.vertikv.store.group.GroupWire;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.group.WriteBehind;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.loop.ThreadWorker;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
@@ -92,7 +93,7 @@ public final class TestStore implements AutoCloseable {
     RegionHost host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, workers, workers, workers,
         new ClientWorkers(new ColdReads(engine, workers, 4, loop::nanoTime), workers, workers),
         RaftConfig.defaults(), GroupLimits.defaults(), config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
-        ClusterVersion.newest()), ChangeFormat.NOTHING);
+        ClusterVersion.newest(), new MonotonicClocks(0, loop::nanoTime, 0)), ChangeFormat.NOTHING);
     RegionHost.Environment place = new RegionHost.Environment(RaftGroup.Identity.alone(REGION, PEER), loop,
         new GroupWire(loop, new NoTransport(loop), ConnectedStores.create()), SnapshotPort.NONE, oracle);
     RegionHost.Hosted hosted = TestHosts.open(host, new Region(REGION, range, RegionEpoch.FIRST, alone),

@@ -30,7 +30,7 @@ import java.util.List;
  *
  * locks:   for each, 16 hexadecimal digits of its name and one of its mode
  * key:     for rows, a raw key of their region in hexadecimal digits, with the version of that region's range
- * details: of a LEASE, the time and the number of the settings; with MOVED, the version, start and end of the range; else the blockers
+ * details: of a LEASE, the leader's time (see {@link NamedLockStep#millis}) and the number of the settings; with MOVED, the version, start and end of the range; else the blockers
  * </pre>
  */
 final class SqlLockRequests {

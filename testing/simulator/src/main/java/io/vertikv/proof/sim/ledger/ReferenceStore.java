@@ -14,6 +14,7 @@ import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
@@ -90,7 +91,8 @@ public final class ReferenceStore {
               RegionTimings.NONE,
               new SplittableRandom(0), new CacheBudget(config.versionCacheBytesMax()), new RowHandovers(),
               new WorkBudget(config.workBytesMax()), new HistoryHolds(config.retentionMillis()),
-              ClusterVersion.newest(), new CommittedChanges(), new RowObservers(), format, Optional.empty()),
+              ClusterVersion.newest(), new MonotonicClocks(0, idle::nanoTime, 0), new CommittedChanges(),
+              new RowObservers(), format, Optional.empty()),
           config, engine, (target, entries) -> {});
       base = RegionHost.appliedIndex(engine, region);
       look();

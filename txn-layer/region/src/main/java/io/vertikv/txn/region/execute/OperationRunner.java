@@ -145,7 +145,8 @@ public final class OperationRunner implements MergeIntake {
     this.preload = new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows);
     this.followerCache = new FollowerCache(loop, table, preload);
     this.tx = new RegionTx(new RegionTx.Layers(bounds, table, index, unapplied, parts.engine(), preload::missed),
-        config, memory, parts.version(), parts.random(), parts.holds(), turns, this::isNew, waiters::isAwaited);
+        config, memory, parts.version(), parts.clocks(), parts.random(), parts.holds(), turns, this::isNew,
+        waiters::isAwaited);
     this.detached = new DetachedRuns(parts, bounds, index);
     this.jointParts = new ProvisionalParts(loop, this);
     tx.locks().count(jointParts);

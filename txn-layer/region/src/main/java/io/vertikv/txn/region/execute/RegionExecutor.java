@@ -13,6 +13,7 @@ import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.WriteBehind.Urgency;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.region.Region;
@@ -122,7 +123,8 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
       Executor scriptWorkers, RegionTimings timings, RandomGenerator random, CacheBudget cache, RowHandovers handovers,
       WorkBudget work,
       HistoryHolds holds,
-      ClusterVersion version, CommittedChanges changes, RowObservers observers, ChangeFormat format,
+      ClusterVersion version, MonotonicClocks clocks, CommittedChanges changes, RowObservers observers,
+      ChangeFormat format,
       Optional<KeyCounting> counting) {
     OutcomeNotifier outcomes() { return new OutcomeNotifier(loop); }
   }

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.lock;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
@@ -71,6 +72,7 @@ public final class LockTable implements Participant {
   private boolean coordinatorReports;
   private final NamedLocks<ParkedOperation> named = NamedLocks.ofCluster();
   private final NamedLocks<ParkedOperation> sqlRows;
+  private final MonotonicClocks clocks;
   private final LongSupplier version;
   /** The table in which the running operation must wait; null: in neither. */
   private NamedLocks<ParkedOperation> awaitedNames;
@@ -103,7 +105,8 @@ public final class LockTable implements Participant {
    * @param version   of the region's range
    */
   public LockTable(Function<byte[], LockableKey> rows, LongConsumer uniqueIds, LongSupplier version, Turns turns,
-      LockQuota rowLocks) {
+      LockQuota rowLocks, MonotonicClocks clocks) {
+    this.clocks = clocks;
     this.sqlRows = NamedLocks.ofRows(rowLocks);
     this.version = version;
     this.turns = turns;
@@ -528,6 +531,12 @@ public final class LockTable implements Participant {
     awaitedNames = table;
     throw UnitLocked.INSTANCE;
   }
+
+  @Override
+  public long leaseReading() { return clocks.readingAt(nowNanos); }
+
+  @Override
+  public boolean isBefore(long deadline) { return clocks.isBefore(deadline); }
 
   @Override
   public boolean passRowLock(long name) { return sqlRows.pass(name, nowNanos); }

@@ -17,6 +17,7 @@ import io.vertikv.store.group.SnapshotPort;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.group.member.ReplicaRecord;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.writer.LogSink;
@@ -79,7 +80,7 @@ public final class RegionHost {
       Executor workers, Executor longWorkers, Executor splitWorkers, ClientWorkers clients, RaftConfig raft,
       GroupLimits limits,
       RegionConfig config, Function<RegionExecutor, RegionMachine> machine,
-      ReplicaGuard.Breakdown breakdown, ClusterVersion version) {}
+      ReplicaGuard.Breakdown breakdown, ClusterVersion version, MonotonicClocks clocks) {}
 
   /**
    * A replica's place in its group and on its store.
@@ -277,7 +278,7 @@ public final class RegionHost {
         rounds.computeIfAbsent(place.loop(), own -> new Rounds(own, roundOrder)),
         guard.workers(shared.clients().commands()),
         guard.workers(shared.clients().scripts()), assignment.timings(), random, cache(place.loop()),
-        handovers, work, holds, shared.version(), changes, observers, format, counting),
+        handovers, work, holds, shared.version(), shared.clocks(), changes, observers, format, counting),
         shared.config(), records, (target, entries) -> apply.submit(founded.id(), target, place.loop(), entries));
     GuardedMachine machine = new GuardedMachine(shared.machine().apply(executor), guard);
     executor.applied().through(machine);

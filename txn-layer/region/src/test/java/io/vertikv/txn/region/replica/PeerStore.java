@@ -24,6 +24,7 @@ import io.vertikv.store.group.WriteBehind;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.LostMajority;
 import io.vertikv.store.group.member.Tombstones;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.SerialWorker;
 import io.vertikv.store.raftlog.RaftLogConfig;
@@ -254,7 +255,7 @@ final class PeerStore {
               new ClientWorkers(new ColdReads(engine, workers(), 4, this::nanoTime), workers(), scriptJobs::add),
               RaftConfig.defaults(),
               LIMITS, RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
-              ClusterVersion.newest()),
+              ClusterVersion.newest(), new MonotonicClocks(0, this::nanoTime, 0)),
           (write, records) -> {
             if (!write.rows().isEmpty()) records.accept(write.rows().firstKey());
           });

@@ -2,6 +2,7 @@ package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.AbstractTx;
@@ -81,7 +82,8 @@ public final class RegionTx extends AbstractTx {
   /** Null: nothing. */
   private List<Runnable> following;
 
-  public RegionTx(Layers layers, RegionConfig config, WorkMemory memory, ClusterVersion version, RandomGenerator random,
+  public RegionTx(Layers layers, RegionConfig config, WorkMemory memory, ClusterVersion version, MonotonicClocks clocks,
+      RandomGenerator random,
       HistoryHolds holds, Turns turns, Predicate<Participant.Request> isNew, Predicate<byte[]> isAwaited) {
     this.bounds = layers.bounds();
     this.table = layers.table();
@@ -90,7 +92,7 @@ public final class RegionTx extends AbstractTx {
     this.random = random;
     this.bulkRowsMin = Math.clamp(config.versionCacheBytesMax() >> 13, 1, BULK_ROWS_MIN);
     this.locks = new LockTable(key -> rows().row(key), this::raiseUniqueId,
-        () -> layers.bounds().region().epoch().version(), turns, memory.rowLocks());
+        () -> layers.bounds().region().epoch().version(), turns, memory.rowLocks(), clocks);
     OpenDrafts drafts = new OpenDrafts(table);
     this.run = new OpenRun(layers.unapplied());
     this.undo = new UndoStack(table, drafts, run, memory);
