@@ -1,9 +1,11 @@
 package io.vertikv.proof.sim.fault;
 
 import io.vertikv.proof.sim.kernel.SimScheduler;
+import io.vertikv.proof.sim.node.SimClock;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.bytes.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +15,9 @@ import java.util.random.RandomGenerator;
 /** Single faults around a key, for workloads whose leases and grace periods last seconds. {@link SimNemesis} would never let those end. */
 public final class RareFaults {
   private static final int ABSENCE_MILLIS_MAX = 6_000;
+  /** A region's time follows the clocks back only by more than five seconds. */
+  private static final int STEP_MILLIS_MIN = 10_000;
+  private static final int STEP_MILLIS_MAX = 180_000;
 
   private final SimCluster cluster;
   private final RandomGenerator random;
@@ -47,6 +52,26 @@ public final class RareFaults {
       case 4 -> isolate(node, nanos);
       default -> crash(node, nanos);
     }
+  }
+
+  /** Whether the run's faults include wrong wall clocks. */
+  public boolean setsClocks() {
+    return cluster.has(SimFeature.CLOCK_JUMPS) || cluster.has(SimFeature.CLOCK_STEPS);
+  }
+
+  /** Sets all wall clocks back, so that the cluster's time follows, and corrects them after so long. */
+  public void setClocksBack(long nanos) {
+    long millis = random.nextInt(STEP_MILLIS_MIN, STEP_MILLIS_MAX);
+    // A store that has replaced another one has its clock.
+    List<SimClock> clocks = cluster.nodes().stream().map(SimNode::clock).distinct().toList();
+    set(clocks, -millis);
+    cluster.time().after(nanos, () -> set(clocks, millis));
+  }
+
+  private void set(List<SimClock> clocks, long byMillis) {
+    cluster.trueTime().majorityIsWrong();
+    clocks.forEach(clock -> clock.set(byMillis));
+    cluster.trace().note(0, "steps all clocks", byMillis, 0);
   }
 
   private void isolate(SimNode node, long nanos) {

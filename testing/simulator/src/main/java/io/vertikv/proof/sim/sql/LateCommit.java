@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  */
 final class LateCommit {
   /** A silent holder loses its lease after five seconds, and the index takes a few commits more. */
-  private static final long STOP_NANOS = 7_000 * SimScheduler.MILLI;
+  static final long STOP_NANOS = 7_000 * SimScheduler.MILLI;
 
   private LateCommit() {}
 
@@ -18,9 +18,10 @@ final class LateCommit {
    * The session's process must have the lease, and the table no index.
    *
    * @param elsewhere starts a session of another process
+   * @param fault strikes as the process stops
    */
-  static void run(SqlBank bank, SimSqlSession sql, Consumer<Consumer<SimSqlSession>> elsewhere) {
-    sql.process.pauseAtNextCommit(STOP_NANOS);
+  static void run(SqlBank bank, SimSqlSession sql, Consumer<Consumer<SimSqlSession>> elsewhere, Runnable fault) {
+    sql.process.pauseAtNextCommit(STOP_NANOS, fault);
     elsewhere.accept(bank::indexNotes);
     bank.noteAndAudit(sql);
   }

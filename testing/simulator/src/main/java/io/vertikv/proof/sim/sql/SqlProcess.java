@@ -34,6 +34,7 @@ final class SqlProcess {
   private boolean isDead;
   /** The process is paused for so long when its next commit under a lease is about to leave; 0: it is not. */
   private long commitPauseNanos;
+  private Runnable atCommitPause;
 
   /** @param nodes those to which the process connects */
   SqlProcess(SimCluster cluster, RandomGenerator random, boolean readsCommitted, Supplier<List<SimNode>> nodes) {
@@ -72,11 +73,17 @@ final class SqlProcess {
     });
   }
 
-  void pauseAtNextCommit(long nanos) { commitPauseNanos = nanos; }
+  /** @param fault strikes as the pause begins */
+  void pauseAtNextCommit(long nanos, Runnable fault) {
+    commitPauseNanos = nanos;
+    atCommitPause = fault;
+  }
 
   /** Before a commit with a deadline is sent. */
   void commits() {
-    if (commitPauseNanos > 0) pause(commitPauseNanos);
+    if (commitPauseNanos == 0) return;
+    pause(commitPauseNanos);
+    cluster.time().handOverAfter(0, atCommitPause);
     commitPauseNanos = 0;
   }
 

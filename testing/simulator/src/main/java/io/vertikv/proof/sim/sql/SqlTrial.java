@@ -64,7 +64,8 @@ public final class SqlTrial {
         SimViolation.check(admitsLeases || !leasesExist, "the catalog admits no leases, though all stores have them");
         if (admitsLeases) writeWithoutCatalog(sql);
         else bank.noteOldCatalog();
-        if (admitsLeases && random.nextBoolean()) LateCommit.run(bank, sql, work -> start(newProcess(false), work));
+        if (admitsLeases && random.nextBoolean())
+          LateCommit.run(bank, sql, work -> start(newProcess(false), work), clockFault(LateCommit.STOP_NANOS));
       });
       runUnderFaults();
       runAlone(bank::checkAtEnd);
@@ -83,7 +84,7 @@ public final class SqlTrial {
     return processes.getLast();
   }
 
-  private static void start(SqlProcess process, Consumer<SimSqlSession> work) {
+  static void start(SqlProcess process, Consumer<SimSqlSession> work) {
     new SessionThread(process, scheduler -> {
       SimSqlSession sql = new SimSqlSession(process, scheduler);
       work.accept(sql);
@@ -171,11 +172,20 @@ public final class SqlTrial {
     }
   }
 
+  /** If the run has faults of clocks, they are mostly set back until a commit that is delayed so long has arrived. */
+  private Runnable clockFault(long delayNanos) {
+    boolean strikes = faults.setsClocks() && random.nextInt(4) > 0;
+    return strikes ? () -> faults.setClocksBack(delayNanos + SECOND) : () -> {};
+  }
+
   private void strike(List<SqlProcess> working) {
     int number = random.nextInt(PROCESSES);
     switch (random.nextInt(10)) {
       case 0 -> working.get(number).pause(random.nextLong(8 * SECOND));
-      case 1, 2 -> working.get(number).pauseAtNextCommit(random.nextLong(3 * SECOND, 9 * SECOND));
+      case 1, 2 -> {
+        long nanos = random.nextLong(3 * SECOND, 9 * SECOND);
+        working.get(number).pauseAtNextCommit(nanos, clockFault(nanos));
+      }
       case 3 -> {
         working.get(number).kill();
         working.set(number, startWorking(number));
