@@ -40,6 +40,8 @@ public final class DamagedTables {
   private final Map<String, Optional<String>> damage = new HashMap<>();
   private final Set<QuarantineRecord> known = new HashSet<>();
   private boolean reread;
+  /** Whether the engine has refused to discard a table in the present pass. */
+  private boolean refused;
   private volatile boolean awaitsEngine;
 
   public DamagedTables(RegionHost host, ReplicaQuarantine quarantine, SafeQuarantine neighbours) {
@@ -57,7 +59,7 @@ public final class DamagedTables {
 
   public void everySecond() {
     Collection<QuarantineRecord> broken = quarantine.all();
-    if (broken.isEmpty() && cleared.isEmpty() || !working.compareAndSet(false, true)) return;
+    if ((broken.isEmpty() && cleared.isEmpty()) || !working.compareAndSet(false, true)) return;
     host.shared.longWorkers().execute(() -> {
       try {
         clear(broken);
@@ -65,6 +67,8 @@ public final class DamagedTables {
         if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;
         LOG.debug("a damaged table stays until the disk has room");
       } finally {
+        awaitsEngine = refused;
+        refused = false;
         working.set(false);
       }
     });
@@ -83,7 +87,6 @@ public final class DamagedTables {
           .filter(table -> !gone.computeIfAbsent(table.name(), _ -> remove(table))).toList();
       if (left.isEmpty()) cleared.add(each);
     }
-    if (gone.isEmpty()) awaitsEngine = false;
   }
 
   /** The tables of META hold the store's own records too, so they cannot be discarded. */
@@ -107,8 +110,11 @@ public final class DamagedTables {
     // The table cannot go while one region needs its replica, so the others keep theirs too.
     if (inService.stream().anyMatch(DamagedTables::isNeeded)) return false;
     inService.forEach(replica -> replica.loop().execute(() -> neighbours.tryFor(replica, reason)));
-    awaitsEngine = users.isEmpty() && !engine.discard(table);
-    if (!users.isEmpty() || awaitsEngine) return false;
+    if (!users.isEmpty()) return false;
+    if (!engine.discard(table)) {
+      refused = true;
+      return false;
+    }
     LOG.warn("the damaged table {} is discarded: {}", table.name(), damage.get(table.name()).orElseThrow());
     // The reopened engine must find the other damaged tables again, to suspend their compactions.
     reread = true;
