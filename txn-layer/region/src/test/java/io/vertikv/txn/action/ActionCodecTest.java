@@ -1,5 +1,6 @@
 package io.vertikv.txn.action;
 
+import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,9 +21,13 @@ import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.region.SingleKeys;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps of transactions that go through regions, and what regions remember of them, byte by byte. */
 class ActionCodecTest {
@@ -237,5 +242,41 @@ class ActionCodecTest {
         + "02 01 70 00 00 01 0000000000000000 00 00 00 01 01 61 00 01 03 02 02 05 06");
     assertArrayEquals(step, written(new Prewrite(ID, 7, key, clearing, List.of())));
     assertArrayEquals(step, written(read(step)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"7f | a step of unknown kind",
+      "03 05 00 0000000000000000 10" + ID_HEX + " | no decision", "03 00 00 0000000000000000 01 6b | no decision",
+      "04 06" + ID_HEX + "01 01 6b | a lock of nothing", "04 00" + ID_HEX + "00 | a lock of nothing",
+      "0c 0000000000000005 01 61 01 7a 01 818001 01 6d | a read of 16385 rows",
+      "0c 0000000000000005 01 61 01 7a 01 0a 01 7a | a read of 10 rows",
+      "0c 0000000000000005 01 41 01 7a 01 0a 01 6d | a read of 10 rows",
+      "0b" + ID_HEX + ID_HEX + "0000000000000007 01 01 6b 00 | a reading with a mark"})
+  void aStepThatCannotBeRunIsRefused(String step, String reason) {
+    String message = assertThrows(MalformedBytes.class, () -> read(hex(step))).getMessage();
+    assertTrue(message.contains(reason), message);
+  }
+
+  @Test
+  void aCommittedRecordOfTheFirstVersionHasNoTimestamp() {
+    TransactionRecord old = TransactionRecord.decode(hex("01 03 01 70 00"));
+    assertEquals(TransactionRecord.State.COMMITTED, old.state());
+    assertEquals(0, old.commitTs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"00 04 00 00", "07 04 00 00", "03 09 00 00"})
+  void aRecordOfAnUnknownVersionOrStateIsRefused(String record) {
+    assertThrows(MalformedBytes.class, () -> TransactionRecord.decode(hex(record)));
+  }
+
+  @Test
+  void onlyAPreparedRecordHasValuesAlsoInAnOlderVersion() {
+    List<String> values = new ArrayList<>();
+    TransactionRecord.forEachValue(hex("02 02 01 70 00 01 01 6b 01 0000000000000000 01 01 6b 01 01 76 00 00"),
+        (key, value) -> values.add(text(key) + "=" + text(value.toByteArray())));
+    assertEquals(List.of("k=v"), values);
+    assertThrows(MalformedBytes.class,
+        () -> TransactionRecord.forEachValue(PREPARED.committed(5).encode(), (_, _) -> {}));
   }
 }

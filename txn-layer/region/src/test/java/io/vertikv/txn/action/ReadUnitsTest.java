@@ -3,15 +3,20 @@ package io.vertikv.txn.action;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.MapTx;
 import io.vertikv.txn.TransactionId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadUnitsTest {
   private static final int LONG_KEY_BYTES = 32 << 10;
@@ -53,5 +58,35 @@ class ReadUnitsTest {
   @Test
   void pagesPartKeysThatDifferOnlyAtTheirEnds() {
     readInPages(Stream.of("", "a", "aaa", "b").map(end -> "u" + "-".repeat(LONG_KEY_BYTES) + end).toList());
+  }
+
+  /** All rows share one array, so the test needs little memory. */
+  @ParameterizedTest
+  @CsvSource({"1, 0, true", "2, 2147483647, true", "1, 2147483647, false"})
+  void onlyASinglePageMayExceedTheLimitOfAReading(int units, int pageBytes, boolean tooLarge) {
+    byte[] value = new byte[1 << 20];
+    for (int i = 0; i <= ReadUnits.BYTES_MAX / value.length; i++) tx.data().put(bytes("u" + i), value);
+    List<ReadUnits.Wanted> wanted = Collections.nCopies(units, new ReadUnits.Wanted(UNIT, END, UNIT, pageBytes));
+    ReadUnits reading = new ReadUnits(new TransactionId(1, 2), wanted);
+    reading.run(tx);
+    assertEquals(tooLarge, reading.tooLarge());
+    assertEquals(tooLarge, reading.seen().isEmpty());
+    if (!tooLarge) return;
+    ByteWriter outcome = new ByteWriter();
+    reading.writeOutcome(outcome);
+    ReadUnits atCoordinator = new ReadUnits(new TransactionId(1, 2), wanted);
+    atCoordinator.readOutcome(new ByteReader(outcome.toByteArray()));
+    assertTrue(atCoordinator.tooLarge());
+  }
+
+  @Test
+  void aRangeThatOnlyLooksLikeOneRowIsScanned() {
+    for (String key : List.of("ua", "ua\0", "uaa")) tx.data().put(bytes(key), new byte[0]);
+    Map.of("ua\0", 1, "ua\1", 2, "ub\0", 3).forEach((end, rows) -> {
+      ReadUnits page = new ReadUnits(new TransactionId(1, 2),
+          List.of(new ReadUnits.Wanted(UNIT, bytes(end), bytes("ua"), 100)));
+      page.run(tx);
+      assertEquals(rows, page.seen().getFirst().rows().size());
+    });
   }
 }

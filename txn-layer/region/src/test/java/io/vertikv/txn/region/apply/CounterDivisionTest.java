@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -159,5 +160,13 @@ class CounterDivisionTest {
     assertNull(division.failure());
     division.deleted(4, KeyRange.prefix(bytes("q")));
     assertNotNull(division.failure());
+  }
+
+  @Test
+  void aDeletionThatEndsWithinADatabaseEndsTheDivisionAndItsNotes() {
+    assertTrue(division.follows(bytes("h")));
+    division.deleted(1, new KeyRange(bytes("a"), bytes("q")));
+    assertNotNull(division.failure());
+    assertFalse(division.follows(bytes("h")));
   }
 }

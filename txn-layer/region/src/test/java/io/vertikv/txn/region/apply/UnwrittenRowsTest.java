@@ -3,6 +3,7 @@ package io.vertikv.txn.region.apply;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
@@ -13,6 +14,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -35,6 +37,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
 
 /** What the description of a commit reads while the engine lacks earlier entries, against a model. */
 class UnwrittenRowsTest {
@@ -117,5 +120,15 @@ class UnwrittenRowsTest {
       while (cursor.next()) rows.add(Map.entry(text(cursor.key()), text(cursor.value())));
     }
     return rows;
+  }
+
+  @Test
+  void aRangeIsCopiedOnlyWithinBothLimits() {
+    engine
+        .write(new EngineBatch().put(Family.WRITE, bytes("a"), new byte[9]).put(Family.WRITE, bytes("b"), new byte[9]));
+    UnwrittenRows rows = new UnwrittenRows(engine);
+    assertEquals(2, rows.recordsIn(KeyRange.ALL, 2, 20).size());
+    assertNull(rows.recordsIn(KeyRange.ALL, 1, 20));
+    assertNull(rows.recordsIn(KeyRange.ALL, 2, 19));
   }
 }

@@ -7,10 +7,12 @@ import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.mvcc.HistoryKeys;
+import io.vertikv.txn.region.FaultyEngine;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.CheckedKeys;
@@ -18,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicaChecksumTest {
   private static final Region REGION = new Region(5, new KeyRange(bytes("b"), bytes("d")), new RegionEpoch(1, 1),
@@ -71,5 +75,48 @@ class ReplicaChecksumTest {
   void aMalformedRecordIsDamage() {
     assertEquals(CheckAnswer.Kind.DAMAGED,
         checksum(100, batch -> batch.put(Family.META, RegionKeys.appliedState(REGION.id()), new byte[1])).kind());
+  }
+
+  private static FaultyEngine withTables() {
+    FaultyEngine engine = new FaultyEngine(new MemoryEngine());
+    engine.addTable("meta", Family.META, "", "");
+    engine.addTable("shared", Family.WRITE, "a", "c");
+    engine.addTable("own", Family.WRITE, "c", "e");
+    engine.addTable("behind", Family.WRITE, "d", "e");
+    return engine;
+  }
+
+  private static CheckAnswer answerOf(FaultyEngine engine, Region previous) {
+    ReplicaChecksum checksum = new ReplicaChecksum(engine, engine.snapshot(), REGION, previous);
+    while (!checksum.answer().isFinal()) checksum.advance(100, true, CheckedKeys.ALL);
+    return checksum.answer();
+  }
+
+  @Test
+  void aTableIsReadWithTheFirstReplicaThatUsesIt() {
+    FaultyEngine engine = withTables();
+    assertEquals(CheckAnswer.Kind.CHECKSUM, answerOf(engine, null).kind());
+    assertEquals(List.of("meta", "own", "shared"), engine.verified.stream().sorted().toList());
+    engine.verified.clear();
+    answerOf(engine, new Region(4, new KeyRange(bytes("a"), bytes("b")), RegionEpoch.FIRST, Membership.UNINITIALISED));
+    assertEquals(List.of("own"), engine.verified);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"own, DAMAGED", "meta, STORE_DAMAGED"})
+  void aDamagedTableIsNamed(String table, CheckAnswer.Kind kind) {
+    FaultyEngine engine = withTables();
+    engine.damaged.add(table);
+    CheckAnswer answer = answerOf(engine, null);
+    assertEquals(kind, answer.kind());
+    assertTrue(answer.text().contains("a bad block in " + table), answer.text());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CORRUPTION, DAMAGED", "IO, FAILED"})
+  void onlyCorruptionIsBlamedOnTheData(EngineFailure.Kind failure, CheckAnswer.Kind kind) {
+    FaultyEngine engine = withTables();
+    engine.failing.put(FaultyEngine.Call.VERIFY, failure);
+    assertEquals(kind, answerOf(engine, null).kind());
   }
 }

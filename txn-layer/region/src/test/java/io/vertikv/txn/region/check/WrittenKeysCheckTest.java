@@ -3,13 +3,16 @@ package io.vertikv.txn.region.check;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.health.StoreConditions;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
@@ -28,6 +31,7 @@ import io.vertikv.txn.region.replica.SafeQuarantine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -224,5 +228,41 @@ class WrittenKeysCheckTest {
       replicas.loop.elapse(100);
     }
     assertEquals(List.of(CheckAnswer.READING, CheckAnswer.OTHER_KEYS), answers);
+  }
+
+  @Test
+  void everyRequestForACheckIsAnsweredAlsoBeyondTheQueueAndForAnAbsentRegion() throws IOException {
+    start(1);
+    long absent = 99;
+    List<String> details = new ArrayList<>();
+    atLeader().check(TestReplicas.REGION, result -> details.add(result.outcome().label()));
+    for (int i = 0; i < 65; i++) atLeader().check(absent, result -> details.add(result.detail()));
+    assertEquals(List.of("64 checks are waiting at store " + leader.store), details);
+    replicas.loop.until(() -> details.size() == 66);
+    assertEquals("equal", details.get(1));
+    assertEquals(Collections.nCopies(64, "it has left store " + leader.store), details.subList(2, 66));
+  }
+
+  @Test
+  void aRequestOfAnUnknownFormOrOfAnotherEpochIsRefused() throws IOException {
+    start(1);
+    List<CheckAnswer> answers = new ArrayList<>();
+    byte[] stale = new CheckRequest.Replace(TestReplicas.REGION, leader.store, new RegionEpoch(7, 7), "it differs")
+        .encode();
+    for (byte[] request : List.of(new byte[]{stale[0], 99}, stale))
+      atLeader().asked(follower().store, request, answer -> answers.add(CheckAnswer.decode(answer)));
+    replicas.loop.elapse(10);
+    assertEquals(List.of(CheckAnswer.failed("cannot decode a request of a check in form 99"), CheckAnswer.KEPT),
+        answers);
+    assertThrows(MalformedBytes.class, () -> CheckAnswer.decode(new byte[]{1, 99, 0}));
+  }
+
+  @Test
+  void aStoppedStoreReadsNothingMore() throws IOException {
+    start(1);
+    atLeader().check(TestReplicas.REGION, _ -> {});
+    checks.forEach(ConsistencyChecks::stop);
+    atLeader().check(TestReplicas.REGION, _ -> {});
+    assertEquals(0, nextDayWithOneWrite());
   }
 }

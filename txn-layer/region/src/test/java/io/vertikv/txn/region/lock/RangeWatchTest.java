@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.lock;
 
+import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -60,5 +61,16 @@ class RangeWatchTest {
     watch.clearIfIdle(RangeWatch.IDLE_NANOS_MAX + 1);
     watch(0, 10);
     assertFalse(watch.isUnchanged(beforePause));
+  }
+
+  @Test
+  void noWriteIsMissedBetweenLongKeysThatBeginAlike() {
+    String common = "k".repeat(200);
+    for (String written : List.of("b", "c", "cz")) {
+      WatchedRange range = watch.watch(new KeyRange(bytes(common + "b"), bytes(common + "d")), random::nextLong, 0);
+      assertTrue(watch.isUnchanged(range));
+      watch.written(bytes(common + written));
+      assertFalse(watch.isUnchanged(range));
+    }
   }
 }

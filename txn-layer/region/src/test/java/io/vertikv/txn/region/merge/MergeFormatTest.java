@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -62,5 +63,15 @@ class MergeFormatTest {
         new MergeAnswer.Merged(new RegionRoute(7, KeyRange.ALL, EPOCH, 5, List.of(5L))),
         "0104", new MergeAnswer.Cancelled())
         .forEach((hex, answer) -> assertBytes(hex, answer, MergeAnswer::encode, MergeAnswer::decode));
+  }
+
+  @Test
+  void unknownVersionsAndKindsAreRefused() {
+    String question = u64(6) + u64(4) + "016d" + "00" + FROZEN_HEX + "00";
+    Map.<String, Consumer<byte[]>>of("47" + EPOCH_HEX, MergeEntry::decode, "02" + u64(4) + "00", MergeState::decode,
+        "0204", MergeAnswer::decode, "0105", MergeAnswer::decode, "190200" + question, MergeQuestion::decode,
+        "190104" + question, MergeQuestion::decode)
+        .forEach(
+            (hex, decode) -> assertThrows(MalformedBytes.class, () -> decode.accept(HexFormat.of().parseHex(hex))));
   }
 }

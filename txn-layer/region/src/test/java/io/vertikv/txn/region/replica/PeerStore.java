@@ -46,6 +46,7 @@ import io.vertikv.store.snapshot.device.DiskSnapshots;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.ConnectedStores;
+import io.vertikv.txn.region.FaultyEngine;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionTimings;
@@ -54,10 +55,14 @@ import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.RowObservers;
 import io.vertikv.txn.region.execute.ColdReads;
 import io.vertikv.txn.region.split.SplitRecovery;
+import io.vertikv.txn.split.KeyCounting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
@@ -85,10 +90,16 @@ final class PeerStore {
   final FailingMachine.Plan failing = new FailingMachine.Plan();
   /** What waits for the threads of scripts; the test runs it. */
   final List<Runnable> scriptJobs = new ArrayList<>();
+  /** By region, the index of an entry that has ended the process twice. */
+  final Map<Long, Long> fatalEntries = new HashMap<>();
+  /** How its splits divide counters, from the next start on. */
+  Optional<KeyCounting> counting = Optional.empty();
   /** Of the program that it runs. */
   String build = "1";
   /** Why the process would have ended; null: it has not. */
   RuntimeException ended;
+  /** What the replicas and the quarantine use until the next crash; null: the engine itself. */
+  private FaultyEngine faulty;
   /** Null: dead. */
   private Life life;
 
@@ -108,6 +119,7 @@ final class PeerStore {
   void crash() {
     life.dead = true;
     life = null;
+    faulty = null;
     device.restartProcess();
     engine = engine.crash(new SplittableRandom(id));
   }
@@ -129,6 +141,17 @@ final class PeerStore {
     engine.flush();
     return found;
   }
+
+  /** Starts again with a view of the engine whose faults the caller controls. */
+  FaultyEngine restartFaulty() throws IOException {
+    engine.flush();
+    crash();
+    faulty = new FaultyEngine(engine);
+    start();
+    return faulty;
+  }
+
+  RegionHost host() { return life.host; }
 
   boolean alive() { return life != null; }
 
@@ -223,8 +246,10 @@ final class PeerStore {
       if (!SnapshotRecovery.run(engine, files).broken().isEmpty()) throw new AssertionError("a broken snapshot");
       ReplicaAbsorber.removeCovered(engine);
       tombstones = Tombstones.read(engine);
+      Engine used = faulty == null ? engine : faulty;
       quarantine = ReplicaQuarantine
-          .read(new ReplicaQuarantine.Environment(id, engine, workers(), this, PeerStore.this::ended, build));
+          .read(new ReplicaQuarantine.Environment(id, used, workers(), this, PeerStore.this::ended, build));
+      fatalEntries.forEach(quarantine::endedProcess);
       ReplicaDestroyer.resume(engine, log, tombstones, id, quarantine::holds);
       SplitRecovery.remember(engine, log);
       found();
@@ -251,14 +276,14 @@ final class PeerStore {
           Life::fail);
       dispatcher.place(RequestKind.SNAPSHOT, snapshots);
       host = new RegionHost(
-          new RegionHost.Shared(engineOfHost.apply(engine), log, writer, loop -> apply, workers(), workers(), workers(),
+          new RegionHost.Shared(engineOfHost.apply(used), log, writer, loop -> apply, workers(), workers(), workers(),
               new ClientWorkers(new ColdReads(engine, workers(), 4, this::nanoTime), workers(), scriptJobs::add),
               RaftConfig.defaults(),
               LIMITS, RegionConfig.defaults(), executor -> new FailingMachine(executor, failing), quarantine,
               ClusterVersion.newest(), new MonotonicClocks(0, this::nanoTime, 0)),
           (write, records) -> {
             if (!write.rows().isEmpty()) records.accept(write.rows().firstKey());
-          });
+          }, counting);
       groups.onBreakdown((group, evidence) -> host.region(group.id()).guard().broke(evidence));
       destroyer = new ReplicaDestroyer(host, tombstones, this);
       peerFactory = new EmptyReplicas(host, this, tombstones, this);

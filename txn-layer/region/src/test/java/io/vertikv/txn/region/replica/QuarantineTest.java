@@ -8,21 +8,32 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.raftlog.CorruptLog;
+import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.txn.mvcc.HistoryKeys;
+import io.vertikv.txn.region.FaultyEngine;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.split.SplitChild;
+import io.vertikv.txn.split.KeyCounting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -224,5 +235,140 @@ class QuarantineTest {
     stores.loop.until(() -> !second.quarantine().holds(RIGHT));
     assertEquals("right", stores.readHere(RIGHT, NEW_STORE, "z"));
     assertEquals(List.of("a"), second.keys(Family.WRITE));
+  }
+
+  @Test
+  void aLogThatFailsEndsTheProcess() {
+    for (RuntimeException evidence : List.of(new CorruptLog("a bad record"), new LogPoisoned("a failed sync", null))) {
+      second.replica(RIGHT).guard().broke(evidence);
+      stores.loop.until(() -> evidence.equals(second.ended));
+      assertFalse(second.quarantine().holds(RIGHT));
+    }
+  }
+
+  private void leaveTheOnlyCopyAndCrash() {
+    stores.remove(RIGHT, 11);
+    stores.remove(RIGHT, 13);
+    stores.run(RIGHT, put("y", "alone"));
+    stores.loop.elapse(100);
+    second.engine.flush();
+    second.crash();
+  }
+
+  @Test
+  void anEntryThatEndsTheProcessCostsEvenTheOnlyCopyAndNoOtherRegion() throws IOException {
+    leaveTheOnlyCopyAndCrash();
+    second.fatalEntries.put(RIGHT, 7L);
+    second.start();
+    second.fatalEntries.clear();
+    second.crash();
+    second.start();
+    assertNull(second.replica(RIGHT));
+    assertTrue(second.quarantine().holds(RIGHT, 12));
+    assertTrue(second.quarantine().all().iterator().next().reason().startsWith("entry 7 of region 10 has ended"));
+    stores.lead(LEFT, 2);
+    assertEquals("left", stores.run(LEFT, get("a")).result);
+    assertEquals(List.of("a", "y", "z"), second.keys(Family.WRITE));
+  }
+
+  @Test
+  void aStoreDoesNotStartWithoutTheOnlyCopyOfARegion() {
+    leaveTheOnlyCopyAndCrash();
+    second.engine.write(new EngineBatch().put(Family.META, RegionKeys.appliedState(RIGHT), new byte[]{99}));
+    assertThrows(MalformedBytes.class, second::start);
+    assertEquals(Map.of(), QuarantineRecord.all(second.engine));
+  }
+
+  @Test
+  void theQuarantineIsRecordedOnceTheDiskHasRoom() throws IOException {
+    FaultyEngine engine = second.restartFaulty();
+    engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.DISK_FULL);
+    second.replica(RIGHT).guard().broke(new IllegalStateException("an impossible state"));
+    stores.loop.elapse(1_500);
+    assertTrue(second.quarantine().holds(RIGHT, 12));
+    assertEquals(Optional.empty(), QuarantineRecord.read(engine, RIGHT));
+    engine.failing.clear();
+    stores.loop.until(() -> QuarantineRecord.read(engine, RIGHT).isPresent());
+    assertNull(second.ended);
+  }
+
+  @Test
+  void damageThatAWorkerMeetsSendsTheOperationToAnotherLeader() {
+    write(second, "z", new byte[]{99});
+    stores.lead(RIGHT, 12);
+    TestOperation alone = new TestOperation(Mode.EXCLUSIVE, null, tx -> tx.get(bytes("z")));
+    second.replica(RIGHT).executor().submit(alone);
+    second.replica(RIGHT).executor().flush();
+    stores.loop.until(() -> alone.isDone() && second.quarantine().holds(RIGHT, 12));
+    assertInstanceOf(RegionFailure.NotLeader.class, alone.failure);
+    assertEquals("right", stores.run(RIGHT, get("z")).result);
+  }
+
+  @Test
+  void damageThatAPreloadMeetsQuarantinesTheReplica() {
+    write(second, "z", new byte[]{99});
+    stores.lead(RIGHT, 12);
+    for (int i = 0; i < 300; i++) second.replica(RIGHT).executor().submit(get("n" + i));
+    second.replica(RIGHT).executor().flush();
+    stores.loop.until(() -> second.quarantine().holds(RIGHT, 12));
+    assertEquals("right", stores.run(RIGHT, get("z")).result);
+  }
+
+  @Test
+  void aDefectInAnOperationsCallbackReachesTheLoopAndSparesTheReplica() {
+    stores.lead(RIGHT, 12);
+    IllegalStateException defect = new IllegalStateException("expected by this test");
+    for (String key : List.of("z", "a key of the other region")) {
+      second.replica(RIGHT).executor().submit(new TestOperation(Mode.READ, null, tx -> tx.get(bytes(key))) {
+        @Override
+        public void completed() { throw defect; }
+
+        @Override
+        public void failed(RegionFailure why) { throw defect; }
+      });
+      TestOperation next = put("y", key);
+      second.replica(RIGHT).executor().submit(next);
+      second.replica(RIGHT).executor().flush();
+      assertSame(defect, assertThrows(IllegalStateException.class, () -> stores.loop.elapse(100)));
+      stores.loop.until(next::isDone);
+      assertNull(next.failure);
+    }
+    assertFalse(second.quarantine().holds(RIGHT));
+  }
+
+  /** Counts each row in counter 0. */
+  private record RowCounting(KeyRange range) implements KeyCounting {
+    @Override
+    public KeyRange rowsOf(int counter) { return range; }
+
+    @Override
+    public boolean separatesCounters(byte[] bound) { return false; }
+
+    @Override
+    public boolean isCounted(byte[] row) { return true; }
+
+    @Override
+    public byte[] endOfUnit(byte[] row) { return KeyRange.successorOfPrefix(row); }
+
+    @Override
+    public void count(byte[] row, byte[] value, Counters counters) { counters.add(0, 1); }
+  }
+
+  @Test
+  void damageThatTheCountOfASplitMeetsEndsOnlyThatSplit() throws IOException {
+    second.counting = Optional.of(new RowCounting(KeyRange.ALL));
+    FaultyEngine engine = second.restartFaulty();
+    stores.lead(RIGHT, 12);
+    engine.failing.put(FaultyEngine.Call.SNAPSHOT, EngineFailure.Kind.CORRUPTION);
+    Map<Long, Long> peers = Map.of(11L, 21L, 12L, 22L, 13L, 23L);
+    RegionExecutor leader = second.replica(RIGHT).executor();
+    SplitOutcome outcome = new SplitOutcome();
+    leader.reconfiguration().split(leader.region().epoch(), List.of(new SplitChild(20, bytes("t"), peers)), outcome);
+    stores.loop.until(() -> outcome.told != null);
+    assertEquals("its keys cannot be read", outcome.told);
+    engine.failing.clear();
+    stores.run(RIGHT, put("y", "still served"));
+    stores.split(RIGHT, 20, "t", peers);
+    assertFalse(second.quarantine().holds(RIGHT));
   }
 }

@@ -566,4 +566,13 @@ class ReplicasComeAndGoTest {
     stores.awaitGone(REGION, NEW_STORE);
     assertEquals(List.of(), fourth.keys(Family.WRITE));
   }
+
+  @Test
+  void aPeerThatIsExcludedWhileItRunsIsDestroyed() {
+    stores.run(REGION, put("excluded", "1"));
+    stores.store(2).destroyer().exclude(REGION, 2, stores.loop, () -> {});
+    stores.awaitGone(REGION, 2);
+    assertEquals(List.of(), stores.store(2).keys(Family.WRITE));
+    assertFalse(stores.store(2).hasLog(REGION));
+  }
 }

@@ -1,0 +1,18 @@
+package io.vertikv.txn.fence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestoreMarkTest {
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"'' | {\"restoring\":true} | ''", "{} | {\"restoring\":true} | ''",
+      "{\"a\":1} | {\"restoring\":true,\"a\":1} | {\"a\":1}"})
+  void theMarkChangesNoOtherFieldAlsoWhenRepeated(String role, String marked, String unmarked) {
+    assertEquals(marked, RestoreMark.addedTo(role));
+    assertEquals(marked, RestoreMark.addedTo(marked));
+    assertEquals(unmarked, RestoreMark.removedFrom(marked));
+    assertEquals(role, RestoreMark.removedFrom(role));
+  }
+}

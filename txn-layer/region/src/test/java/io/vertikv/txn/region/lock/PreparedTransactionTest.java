@@ -1,0 +1,165 @@
+package io.vertikv.txn.region.lock;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.put;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.Participant;
+import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SingleKeys;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplica;
+import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.role.OperationTrait;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What waits at a leader for a transaction that has prepared or closed the region, on the loop and on a worker. */
+class PreparedTransactionTest {
+  private static final TransactionId ID = new TransactionId(1_000, 1);
+  private static final byte[] UNIT = bytes("k");
+  private static final byte[] RECORD = new SingleKeys().record(UNIT, ID.toByteArray());
+  private static final Bytes OTHER = Bytes.utf8("other");
+
+  private TestReplicas replicas;
+  private TestReplica leader;
+
+  @BeforeEach
+  void elect(@TempDir Path folder) throws IOException {
+    replicas = TestReplicas.single(folder);
+    leader = replicas.leader();
+    leader.run(put("k", "1"));
+  }
+
+  private TestOperation submit(TestOperation operation) {
+    leader.submit(operation);
+    replicas.loop.elapse(1);
+    return operation;
+  }
+
+  private TestOperation ofClient(Consumer<Tx> body) {
+    return submit(new TestOperation(Mode.READ, null, tx -> {
+      body.accept(tx);
+      return "OK";
+    }) {
+      @Override
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
+    });
+  }
+
+  private TestOperation step(Bytes transaction, Function<LeaderDuties, Object> body) {
+    return submit(new TestOperation(Mode.READ, null, tx -> {
+      LeaderDuties.of(tx).actFor(transaction);
+      return body.apply(LeaderDuties.of(tx));
+    }));
+  }
+
+  private TestOperation participate(Bytes transaction, Consumer<Participant> body) {
+    return step(transaction, duties -> {
+      body.accept(duties.participant());
+      return "OK";
+    });
+  }
+
+  private void prepare(List<Participant.Held> units, Participant.Reach reach) {
+    participate(Bytes.of(RECORD), region -> region.hold(RECORD, units, reach));
+  }
+
+  private void prepareTheUnit() { prepare(List.of(new Participant.Held(UNIT, true)), Participant.Reach.UNITS); }
+
+  private void assertWaitUntilItEnds(TestOperation... operations) {
+    for (TestOperation each : operations) assertFalse(each.isDone());
+    participate(Bytes.of(RECORD), Participant::forget);
+    replicas.loop.elapse(10);
+    for (TestOperation each : operations) assertTrue(each.isDone() && each.failure == null);
+  }
+
+  private TestOperation onWorker(Consumer<Tx> body) {
+    return ofClient(tx -> {
+      tx.execution().takeTime();
+      body.accept(tx);
+    });
+  }
+
+  private static void scan(Tx tx, String start) {
+    try (Cursor rows = tx.scan(KeyRange.prefix(bytes(start)), Direction.FORWARD)) {
+      rows.next();
+    }
+  }
+
+  @Test
+  void aWorkerWaitsOnlyIfItWouldSeeThePreparedUnit() {
+    prepareTheUnit();
+    assertTrue(onWorker(tx -> tx.get(bytes("a"))).isDone());
+    assertTrue(onWorker(tx -> scan(tx, "a")).isDone());
+    assertWaitUntilItEnds(onWorker(tx -> tx.get(UNIT)), onWorker(tx -> scan(tx, "k")),
+        onWorker(tx -> tx.region().counter(0)));
+  }
+
+  @Test
+  void aWorkersTaskRunsOnceAfterItsWait() {
+    prepareTheUnit();
+    List<String> tasks = new ArrayList<>();
+    assertWaitUntilItEnds(onWorker(tx -> {
+      tx.execution().afterCommit(() -> tasks.add("ran"));
+      tx.get(UNIT);
+    }));
+    assertEquals(List.of("ran"), tasks);
+  }
+
+  @Test
+  void nobodyReadsARegionThatIsAboutToBeCleared() {
+    prepare(List.of(), Participant.Reach.ALL_ALONE);
+    assertFalse(leader.readNow(tx -> tx.get(UNIT), "k"));
+    assertWaitUntilItEnds(ofClient(tx -> tx.get(UNIT)), ofClient(tx -> tx.get(bytes("absent"))),
+        ofClient(tx -> tx.version(UNIT)), ofClient(tx -> scan(tx, "a")), ofClient(tx -> tx.region().settings()),
+        ofClient(tx -> tx.region().counter(0)));
+  }
+
+  @Test
+  void aTransactionWaitsOnlyForAHolderThatIsSlightlyOlder() {
+    prepareTheUnit();
+    Function<Long, TestOperation> begunAt = millis -> participate(OTHER,
+        region -> region.awaitOlder(UNIT, new TransactionId(millis, 1), 10));
+    assertTrue(begunAt.apply(ID.millis() - 1).isDone(), "two transactions could wait for each other");
+    assertTrue(begunAt.apply(ID.millis() + 11).isDone());
+    assertWaitUntilItEnds(begunAt.apply(ID.millis() + 10), participate(OTHER, region -> region.awaitRelease(RECORD)));
+  }
+
+  @Test
+  void aRangeThatAPreparedTransactionHasReadCountsAsHeld() {
+    participate(Bytes.of(RECORD), region -> {
+      region.hold(RECORD, List.of(), Participant.Reach.UNITS);
+      region.holdRanges(RECORD, List.of(KeyRange.prefix(UNIT)));
+    });
+    assertEquals(List.of(true, false),
+        step(OTHER, duties -> List.of(duties.isHeld(UNIT), duties.isHeld(bytes("a")))).result);
+    assertWaitUntilItEnds(submit(put("k2", "2")));
+  }
+
+  @Test
+  void onlyAPatientTransactionWaitsForAnotherThatHasClosedTheRegion() {
+    step(ID.name(), duties -> duties.close(0, false, 0));
+    assertEquals(0L, step(OTHER, duties -> duties.close(0, false, 0)).result);
+    TestOperation patient = step(OTHER, duties -> duties.close(0, true, 0) != 0);
+    assertFalse(patient.isDone());
+    participate(ID.name(), Participant::unlock);
+    assertEquals(true, patient.result);
+  }
+}
