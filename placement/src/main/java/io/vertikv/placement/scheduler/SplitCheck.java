@@ -62,7 +62,8 @@ public final class SplitCheck implements RegionCheck {
 
   /** A split makes commands on several keys slower, so it must relieve a loop: another store or another loop must take a part. */
   private static boolean splitHelps(RegionEntry region, ClusterView view) {
-    if (view.stores().size() > 1) return true;
+    // A region may be reported before its store is on record.
+    if (view.stores().size() != 1) return !view.stores().isEmpty();
     StoreReport only = view.stores().getFirst().report();
     return only != null && only.condition().loops() > 1 && keepsALoopBusy(region, view);
   }
