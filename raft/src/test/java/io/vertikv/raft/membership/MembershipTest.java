@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class MembershipTest {
@@ -112,5 +113,32 @@ class MembershipTest {
 
   private static void refused(PeerChange... steps) {
     assertEquals(Optional.empty(), MembershipChange.of(steps).applyTo(THREE));
+  }
+
+  @Test
+  void anOutgoingOrDemotedVoterHasNoSecondRole() {
+    assertThrows(IllegalArgumentException.class,
+        () -> new Membership(PeerSet.of(1), PeerSet.of(2), PeerSet.of(2), PeerSet.NONE));
+    assertThrows(IllegalArgumentException.class,
+        () -> new Membership(PeerSet.of(1), PeerSet.of(1), PeerSet.NONE, PeerSet.of(1)));
+  }
+
+  @Test
+  void aGroupDoesNotGrowBeyondWhatItsRecordCanHold() {
+    PeerSet most = PeerSet.of(LongStream.rangeClosed(1, Membership.PEERS_MAX).toArray());
+    assertEquals(Optional.empty(), MembershipChange.of(new PeerChange.AddLearner(99)).applyTo(Membership.of(most)));
+    assertThrows(IllegalArgumentException.class, () -> Membership.of(most.plus(99)));
+  }
+
+  @Test
+  void anAttachmentAboveTheLimitIsNeitherMadeNorRead() {
+    assertThrows(IllegalArgumentException.class, () -> Attachment.of(new byte[Attachment.SIZE_BYTES_MAX + 1]));
+    MembershipPayload largest = new MembershipPayload(THREE, Attachment.of(new byte[Attachment.SIZE_BYTES_MAX]));
+    byte[] bytes = MembershipCodec.encode(largest);
+    assertEquals(largest, MembershipCodec.decode(bytes));
+    byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
+    int lastByteOfLength = bytes.length - Attachment.SIZE_BYTES_MAX - 1;
+    longer[lastByteOfLength]++;
+    assertThrows(MalformedMembership.class, () -> MembershipCodec.decode(longer));
   }
 }
