@@ -45,7 +45,8 @@ public final class SmallCluster {
   public static final long MIB = 1 << 20;
   public static final long GIB = 1 << 30;
   public final StoreTable stores = new StoreTable();
-  public final RegionTable regions = new RegionTable(stores, RegionSlots.NONE);
+  public RegionSlots slots = RegionSlots.NONE;
+  public final RegionTable regions = new RegionTable(stores, region -> slots.of(region));
   public final OperatorTable operators = new OperatorTable(stores, regions, new IdPool(), store -> store);
   private final LeaderLayout layout = new LeaderLayout(Succession.Plan.SPREAD, _ -> 0, 0);
   public ClusterState state = ClusterState.EMPTY;

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class ClusterFormatTest {
   private static final String STORE = "03 613a31" + "03 613a32" + "00" + "01 04 7a6f6e65 02 7a31";
@@ -178,5 +179,40 @@ class ClusterFormatTest {
     String rest = "0000000000000002 00 00 00 0000 0000";
     assertEquals(ClusterStateCodec.decode(hex("02" + ids + "00" + rest)),
         ClusterStateCodec.decode(hex("01" + ids + "0000000000000000" + rest)));
+  }
+
+  private static void malformed(String reason, Executable decode) {
+    String said = assertThrows(MalformedBytes.class, decode).getMessage();
+    assertTrue(said.contains(reason), said);
+  }
+
+  @Test
+  void aCommandWhoseValuesBreakTheirRulesIsMalformed() {
+    pinned("01 14 00000001 026162 00", new ClusterCommand.PinBoundaries(List.of(Bytes.utf8("ab")), false));
+    String put = "01 01 0000000000000005";
+    Map.of("01 63", "of kind 99",
+        put + "00 00 00 00", "without an address",
+        put + "8002" + "61".repeat(256) + "00 00 00", "longer than 255",
+        put + "0161 00 00 02 0161 0162 0161 0163", "label is named twice",
+        put + "0161 00 00 01 0161 00", "value of label a",
+        "01 0e 0002 0002 0000000000000005 0000000000000005", "id is there twice",
+        "01 14 ffffffff 01", "-1 keys",
+        "01 08" + RULE.replace("02 01 01", "09 01 01"), "role 9",
+        "01 08" + RULE.replace("7a6f6e65 01", "7a6f6e65 09"), "test 9",
+        "01 08" + RULE.replace("0007", "ffff"), "priority")
+        .forEach((text, reason) -> malformed(reason, () -> ClusterCommandCodec.decode(hex(text))));
+  }
+
+  @Test
+  void aStateWhoseValuesBreakTheirRulesIsMalformed() {
+    String head = "0000000000000065 0000 00 0000000000000002";
+    String version = "0000000000000005 0002 00";
+    Map.of("00", "of version 0",
+        "08", "of version 8",
+        "02" + head + "01 0001 00 00 00 0000 0000", "replicas must be",
+        "02" + head + "00 00 02 08 08 0000 0000", "scheduler is named twice",
+        "02" + head + "00 00 00 0002" + RULE + RULE + "0000", "a rule is there twice",
+        "03" + head + "00 00 00 0000 0000 0002 0002" + version + version, "version of a store is there twice")
+        .forEach((text, reason) -> malformed(reason, () -> ClusterStateCodec.decode(hex(text))));
   }
 }

@@ -12,13 +12,17 @@ import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.placement.rule.Demand;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.NodeVersion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterStateTest {
   private ClusterState state = ClusterState.EMPTY;
@@ -179,5 +183,100 @@ class ClusterStateTest {
   @Test
   void theStateCannotBeChangedFromOutside() {
     assertThrows(UnsupportedOperationException.class, () -> state.stores().clear());
+  }
+
+  @Test
+  void aCommandForAStoreThatIsUnknownOrRemovedIsRefused() {
+    serve(1, 2, 3);
+    done(put(4, "host4"));
+    assertTrue(refused(new ClusterCommand.ChangeLife(4, StoreLife.REMOVED)).contains("cannot become"));
+    done(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING));
+    assertTrue(refused(new ClusterCommand.ChangeLife(4, StoreLife.PREPARING)).contains("cannot become"));
+    done(new ClusterCommand.ChangeLife(4, StoreLife.REMOVED));
+    for (long store : new long[]{4, 9}) {
+      assertEquals("no store " + store, refused(new ClusterCommand.ExpelStore(store)));
+      assertEquals("no store " + store, refused(new ClusterCommand.DrainStore(store, true)));
+    }
+    assertEquals("no store 9", refused(new ClusterCommand.ForgetStore(9)));
+    assertEquals("no store 9", refused(new ClusterCommand.PutVersion(9, new NodeVersion("1.2", 2))));
+    assertTrue(refused(named(4, "kv", 0)).contains("removed permanently"));
+  }
+
+  private static ClusterCommand named(long id, String name, long replaces) {
+    return new ClusterCommand.PutNamedStore(
+        new ClusterCommand.PutStore(id, new StoreAddresses("host" + id, "", ""), StoreLabels.NONE), name, replaces);
+  }
+
+  @Test
+  void aNameThatTwoStayingStoresHaveIsNotPassedOn() {
+    done(named(1, "kv", 0));
+    done(named(2, "kv", 1));
+    done(named(1, "kv", 0));
+    assertEquals(StoreLife.REMOVING, state.stores().get(1L).life(), "a replaced store that registers stays replaced");
+    done(new ClusterCommand.ChangeLife(1, StoreLife.SERVING));
+    assertTrue(refused(named(3, "kv", 1)).contains("runs under the name kv"));
+  }
+
+  @Test
+  void aValueBeyondItsLimitIsRefusedAndDoesNotStopTheReplica() {
+    assertTrue(refused(put(0, "host")).contains("positive"));
+    assertTrue(refused(named(1, "n".repeat(StoreRecord.NAME_CHARACTERS_MAX + 1), 0)).contains("253"));
+    assertTrue(
+        refused(new ClusterCommand.Configure(0, Map.of(PlacementSetting.REPLICAS, 10L))).contains("from 1 to 9"));
+    assertTrue(refused(new ClusterCommand.ReserveIds(ClusterCommand.ReserveIds.COUNT_MAX + 1)).contains("a block of"));
+    assertTrue(refused(new ClusterCommand.SetLabelLevels(List.of("a", "b", "c", "d", "e"))).contains("more than 4"));
+    done(new ClusterCommand.SetLabelLevels(List.of("a", "b", "c", "d")));
+    assertEquals(List.of("a", "b", "c", "d"), state.config().labelLevels());
+  }
+
+  @Test
+  void barriersHaveALimitThatEndedOnesDoNotCountFor() {
+    for (int i = 0; i < ClusterState.BARRIERS_MAX; i++)
+      done(new ClusterCommand.PutBarrier(new GcBarrier("b" + i, 7, 100), 0));
+    GcBarrier another = new GcBarrier("another", 7, 200);
+    assertEquals("there are 100 barriers", refused(new ClusterCommand.PutBarrier(another, 99)));
+    done(new ClusterCommand.PutBarrier(new GcBarrier("b0", 8, 100), 99));
+    done(new ClusterCommand.PutBarrier(another, 100));
+  }
+
+  @Test
+  void aBarrierNeedsANameAndAnEndAfterItsTimestamp() {
+    assertThrows(IllegalArgumentException.class, () -> new GcBarrier("", 7, 100));
+    assertThrows(IllegalArgumentException.class, () -> new GcBarrier("b", 0, 100));
+    assertThrows(IllegalArgumentException.class, () -> new GcBarrier("b", Timestamps.of(100, 0), 100));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "2, 2", "4, 3", "5, 5", "7, 5"})
+  void theFoundersDecideTheNumberOfReplicas(int founders, int replicas) {
+    assertEquals(replicas, ClusterState.founded(founders).replicas());
+  }
+
+  @Test
+  void aHoldKeepsForEachRangeTheVotersThatItHad() {
+    serve(1, 2, 3, 4, 5);
+    done(new ClusterCommand.RaiseVersion(Versions.REPLICA_HOLDS, new TreeSet<>(state.stores().keySet())));
+    putRule("first", "a", "c", 5);
+    putRule("second", "c", "e", 5);
+    putRule("third", "e", "g", 4);
+    putRule("apart", "m", "p", 4);
+    for (String id : List.of("first", "second", "third", "apart")) done(new ClusterCommand.RemoveRule(id));
+    assertEquals(List.of(held("a", "e", 5), held("e", "g", 4), held("m", "p", 4)), state.hold().ranges());
+  }
+
+  private void putRule(String id, String start, String end, int voters) {
+    done(new ClusterCommand.PutRule(
+        new PlacementRule(id, Bytes.utf8(start), Bytes.utf8(end), 1, List.of(Demand.voters(voters, List.of())))));
+  }
+
+  private static ReplicaHold.Range held(String start, String end, int voters) {
+    return new ReplicaHold.Range(Bytes.utf8(start), Bytes.utf8(end), voters);
+  }
+
+  @Test
+  void onlySettingsInBytesTakeAUnit() {
+    assertEquals(List.of("hot-load-min", "query-cost-bytes", "split-region-bytes", "split-load", "merge-region-bytes"),
+        Arrays.stream(PlacementSetting.values()).filter(PlacementSetting::isSize).map(PlacementSetting::label)
+            .toList());
   }
 }

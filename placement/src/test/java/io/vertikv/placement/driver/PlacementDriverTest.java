@@ -12,11 +12,13 @@ import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
+import io.vertikv.placement.cluster.Versions;
 import io.vertikv.placement.operator.AddOutcome;
 import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.Reason;
+import io.vertikv.placement.operator.SplitBy;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.PeerHealth;
@@ -37,7 +39,10 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -275,5 +280,114 @@ class PlacementDriverTest {
     assertTrue(why.getFirst().contains("Add a replica on store "), why.toString());
     assertTrue(why.contains("merge: not-mergeable"), why.toString());
     assertEquals(List.of("region 9: no-such-region"), overview.explain(9));
+  }
+
+  /** Orders a split into three at keys that the leader chooses. The leader finds only the key "m". */
+  private void splitByHand(int clusterVersion) {
+    stores(1);
+    apply(new ClusterCommand.RaiseVersion(clusterVersion, new TreeSet<>(Set.of(1L))));
+    driver.heard(region(1, "", "", 1, voter(11, 1)), now);
+    tick(1_000);
+    AddOutcome outcome = driver.submit(1, new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), 3), "by hand", now);
+    Step.Split split = (Step.Split) assertInstanceOf(AddOutcome.Added.class, outcome).operator().steps().getFirst();
+    tick(1_000);
+    assertEquals(Set.of(), state.pins().keys());
+    Step.Part part = split.parts().getFirst();
+    driver.heard(region(1, "", "m", 2, voter(11, 1)), now);
+    driver.heard(region(part.region(), "m", "", 2, voter(part.peers().getFirst(), 1)), now);
+  }
+
+  @Test
+  void theBoundaryThatALeaderChoseForAManualSplitIsPinnedOnceEvenIfACommandIsLost() {
+    splitByHand(Versions.MERGES);
+    List<Bytes> boundary = List.of(Bytes.utf8("m"));
+    assertTrue(driver.tick(_ -> false, now).commands().contains(new ClusterCommand.PinBoundaries(boundary, true)));
+    tick(1_000);
+    assertEquals(boundary, List.copyOf(state.pins().keys()));
+    tick(1_000);
+    apply(new ClusterCommand.PinBoundaries(boundary, false));
+    tick(1_000);
+    assertEquals(Set.of(), state.pins().keys());
+  }
+
+  @Test
+  void noBoundaryIsPinnedWhileOlderProgramsCouldNotReadTheCommand() {
+    splitByHand(Versions.MERGES - 1);
+    tick(1_000);
+    assertEquals(Set.of(), state.pins().keys());
+  }
+
+  @Test
+  void aBusyRegionMayBeReportedBeforeAnyStoreIsOnRecord() {
+    RegionReport busy = region(1, "", "", 1, voter(11, 1))
+        .with(new RegionFlow(new Traffic(0, 60 * GIB), Traffic.NONE, 60_000, List.of()));
+    driver.heard(busy, now);
+    tick(1_000);
+    assertEquals(List.of(), tick(1_000));
+    assertTrue(driver.overview(now).explain(1).contains("split: no-gain"), driver.overview(now).explain(1).toString());
+  }
+
+  @Test
+  void aNewLeaderAwaitsTheFirstHeartbeatOfEachStoreForThreeSeconds() {
+    stores(2);
+    driver = newLeader();
+    driver.heard(region(1, "", "", 1, voter(11, 1)), now);
+    hear(1, 1);
+    for (int turn = 0; turn < 2; turn++) driver.tick(_ -> false, now).commands().forEach(this::apply);
+    assertTrue(driver.awaitsReports(now + 2_999));
+    assertFalse(driver.awaitsReports(now + 3_000));
+    hear(2, 0);
+    assertFalse(driver.awaitsReports(now));
+  }
+
+  @Test
+  void laggingVotersCountOnlyWhileTheirRegionsHaveALivingMajority() {
+    stores(3);
+    RegionReport whole = region(1, "", "", 1, voter(11, 1), voter(12, 2), voter(13, 3));
+    driver.heard(new RegionReport(whole.region(), whole.leader(), whole.size(), RegionFlow.NONE,
+        new PeerHealth(List.of(), List.of(13L))), now);
+    assertEquals(List.of(3L), driver.overview(now).storesWithLaggingVoters());
+    now += 60_000;
+    hear(1, 1);
+    assertEquals(List.of(), driver.overview(now).storesWithLaggingVoters());
+  }
+
+  @Test
+  void aStoreThatIsNotOnRecordHasNoStatusAndAnUnknownOneHoldsNothing() {
+    stores(1);
+    driver.heard(region(1, "", "", 1, voter(11, 1), voter(18, 8)), now);
+    PlacementQueries overview = driver.overview(now);
+    assertEquals(Optional.empty(), overview.store(8));
+    assertEquals(List.of(), overview.regionsOf(9, 0, 10));
+    assertEquals(0, overview.laggingVoters(9));
+    assertEquals(0, overview.brokenReplicas(9));
+  }
+
+  @Test
+  void theHottestRegionsComeFirstAndIdleOnesFillTheList() {
+    stores(1);
+    List<String> keys = List.of("", "b", "c", "d", "");
+    long[] megabytes = {2, 0, 3, 1};
+    for (int i = 0; i < megabytes.length; i++)
+      driver.heard(region(i + 1, keys.get(i), keys.get(i + 1), 1, voter(11 + i, 1))
+          .with(new RegionFlow(new Traffic(0, megabytes[i] << 20), Traffic.NONE, 60_000, List.of())), now);
+    PlacementQueries overview = driver.overview(now);
+    assertEquals(List.of(3L, 1L), overview.hottest(RegionEntry::load, 2).stream().map(RegionEntry::id).toList());
+    assertEquals(List.of(3L, 1L, 4L, 2L),
+        overview.hottest(RegionEntry::load, 4).stream().map(RegionEntry::id).toList());
+  }
+
+  @Test
+  void neighboursThatWouldBeSplitAgainAreNotMergedOnRequestUnlessSplitsArePaused() {
+    stores(1);
+    apply(new ClusterCommand.Configure(0,
+        Map.of(PlacementSetting.SPLIT_REGION_KEYS, 199L, PlacementSetting.MERGE_REGION_KEYS, 0L)));
+    driver.heard(region(1, "", "m", 1, voter(11, 1)), now);
+    driver.heard(region(2, "m", "", 1, voter(21, 1)), now);
+    RegionEntry right = driver.overview(now).region(2).orElseThrow();
+    RegionEntry left = driver.overview(now).regionBefore(right).orElseThrow();
+    assertTrue(driver.overview(now).mergeObjection(left, right).orElseThrow().contains("split again"));
+    apply(new ClusterCommand.SwitchScheduler(SchedulerName.SPLIT, false));
+    assertEquals(Optional.empty(), driver.overview(now).mergeObjection(left, right));
   }
 }

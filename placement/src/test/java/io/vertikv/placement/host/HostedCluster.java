@@ -187,7 +187,7 @@ final class HostedCluster {
     PlacementClient client;
     StoreReporter reporter;
     private RegionReporter regionReporter;
-    private PlacementHandler handler;
+    PlacementHandler handler;
     /** Through the region, while it leads. */
     long reads;
     private final FlowMeter flow;

@@ -146,4 +146,15 @@ class PlacementClientTest {
     @Override
     public void flush() {}
   }
+
+  @Test
+  void aRequestFollowsOnlyOneRedirectionAndNoneToTheSameStore() {
+    answers.put(1L, new PlacementAnswer.Elsewhere(1));
+    answers.put(2L, new PlacementAnswer.Elsewhere(70));
+    answers.put(70L, new PlacementAnswer.Elsewhere(2));
+    ask();
+    deliver();
+    assertEquals(List.of(1L, 2L, 70L), asked);
+    assertEquals(List.of(new PlacementAnswer.NotNow("no placement leader is known")), heard);
+  }
 }

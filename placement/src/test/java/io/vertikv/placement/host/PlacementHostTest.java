@@ -13,6 +13,7 @@ import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.Versions;
 import io.vertikv.placement.driver.SchedulerStatus;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Reason;
 import io.vertikv.placement.operator.Step;
@@ -23,10 +24,13 @@ import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -337,5 +341,65 @@ class PlacementHostTest {
     cluster.node(3).oldestRead = 0;
     cluster.seconds(22);
     expectKept(Long.MAX_VALUE, cluster);
+  }
+
+  @Test
+  void theSettingsOfGatheredLeadersStayOutOfTheLogWhileOlderProgramsCouldNotReadThem() {
+    HostedCluster cluster = new HostedCluster(3);
+    cluster.seconds(5);
+    int entries = cluster.entries();
+    for (PlacementSetting setting : List.of(PlacementSetting.GATHER_LEADERS, PlacementSetting.SPREAD_AFTER_MILLIS,
+        PlacementSetting.GATHER_AFTER_MILLIS)) {
+      CommandOutcome outcome = cluster.command(new ClusterCommand.Configure(0, Map.of(setting, setting.least())));
+      assertTrue(outcome.text().startsWith("refused: leaders are not gathered"), outcome::toString);
+    }
+    assertEquals(entries, cluster.entries());
+    cluster
+        .command(new ClusterCommand.RaiseVersion(Feature.GATHERED_LEADERS.since(), new TreeSet<>(Set.of(1L, 2L, 3L))));
+    assertEquals("done",
+        cluster.command(new ClusterCommand.Configure(0, Map.of(PlacementSetting.GATHER_LEADERS, 0L))).text());
+  }
+
+  @Test
+  void aStoreThatDoesNotLeadDecidesNothingAndNamesTheLeader() {
+    HostedCluster cluster = new HostedCluster(3);
+    cluster.seconds(5);
+    PlacementHost follower = cluster.node(2).host;
+    assertEquals(Optional.empty(), follower.submit(HostedCluster.REGION, new OperatorGoal.MoveLeader(2), "by hand"));
+    assertEquals(List.of(), follower.dueOrders());
+    assertFalse(follower.awaitsReports());
+    List<CommandOutcome> outcomes = new ArrayList<>();
+    follower.propose(new ClusterCommand.DrainStore(1, true), outcomes::add);
+    assertEquals(List.of(new CommandOutcome.NotLeader(1)), outcomes);
+    ClusterCommand.PutStore store = new ClusterCommand.PutStore(3, cluster.node(3).address, StoreLabels.NONE);
+    for (PlacementRequest request : List.of(new PlacementRequest.Question("hello"),
+        new PlacementRequest.Register(store)))
+      assertEquals(new PlacementAnswer.Elsewhere(1), answerOf(cluster.node(2), PlacementWire.encode(request)));
+  }
+
+  @Test
+  void aRequestOfANewerProgramIsRefusedAndNotLeftWithoutAnAnswer() {
+    byte[] request = PlacementWire.encode(new PlacementRequest.Question("hello"));
+    request[2] = 99;
+    assertEquals(new PlacementAnswer.Refused("placement request 99"), answerOf(new HostedCluster(3).node(1), request));
+  }
+
+  private static PlacementAnswer answerOf(HostedCluster.Node node, byte[] request) {
+    List<byte[]> answers = new ArrayList<>();
+    node.handler.asked(3, request, answers::add);
+    assertEquals(1, answers.size());
+    return PlacementWire.answer(answers.getFirst());
+  }
+
+  @Test
+  void theReadOfAStoreThatFellSilentHoldsNoStateForEver() {
+    HostedCluster cluster = new HostedCluster(3);
+    cluster.node(3).oldestRead = 77;
+    cluster.seconds(45);
+    cluster.node(3).up = false;
+    cluster.seconds(15);
+    assertEquals(77, cluster.node(1).kept);
+    cluster.seconds(30);
+    assertEquals(Long.MAX_VALUE, cluster.node(1).kept);
   }
 }

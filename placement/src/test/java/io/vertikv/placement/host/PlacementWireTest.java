@@ -22,6 +22,7 @@ import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.rule.StoreLabels;
+import io.vertikv.placement.timeline.FeedReport;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.group.Succession;
@@ -120,5 +121,24 @@ class PlacementWireTest {
       assertThrows(MalformedBytes.class, () -> PlacementWire.request(hex(bad)), bad);
     for (String bad : List.of("02 03", "01 0a", "01 01 0000000000000009 04", "01 02 0000000000000009 01 04"))
       assertThrows(MalformedBytes.class, () -> PlacementWire.answer(hex(bad)), bad);
+  }
+
+  @Test
+  void theBytesOfTimelinesAndLeasesArePinned() {
+    pinned("08 01 08 0000000000000009 000000000000000b 01 000000000000000c",
+        new PlacementRequest.Confirm(new FeedReport(9, 11, List.of(12L))));
+    pinned("01 0a 000000000000000b", new PlacementAnswer.OnTimeline(11));
+    pinned("01 0b", new PlacementAnswer.OffTimeline());
+    pinned("08 01 38 02 6869", new PlacementRequest.Leases(Bytes.utf8("hi")));
+    pinned("01 38 02 6869", new PlacementAnswer.Leases(Bytes.utf8("hi")));
+  }
+
+  @Test
+  void anUnknownKindAnEmptyFeedReportAndAnOversizedPageAreRefused() {
+    for (String bad : List.of("08 01 63", "08 01 08 0000000000000009 000000000000000b 00"))
+      assertThrows(MalformedBytes.class, () -> PlacementWire.request(hex(bad)), bad);
+    assertThrows(MalformedBytes.class, () -> PlacementWire.answer(hex("01 63")));
+    assertEquals("65535 regions in one page", assertThrows(MalformedBytes.class,
+        () -> PlacementWire.answer(hex("01 2d 0000000000000009 0000000000000003 ffff"))).getMessage());
   }
 }

@@ -141,4 +141,28 @@ class IdClientTest {
   }
 
   private static byte[] hex(String text) { return HexFormat.of().parseHex(text.replace(" ", "")); }
+
+  @Test
+  void storesThatNameEachOtherOrThemselvesAreAskedAgainOnlyAfterAPause() {
+    allocate();
+    answer(new IdOutcome.NotLeader(3));
+    answer(new IdOutcome.NotLeader(2));
+    assertEquals(0, wire.underWay());
+    loop.pass(IdClient.PAUSE_MILLIS);
+    answer(new IdOutcome.NotLeader(2));
+    assertEquals(0, wire.underWay());
+    loop.pass(IdClient.PAUSE_MILLIS);
+    answer(ID);
+    assertEquals(List.of(ID), got);
+  }
+
+  @Test
+  void aHintAfterTheDeadlineIsNotFollowed() {
+    here = null;
+    allocate();
+    loop.pass(PATIENCE_MILLIS);
+    local.getFirst().accept(new IdOutcome.NotLeader(2));
+    assertEquals(0, wire.underWay());
+    assertEquals(List.of(new IdOutcome.Unknown()), got);
+  }
 }

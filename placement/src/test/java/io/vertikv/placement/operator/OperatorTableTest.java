@@ -405,4 +405,108 @@ class OperatorTableTest {
     assertArrayEquals(bytes, OrderCodec.encode(order));
     assertEquals(order, OrderCodec.decode(bytes));
   }
+
+  @Test
+  void onlyWholeNeighboursWithEquallyManyVotersAreMerged() {
+    RegionEntry left = cluster.region(1, 1, 2, 3);
+    OperatorGoal merge = new OperatorGoal.MergeInto(2);
+    refused(Reason.NO_SUCH_REGION, 1, OperatorKind.ADMIN, merge);
+    cluster.region(3, 1, 2, 3);
+    refused(Reason.NOT_MERGEABLE, 1, OperatorKind.ADMIN, new OperatorGoal.MergeInto(3));
+    RegionEntry right = cluster.region(2, 1, 2);
+    refused(Reason.REGION_UNHEALTHY, 1, OperatorKind.ADMIN, merge);
+    cluster.report(2, new RegionEpoch(1, 2), 201, GOOD, peers(right, learner(203, 3)));
+    refused(Reason.REGION_UNHEALTHY, 1, OperatorKind.ADMIN, merge);
+    cluster.report(2, new RegionEpoch(1, 3), 201, GOOD, peers(right, voter(203, 3)));
+    now(1, 101, new PeerHealth(List.of(), List.of(102L)), peers(left));
+    refused(Reason.REGION_UNHEALTHY, 1, OperatorKind.ADMIN, merge);
+    now(1, 101, GOOD, peers(left));
+    cluster.add(2, OperatorKind.LEADER, new OperatorGoal.MoveLeader(2));
+    refused(Reason.REGION_BUSY, 1, OperatorKind.ADMIN, merge);
+    assertTrue(operators.cancel(2, cluster.now));
+    assertEquals(List.of(new Step.AcceptMerge(2)), added(OperatorKind.ADMIN, merge).steps());
+  }
+
+  @Test
+  void aMergeThatMustMoveReplicasWaitsForTheirIds() {
+    OperatorTable poor = new OperatorTable(cluster.stores, cluster.regions, new IdPool(), store -> store);
+    cluster.region(1, 1, 2, 3);
+    cluster.region(2, 1, 4, 5);
+    poor.ids().offer(50, 1);
+    Proposal merge = new Proposal(1, OperatorKind.MERGE, new OperatorGoal.MergeInto(2), "test");
+    assertEquals(new AddOutcome.NotAdded(Reason.NO_IDS), poor.add(merge, cluster.state.config(), cluster.now));
+    assertEquals(1, poor.ids().left());
+  }
+
+  @Test
+  void aMergeEndsInBothRegionsWhenThePeersOfOneChange() {
+    cluster.region(1, 1, 2, 3);
+    RegionEntry right = cluster.region(2, 1, 2, 3);
+    added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
+    assertNull(orderedBy(cluster.report(2, new RegionEpoch(1, 2), 201, GOOD, peers(right, learner(777, 5)))));
+    assertEquals(2, operators.ended(OperatorKind.MERGE, OperatorStatus.REGION_CHANGED));
+    nothingIsUnderWay();
+  }
+
+  @Test
+  void aTransferEndsWhenItsTargetIsRemovedOrItsRegionIsGone() {
+    cluster.region(1, 1, 2, 3);
+    Operator toRemoved = added(OperatorKind.LEADER, new OperatorGoal.MoveLeader(2));
+    assertNull(orderedBy(now(2, 101, GOOD, voter(101, 1), voter(103, 3))));
+    assertEquals(OperatorStatus.REGION_CHANGED, toRemoved.status());
+    Operator ofMerged = added(OperatorKind.LEADER, new OperatorGoal.MoveLeader(3));
+    operators.gone(1, cluster.region(2, 1, 3), cluster.now);
+    assertEquals(OperatorStatus.REGION_GONE, ofMerged.status());
+    nothingIsUnderWay();
+  }
+
+  @Test
+  void aWishForAPeerThatIsAbsentOrHasAnotherRoleIsRefused() {
+    now(1, 101, new PeerHealth(List.of(), List.of(102L)), voter(101, 1), voter(102, 2), learner(103, 3));
+    for (OperatorGoal wish : List.of(new OperatorGoal.PromoteReplica(2), new OperatorGoal.PromoteReplica(4),
+        new OperatorGoal.MoveLeader(2), new OperatorGoal.MoveLeader(3), new OperatorGoal.RemoveReplica(4),
+        new OperatorGoal.ReplaceReplica(4, 5, false)))
+      refused(Reason.UNSAFE, 1, OperatorKind.ADMIN, wish);
+    refused(Reason.NO_TARGET, 1, OperatorKind.ADMIN, new OperatorGoal.ReplaceReplica(2, 99, false));
+    refused(Reason.NO_TARGET, 1, OperatorKind.ADMIN, new OperatorGoal.ReplaceReplica(99, 4, false));
+    assertEquals(List.of(new Step.Promote(103)), added(OperatorKind.ADMIN, new OperatorGoal.PromoteReplica(3)).steps());
+  }
+
+  @Test
+  void aLeaderWithoutAHealthySuccessorIsNeitherRemovedNorLetGoWithItsJointPhase() {
+    PeerHealth lags = new PeerHealth(List.of(), List.of(102L));
+    now(1, 101, lags, voter(101, 1), voter(102, 2));
+    refused(Reason.UNSAFE, 1, OperatorKind.REPLICA, new OperatorGoal.RemoveReplica(1));
+    RegionPeer[] joint = {new RegionPeer(101, 1, PeerRole.OUTGOING), voter(102, 2),
+        new RegionPeer(104, 4, PeerRole.INCOMING)};
+    now(2, 101, lags, joint);
+    refused(Reason.UNSAFE, 1, OperatorKind.REPLICA, new OperatorGoal.FinishJoint());
+    now(2, 102, GOOD, joint);
+    assertEquals(List.of(new Step.LeaveJoint()), added(OperatorKind.REPLICA, new OperatorGoal.FinishJoint()).steps());
+  }
+
+  @Test
+  void aLearnerThatARuleAsksForIsNotPromoted() {
+    cluster.region(1, 1, 2, 3);
+    assertEquals(List.of(new Step.AddLearner(9001, 4)),
+        added(OperatorKind.REPLICA, new OperatorGoal.AddReplica(4, false)).steps());
+  }
+
+  @Test
+  void aSplitHasAtLeastTwoPiecesAndAKeyBetweenEachTwo() {
+    assertThrows(IllegalArgumentException.class, () -> new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), 1));
+    assertThrows(IllegalArgumentException.class,
+        () -> new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(Bytes.utf8("k")), 3));
+  }
+
+  @Test
+  void eachGoalNamesItsStoresOrRegions() {
+    assertEquals("Add a learner on store 4", new OperatorGoal.AddReplica(4, false).text());
+    assertEquals("Move the replica from store 1 to store 4", new OperatorGoal.ReplaceReplica(1, 4, false).text());
+    assertEquals("Remove the replica on store 4", new OperatorGoal.RemoveReplica(4).text());
+    assertEquals("Let the learner on store 4 vote", new OperatorGoal.PromoteReplica(4).text());
+    assertEquals("Move the leader to store 4", new OperatorGoal.MoveLeader(4).text());
+    assertEquals("Finish a change of members", new OperatorGoal.FinishJoint().text());
+    assertEquals("Merge with region 7", new OperatorGoal.MergeInto(7).text());
+  }
 }

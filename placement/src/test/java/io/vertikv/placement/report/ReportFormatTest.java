@@ -3,6 +3,7 @@ package io.vertikv.placement.report;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
@@ -16,6 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReportFormatTest {
   private static final RegionPeers PEERS = RegionPeers.of(new RegionPeer(11, 1, PeerRole.VOTER),
@@ -91,5 +95,37 @@ class ReportFormatTest {
     assertEquals("1@10 2@20 3@30:outgoing 4@40:incoming 5@50:demoting 6@60:learner", peers.toString());
     assertEquals("1@10 2@20 4@40 5@50:learner 6@60:learner", peers.afterJoint().toString());
     assertEquals(3, peers.voters());
+  }
+
+  private static void malformed(String reason, Executable decode) {
+    String said = assertThrows(MalformedBytes.class, decode).getMessage();
+    assertTrue(said.contains(reason), said);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0000000000000007, 0000000000000000, region 0", "01 61 00, 01 61 01 61, is empty",
+      "04 02 000000000000000b, 04 00 000000000000000b, without peers",
+      "04 02 000000000000000b, 04 41 000000000000000b, 65 peers",
+      "02 000000000000000b, 02 0000000000000000, peer 0", "0000000000000001 01, 0000000000000000 01, on store 0",
+      "0000000000000001 01, 0000000000000001 09, role 9", "01 000000000000000c, 01 000000000000000b, peer twice",
+      "ac02, ffffffffffffffffff01, negative size", "ad02, ffffffffffffffffff01, negative size",
+      "ae02, ffffffffffffffffff01, negative traffic", "af02, ffffffffffffffffff01, negative traffic",
+      "e807, ffffffffffffffffff01, negative interval", "d804, ffffffffffffffffff01, negative interval",
+      "b002, ffffffffffffffffff01, negative load", "01 63, 01 62, out of order"})
+  void aRegionReportWithAnImpossibleValueIsMalformed(String right, String wrong, String reason) {
+    String text = "01 0000000000000007 01 61 00 0000000000000003 0000000000000004 02 "
+        + "000000000000000b 0000000000000001 01 000000000000000c 0000000000000002 02 "
+        + "000000000000000b 0000000000000005 ac02 ad02 ae02 af02 03 04 e807 02 01 62 b002 01 63 01 00 00 d804";
+    assertEquals(REGION, ReportCodec.regionReport(hex(text)).region());
+    malformed(reason, () -> ReportCodec.regionReport(hex(text.replace(right, wrong))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0000000000000003, 0000000000000000, of store 0", "ac02, ffffffffffffffffff01, negative disk",
+      "64, ffffffffffffffffff01, negative disk", "c801, ffffffffffffffffff01, negative disk",
+      "04, ffffffffffffffffff01, a count of -1", "04, 8080808008, a count of 2147483648", "50, 00, slow score 0"})
+  void aStoreReportWithAnImpossibleValueIsMalformed(String right, String wrong, String reason) {
+    String text = "01 0000000000000003 ac02 64 c801 04 02 50 01";
+    malformed(reason, () -> ReportCodec.storeReport(hex(text.replace(right, wrong))));
   }
 }

@@ -7,8 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementRuleTest {
   private static final List<Demand> THREE = List.of(Demand.voters(3, List.of()));
@@ -71,5 +80,79 @@ class PlacementRuleTest {
     assertEquals(100, Isolation.between(a, otherZone));
     assertEquals(0, Isolation.between(unknown, unknown), "an unknown place is not another one");
     assertEquals(200, Isolation.most(2, levels));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';',
+      value = {"zone=a,b; true; false", "zone!=a; false; true", "zone; true; false", "!zone; false; true"})
+  void aConstraintIsPrintedAsItWasWrittenAndJudgesStoresWithAndWithoutTheLabel(String text, boolean with,
+      boolean without) {
+    LabelConstraint constraint = LabelConstraint.parse(text);
+    assertEquals(text, constraint.text());
+    assertEquals(with, constraint.allows(StoreLabels.of(Map.of("zone", "a"))));
+    assertEquals(without, constraint.allows(StoreLabels.NONE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "!", "=a", "!=a", "zone=", "zone=a,", "!zone=a", "zone==a"})
+  void aConstraintWithoutALabelOrValueIsRefused(String text) {
+    assertThrows(IllegalArgumentException.class, () -> LabelConstraint.parse(text));
+  }
+
+  private static void refused(String reason, Executable make) {
+    String said = assertThrows(IllegalArgumentException.class, make).getMessage();
+    assertTrue(said.contains(reason), said);
+  }
+
+  private static PlacementRule ofAllKeys(List<Demand> demands) {
+    return new PlacementRule("x", Bytes.EMPTY, Bytes.EMPTY, 1, demands);
+  }
+
+  @Test
+  void whatExceedsALimitIsRefusedWithThatLimit() {
+    String longKey = "k".repeat(PlacementRule.KEY_BYTES_MAX + 1);
+    refused("key too long", () -> rule("x", longKey, "", 1));
+    refused("key too long", () -> rule("x", "", longKey, 1));
+    refused("priority", () -> rule("x", "", "", -1));
+    refused("priority", () -> rule("x", "", "", PlacementRule.PRIORITY_MAX + 1));
+    refused("1 to 63", () -> rule("x".repeat(StoreLabels.CHARACTERS_MAX + 1), "", "", 1));
+    refused("1 to 8 demands", () -> ofAllKeys(Collections.nCopies(9, Demand.voters(1, List.of()))));
+    Demand leader = new Demand(DemandRole.LEADER, 1, List.of(), List.of());
+    Demand learners = new Demand(DemandRole.LEARNER, 5, List.of(), List.of());
+    refused("more than one leader", () -> ofAllKeys(List.of(leader, leader)));
+    refused("more than 9", () -> ofAllKeys(List.of(leader, Demand.voters(9, List.of()))));
+    refused("more than 9", () -> ofAllKeys(List.of(leader, learners, learners)));
+    refused("1 to 9", () -> Demand.voters(0, List.of()));
+    refused("1 to 9", () -> Demand.voters(10, List.of()));
+    refused("9 constraints",
+        () -> new Demand(DemandRole.VOTER, 1, Collections.nCopies(9, LabelConstraint.parse("ssd")), List.of()));
+    refused("33 values", () -> LabelConstraint.parse("zone=a" + ",a".repeat(LabelConstraint.VALUES_MAX)));
+    refused("more than 16", () -> StoreLabels.of(
+        IntStream.rangeClosed(0, StoreLabels.LABELS_MAX).boxed()
+            .collect(Collectors.toMap(i -> "label" + i, _ -> "a"))));
+    refused("more than 256", () -> new RuleBook(new TreeMap<>(IntStream.rangeClosed(0, RuleBook.RULES_MAX)
+        .mapToObj(i -> rule("r" + i, "", "", 1)).collect(Collectors.toMap(PlacementRule::id, rule -> rule)))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, c, false", "a, d, true", "e, '', true", "f, '', false", "'', '', true"})
+  void rulesThatOnlyTouchDoNotOverlap(String start, String end, boolean overlaps) {
+    PlacementRule other = rule("other", start, end, 1);
+    assertEquals(overlaps, rule("c-f", "c", "f", 1).overlaps(other));
+    assertEquals(overlaps, other.overlaps(rule("c-f", "c", "f", 1)));
+  }
+
+  @Test
+  void theLeastEdgeOfAllRulesComesFirst() {
+    RuleBook book = RuleBook.EMPTY.with(rule("a", "m", "p", 1)).with(rule("b", "c", "x", 1));
+    assertEquals(Bytes.utf8("c"), book.edgeWithin(Bytes.EMPTY, Bytes.EMPTY));
+  }
+
+  @Test
+  void theOnlyVoterOfARuleStaysWhereItsLeaderMustBe() {
+    List<LabelConstraint> home = List.of(LabelConstraint.in("zone", "home"));
+    PlacementRule single = ofAllKeys(PlacementRule.demands(1, List.of(), home, List.of()));
+    assertEquals(List.of(new Demand(DemandRole.LEADER, 1, home, List.of())), single.withLeaderAnywhere());
+    assertEquals(THREE, ofAllKeys(THREE).withLeaderAnywhere());
   }
 }

@@ -236,4 +236,39 @@ class ReplicaRepairTest {
         cluster.report(1, new RegionEpoch(1, 4), 103, PeerHealth.GOOD, misplaced));
     assertTrue(back.toStore() <= 2, "one of the voters has to be at home: " + back);
   }
+
+  @Test
+  void aReplicaOnAStoreThatIsNotOnRecordIsReplaced() {
+    assertEquals(new OperatorGoal.ReplaceReplica(9, 3, false), wish(cluster.region(1, 1, 2, 9)));
+  }
+
+  @Test
+  void untilARegionIsSplitAtTheEdgeOfARuleItLosesOnlyALostReplica() {
+    cluster.apply(new ClusterCommand.PutRule(
+        new PlacementRule("r", Bytes.utf8("bm"), Bytes.EMPTY, 1, List.of(Demand.voters(4, List.of())))));
+    RegionEntry region = cluster.region(1, 1, 2, 3, 4);
+    nothing(Reason.NOTHING_TO_DO, region);
+    cluster.pass(2_000_000, 4);
+    assertEquals(new OperatorGoal.RemoveReplica(4), wish(region));
+  }
+
+  @Test
+  void aFollowerThatLeadsHandsOverToAVoterThatMayLead() {
+    startWithHosts(3);
+    rule(new Demand(DemandRole.FOLLOWER, 2, List.of(LabelConstraint.in("host", "h1", "h2")), List.of()),
+        new Demand(DemandRole.VOTER, 1, List.of(LabelConstraint.in("host", "h3")), List.of()));
+    assertEquals(new OperatorGoal.MoveLeader(3), wish(cluster.region(1, 1, 2, 3)));
+  }
+
+  @Test
+  void aMisplacedLearnerIsReplacedByALearnerAndStandsForNoVoter() {
+    startWithHosts(5);
+    rule(new Demand(DemandRole.VOTER, 3, List.of(LabelConstraint.in("host", "h1", "h2", "h3")), List.of()),
+        new Demand(DemandRole.LEARNER, 1, List.of(LabelConstraint.in("host", "h5")), List.of()));
+    assertEquals(new OperatorGoal.AddReplica(3, true),
+        wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, voter(101, 1), voter(102, 2), learner(104, 4))));
+    assertEquals(new OperatorGoal.ReplaceReplica(4, 5, false),
+        wish(cluster.report(2, LATER, 201, PeerHealth.GOOD, voter(201, 1), voter(202, 2), voter(203, 3),
+            learner(204, 4))));
+  }
 }

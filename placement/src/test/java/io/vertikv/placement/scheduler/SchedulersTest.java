@@ -33,11 +33,13 @@ import io.vertikv.placement.rule.Demand;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -421,5 +423,52 @@ class SchedulersTest {
     cluster.apply(new ClusterCommand.PutRule(
         new PlacementRule("r", Bytes.utf8("c"), Bytes.EMPTY, 1, List.of(Demand.voters(3, List.of())))));
     nothing(Reason.NOT_MERGEABLE, new MergeCheck(), cluster.regions.get(1));
+  }
+
+  @Test
+  void aSlotStaysDividedWhenTheRegionByWhichItWasFoundHasGrownOutOfIt() {
+    cluster.slots = region -> region.end().compareTo(Bytes.utf8("e")) <= 0 ? 7 : RegionSlots.NO_SLOT;
+    cluster.region(1, 1, 2, 3);
+    cluster.region(2, 2, 1, 3);
+    RegionEntry last = cluster.region(3, 1, 2, 3);
+    DividedSlots divided = new DividedSlots();
+    assertEquals(3, divided.next(cluster.view()).size());
+    growToTheEnd(last);
+    assertEquals(List.of(2L, 1L), divided.next(cluster.view()).stream().map(RegionEntry::id).toList());
+    growToTheEnd(cluster.regions.get(1));
+    assertEquals(List.of(), divided.next(cluster.view()));
+  }
+
+  /** The region absorbs all regions after it, and the next turn begins. */
+  private void growToTheEnd(RegionEntry region) {
+    RegionDescriptor grown = new RegionDescriptor(region.id(), region.region().start(), Bytes.utf8("z"),
+        new RegionEpoch(10 - region.id(), 1), region.peers());
+    cluster.admit(new RegionReport(grown, new Leadership(region.leader().id(), region.term()), RegionSize.EMPTY,
+        RegionFlow.NONE, PeerHealth.GOOD));
+    cluster.pass(1_000);
+  }
+
+  @Test
+  void theRestOfASlotsTransfersSkipsARegionThatIsGoneAndEndsWhenTheTargetIsDrained() {
+    List<RegionEntry> slot = LongStream.rangeClosed(1, 4).mapToObj(id -> cluster.region(id, 1, 2, 3)).toList();
+    DecidedTransfers transfers = new DecidedTransfers(OperatorKind.LEADER);
+    SlotLeaderMoves.Move move = new SlotLeaderMoves.Move(slot, cluster.stores.get(2));
+    assertEquals(1, transfers.begin(move, "test").region());
+    cluster.apply(new ClusterCommand.DrainStore(2, true));
+    assertNull(transfers.next(cluster.view()));
+    cluster.apply(new ClusterCommand.DrainStore(2, false));
+    assertEquals(1, transfers.begin(move, "test").region());
+    growToTheEnd(slot.get(1));
+    assertEquals(2, transfers.next(cluster.view()).region());
+    assertNull(transfers.next(cluster.view()));
+  }
+
+  @Test
+  void aRegionIsNotSplitAtASampledKeyOutsideItsRange() {
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    List<LoadBucket> buckets = Stream.of("a", "b", "c", "d").map(key -> new LoadBucket(Bytes.utf8(key), 1)).toList();
+    cluster.admit(new RegionReport(region.region(), new Leadership(101, 1), new RegionSize(MIB, 1),
+        new RegionFlow(new Traffic(0, 600 * GIB), Traffic.NONE, 60_000, buckets), PeerHealth.GOOD));
+    nothing(Reason.ONE_HOT_KEY, new SplitCheck(), region);
   }
 }

@@ -1,0 +1,85 @@
+package io.vertikv.txn.region.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.placement.host.RaftRegion;
+import io.vertikv.placement.operator.Step;
+import io.vertikv.raft.membership.Membership;
+import io.vertikv.store.group.GroupMembers;
+import io.vertikv.txn.region.TestReplica;
+import io.vertikv.txn.region.TestReplicas;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Orders of placement that come late or twice. Peer n is on store n. */
+class RaftRegionTest {
+  private static final long NEW_PEER = 104;
+  private static final long NEW_STORE = 4;
+  private static final long COMMIT_MILLIS = 150;
+
+  @TempDir
+  Path folder;
+  private TestReplicas replicas;
+  private TestReplica leader;
+  private TestReplica follower;
+
+  @BeforeEach
+  void elect() throws IOException {
+    replicas = new TestReplicas(folder);
+    leader = replicas.leader();
+    follower = replicas.others(leader).getFirst();
+    replicas.loop.elapse(COMMIT_MILLIS);
+  }
+
+  private String obey(Step step) {
+    GroupMembers.HandOver handOver = leader.region.reconfiguration()::transferLeader;
+    GroupMembers members = new GroupMembers(leader.group, new GroupMembers.OnePeerEach(store -> store), handOver);
+    return new RaftRegion(leader.region::region, leader.group, members, handOver, _ -> true, null, null, null, null)
+        .obey(step);
+  }
+
+  private void assertIgnored(String answer, Step step) {
+    Membership before = leader.group.membership();
+    assertEquals(answer, obey(step));
+    replicas.loop.elapse(COMMIT_MILLIS);
+    assertEquals(before, leader.group.membership());
+    assertTrue(leader.serves());
+  }
+
+  @Test
+  void aStoreGetsNoSecondPeerAndARemovedPeerDoesNotReturn() {
+    assertIgnored("refused: the peer was removed once, or the store has another",
+        new Step.AddLearner(NEW_PEER, follower.store));
+    obey(new Step.RemovePeer(follower.store));
+    replicas.loop.elapse(COMMIT_MILLIS);
+    assertFalse(leader.group.membership().contains(follower.store));
+    assertIgnored("refused: the peer was removed once, or the store has another",
+        new Step.AddLearner(follower.store, follower.store));
+  }
+
+  @Test
+  void theLeaderIsNotRemovedAndNoVoterThatTheMajorityNeeds() {
+    assertIgnored("refused: it leads", new Step.RemovePeer(leader.store));
+    replicas.others(leader).getLast().crash();
+    replicas.loop.elapse(5_000);
+    assertIgnored("refused: only 1 of the 2 voters that would remain answer: bring one back or add one first",
+        new Step.RemovePeer(follower.store));
+  }
+
+  @Test
+  void anOrderForPeersInOtherRolesChangesNothing() {
+    replicas.holds = message -> message.toPeer() == NEW_PEER;
+    assertEquals("proposed", obey(new Step.AddLearner(NEW_PEER, NEW_STORE)));
+    replicas.loop.elapse(COMMIT_MILLIS);
+    assertIgnored("refused: it leads", new Step.EnterJoint(NEW_PEER, leader.store));
+    assertIgnored("refused: the peers are others", new Step.EnterJoint(follower.store, leader.store));
+    assertIgnored("refused: the peers are others", new Step.EnterJoint(NEW_PEER, NEW_PEER + 1));
+    assertIgnored("refused: it does not vote", new Step.TransferLeader(NEW_PEER));
+    assertIgnored("it leads already", new Step.TransferLeader(leader.store));
+  }
+}
