@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.service;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.mutation.Mutation;
+import io.vertikv.proof.sim.node.Members;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
@@ -39,7 +40,7 @@ public final class FreshRoutes {
     long until = cluster.time().nowNanos() + PATIENCE_NANOS;
     List<RegionRoute> led = cluster.replicas().stream().filter(replica -> replica.group().leads())
         .map(FreshRoutes::route).toList();
-    for (SimNode node : List.copyOf(cluster.living())) {
+    for (SimNode node : Members.notRemoved(cluster)) {
       for (RegionRoute route : led) {
         while (node.up() && !knows(node, route)) {
           SimViolation.check(cluster.time().nowNanos() < until, "store %s does not learn %s, and still has %s",

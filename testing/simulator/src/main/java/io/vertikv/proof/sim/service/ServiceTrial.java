@@ -1,8 +1,8 @@
 package io.vertikv.proof.sim.service;
 
-import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.proof.sim.fault.Sickness;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.Members;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
@@ -56,7 +56,7 @@ public final class ServiceTrial {
     if (!cluster.programs().isUpgraded()) return;
     cluster.nodes().forEach(SimNode::endLingeringFaults);
     cluster.network().keepOrder();
-    List<SimNode> members = members();
+    List<SimNode> members = Members.staying(cluster);
     prepare(members);
     for (SimFeature fault : drawFaults()) {
       watch.resume();
@@ -92,14 +92,6 @@ public final class ServiceTrial {
     if (regions.lieApart()) cluster.trace().note(0, "checks service in three regions", 0, 0);
     for (String tag : ServiceRegions.TAGS) regions.transfer(tag, pick(members));
     members.forEach(this::addClients);
-  }
-
-  /** The process of a removed store would have ended. */
-  private List<SimNode> members() {
-    return cluster.living().stream().filter(node -> cluster.living().stream().filter(SimNode::up).allMatch(other -> {
-      StoreRecord record = other.store().replicas().oracle().oracle().cluster().stores().get(node.id());
-      return record == null || record.life().stays();
-    })).toList();
   }
 
   private void addClients(SimNode node) {

@@ -4,6 +4,7 @@ import io.vertikv.client.tuple.Tuple;
 import io.vertikv.proof.sim.fault.RareFaults;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.Members;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.store.version.Feature;
@@ -80,7 +81,7 @@ public final class SqlTrial {
   }
 
   private SqlProcess newProcess(boolean readsCommitted) {
-    processes.add(new SqlProcess(cluster, random, readsCommitted, cluster::living));
+    processes.add(new SqlProcess(cluster, random, readsCommitted, () -> Members.notRemoved(cluster)));
     return processes.getLast();
   }
 
