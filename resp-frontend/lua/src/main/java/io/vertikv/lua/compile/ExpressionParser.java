@@ -143,10 +143,15 @@ final class ExpressionParser {
     Placed first = code.push(left);
     Expression right = rightOf(Token.CONCAT);
     if (!(right instanceof Pending rest && rest.opcode() == Opcode.CONCAT))
-      return pending(Opcode.CONCAT, first, code.push(right));
-    List<Variable> inputs = new ArrayList<>(rest.inputs());
-    inputs.addFirst(first.origin());
-    return new Pending(Opcode.CONCAT, first.index(), rest.c(), rest.line(), null, inputs);
+      return lastConcatenation(first, code.push(right));
+    rest.inputs().addFirst(first.origin());
+    return new Pending(Opcode.CONCAT, first.index(), rest.c(), rest.line(), null, rest.inputs());
+  }
+
+  /** The earlier operands of a chain are added to the same list, because a copy for each would be quadratic. */
+  private Pending lastConcatenation(Placed first, Placed second) {
+    List<Variable> inputs = new ArrayList<>(Arrays.asList(first.origin(), second.origin()));
+    return new Pending(Opcode.CONCAT, first.index(), second.index(), lexer.lastLine(), null, inputs);
   }
 
   private Expression arithmetic(Expression left, Token operator, int opcode) {

@@ -18,7 +18,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** The instructions, constants and registers of the function that is being compiled. Temporary values form a stack above the local variables. */
 final class FunctionBuilder {
@@ -83,7 +82,9 @@ final class FunctionBuilder {
 
   /** Names the operands of the last instruction; an element may be null. */
   void setOrigins(Variable... operands) {
-    if (Arrays.stream(operands).allMatch(Objects::isNull)) return;
+    boolean hasName = false;
+    for (Variable operand : operands) hasName |= operand != null;
+    if (!hasName) return;
     lexer.keep((long) ORIGIN_BYTES * operands.length);
     origins[pc - 1] = operands;
   }

@@ -32,6 +32,8 @@ final class LocalScopes {
   /** The first {@link #visible} are in scope; the others are declared, and wait for their values. */
   private final List<Variable> locals = new ArrayList<>();
   private final List<Integer> captures = new ArrayList<>();
+  /** One for each capture. They are kept so that a use does not allocate in all functions between this one and the variable's. */
+  private final List<Expression> upvalues = new ArrayList<>();
   private int visible;
   private Block block = new Block(null, 0, false);
 
@@ -68,19 +70,23 @@ final class LocalScopes {
 
   /** A local variable or an upvalue; null: the name is a global. */
   Expression find(String name) {
-    lexer.lua.spend(visible);
+    lexer.lua.spend(visible + upvalues.size());
     for (int i = visible - 1; i >= 0; i--)
       if (locals.get(i).name().equals(name)) return new Expression.Local(i, locals.get(i));
+    for (int i = 0; i < upvalues.size(); i++) if (upvalues.get(i).origin().name().equals(name)) return upvalues.get(i);
     Expression outer = enclosing == null ? null : enclosing.find(name);
-    if (outer == null) return null;
-    int capture = outer instanceof Expression.Local local
+    return outer == null ? null : addUpvalue(name, outer);
+  }
+
+  /** The scopes of the enclosing functions do not change while this one is compiled, so a name stays the same upvalue. */
+  private Expression addUpvalue(String name, Expression outer) {
+    if (captures.size() == UPVALUES_MAX) throw tooMany(UPVALUES_MAX, "upvalues");
+    Variable origin = outer instanceof Expression.Local ? new Variable("upvalue", name) : outer.origin();
+    upvalues.add(new Expression.Stored(Opcode.GET_UPVALUE, captures.size(), 0, origin, null));
+    captures.add(outer instanceof Expression.Local local
         ? enclosing.capture(local.index())
-        : ~((Expression.Stored) outer).b();
-    if (!captures.contains(capture)) {
-      if (captures.size() == UPVALUES_MAX) throw tooMany(UPVALUES_MAX, "upvalues");
-      captures.add(capture);
-    }
-    return new Expression.Stored(Opcode.GET_UPVALUE, captures.indexOf(capture), 0, new Variable("upvalue", name), null);
+        : ~((Expression.Stored) outer).b());
+    return upvalues.getLast();
   }
 
   private int capture(int register) {
