@@ -247,6 +247,17 @@ class LauncherTest {
   }
 
   @Test
+  void aFullHeapEndsEveryCommandButTheTrialOfDecoders() throws Exception {
+    Path script = checkout();
+    List<String> flags = List.of("-XX:OnOutOfMemoryError=kill -9 %p", "-XX:+ExitOnOutOfMemoryError",
+        "-XX:+HeapDumpOnOutOfMemoryError");
+    for (String words : List.of("start", "trial soak"))
+      assertTrue(run(temp, script, words.split(" ", -1)).command().containsAll(flags), words);
+    for (String words : List.of("trial decoders", "decoders-test", "decoders-test --seed 1"))
+      assertTrue(run(temp, script, words.split(" ", -1)).command().stream().noneMatch(flags::contains), words);
+  }
+
+  @Test
   void aChangedSourceBuildsOnlyThePartThatNeedsIt() throws Exception {
     Path script = checkout();
     run(temp, script, "trial");

@@ -16,9 +16,11 @@ final class DecoderJudge {
   /** Java's default on Linux for x86-64, and the smallest stack on which a node decodes. */
   private static final long STACK_BYTES = 1 << 20;
   private static final Duration WATCH_PAUSE = Duration.ofMillis(20);
+  private static final Duration FULL_HEAP_PAUSE = Duration.ofSeconds(1);
   /** An input is limited in processor time, so that a busy machine fails none. One that only waits gets so many times as long. */
   private static final int WAITING_FACTOR = 10;
   private static final int FRAMES_SHOWN = 8;
+  private static final int RESERVE_BYTES = 4 << 20;
   private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
   /**
@@ -37,13 +39,18 @@ final class DecoderJudge {
   /** Null between two inputs. */
   private volatile SampleDamage.Damaged running;
   private volatile boolean abandoned;
+  /** Room for the report of a full heap, which may stay full. Null once the heap was full. */
+  private byte[] reserve = new byte[RESERVE_BYTES];
 
   private DecoderJudge(TestedDecoder decoder, Plan plan) {
     this.decoder = decoder;
     this.plan = plan;
   }
 
-  /** An input that does not end is the last one. Java cannot stop its thread, which is interrupted and left behind. */
+  /**
+   * An input that fills the heap or does not end is the last one. Java cannot stop a thread, so that is interrupted and left behind.
+   * The launcher starts this trial without the flags that end Java on a full heap.
+   */
   static DecoderTally judge(TestedDecoder decoder, Plan plan) throws InterruptedException {
     return new DecoderJudge(decoder, plan).run();
   }
@@ -52,13 +59,24 @@ final class DecoderJudge {
     FutureTask<Void> inputs = new FutureTask<>(this::judgeInputs, null);
     Thread thread = Thread.ofPlatform().name("decoder").daemon().stackSize(STACK_BYTES).start(inputs);
     try {
-      if (awaitEnd(thread)) inputs.get();
+      if (awaitEndDespiteFullHeap(thread)) inputs.get();
       return tally;
     } catch (ExecutionException broken) {
-      throw new IllegalStateException("the trial has failed to make an input", broken);
+      throw new IllegalStateException("the judge has failed", broken);
     } finally {
       abandoned = true;
       thread.interrupt();
+    }
+  }
+
+  /** The error of a full heap may reach this thread first. The decoder's thread gets its own with its next allocation. */
+  private boolean awaitEndDespiteFullHeap(Thread thread) throws InterruptedException {
+    while (true) {
+      try {
+        return awaitEnd(thread);
+      } catch (OutOfMemoryError _) {
+        if (thread.join(FULL_HEAP_PAUSE)) return true;
+      }
     }
   }
 
@@ -86,9 +104,21 @@ final class DecoderJudge {
 
   private void judgeInputs() {
     long beganNanos = System.nanoTime();
-    for (long done = 0; done < plan.inputs() && !abandoned; done++) {
-      judgeInput(SampleDamage.of(decoder, plan.firstSeed() + done));
+    for (long done = 0; done < plan.inputs() && !abandoned && reserve != null; done++) {
+      judgeSeed(plan.firstSeed() + done);
       if (System.nanoTime() - beganNanos > plan.time().toNanos()) return;
+    }
+  }
+
+  /** Samples come from the product's encoders, so making an input can fail too. */
+  private void judgeSeed(long seed) {
+    SampleDamage.Damaged damaged = SampleDamage.Damaged.unmade(seed);
+    try {
+      damaged = SampleDamage.of(decoder, seed);
+      judgeInput(damaged);
+    } catch (RuntimeException | Error thrown) {
+      if (thrown instanceof OutOfMemoryError) reserve = null;
+      tally.fail(foreignError(damaged, thrown));
     }
   }
 
@@ -116,6 +146,7 @@ final class DecoderJudge {
       damaged.sample().call().decode(damaged.input());
       return new Outcome(null, THREADS.getCurrentThreadAllocatedBytes() - before);
     } catch (Throwable thrown) {
+      if (thrown instanceof OutOfMemoryError) reserve = null;
       return new Outcome(thrown, THREADS.getCurrentThreadAllocatedBytes() - before);
     } finally {
       running = null;

@@ -16,7 +16,13 @@ final class SampleDamage {
   private static final String CLOSING = ")]}";
 
   /** A sample, and the input that was made of it. */
-  record Damaged(long seed, DecoderSample sample, DecoderInput input) {}
+  record Damaged(long seed, DecoderSample sample, DecoderInput input) {
+    /** Stands for the input of a seed while that is being made. */
+    static Damaged unmade(long seed) {
+      return new Damaged(seed, new DecoderSample("making the input", new byte[0], _ -> {}),
+          new DecoderInput(new byte[0], 0));
+    }
+  }
 
   private enum Change {
     FLIP_BIT, SET_BYTE, ADD_TO_BYTE, CUT_END, CUT_OUT, SPLICE, BOUNDARY, WORD, REPEAT, REPEAT_TOKENS, NEST

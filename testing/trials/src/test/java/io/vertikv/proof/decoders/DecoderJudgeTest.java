@@ -1,5 +1,6 @@
 package io.vertikv.proof.decoders;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,9 +12,12 @@ import io.vertikv.proof.decoders.TestedDecoder.Vocabulary;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.MalformedBytes;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -72,6 +76,40 @@ class DecoderJudgeTest {
   @Test
   void aLackOfMemoryFails() throws InterruptedException {
     assertFinds("throws java.lang.OutOfMemoryError", _ -> Arrays.fill(new long[Integer.MAX_VALUE], 1));
+  }
+
+  /** For a Java with a small heap. The decoder fills the heap with small objects, and keeps them. */
+  static void main() throws InterruptedException {
+    List<Object> kept = new ArrayList<>();
+    PrintWriter out = new PrintWriter(System.out, true, UTF_8);
+    DecodersCommand.report("sized", judge(decoder(_ -> {
+      kept.add(null);
+      while (true) kept.set(0, new Object[]{kept.getFirst(), new byte[100]});
+    }), 1, INPUTS), out);
+    out.println(kept.size() + " input has filled the heap");
+  }
+
+  @Test
+  void aHeapThatStaysFullIsReportedWithTheSeed() throws IOException, InterruptedException {
+    Process java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx32m",
+        "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), getClass().getName())
+        .redirectErrorStream(true)
+        .start();
+    String report = new String(java.getInputStream().readAllBytes(), UTF_8);
+    assertEquals(0, java.waitFor(), report);
+    long seed = judge(decoder(_ -> {
+      throw new OutOfMemoryError();
+    }), 1, INPUTS).faults().getFirst().damaged().seed();
+    assertTrue(report.contains("FAILED: sized (sized) throws java.lang.OutOfMemoryError"), report);
+    assertTrue(report.endsWith("--only sized --seed " + seed + " --inputs 1\n1 input has filled the heap\n"), report);
+  }
+
+  @Test
+  void aSampleThatCannotBeMadeFailsWithItsSeed() throws InterruptedException {
+    TestedDecoder right = decoder(_ -> {});
+    TestedDecoder withoutSamples = new TestedDecoder(_ -> List.<DecoderSample>of().getFirst(), right.vocabulary(),
+        right.ownErrors(), right.memory());
+    assertEquals(7, judge(withoutSamples, 7, 1).faults().getFirst().damaged().seed());
   }
 
   @Test
