@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.KDF;
@@ -28,11 +29,15 @@ public final class BackupKey {
   private static final int HEAD_BYTES = 1 + NONCE_BYTES;
   private static final int TAG_BYTES = 16;
 
-  private final SecureRandom random = new SecureRandom();
+  private final RandomGenerator nonces;
   private final SecretKeySpec key;
   private final String id;
 
-  public BackupKey(byte[] secret) {
+  public BackupKey(byte[] secret) { this(secret, new SecureRandom()); }
+
+  /** @param nonces thread-safe. A seeded generator repeats its nonces, so it is only for files without secrets */
+  public BackupKey(byte[] secret, RandomGenerator nonces) {
+    this.nonces = nonces;
     key = new SecretKeySpec(derive(secret, "vertikv backup files", BYTES), "AES");
     id = HexFormat.of().formatHex(derive(secret, "vertikv backup key id", ID_BYTES));
   }
@@ -51,7 +56,7 @@ public final class BackupKey {
 
   byte[] encrypt(String name, byte[] content) {
     byte[] head = new byte[HEAD_BYTES];
-    random.nextBytes(head);
+    nonces.nextBytes(head);
     head[0] = VERSION;
     ByteBuffer file = ByteBuffer.allocate(HEAD_BYTES + content.length + TAG_BYTES).put(head);
     try {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
@@ -90,7 +91,7 @@ final class BackupDecoders {
     StoredFiles plain = new StoredFiles();
     write(plain, COMMANDS);
     StoredFiles encrypted = new StoredFiles();
-    List<BackupKey> keys = List.of(new BackupKey(new byte[BackupKey.BYTES]));
+    List<BackupKey> keys = List.of(new BackupKey(new byte[BackupKey.BYTES], new Random(1)));
     write(new EncryptedStorage(encrypted, keys), COMMANDS);
     return new TestedDecoder(random -> random.nextInt(10) > 0
         ? manifest("plain", plain, storage -> storage)

@@ -1,5 +1,6 @@
 package io.vertikv.proof.decoders;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +23,7 @@ import picocli.CommandLine;
 /** The short form of {@code trial decoders}. */
 class DecodersTest {
   private static final int INPUTS = 200;
+  private static final int REPLAYS = 40;
 
   static List<String> decoders() { return TestedDecoders.names(); }
 
@@ -55,6 +58,18 @@ class DecodersTest {
     }
     refusals.keySet().removeAll(accepted);
     assertEquals(Map.of(), refusals);
+  }
+
+  @ParameterizedTest
+  @MethodSource("decoders")
+  void aSeedGivesTheSameInputInAnotherRun(String name) throws IOException {
+    TestedDecoder first = TestedDecoders.named(name);
+    TestedDecoder second = TestedDecoders.named(name);
+    List<byte[]> inputs = LongStream.range(0, REPLAYS).mapToObj(seed -> SampleDamage.of(first, seed).input().bytes())
+        .toList();
+    // The order is another, because a replay has no earlier inputs.
+    for (int seed = REPLAYS - 1; seed >= 0; seed--)
+      assertArrayEquals(inputs.get(seed), SampleDamage.of(second, seed).input().bytes(), "seed " + seed);
   }
 
   @Test
