@@ -134,8 +134,9 @@ public final class HandshakeCodec {
     return new Refused(printable(in.copy(length)));
   }
 
+  /** The result is not longer in UTF-8, as it would be with U+FFFD in the place of a malformed byte. */
   private static String printable(byte[] text) {
-    return new String(text, StandardCharsets.UTF_8).replaceAll("[\\p{Cntrl}\\u2028\\u2029]", "?");
+    return new String(text, StandardCharsets.UTF_8).replaceAll("[\\p{Cntrl}\\u2028\\u2029\\ufffd]", "?");
   }
 
   private static void identity(ByteBuf out, StoreIdentity identity) {

@@ -96,6 +96,16 @@ class HandshakeCodecTest {
   }
 
   @Test
+  void aVersionThatIsNotUtf8IsReadAsQuestionMarks() {
+    ByteBuf bytes = Unpooled.buffer();
+    HandshakeCodec.write(bytes, new Hello(1, STORE, 3, 4, NodeVersion.UNTOLD, Optional.empty()));
+    bytes.writeShort(2).writeByte(NodeVersion.PROGRAM_BYTES_MAX);
+    for (int i = 0; i < NodeVersion.PROGRAM_BYTES_MAX; i++) bytes.writeByte(0xFF);
+    assertEquals(new NodeVersion("?".repeat(NodeVersion.PROGRAM_BYTES_MAX), 2),
+        HandshakeCodec.readHello(reader(bytes)).version());
+  }
+
+  @Test
   void aReasonIsOneLineOfBoundedLength() {
     assertEquals("no?admittance?[31m",
         read(HandshakeCodec.reasonBytes(new Refused("no\nadmittance\u001b[31m"))).reason());
