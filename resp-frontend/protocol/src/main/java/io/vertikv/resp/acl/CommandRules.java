@@ -78,7 +78,7 @@ final class CommandRules {
 
   private void set(int index, boolean allow) {
     allowed.set(index, allow);
-    firstArguments.remove(index);
+    if (!firstArguments.isEmpty()) firstArguments.remove(index);
   }
 
   boolean allowsAll() { return beganWithAll && allowed.cardinality() == catalog.count(); }

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  */
 public final class User {
   public static final String DEFAULT = "default";
+  private static final Pattern BLANKS = Pattern.compile("\\s+");
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
   private static final Pattern SCRAM_RULE = Pattern.compile("\\$([0-9a-f]{64}):((?:[0-9a-f]{128}){1,2})");
   /** Of one user in one command or file. Further passwords get their keys at their first login to SQL. */
@@ -186,9 +187,26 @@ public final class User {
       int first = i;
       while (words.get(first).startsWith("(") && !words.get(i).endsWith(")"))
         if (++i == words.size()) throw unclosed.apply(words.get(first));
+      if (words.get(first).startsWith("(")) i = endOfListedSelector(words, first, i);
       rules.add(String.join(" ", words.subList(first, i + 1)));
     }
     return rules;
+  }
+
+  /**
+   * A pattern or a first argument may end with a parenthesis. So a selector in the form of {@link #line}, which names its channels and
+   * {@code @all}, ends only with the last parenthesis before the next selector.
+   *
+   * @param closed the first word that ends with a parenthesis
+   */
+  private static int endOfListedSelector(List<String> words, int first, int closed) {
+    int last = closed;
+    for (int i = closed + 1; i < words.size() && !words.get(i).startsWith("("); i++)
+      if (words.get(i).endsWith(")") && "+-".indexOf(words.get(i).charAt(0)) >= 0) last = i;
+    if (last == closed) return closed;
+    List<String> whole = words.subList(first, last + 1);
+    return whole.stream().anyMatch(word -> word.matches("\\(?(resetchannels|&\\*)"))
+        && whole.stream().anyMatch(word -> word.matches("[+-]@all\\)?")) ? last : closed;
   }
 
   private User done() {
@@ -249,7 +267,7 @@ public final class User {
 
   private void addSelector(String rules, boolean trusted) {
     Selector selector = new Selector(catalog);
-    for (String rule : rules.split("\\s+")) if (!rule.isEmpty()) selector.apply(rule, trusted);
+    for (String rule : BLANKS.split(rules, -1)) if (!rule.isEmpty()) selector.apply(rule, trusted);
     selectors.add(selector);
   }
 

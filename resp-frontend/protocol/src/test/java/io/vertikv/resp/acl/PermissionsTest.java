@@ -130,6 +130,19 @@ class PermissionsTest {
     assertEquals(isAllowed, user.mayUsePrefixes(catalog.find(args), args, List.of(prefix.getBytes(UTF_8)), writes));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"(+get ~f(x))", "(+get &c))", "(allchannels +set|a))", "(+set|a) +get ~k)", "(~a) ~b) +set|c))"})
+  void aSelectorWhoseWordsEndWithAParenthesisIsReadAsItWasSaved(String selector) {
+    String line = User.named(catalog, "u", 0).with(List.of(selector, "(~other +del)", "max-connections=3")).line();
+    assertEquals(line, read(line).line());
+  }
+
+  @Test
+  void aRuleBehindAWrittenSelectorStaysWithTheUser() {
+    assertEquals(read("user u +set|a) (~k +get)").line(), read("user u (~k +get) +set|a)").line());
+  }
+
   private User read(String file) {
     return UserText.read("users.acl", file.getBytes(UTF_8), name -> User.named(catalog, name, 0)).firstEntry()
         .getValue();
