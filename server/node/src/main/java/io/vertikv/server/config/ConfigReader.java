@@ -124,7 +124,7 @@ public final class ConfigReader {
 
   /** A slip can put a password into another setting: two lines run together, or a URL for an address. */
   private static String cutAtSecret(String text) {
-    return BEFORE_SECRET.matcher(text).replaceFirst("$1 (hidden)").replaceFirst("(?s).*@", "(hidden)@");
+    return BEFORE_SECRET.matcher(text).replaceFirst("$1 (hidden)").replaceFirst("(?s)^.*@", "(hidden)@");
   }
 
   private EffectiveConfig resolve(OtelVariables otel) {

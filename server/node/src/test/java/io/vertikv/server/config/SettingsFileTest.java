@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +161,38 @@ class SettingsFileTest {
     ConfigSources sources = new ConfigSources(Map.of(), Map.of(variable, text), Optional.empty());
     String refusal = assertThrows(ConfigRefused.class, () -> ConfigReader.read(sources, MACHINE)).getMessage();
     assertTrue(refusal.contains(variable) && !refusal.contains("sesame"), refusal);
+  }
+
+  @Test
+  void nestingThatWouldOverflowTheStackIsRefused() throws IOException {
+    for (String text : List.of("a{".repeat(9000) + "}".repeat(9000), "a=" + "[".repeat(9000),
+        "a" + ".\"a\" ".repeat(9000) + "=1"))
+      assertTrue(refusal(write(text)).contains("has more than 32 levels"));
+    assertTrue(refusal(properties("a" + "\\u002ea".repeat(9000) + "=1")).contains("has more than 32 levels"));
+    String chain = IntStream.range(0, 3000).mapToObj(i -> "a" + i + "=${a" + (i + 1) + "};")
+        .collect(Collectors.joining());
+    assertTrue(refusal(write(chain + "a3000=1")).contains("too long a chain"));
+    String dots = ".{".repeat(99);
+    assertEquals("server.requirepass=" + dots,
+        set(read(write("# " + dots + ";server.requirepass = \"" + dots + "\""))));
+  }
+
+  @Test
+  void aMalformedEscapeInPropertiesIsRefused() throws IOException {
+    assertTrue(refusal(properties("data = C:\\users")).contains("must be followed by four hex digits"));
+  }
+
+  /** Each of these files would take minutes if a part of the reader were quadratic. */
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void longNamesAndValuesAreRefusedInLinearTime() throws IOException {
+    String word = "z".repeat(500_000);
+    assertTrue(refusal(write("port = " + word)).contains("port = zzz"));
+    assertTrue(refusal(write(word + " = 1")).contains("unknown setting zzz"));
+  }
+
+  private Path properties(String text) throws IOException {
+    return Files.writeString(folder.resolve("a.properties"), text);
   }
 
   private static String set(EffectiveConfig config) {

@@ -3,7 +3,7 @@ package io.vertikv.server.config.file;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -18,8 +18,8 @@ final class AmbiguousValues {
   private static final String PLAIN = "(?:(?!//)[^\\n\"#=:,{}\\[\\]$])";
   /** The value is only looked at, because it may contain further assignments. */
   private static final Pattern ASSIGNMENT = Pattern
-      .compile("(?<name>[\\w-]++)[ \\t]*+[=:][ \\t]*+(?=(?<value>(?:" + QUOTED
-          + "|" + SUBSTITUTION + "|" + PLAIN + "++)*+)(?<rest>.*))|" + QUOTED + "|(?:#|//).*");
+      .compile("(?<![\\w-])(?<name>[\\w-]++)[ \\t]*+[=:][ \\t]*+(?=(?<value>(?:" + QUOTED
+          + "|" + SUBSTITUTION + "|" + PLAIN + "++)*+))|" + QUOTED + "|(?:#|//).*");
   private static final Pattern COMMENT = Pattern.compile(",?(?:#|//)\\S*");
   private static final Pattern LAST_COMMA = Pattern.compile("(?m),[ \\t]*(?:[ \\t](?:#|//).*)?$");
   private static final Pattern DROPPED_BACKSLASH = Pattern.compile(
@@ -31,16 +31,22 @@ final class AmbiguousValues {
   /** @throws UnreadableFile a password would not be read as it is written */
   void findInHocon(Path file, String text) {
     boolean separatesByCommas = LAST_COMMA.matcher(text).results().count() > 1;
-    ASSIGNMENT.matcher(text).results().filter(found -> found.group("name") != null).forEach(found -> {
-      String where = file + ": " + text.substring(0, found.end()).lines().count();
+    Matcher found = ASSIGNMENT.matcher(text);
+    Matcher comment = COMMENT.matcher(text);
+    int line = 1;
+    for (int counted = 0; found.find();) {
+      if (found.group("name") == null) continue;
+      while (counted < found.end()) if (text.charAt(counted++) == '\n') line++;
+      String where = file + ": " + line;
+      int valueEnd = found.end("value");
       String cause = PASSWORD.matcher(found.group("name")).matches()
-          ? changeOfPassword(found, separatesByCommas)
+          ? changeOfPassword(found.group("value").strip(), text, valueEnd,
+              separatesByCommas)
           : null;
       if (cause != null) throw new UnreadableFile(where, cause);
-      if (!found.group("value").matches("(?s)|.*[\\s\"]"))
-        COMMENT.matcher(found.group("rest")).results().findFirst().filter(comment -> comment.start() == 0)
-            .ifPresent(comment -> comments.put(where + " " + found.group("name"), comment.group()));
-    });
+      if (!found.group("value").matches("(?s)|.*[\\s\"]") && comment.region(valueEnd, text.length()).lookingAt())
+        comments.put(where + " " + found.group("name"), comment.group());
+    }
   }
 
   /** @throws UnreadableFile a password has a backslash that is no escape */
@@ -59,15 +65,14 @@ final class AmbiguousValues {
   }
 
   /** Null: the password is read as it is written. */
-  private static String changeOfPassword(MatchResult found, boolean separatesByCommas) {
-    String value = found.group("value").strip();
-    String rest = found.group("rest");
+  private static String changeOfPassword(String value, String text, int valueEnd, boolean separatesByCommas) {
     String remedy = ": put double quotes around the password, and write a quote in it as \\\"";
     if (value.equals("null")) return "null would mean no password" + remedy;
-    if (value.isEmpty() && rest.matches("[\\[{].*")) return "the password would lose its brackets" + remedy;
+    if (value.isEmpty() && (text.startsWith("[", valueEnd) || text.startsWith("{", valueEnd)))
+      return "the password would lose its brackets" + remedy;
     if (value.matches(QUOTED) || value.contains("${")) return null;
     if (value.contains("\"")) return "the password would lose its quotes" + remedy;
-    return !separatesByCommas && LAST_COMMA.matcher(rest).matches()
+    return !separatesByCommas && LAST_COMMA.matcher(text).region(valueEnd, text.length()).lookingAt()
         ? "the password would lose its last comma" + remedy
         : null;
   }

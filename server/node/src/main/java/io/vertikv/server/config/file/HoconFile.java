@@ -52,7 +52,7 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
   static List<SettingsFile.Entry> read(Path file, String text) {
     try {
       HoconFile first = new HoconFile(file, 0, new AmbiguousValues());
-      Config config = first.parse(text).resolve();
+      Config config = first.resolved(first.parse(text));
       return config.entrySet().stream().sorted(Comparator.comparingInt(each -> each.getValue().origin().lineNumber()))
           .map(each -> first.entry(config, each)).toList();
     } catch (ConfigException malformed) {
@@ -65,6 +65,15 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
               "syntax error at or before this line. Write name = value, close each brace, bracket and quote, and put "
                   + "double quotes around a value that has any of $\"{}[]:=,+#`^?!@*&\\";
           });
+    }
+  }
+
+  /** The library follows substitutions by recursion, without a limit. */
+  private Config resolved(Config config) {
+    try {
+      return config.resolve();
+    } catch (StackOverflowError _) {
+      throw new UnreadableFile(file, "has too long a chain of ${...} or +=");
     }
   }
 
@@ -83,9 +92,11 @@ final class HoconFile implements ConfigIncluder, ConfigIncluderFile, ConfigInclu
         .setIncluder(this);
     if (file.toString().endsWith(".properties")) {
       AmbiguousValues.findInProperties(file, text);
+      NestingLimit.checkProperties(file, text);
       return ConfigFactory.parseString(text, options);
     }
     String hocon = quoted(text);
+    NestingLimit.checkHocon(file, hocon.replaceAll(TEXT_OR_COMMENT, ""));
     Config config = ConfigFactory.parseString(hocon, options);
     ambiguous.findInHocon(file, hocon);
     return config;
