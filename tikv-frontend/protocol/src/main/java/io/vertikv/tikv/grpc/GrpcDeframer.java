@@ -18,10 +18,11 @@ import java.util.zip.GZIPInputStream;
  * message  compressed u8 | length u32 | bytes
  * </pre>
  */
-final class GrpcDeframer {
+public final class GrpcDeframer {
   /** Of a message that is held whole, also after it is inflated: room for the largest value, and for a request around it. */
   static final int MESSAGE_BYTES_MAX = 2 * CallLimits.VALUE_BYTES_MAX;
   static final String NO_MEMORY = "other requests fill tikv.memory: try again";
+  private static final String OTHER_LENGTH = "it has another length than it says";
   private static final int HEADER_BYTES = 5;
   /** Deflate shrinks its input by this factor at most. */
   private static final int COMPRESSION_MAX = 1032;
@@ -43,7 +44,7 @@ final class GrpcDeframer {
    * @param encoding     of compressed messages; null: the client named none
    * @param longMessages gives a reader for a message that may exceed {@link #MESSAGE_BYTES_MAX}, or null if the stream takes none
    */
-  GrpcDeframer(PortMemory.Holding memory, String encoding, Consumer<byte[]> messages,
+  public GrpcDeframer(PortMemory.Holding memory, String encoding, Consumer<byte[]> messages,
       Supplier<MessageParts> longMessages) {
     this.longMessages = longMessages;
     this.memory = memory;
@@ -56,7 +57,7 @@ final class GrpcDeframer {
    *
    * @throws StreamFailure after which only {@link #drop} may be called
    */
-  Buffer read(Buffer chunk) {
+  public Buffer read(Buffer chunk) {
     int at = 0;
     while (true) {
       if (parts != null) {
@@ -123,20 +124,21 @@ final class GrpcDeframer {
     requireGzip();
     try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
       int length = checked(Integer.reverseBytes(ByteBuffer.wrap(packed).getInt(packed.length - Integer.BYTES)));
+      if (length > (long) packed.length * COMPRESSION_MAX) throw new IOException(OTHER_LENGTH);
       if (!memory.takeNow(length)) throw new StreamFailure(GrpcStatus.RESOURCE_EXHAUSTED, NO_MEMORY);
       takenBytes += length;
       byte[] plain = new byte[length];
       if (in.readNBytes(plain, 0, plain.length) < plain.length || in.read() >= 0)
-        throw new IOException("it has another length than it says");
+        throw new IOException(OTHER_LENGTH);
       return plain;
     } catch (IOException damaged) {
       throw new StreamFailure(GrpcStatus.INVALID_ARGUMENT, "a damaged gzip message: " + damaged);
     }
   }
 
-  boolean isWithinMessage() { return body != null || filled > 0; }
+  public boolean isWithinMessage() { return body != null || filled > 0; }
 
-  void drop() {
+  public void drop() {
     if (parts != null) parts.drop();
     parts = null;
     if (takenBytes != 0) memory.add(-takenBytes);

@@ -8,7 +8,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /** Inflates a gzip message while it arrives (RFC 1952). The libraries of gRPC write none of the header's optional fields. */
-final class GzipParts implements MessageParts {
+public final class GzipParts implements MessageParts {
   /** The magic number, the method "deflate", and no flags. */
   private static final int HEADER_START = 0x1F8B0800;
   private static final int HEADER_BYTES = 10;
@@ -23,7 +23,7 @@ final class GzipParts implements MessageParts {
   /** Inflated, and not yet taken. */
   private final ByteBuffer plain = ByteBuffer.allocate(PLAIN_BYTES).flip();
 
-  GzipParts(MessageParts inflated) { this.inflated = inflated; }
+  public GzipParts(MessageParts inflated) { this.inflated = inflated; }
 
   @Override
   public boolean read(ByteBuffer bytes) {

@@ -3,7 +3,7 @@ package io.vertikv.tikv.grpc;
 import java.nio.ByteBuffer;
 
 /** Reads a message while it arrives, because it is too long to be held. Methods may throw {@link StreamFailure} or {@code MalformedBytes}. */
-interface MessageParts {
+public interface MessageParts {
   /** Takes the next bytes. False: it waits for memory, and must be called again with the bytes that it has left, even if there are none. */
   boolean read(ByteBuffer bytes);
 

@@ -7,23 +7,23 @@ import java.util.concurrent.atomic.AtomicLong;
  * What all connections of a node hold of one kind, in bytes. One connection gets half of it. A message is admitted while there is
  * any room, so a message that is larger than the limit can pass. Any thread.
  */
-final class PortMemory {
+public final class PortMemory {
   /** So much more is given to a connection although the account or its share is full, so that small calls go on. */
   private static final int SMALL_BYTES = 256 << 10;
 
   private final long bytesMax;
   private final AtomicLong used = new AtomicLong();
 
-  PortMemory(long bytesMax) { this.bytesMax = bytesMax; }
+  public PortMemory(long bytesMax) { this.bytesMax = bytesMax; }
 
-  long bytes() { return used.get(); }
+  public long bytes() { return used.get(); }
 
   boolean isFull() { return bytes() >= bytesMax; }
 
   private boolean isOverrun() { return bytes() >= 2 * bytesMax + CallLimits.RESPONSE_BYTES_MAX; }
 
   /** One connection's part. For its loop. */
-  final class Holding {
+  public final class Holding {
     private long own;
     /** The part that was taken while there was room. */
     private long admitted;
