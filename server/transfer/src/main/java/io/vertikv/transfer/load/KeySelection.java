@@ -71,7 +71,7 @@ public final class KeySelection {
    *
    * @param lost hears of one that mixes them with others
    */
-  WriteCommand of(WriteCommand command, Consumer<String> lost) {
+  public WriteCommand of(WriteCommand command, Consumer<String> lost) {
     if (takesAll() || command.name().equals("FLUSHALL")) return command;
     CommandSpec spec = Known.COMMANDS.find(command.name());
     boolean betweenDatabases = command.name().matches("SWAPDB|MOVE")

@@ -132,7 +132,7 @@ final class BackupDecoders {
         DAMAGE, OF_PARTS);
   }
 
-  private static byte[] gzip(byte[] content) {
+  static byte[] gzip(byte[] content) {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (OutputStream gzip = new GZIPOutputStream(file)) {
       gzip.write(content);

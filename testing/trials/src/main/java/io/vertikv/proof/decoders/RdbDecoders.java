@@ -10,6 +10,7 @@ import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.index.rdb.IndexListener;
 import io.vertikv.redis.index.rdb.RdbIndexWriter;
+import io.vertikv.redis.rdb.ByteSource;
 import io.vertikv.redis.rdb.Crc64;
 import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.rdb.RdbDialect;
@@ -81,7 +82,8 @@ final class RdbDecoders {
     List<List<KeyPart>> partsOfValues = new ArrayList<>();
     for (Dumped value : values) {
       List<KeyPart> parts = new ArrayList<>();
-      read(new DecoderInput(file(List.of(value), IndexCatalog.EMPTY), 0), command -> parts.add(KeyPart.of(command)));
+      read(new DecoderInput(file(List.of(value), IndexCatalog.EMPTY), 0).source(),
+          command -> parts.add(KeyPart.of(command)));
       partsOfValues.add(parts);
     }
     return new TestedDecoder(random -> {
@@ -177,15 +179,15 @@ final class RdbDecoders {
     return new TestedDecoder(random -> {
       byte[] file = random.nextInt(6) == 0 ? withIndex : Draws.oneOf(files, random);
       return new DecoderSample("file", Arrays.copyOf(file, file.length - Long.BYTES), RdbDecoders::withChecksum,
-          input -> read(input, _ -> {}));
+          input -> read(input.source(), _ -> {}));
     }, RDB, List.of(StreamCorruptedException.class, EOFException.class), new MemoryBound(4 << 20, 1024));
   }
 
-  private static void read(DecoderInput file, Consumer<WriteCommand> each) throws IOException {
-    RdbReader.read(file.source(), DataTypes::module, new Commands(each));
+  static void read(ByteSource file, Consumer<WriteCommand> each) throws IOException {
+    RdbReader.read(file, DataTypes::module, new Commands(each));
   }
 
-  private static byte[] file(List<Dumped> values, IndexCatalog indexes) throws IOException {
+  static byte[] file(List<Dumped> values, IndexCatalog indexes) throws IOException {
     Path path = Files.createTempFile("vertikv-decoders", ".rdb");
     try {
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);

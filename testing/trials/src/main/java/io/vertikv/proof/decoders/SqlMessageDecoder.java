@@ -18,7 +18,7 @@ import java.util.Objects;
  * asks each message for the fields of its type.
  */
 final class SqlMessageDecoder {
-  private static final int PROTOCOL_3_0 = 3 << Short.SIZE;
+  static final int PROTOCOL_3_0 = 3 << Short.SIZE;
 
   private final MessageCutter cutter = new MessageCutter(RunningWork::hold, this::logIn, this::read);
   /** Of the last Parse; an element is null if the client leaves the type open. */
@@ -62,7 +62,7 @@ final class SqlMessageDecoder {
         Buffer.buffer("CSname\0"), Buffer.buffer("S"));
   }
 
-  private static byte[] framed(List<Buffer> messages) {
+  static byte[] framed(List<Buffer> messages) {
     Buffer stream = Buffer.buffer();
     for (Buffer message : messages) {
       int typeBytes = stream.length() == 0 ? 0 : Math.min(1, message.length());

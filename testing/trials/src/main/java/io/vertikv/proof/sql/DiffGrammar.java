@@ -28,9 +28,16 @@ public final class DiffGrammar {
   private final List<String> parameters = new ArrayList<>();
   private boolean takesParameters;
 
-  public DiffGrammar(long seed) throws IOException {
+  public DiffGrammar(long seed) throws IOException { this(seed, List.of("diff-values.txt", "diff-statements.txt")); }
+
+  /** With the rules of {@code definitions.txt} too, whose statements are not compared with PostgreSQL. */
+  public static DiffGrammar withDefinitions() throws IOException {
+    return new DiffGrammar(0, List.of("diff-values.txt", "diff-statements.txt", "definitions.txt"));
+  }
+
+  private DiffGrammar(long seed, List<String> files) throws IOException {
     random = new SplittableRandom(seed);
-    for (String file : List.of("diff-values.txt", "diff-statements.txt")) {
+    for (String file : files) {
       try (InputStream in = DiffGrammar.class.getResourceAsStream(file)) {
         String text = new String(in.readAllBytes(), UTF_8).replaceAll("(?m)^(#.*)?\n", "").replace("\n    ", " ")
             .replace("\n  ", " ¦ ");

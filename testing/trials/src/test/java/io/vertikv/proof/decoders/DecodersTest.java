@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,21 +17,30 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** The short form of {@code trial decoders}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DecodersTest {
   private static final int INPUTS = 200;
   private static final int REPLAYS = 40;
+  private final Map<String, TestedDecoder> made = new HashMap<>();
 
   static List<String> decoders() { return TestedDecoders.names(); }
+
+  /** Some decoders take long to make their samples. */
+  private TestedDecoder shared(String name) throws IOException {
+    if (!made.containsKey(name)) made.put(name, TestedDecoders.named(name));
+    return made.get(name);
+  }
 
   @ParameterizedTest
   @MethodSource("decoders")
   void aDecoderAcceptsSomeInputsAndRefusesTheOthers(String name) throws IOException, InterruptedException {
-    DecoderTally tally = DecoderJudge.judge(TestedDecoders.named(name),
+    DecoderTally tally = DecoderJudge.judge(shared(name),
         new DecoderJudge.Plan(1, INPUTS, Duration.ofHours(1), Duration.ofSeconds(10)));
     StringWriter report = new StringWriter();
     assertTrue(DecodersCommand.report(name, tally, new PrintWriter(report)), report::toString);
@@ -43,7 +53,7 @@ class DecodersTest {
   @ParameterizedTest
   @MethodSource("decoders")
   void eachVariantHasAnUndamagedSampleThatIsAccepted(String name) throws IOException {
-    TestedDecoder decoder = TestedDecoders.named(name);
+    TestedDecoder decoder = shared(name);
     Map<String, Exception> refusals = new TreeMap<>();
     Set<String> accepted = new HashSet<>();
     for (int seed = 1; seed <= INPUTS; seed++) {
@@ -63,7 +73,7 @@ class DecodersTest {
   @ParameterizedTest
   @MethodSource("decoders")
   void aSeedGivesTheSameInputInAnotherRun(String name) throws IOException {
-    TestedDecoder first = TestedDecoders.named(name);
+    TestedDecoder first = shared(name);
     TestedDecoder second = TestedDecoders.named(name);
     List<byte[]> inputs = LongStream.range(0, REPLAYS).mapToObj(seed -> SampleDamage.of(first, seed).input().bytes())
         .toList();
