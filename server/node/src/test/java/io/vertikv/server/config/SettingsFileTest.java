@@ -189,6 +189,7 @@ class SettingsFileTest {
     String word = "z".repeat(500_000);
     assertTrue(refusal(write("port = " + word)).contains("port = zzz"));
     assertTrue(refusal(write(word + " = 1")).contains("unknown setting zzz"));
+    assertTrue(refusal(properties("secret ".repeat(100_000))).contains("unknown setting secret"));
   }
 
   private Path properties(String text) throws IOException {

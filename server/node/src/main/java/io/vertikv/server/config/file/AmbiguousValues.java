@@ -23,7 +23,7 @@ final class AmbiguousValues {
   private static final Pattern COMMENT = Pattern.compile(",?(?:#|//)\\S*");
   private static final Pattern LAST_COMMA = Pattern.compile("(?m),[ \\t]*(?:[ \\t](?:#|//).*)?$");
   private static final Pattern DROPPED_BACKSLASH = Pattern.compile(
-      "[^#!]*?" + PASSWORD_NAME + "[ \\t=:](?:[^\\\\]|\\\\[\\\\u:=#! ])*+\\\\.+");
+      "(?>[^#!]*?" + PASSWORD_NAME + "[ \\t=:])(?:[^\\\\]|\\\\[\\\\u:=#! ])*+\\\\.+");
 
   /** By the place and the last part of the setting's name. */
   private final Map<String, String> comments = new HashMap<>();

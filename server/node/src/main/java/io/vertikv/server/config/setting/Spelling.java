@@ -15,7 +15,8 @@ public final class Spelling {
   /** The nearest known name by edit distance, when it is near enough to be a slip. */
   public static Optional<String> nearest(String path, Collection<String> names) {
     String plain = path.toLowerCase(Locale.ROOT).replaceFirst("^vertikv_", "").replace('_', '-').replace('.', '-');
-    return names.stream().filter(name -> isWithin(DISTANCE_MAX, plain, name.replace('.', '-')))
+    return names.stream().filter(name -> Math.abs(name.length() - plain.length()) <= DISTANCE_MAX)
+        .filter(name -> isWithin(DISTANCE_MAX, plain, name.replace('.', '-')))
         .min(Comparator.comparingInt(name -> distance(plain, name.replace('.', '-'))))
         .or(() -> names.stream().filter(name -> isLastPart(plain, name)).findFirst());
   }
