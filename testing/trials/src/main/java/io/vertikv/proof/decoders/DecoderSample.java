@@ -1,6 +1,7 @@
 package io.vertikv.proof.decoders;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
 /**
@@ -23,4 +24,10 @@ record DecoderSample(String variant, long extraBytes, byte[] bytes, UnaryOperato
   DecoderSample(String variant, byte[] bytes, Call call) { this(variant, bytes, UnaryOperator.identity(), call); }
 
   DecoderSample allowing(long moreBytes) { return new DecoderSample(variant, moreBytes, bytes, seal, call); }
+
+  /** For a call that allocates so many bytes for each pair of the input's bytes. Longer inputs are cut before their seal. */
+  DecoderSample quadratic(int inputBytesMax, long bytesPerPair) {
+    return new DecoderSample(variant, bytesPerPair * inputBytesMax * inputBytesMax, bytes,
+        damaged -> seal.apply(Arrays.copyOf(damaged, Math.min(damaged.length, inputBytesMax))), call);
+  }
 }

@@ -96,7 +96,10 @@ final class OperatorFileDecoders {
     }
   }
 
-  /** No sample and no word is an include, which would make the reader open whatever file or URL the damage names. */
+  /**
+   * No sample and no word is an include, which would make the reader open whatever file or URL the damage names. None appends to a
+   * setting either: HOCON's library takes seconds for hundreds of such lines.
+   */
   static TestedDecoder settings() {
     List<String> defaults = NodeConfig.settings().stream()
         .map(setting -> setting.path() + " = \"" + setting.defaultText() + "\"").toList();
@@ -110,7 +113,7 @@ final class OperatorFileDecoders {
       case 3 -> hocon("defaults", someOf(defaults, random));
       default -> hocon("HOCON", someOf(HOCON_LINES, random));
     }, Vocabulary
-        .of("\n \r = : += , . { } [ ] \" \"\"\" ' \\ \\u \\u0000 \\x00 # // ${ ${port} a.a a{ null - e % * mb GiB ms d "
+        .of("\n \r = : , . { } [ ] \" \"\"\" ' \\ \\u \\u0000 \\x00 # // ${ ${port} a.a a{ null - e % * mb GiB ms d "
             + "requirepass \0 \377\376 \357\273\277", LengthForm.DECIMAL),
         List.of(ConfigRefused.class),
         new MemoryBound(4 << 20, 4096));
@@ -122,9 +125,7 @@ final class OperatorFileDecoders {
 
   /** HOCON's library allocates for the square of the words in a value, so these inputs are cut, and get room for that. */
   private static DecoderSample hocon(String variant, byte[] text) {
-    return new DecoderSample(variant, text,
-        damaged -> Arrays.copyOf(damaged, Math.min(damaged.length, HOCON_BYTES_MAX)),
-        input -> readSettings(".conf", input)).allowing(4L * HOCON_BYTES_MAX * HOCON_BYTES_MAX);
+    return new DecoderSample(variant, text, input -> readSettings(".conf", input)).quadratic(HOCON_BYTES_MAX, 4);
   }
 
   private static void readSettings(String suffix, DecoderInput input) throws IOException {

@@ -13,6 +13,7 @@ import java.util.List;
 /** The parsers that run only when a statement does: of the clauses of definitions, and of the patterns that functions take. */
 final class SqlSessionDecoders {
   private static final MemoryBound MEMORY = new MemoryBound(32L * AnnouncedMemory.BYTES_MAX, 4096);
+  private static final int DEFINITION_BYTES_MAX = 2 << 10;
   private static final List<String> USES = List.of("insert into t default values", "insert into n default values",
       "select * from v", "select pg_get_constraintdef(oid) from pg_constraint", "select indexdef from pg_indexes");
 
@@ -39,17 +40,21 @@ final class SqlSessionDecoders {
     ScratchSession setUp = new ScratchSession(schema);
     for (String statement : grammar.text("schema of definitions", 0).split(";", -1)) setUp.run(statement);
     return new TestedDecoder(
-        random -> new DecoderSample("definition", grammar.text("definition", random.nextLong()).getBytes(UTF_8),
-            input -> {
-              ScratchStorage storage = new ScratchStorage(schema);
-              new ScratchSession(storage).run(TextForm.utf8(input.bytes()));
-              use(new ScratchSession(storage));
-            }),
+        random -> definition(grammar.text("definition", random.nextLong()), schema),
         Vocabulary.of(
             "( ) () [] , . ' \" \"\" $$ $1 - :: a t p v s pg_temp. pg_catalog. not null default check unique primary key "
                 + "references constraint on as to if exists with using like all only column add drop set cascade",
             LengthForm.DECIMAL),
         SqlSamples.SQL_ERROR, MEMORY);
+  }
+
+  /** Each clause copies the table's definition and looks for a free name, which is quadratic. So inputs are cut, and get room for that. */
+  private static DecoderSample definition(String text, ScratchStorage schema) {
+    return new DecoderSample("definition", text.getBytes(UTF_8), input -> {
+      ScratchStorage storage = new ScratchStorage(schema);
+      new ScratchSession(storage).run(TextForm.utf8(input.bytes()));
+      use(new ScratchSession(storage));
+    }).quadratic(DEFINITION_BYTES_MAX, 24);
   }
 
   private static void use(ScratchSession session) {
