@@ -51,6 +51,8 @@ final class OperatorFileDecoders {
   /** The first line decides the syntax of a file, so it is not damaged. */
   private static final String REDIS_START = "databases 16\n";
   private static final int HOCON_BYTES_MAX = 8 << 10;
+  /** Three bytes make an empty selector, which is read three times and written three times, with about 2 KiB of garbage each. */
+  private static final MemoryBound OF_USERS = new MemoryBound(1 << 20, 8192);
   private static final Machine MACHINE = new Machine(4, 8L << 30, 2L << 30);
 
   private OperatorFileDecoders() {}
@@ -73,7 +75,7 @@ final class OperatorFileDecoders {
         Vocabulary.of(
             "\n \r \nuser ( ) () (~a +get) ~ % %R %RW~ & + - +@ | * [ \\ > < # ! $ = max- db=1 \0 \205 \357\273\277",
             LengthForm.DECIMAL),
-        List.of(CommandError.class), new MemoryBound(1 << 20, 4096));
+        List.of(CommandError.class), OF_USERS);
   }
 
   private static String userLine(String name, RandomGenerator random) {
