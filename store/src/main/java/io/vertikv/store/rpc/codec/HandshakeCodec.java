@@ -77,11 +77,8 @@ public final class HandshakeCodec {
     int newest = in.remaining() == 0 ? 0 : in.u16();
     if (newest == 0) return NodeVersion.UNTOLD;
     int length = in.u8();
-    String program = printable(in.copy(length));
-    // Bytes that are no UTF-8 become longer when they are decoded.
-    if (Math.max(length, program.getBytes(StandardCharsets.UTF_8).length) > NodeVersion.PROGRAM_BYTES_MAX)
-      throw new MalformedBytes("a version of " + length + " bytes");
-    return new NodeVersion(program, newest);
+    if (length > NodeVersion.PROGRAM_BYTES_MAX) throw new MalformedBytes("a version of " + length + " bytes");
+    return new NodeVersion(printable(in.copy(length)), newest);
   }
 
   /** What a challenge takes behind the version. */

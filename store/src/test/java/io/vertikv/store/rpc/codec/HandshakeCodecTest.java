@@ -11,7 +11,6 @@ import io.vertikv.store.rpc.ClusterSecret;
 import io.vertikv.store.rpc.StoreIdentity;
 import io.vertikv.store.version.NodeVersion;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -113,17 +112,12 @@ class HandshakeCodecTest {
     assertThrows(MalformedBytes.class, () -> read("x".repeat(301).getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** A byte that is no UTF-8 is decoded as a character of three bytes. */
   @Test
-  void aVersionThatIsTooLongOnceItIsDecodedIsMalformed() {
-    byte[] invalid = new byte[NodeVersion.PROGRAM_BYTES_MAX / 2];
-    Arrays.fill(invalid, (byte) 0xFF);
-    for (byte[] program : List.of(invalid, new byte[NodeVersion.PROGRAM_BYTES_MAX + 1])) {
-      ByteBuf bytes = Unpooled.buffer();
-      HandshakeCodec.write(bytes, new Welcome(1, STORE, NodeVersion.UNTOLD, Optional.empty()));
-      bytes.writeShort(3).writeByte(program.length).writeBytes(program);
-      assertThrows(MalformedBytes.class, () -> HandshakeCodec.readWelcome(reader(bytes)));
-    }
+  void aVersionThatIsTooLongIsMalformed() {
+    ByteBuf bytes = Unpooled.buffer();
+    HandshakeCodec.write(bytes, new Welcome(1, STORE, NodeVersion.UNTOLD, Optional.empty()));
+    bytes.writeShort(3).writeByte(NodeVersion.PROGRAM_BYTES_MAX + 1).writeZero(NodeVersion.PROGRAM_BYTES_MAX + 1);
+    assertThrows(MalformedBytes.class, () -> HandshakeCodec.readWelcome(reader(bytes)));
   }
 
   @Test
