@@ -261,6 +261,11 @@ final class ApplyFeed {
     public void apply(List<LogEntry> entries, EngineBatch batch) { target.apply(entries, batch); }
 
     @Override
+    public Postponement applyOrPostpone(List<LogEntry> entries, EngineBatch batch) {
+      return target.applyOrPostpone(entries, batch);
+    }
+
+    @Override
     public void applied(List<LogEntry> entries) {
       if (GroupRecord.concerns(entries)) recorded.accept(entries);
       target.applied(entries);

@@ -40,6 +40,9 @@ import org.slf4j.LoggerFactory;
  * <p><b>Pacing.</b> While the engine asks for a lower rate, batches are smaller and the lane rests after each. The groups' windows then
  * fill, and clients are slowed evenly.
  *
+ * <p><b>Long entries.</b> A target may stop before an entry that needs long work ({@link Postponement}). That work runs on a
+ * {@link PreparationLane}, and only the tasks of the entry's group wait for it. A stop does not wait for them: the log has their entries.
+ *
  * <p><b>A full disk.</b> A batch that the engine has no room for is tried again until there is; what is committed
  * meanwhile waits behind it, within every group's window. A stop does not wait for that: the log has it all.
  */
@@ -61,6 +64,7 @@ public final class ApplyWorker {
   private final SerialWorker.Factory lanes;
   private final Engine engine;
   private final WriteBehind behind;
+  private final ApplyMarks allMarks;
   private final ApplyMarks.Lane marks;
   private final Consumer<RuntimeException> failed;
   private final MpscUnboundedArrayQueue<Task> queue = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
@@ -69,6 +73,13 @@ public final class ApplyWorker {
   private final EngineBatch batch = new EngineBatch();
   private final EngineBatch sorted = new EngineBatch();
   private final List<Applied> done = new ArrayList<>();
+  /** By group, the tasks that wait for a preparation. The first task begins with the postponed entry. */
+  private final Map<Long, List<Task>> postponed = new HashMap<>();
+  /** The preparations that begin when the engine has the batch. */
+  private final List<PreparationLane.Job> toPrepare = new ArrayList<>();
+  /** Null until the first entry is postponed. */
+  private PreparationLane preparations;
+  private String name;
   private int writtenBytes;
   /** The rate that the engine asked for after the last write; 0: any. */
   private long pacedRate;
@@ -117,7 +128,9 @@ public final class ApplyWorker {
   private sealed interface Task {}
 
   /** @param group 0: its entries are not marked */
-  private record Applied(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) implements Task {}
+  private record Applied(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) implements Task {
+    Applied with(List<LogEntry> part) { return new Applied(group, target, loop, List.copyOf(part)); }
+  }
 
   /** A taken task to which later entries of its group are added. */
   private static final class Joined {
@@ -129,6 +142,9 @@ public final class ApplyWorker {
 
   private record Replayed(Replay target, Loop loop, Past past, long next, long last) implements Task {}
 
+  /** The group's postponed entry is prepared. */
+  private record Prepared(long group) implements Task {}
+
   private record Stop() implements Task {}
 
   /** Without marks that outlive the process. */
@@ -139,6 +155,7 @@ public final class ApplyWorker {
   /** @param failed told once, on the lane, that nothing will be applied any more */
   public ApplyWorker(SerialWorker.Factory lanes, Engine engine, WriteBehind behind, ApplyMarks marks,
       Consumer<RuntimeException> failed) {
+    this.allMarks = marks;
     this.marks = marks.newLane();
     this.lanes = lanes;
     this.engine = engine;
@@ -148,15 +165,19 @@ public final class ApplyWorker {
 
   /** Before the first entry is submitted. @param name of the thread */
   public void start(String name) {
+    this.name = name;
     lane = lanes.start(name, new Work(), this::fail);
   }
 
-  /** Applies the entries; the target hears of it on the loop. No entries: only a chance to collect garbage. */
+  /**
+   * Applies the entries; the target hears of it on the loop. No entries: only a chance to collect garbage. The task does not wait for
+   * postponed entries, and postpones none.
+   */
   public void submit(ApplyTarget target, Loop loop, List<LogEntry> entries) {
     submit(0, target, loop, entries);
   }
 
-  /** The same for a group whose entries get {@link ApplyMarks}. */
+  /** The same for a group whose entries get {@link ApplyMarks}, and may be postponed. */
   public void submit(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) {
     queue.offer(new Applied(group, target, loop, entries));
     long bytesMax = mayExtend ? behind.extendedBytesMax() : behind.bytesMax();
@@ -201,6 +222,7 @@ public final class ApplyWorker {
     closing = true;
     add(new Stop());
     lane.join();
+    if (preparations != null) preparations.join();
   }
 
   private void add(Task task) {
@@ -302,11 +324,13 @@ public final class ApplyWorker {
     for (Task task = first; task != null; task = more && hasRoom() ? next() : null) {
       switch (task) {
         case Applied applied -> {
-          apply(applied);
-          done.add(applied);
+          applyOrKeep(applied);
           queuedBytes.addAndGet(-bytesOf(applied.entries()));
         }
-        case Replayed replayed -> replay(replayed);
+        case Replayed replayed -> {
+          if (!keeps(replayed.past().log().id(), replayed)) replay(replayed);
+        }
+        case Prepared prepared -> resume(prepared.group());
         case Stop stop -> more = false;
       }
     }
@@ -315,18 +339,65 @@ public final class ApplyWorker {
     return more;
   }
 
-  private void apply(Applied task) {
-    List<LogEntry> rest = task.entries();
-    while (!rest.isEmpty()) {
-      long first = rest.getFirst().index();
-      long last = rest.getLast().index();
-      long marked = marks.mark(task.group(), first, last);
-      if (marked == last) break;
-      int count = (int) (marked - first + 1);
-      task.target().apply(rest.subList(0, count), batch);
-      rest = rest.subList(count, rest.size());
+  private void applyOrKeep(Applied task) {
+    if (keeps(task.group(), task)) return;
+    List<LogEntry> entries = task.entries();
+    int from = 0;
+    do {
+      int to = from + mark(task.group(), entries, from);
+      Postponement postponement = apply(task, to - from == entries.size() ? entries : entries.subList(from, to));
+      if (postponement != null) {
+        postpone(task, from + postponement.applied(), postponement.preparation());
+        return;
+      }
+      from = to;
+    } while (from < entries.size());
+    done.add(task);
+  }
+
+  /** Returns how many entries from this position on may be applied together. */
+  private int mark(long group, List<LogEntry> entries, int from) {
+    if (entries.isEmpty()) return 0;
+    long first = entries.get(from).index();
+    long last = entries.getLast().index();
+    long marked = marks.mark(group, first, last);
+    return marked == last ? entries.size() - from : (int) (marked - first + 1);
+  }
+
+  private Postponement apply(Applied task, List<LogEntry> entries) {
+    if (task.group() != 0) return task.target().applyOrPostpone(entries, batch);
+    task.target().apply(entries, batch);
+    return null;
+  }
+
+  /** True if the task must wait for a postponed entry of its group. It is then kept until {@link #resume}. */
+  private boolean keeps(long group, Task task) {
+    List<Task> waiting = postponed.isEmpty() ? null : postponed.get(group);
+    if (waiting != null) waiting.add(task);
+    return waiting != null;
+  }
+
+  private void postpone(Applied task, int position, Postponement.Preparation preparation) {
+    List<LogEntry> entries = task.entries();
+    if (position > 0) done.add(task.with(entries.subList(0, position)));
+    postponed.put(task.group(), new ArrayList<>(List.of(task.with(entries.subList(position, entries.size())))));
+    toPrepare.add(new PreparationLane.Job(task.group(), entries.get(position).index(), preparation));
+  }
+
+  private void resume(long group) {
+    for (Task task : postponed.remove(group).reversed()) {
+      if (task instanceof Applied applied) queuedBytes.addAndGet(bytesOf(applied.entries()));
+      taken.addFirst(task);
     }
-    task.target().apply(rest, batch);
+  }
+
+  private void beginPreparations() {
+    if (preparations == null) {
+      preparations = new PreparationLane(allMarks.newLane(), () -> closing, group -> add(new Prepared(group)));
+      preparations.start(lanes, name + "-long", this::fail);
+    }
+    toPrepare.forEach(preparations::submit);
+    toPrepare.clear();
   }
 
   private boolean hasRoom() {
@@ -349,17 +420,18 @@ public final class ApplyWorker {
       entries.add(applied);
     }
     if (!entries.isEmpty()) {
-      marks.mark(log.id(), task.next(), entries.getLast().index());
       GroupRecord.put(log.id(), entries, batch);
-      task.target().apply(entries, batch);
-      done.add(new Applied(log.id(), task.target(), task.loop(), entries));
+      applyOrKeep(new Applied(log.id(), task.target(), task.loop(), entries));
     }
     if (stop != null) {
-      done.add(new Applied(log.id(), new Stopped(task.target()), task.loop(), List.of(stop)));
+      Applied stopped = new Applied(log.id(), new Stopped(task.target()), task.loop(), List.of(stop));
+      if (!keeps(log.id(), stopped)) done.add(stopped);
       return;
     }
     long next = entries.getLast().index() + 1;
-    if (next <= task.last()) replaying = new Replayed(task.target(), task.loop(), task.past(), next, task.last());
+    if (next > task.last()) return;
+    Replayed rest = new Replayed(task.target(), task.loop(), task.past(), next, task.last());
+    if (!keeps(log.id(), rest)) replaying = rest;
   }
 
   private void write() {
@@ -378,6 +450,7 @@ public final class ApplyWorker {
       if (i == 0 || done.get(i).loop() != done.get(i - 1).loop()) tell(i);
     }
     done.clear();
+    if (!toPrepare.isEmpty()) beginPreparations();
   }
 
   private boolean tookBatch() {

@@ -26,6 +26,7 @@ public record RegionConfig(long versionCacheBytesMax, int batchBytesMax, int ent
   public static final long HANDOVER_NANOS_MAX = 2_000_000_000L;
 
   private static final int BATCH_PER_TABLE = 4;
+  private static final int DESCRIBED_BATCHES = 2;
   private static final int REMINDERS_PER_ENTRY = 2_000;
   private static final long WORK_BYTES_MAX = 256L << 20;
 
@@ -44,6 +45,11 @@ public record RegionConfig(long versionCacheBytesMax, int batchBytesMax, int ent
   /** Sorted rows of this size that fill a range without rows become a table file. Smaller tables would cost more than they save. */
   public int tableBytesMin() {
     return batchBytesMax / BATCH_PER_TABLE;
+  }
+
+  /** The apply thread reads and emits so many bytes for the changes of a small entry. Another thread describes an entry that needs more. */
+  public long describedBytesMax() {
+    return (long) DESCRIBED_BATCHES * batchBytesMax;
   }
 
   public RegionConfig withWork(long bytesMax) {

@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
  *
  * <p>The source must have every acknowledged sample and no refused one. At one moment, both destinations must equal
  * what the source's samples give. A read of a destination must see the TS.ADD that was pipelined before it.
+ *
+ * <p>Each client also changes the retention of another series, which hides its samples and shows them again. Under a lease, such a small
+ * write has long changes.
  */
 public final class SeriesWorkload extends CheckingWorkload {
   private static final int CLIENTS = 3;
@@ -38,6 +41,19 @@ public final class SeriesWorkload extends CheckingWorkload {
         redis.call('TS.RANGE', KEYS[3], ARGV[1], ARGV[2], 'LATEST')}""";
   /** Names only the source. */
   private static final String ADD = "return redis.call('TS.ADD', KEYS[1], ARGV[1], ARGV[2])";
+
+  /** Adds samples without a retention, so none is deleted. Returns their number, and the number that the series then shows. */
+  private static final String CHANGE_RETENTION = """
+      local last = redis.call('EXISTS', KEYS[1]) == 1 and redis.call('TS.GET', KEYS[1])[1] or 0
+      if last == 0 or last >= 1200 then
+        redis.call('DEL', KEYS[1])
+        redis.call('TS.CREATE', KEYS[1])
+        last = 0
+      end
+      redis.call('TS.ALTER', KEYS[1], 'RETENTION', 0)
+      for time = last + 1, last + 60 do redis.call('TS.ADD', KEYS[1], time, time % 7) end
+      redis.call('TS.ALTER', KEYS[1], 'RETENTION', ARGV[1])
+      return {last + 60, redis.call('TS.RANGE', KEYS[1], '-', '+', 'AGGREGATION', 'count', 10000)}""";
 
   private final List<Series> series = IntStream.range(0, CLIENTS).mapToObj(Series::new).toList();
   private long reads;
@@ -76,6 +92,7 @@ public final class SeriesWorkload extends CheckingWorkload {
     private final String source;
     private final String sums;
     private final String counts;
+    private final String history;
     /** By timestamp. A sample that a read has shown counts as acknowledged. */
     private final BitSet acknowledged = new BitSet();
     /** Sent, and not refused. */
@@ -90,6 +107,7 @@ public final class SeriesWorkload extends CheckingWorkload {
       source = "series:source" + client;
       sums = "series:sums" + client;
       counts = "series:counts" + client;
+      history = "series:history" + client;
     }
 
     boolean isChecked() { return checkedUntil >= next; }
@@ -97,7 +115,8 @@ public final class SeriesWorkload extends CheckingWorkload {
     Question next(RandomGenerator random) {
       if (stopped) return isChecked() ? null : readAll(checkedUntil, () -> checkedUntil += WINDOW);
       if (!created) return ask(List.of("EVAL", CREATE, "3", source, sums, counts, "" + BUCKET), _ -> created = true);
-      int choice = random.nextInt(10);
+      int choice = random.nextInt(11);
+      if (choice == 10) return changeRetention(random.nextBoolean() ? 0 : 1 + random.nextInt(20));
       if (choice == 0) return readAll(bucketOf(random.nextInt(next + 1)), () -> {});
       if (choice == 1) return readAll(bucketOf(Math.max(0, next - WINDOW / 2)), () -> {});
       if (choice == 2) return addMany(random);
@@ -108,6 +127,17 @@ public final class SeriesWorkload extends CheckingWorkload {
       command.addAll(sample);
       Question add = write(command, List.of(timestamp));
       return choice < 6 ? add : add.pipelinedWith(readSums(bucketOf(Math.max(0, timestamp - 2 * BUCKET))));
+    }
+
+    private Question changeRetention(int retention) {
+      return ask(List.of("EVAL", CHANGE_RETENTION, "1", history, "" + retention), reply -> {
+        List<WireReply> parts = WireReply.items(reply);
+        long expected = retention == 0 ? WireReply.number(parts.getFirst()) : retention + 1;
+        Map<Integer, Long> shown = samples(parts.getLast());
+        if (!shown.equals(Map.of(0, expected)))
+          violation.accept(
+              "%s shows %s samples with the retention %d, not %d".formatted(history, shown, retention, expected));
+      });
     }
 
     private int advance(RandomGenerator random) {

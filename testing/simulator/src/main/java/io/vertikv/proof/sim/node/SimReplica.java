@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.proof.sim.kernel.Probe;
 import io.vertikv.proof.sim.ledger.BatchTimestamps;
 import io.vertikv.proof.sim.mutation.MutatedReplica;
 import io.vertikv.proof.sim.mutation.Mutation;
@@ -14,6 +15,7 @@ import io.vertikv.raft.ready.RoleName;
 import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.group.Postponement;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.raftlog.GroupLog;
@@ -44,6 +46,9 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   SabotagedPart lastPart;
   private RegionHost.Hosted hosted;
   private long appliedIndex;
+  /** The entries up to here were noted before one of them was postponed, and come a second time. */
+  private long notedIndex;
+  private boolean hasPostponed;
   private boolean leaseSeen;
 
   SimReplica(SimStore store, RegionExecutor executor) {
@@ -150,23 +155,37 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   // ---- on the apply lane
 
   @Override
-  public void apply(List<LogEntry> given, EngineBatch batch) {
+  public void apply(List<LogEntry> entries, EngineBatch batch) {
+    throw new IllegalStateException("the apply lane lets a region postpone its entries");
+  }
+
+  @Override
+  public Postponement applyOrPostpone(List<LogEntry> given, EngineBatch batch) {
     store.touch(region);
     List<LogEntry> entries = store.mutation() == Mutation.PARTS_IN_DOUBT_CONFIRMED
         ? given.stream().map(SabotagedPart::withoutDoubt).toList()
         : given;
     for (LogEntry entry : entries) {
+      if (entry.index() <= notedIndex) continue;
       note(RegionLogEntry.of(entry));
       if (store.keepsLedger()) store.ledger().applied(region, store.id(), entry, store.trueTime().hasFallen());
     }
+    Postponement postponement = null;
     if (store.mutation() == Mutation.SPLIT_WITHOUT_REQUESTS) applyWithoutRequests(entries, batch);
-    else executor.apply(entries, batch);
+    else postponement = executor.applyOrPostpone(entries, batch);
+    hasPostponed = postponement != null;
+    if (hasPostponed) {
+      notedIndex = Math.max(notedIndex, entries.getLast().index());
+      store.trace(Probe.LONG_DESCRIPTION.label(), region, 0);
+    }
     if (store.mutation() == Mutation.WRITE_BEHIND_LOSES_NEWEST_ROW) Sabotage.keepFirstRowOfEachKey(batch);
-    if (store.mutation() != Mutation.APPLIED_INDEX_WRITTEN_LATER) return;
     // The other half of the same batch follows as a write of its own.
-    EngineBatch late = Sabotage.withoutRegionRecords(batch);
-    store.engine().write(late);
+    if (store.mutation() == Mutation.APPLIED_INDEX_WRITTEN_LATER)
+      store.engine().write(Sabotage.withoutRegionRecords(batch));
+    return postponement;
   }
+
+  boolean hasPostponed() { return hasPostponed; }
 
   private void note(RegionLogEntry applied) {
     if (applied instanceof RegionLogEntry.Check) store.acts(SimFeature.CONSISTENCY_CHECKS);

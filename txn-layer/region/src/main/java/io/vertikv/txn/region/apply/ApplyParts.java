@@ -27,7 +27,8 @@ final class ApplyParts {
     rows = new UnwrittenRows(engine);
     listeners = new RowListeners(state, rows, uncompared);
     HistoryWriter writer = new HistoryWriter(engine);
-    recorder = new ChangeRecorder(region, format, state, loaded.logs(), rows, writer, holds.leases());
+    recorder = new ChangeRecorder(region, format, state, loaded.logs(), engine, rows, writer, holds.leases(),
+        config.describedBytesMax());
     garbage = new HistoryGarbage(config.garbageEntriesMax(), holds::rememberedBytesMax);
     versions = new VersionKeeper(state, holds, rows, writer, garbage);
     trimmer = new HistoryTrimmer(state, shape, holds, garbage, recorder);

@@ -15,10 +15,9 @@ final class DerivedWrites {
 
   private final Queue<Derived> untaken = new ConcurrentLinkedQueue<>();
 
-  /** On the apply thread. Returns the write. */
-  byte[] add(long index, byte[] write) {
+  /** On the apply thread. */
+  void add(long index, byte[] write) {
     untaken.add(new Derived(index, Bytes.of(write)));
-    return write;
   }
 
   /** On the region's loop: the writes up to this entry by their indexes, each once. */

@@ -4,8 +4,10 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.SortedRun;
 
 /**
@@ -13,7 +15,7 @@ import io.vertikv.store.engine.SortedRun;
  * changes. So once the apply thread's batch is full, further rows go straight to the engine.
  *
  * <p>They get there before their entry, which does no harm: a read at the entry's timestamp waits for the entry, a kept
- * version equals the row that it was copied from, and a replay after a crash writes the same rows again. Of the apply
+ * version equals the row that it was copied from, and a replay after a crash writes the same rows again. Of one
  * thread; blocks.
  */
 final class HistoryWriter {
@@ -44,8 +46,23 @@ final class HistoryWriter {
       batch.put(Family.HISTORY, key, value);
       return;
     }
+    putDirectly(key, value);
+  }
+
+  void putDirectly(byte[] key, byte[] value) {
+    if (!diskFull && direct().put(Family.HISTORY, key, value).sizeBytes() >= WRITE_BYTES) write();
+  }
+
+  /** Deletes the rows that the engine has in the range. An empty range costs no range tombstone. */
+  void clearDirectly(KeyRange range) {
+    try (EngineCursor rows = engine.cursor(Family.HISTORY, range, ReadTier.DISK)) {
+      if (rows.next()) direct().deleteRange(Family.HISTORY, range);
+    }
+  }
+
+  private EngineBatch direct() {
     if (direct == null) direct = new EngineBatch();
-    if (direct.put(Family.HISTORY, key, value).sizeBytes() >= WRITE_BYTES) write();
+    return direct;
   }
 
   /** Writes the rows that wait. False: some since the last call are lost, because the disk is full. */

@@ -9,6 +9,7 @@ import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.group.Postponement;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.lease.RetentionLeases;
@@ -61,7 +62,20 @@ public final class RegionApplier {
   /** Applies a run of entries, and collects some garbage. Without entries it only collects; see {@link #setCollectionTime}. */
   public void apply(List<LogEntry> entries, EngineBatch batch) {
     parts.rows.follow(batch);
-    for (LogEntry entry : entries) apply(entry, batch);
+    for (LogEntry entry : entries) apply(entry, batch, /* mayPostpone= */ false);
+    finish(entries, batch);
+  }
+
+  /** The same, but stops before an entry whose changes take long to describe. Null: all entries are applied. */
+  public Postponement applyOrPostpone(List<LogEntry> entries, EngineBatch batch) {
+    parts.rows.follow(batch);
+    int applied = 0;
+    while (applied < entries.size() && apply(entries.get(applied), batch, /* mayPostpone= */ true)) applied++;
+    finish(entries, batch);
+    return applied == entries.size() ? null : new Postponement(applied, parts.recorder.preparation());
+  }
+
+  private void finish(List<LogEntry> entries, EngineBatch batch) {
     parts.listeners.finish(batch);
     parts.requests.finish(batch);
     parts.versions.reportKeptBytes();
@@ -72,20 +86,24 @@ public final class RegionApplier {
     publishSummary();
   }
 
-  private void apply(LogEntry entry, EngineBatch batch) {
+  /** False: the entry is postponed, and has changed nothing. */
+  private boolean apply(LogEntry entry, EngineBatch batch, boolean mayPostpone) {
+    long indexBefore = state.index;
+    long termBefore = state.term;
     state.index = entry.index();
     // The first entry of a term is Raft's own, so it has no other write.
     if (entry.term() != state.term && !state.jointRecords.isEmpty())
       derived.add(entry.index(), writes.writeJointRecords(batch));
     state.term = entry.term();
+    boolean applied = true;
     switch (RegionLogEntry.of(entry)) {
-      case RegionLogEntry.Write _ -> writes.apply(RegionLogEntry.bytesOf(entry).array(), batch);
-      case RegionLogEntry.Part part -> applyPart(RegionLogEntry.bytesOf(entry).array(), part.isInDoubt(), batch);
+      case RegionLogEntry.Write _ -> applied = writes.apply(RegionLogEntry.bytesOf(entry).array(), batch, mayPostpone);
+      case RegionLogEntry.Part part ->
+        applied = applyPart(RegionLogEntry.bytesOf(entry).array(), part.isInDoubt(), batch, mayPostpone);
       case RegionLogEntry.Closing closing ->
         ClosingEntry.forgottenBy(closing.bytes().array()).forEach(writes::forgetPart);
-      case RegionLogEntry.CopyingWrite _ -> writes.apply(
-          derived.add(entry.index(), CopyingEntry.expand(RegionLogEntry.bytesOf(entry).array(), parts.rows::get)),
-          batch);
+      case RegionLogEntry.CopyingWrite _ -> applied = applyDerived(
+          CopyingEntry.expand(RegionLogEntry.bytesOf(entry).array(), parts.rows::get), batch, mayPostpone);
       case RegionLogEntry.Split split -> shapes.split(RegionSplit.decode(split.bytes().array()), batch);
       case RegionLogEntry.Division step -> shapes.divideReminders(DueDivision.decode(step.bytes().array()), batch);
       case RegionLogEntry.Merge step -> shapes.merge(MergeEntry.decode(step.bytes().array()), batch);
@@ -94,15 +112,23 @@ public final class RegionApplier {
       case RegionLogEntry.Unknown unknown -> throw new MalformedBytes(
           "entry " + entry.index() + " of region " + parts.shape.region() + " is " + unknown.describe());
     }
+    if (applied) return true;
+    state.index = indexBefore;
+    state.term = termBefore;
+    return false;
   }
 
-  private void applyPart(byte[] entry, boolean isInDoubt, EngineBatch batch) {
-    if (isInDoubt) {
-      writes.apply(derived.add(state.index, PartEntry.asPrewrite(entry)), batch);
-      return;
-    }
-    writes.apply(entry, batch);
+  private boolean applyPart(byte[] entry, boolean isInDoubt, EngineBatch batch, boolean mayPostpone) {
+    if (isInDoubt) return applyDerived(PartEntry.asPrewrite(entry), batch, mayPostpone);
+    if (!writes.apply(entry, batch, mayPostpone)) return false;
     state.jointRecords.add(PartEntry.recordOf(entry));
+    return true;
+  }
+
+  private boolean applyDerived(byte[] write, EngineBatch batch, boolean mayPostpone) {
+    if (!writes.apply(write, batch, mayPostpone)) return false;
+    derived.add(state.index, write);
+    return true;
   }
 
   /**

@@ -54,16 +54,22 @@ final class WriteApplier implements RegionWrite.Visitor {
     this.format = format;
   }
 
-  void apply(byte[] entry, EngineBatch batch) {
+  /** False: the entry waits for {@link ChangeRecorder#preparation}, and none of its effects is applied. */
+  boolean apply(byte[] entry, EngineBatch batch, boolean mayPostpone) {
     notice = RegionWrite.noticeOf(entry);
-    state.leaseGeneration = Math.max(state.leaseGeneration, notice.generation());
     // The change log comes first, because it reads the rows as they are before the entry.
-    boolean logged = parts.recorder.record(entry, notice, parts.shape.range(), batch);
+    ChangeRecorder.Outcome outcome = parts.recorder.record(entry, notice, parts.shape.range(), batch, mayPostpone);
+    if (outcome == ChangeRecorder.Outcome.POSTPONED) return false;
+    state.leaseGeneration = Math.max(state.leaseGeneration, notice.generation());
     applyEffects(entry, batch);
     if (notice.generation() > RegionWrite.SEAL.generation()) state.leases = RetentionLeases.NONE;
     // A change log must have no hole, so it begins again after an entry that it lacks.
-    if (!logged) dropLoggedChanges(batch);
-    if (parts.versions.endEntry()) return;
+    if (outcome == ChangeRecorder.Outcome.MISSING) dropLoggedChanges(batch);
+    if (!parts.versions.endEntry()) endSnapshots(batch);
+    return true;
+  }
+
+  private void endSnapshots(EngineBatch batch) {
     LOG.error("the disk has no room for the versions that entry {} of region {} replaces: its snapshots end",
         state.index, parts.shape.region());
     // Under a region's own lease, the floor of the changes implies that of the versions.

@@ -11,6 +11,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.group.ApplyTarget;
 import io.vertikv.store.group.GroupClock;
+import io.vertikv.store.group.Postponement;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.WriteBehind.Urgency;
 import io.vertikv.store.health.MonotonicClocks;
@@ -377,6 +378,11 @@ public final class RegionExecutor implements RegionMachine, RegionGateway, Joint
 
   @Override
   public void apply(List<LogEntry> entries, EngineBatch to) { replica.applier().apply(entries, to); }
+
+  @Override
+  public Postponement applyOrPostpone(List<LogEntry> entries, EngineBatch to) {
+    return replica.applier().applyOrPostpone(entries, to);
+  }
 
   @Override
   public void applied(List<LogEntry> entries) {

@@ -4,9 +4,11 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.group.Postponement;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.txn.region.apply.RegionMachine;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A region's machine as its group knows it, for as long as the replica is whole. The engine batch has what other regions apply as
@@ -38,14 +40,27 @@ final class GuardedMachine implements RegionMachine {
 
   @Override
   public void apply(List<LogEntry> entries, EngineBatch batch) {
-    if (guard.isBroken()) return;
+    guarded(batch, () -> {
+      machine.apply(entries, batch);
+      return null;
+    });
+  }
+
+  @Override
+  public Postponement applyOrPostpone(List<LogEntry> entries, EngineBatch batch) {
+    return guarded(batch, () -> machine.applyOrPostpone(entries, batch));
+  }
+
+  private Postponement guarded(EngineBatch batch, Supplier<Postponement> apply) {
+    if (guard.isBroken()) return null;
     int sizeBytes = batch.sizeBytes();
     int count = batch.count();
     try {
-      machine.apply(entries, batch);
+      return apply.get();
     } catch (RuntimeException evidence) {
       batch.cutBack(sizeBytes, count);
       guard.broke(evidence);
+      return null;
     }
   }
 

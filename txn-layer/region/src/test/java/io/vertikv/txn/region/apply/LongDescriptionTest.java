@@ -1,0 +1,151 @@
+package io.vertikv.txn.region.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.placement.time.Timestamps;
+import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.raft.log.EntryKind;
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.Postponement;
+import io.vertikv.store.group.entry.EntryBytes;
+import io.vertikv.txn.ChangePosition;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.change.ChangeFormat;
+import io.vertikv.txn.change.ChangeLog;
+import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.HistoryScope;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RequestLimits;
+import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.batch.Batch;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The second entry of each test has a description that exceeds the apply thread's budget. */
+class LongDescriptionTest {
+  private static final int MIB = 1 << 20;
+  private static final byte[] OLD_ROW = {'a'};
+  private static final byte[] NEW_ROW = {'b'};
+
+  private final MemoryEngine engine = new MemoryEngine((_, _) -> true);
+  private final EngineBatch batch = new EngineBatch();
+  private final LogEntry entry = entry(2, NEW_ROW, new byte[1]);
+  private RegionApplier applier;
+  private int steps;
+
+  private static LogEntry entry(long index, byte[] key, byte[] value) {
+    Batch rows = new Batch(index);
+    rows.commitTs = Timestamps.of(index, 0);
+    rows.bulk = Batch.Bulk.of(List.of(new OverlayCursor.Entry(key, value)));
+    rows.leases = RetentionLeases.NONE
+        .with(new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 0, 0, Long.MAX_VALUE));
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(rows, 1, index, KeptHistory.of(false, HistoryScope.NONE), out);
+    return new LogEntry(index, 1, EntryKind.COMMAND, new EntryBytes(out.toBytes()));
+  }
+
+  private static ChangeFormat emitting(int count) {
+    return (_, records) -> {
+      for (int i = 0; i < count; i++) records.accept(new byte[MIB]);
+    };
+  }
+
+  private void open(ChangeFormat format) {
+    applier = new RegionApplier(2, engine, LoadedRegion.read(engine, TestReplicas.whole(2), RequestLimits.DEFAULT),
+        RegionConfig.defaults(), new HistoryHolds(0), format);
+  }
+
+  private Postponement apply(LogEntry... entries) {
+    Postponement postponement = applier.applyOrPostpone(List.of(entries), batch);
+    engine.write(batch);
+    batch.clear();
+    return postponement;
+  }
+
+  private Postponement.Preparation postponed(ChangeFormat format) {
+    open(format);
+    Postponement postponement = apply(entry(1, OLD_ROW, new byte[MIB]), entry);
+    assertEquals(1, postponement.applied());
+    assertEquals(1, AppliedState.read(engine, 2, ReadTier.DISK).index);
+    assertNull(engine.get(Family.WRITE, NEW_ROW, ReadTier.DISK));
+    assertEquals(0, loggedRecords());
+    return postponement.preparation();
+  }
+
+  private void finish(Postponement.Preparation preparation) {
+    preparation.run(() -> false);
+    assertNull(apply(entry));
+    assertNotNull(engine.get(Family.WRITE, NEW_ROW, ReadTier.DISK));
+  }
+
+  private int loggedRecords() {
+    byte[] start = new byte[0];
+    int count = 0;
+    try (Cursor log = ChangeLog.read(engine, List.of(start), ChangePosition.before(start), 0, Timestamps.of(2, 0))) {
+      while (log.next()) count++;
+    }
+    return count;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void readsCountThoughNothingIsEmitted(boolean scans) {
+    Postponement.Preparation preparation = postponed((write, records) -> {
+      for (int i = 0; i < 20; i++) {
+        try (Cursor rows = write.before().scan(write.region(), Direction.FORWARD)) {
+          assertEquals(MIB, (scans && rows.next() ? rows.value() : write.before().get(OLD_ROW)).length);
+        }
+        steps++;
+      }
+      records.accept(new byte[1]);
+    });
+    assertTrue(steps <= 2, steps + " reads on the apply thread");
+    finish(preparation);
+    assertEquals(1, loggedRecords());
+    assertEquals(Timestamps.of(2, 0), applier.lastChangeTs());
+  }
+
+  @Test
+  void aRestartAfterAStopDropsTheRecordsOfTheEarlierProgram() {
+    postponed(emitting(20)).run(() -> ++steps > 10);
+    assertEquals(10, loggedRecords());
+    open(emitting(5));
+    finish(apply(entry).preparation());
+    assertEquals(5, loggedRecords());
+  }
+
+  @Test
+  void aDefectInThePreparationEndsTheLeasesAndNotTheReplica() {
+    finish(postponed((write, records) -> {
+      emitting(5).describe(write, records);
+      throw new IllegalStateException("expected by this test");
+    }));
+    assertEquals(Timestamps.of(2, 0), applier.changesFloor());
+    assertEquals(0, loggedRecords());
+  }
+
+  @Test
+  void damageThatThePreparationFindsReachesTheApplyThread() {
+    postponed((write, records) -> {
+      emitting(5).describe(write, records);
+      throw new EngineFailure(EngineFailure.Kind.CORRUPTION, "expected by this test", null);
+    }).run(() -> false);
+    assertThrows(EngineFailure.class, () -> apply(entry));
+  }
+}
