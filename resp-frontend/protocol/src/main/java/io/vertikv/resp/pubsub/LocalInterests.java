@@ -2,9 +2,8 @@ package io.vertikv.resp.pubsub;
 
 import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.store.rpc.Transport.ReplyTarget;
-import io.vertikv.store.rpc.Transport.RequestFailure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,6 +36,7 @@ final class LocalInterests {
 
   private final Loop home;
   private final Transport transport;
+  private final StoreRequests requests;
   private final long life;
   private final LongConsumer unreachable;
   private final Map<ChannelInterest, Integer> subscribers = new ConcurrentHashMap<>();
@@ -55,6 +55,7 @@ final class LocalInterests {
     this.unreachable = unreachable;
     this.home = home;
     this.transport = transport;
+    this.requests = StoreRequests.within(ANSWER_NANOS, home, transport);
     this.life = life;
   }
 
@@ -150,7 +151,7 @@ final class LocalInterests {
   }
 
   /** Another store. */
-  private final class Listener implements ReplyTarget {
+  private final class Listener {
     private final long store;
     private final Set<ChannelInterest> news = new LinkedHashSet<>();
     private List<Latch> waiting = new ArrayList<>();
@@ -195,14 +196,13 @@ final class LocalInterests {
       knows = true;
       asked = waiting;
       waiting = new ArrayList<>();
-      transport.request(store, payload, home.nanoTime() + ANSWER_NANOS, this);
+      requests.queue(store, payload, PubSubWire::taken).start(this::answered, _ -> failed());
     }
 
-    @Override
-    public void answered(byte[] payload) {
+    private void answered(boolean taken) {
       underWay = false;
       lost = false;
-      if (PubSubWire.taken(payload)) {
+      if (taken) {
         heard();
       } else {
         knows = false;
@@ -213,8 +213,7 @@ final class LocalInterests {
       transport.flush();
     }
 
-    @Override
-    public void failed(RequestFailure failure) {
+    private void failed() {
       underWay = false;
       knows = false;
       lost = true;

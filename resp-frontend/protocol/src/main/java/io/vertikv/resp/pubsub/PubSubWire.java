@@ -6,6 +6,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.rpc.RequestKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -120,8 +121,14 @@ final class PubSubWire {
     return ChannelKind.values()[number];
   }
 
-  /** False: it has to be told all. */
+  /**
+   * False: the store has to be told all.
+   *
+   * @throws MalformedBytes if the answer is neither of the two
+   */
   static boolean taken(byte[] answer) {
-    return answer.length == 2 && answer[1] == 1;
+    if (Arrays.equals(answer, TAKEN)) return true;
+    if (Arrays.equals(answer, SEND_ALL)) return false;
+    throw new MalformedBytes("an unknown answer of " + answer.length + " bytes to a pub/sub message");
   }
 }

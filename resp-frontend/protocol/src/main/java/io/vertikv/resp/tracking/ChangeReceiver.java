@@ -5,9 +5,8 @@ import io.vertikv.resp.tracking.TrackingWire.Listen;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Latch;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.store.rpc.Transport.ReplyTarget;
-import io.vertikv.store.rpc.Transport.RequestFailure;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,8 +22,8 @@ final class ChangeReceiver {
   /** The most that the prefixes take in a request. With more, this store listens to all keys. */
   static final int PREFIX_BYTES_MAX = 64 << 10;
 
-  private final Loop home;
   private final Transport transport;
+  private final StoreRequests requests;
   private final LongPredicate reaches;
   private final Runnable doubt;
   private final Map<Long, SourceStore> tellers = new HashMap<>();
@@ -33,8 +32,8 @@ final class ChangeReceiver {
 
   /** @param doubt something may have been changed of which this store has not heard */
   ChangeReceiver(Loop home, Transport transport, long life, LongPredicate reaches, Runnable doubt) {
-    this.home = home;
     this.transport = transport;
+    requests = StoreRequests.within(Requests.ANSWER_NANOS, home, transport);
     wanted = Listen.toAllKeys(life);
     question = TrackingWire.ask(wanted);
     this.reaches = reaches;
@@ -102,7 +101,7 @@ final class ChangeReceiver {
   /** The latch waits until a store knows the prefixes of this sequence, or of a later one. */
   private record Announcement(long sequence, Latch latch) {}
 
-  private final class SourceStore implements ReplyTarget {
+  private final class SourceStore {
     private final long store;
     /** Null: it has not said that it tells. */
     private Continuity last;
@@ -124,15 +123,13 @@ final class ChangeReceiver {
       if (underWay) return;
       underWay = true;
       askedSequence = wanted.sequence();
-      transport.request(store, question, home.nanoTime() + Requests.ANSWER_NANOS, this);
+      requests.<Continuity>queue(store, question, TrackingWire::vouched).start(this::answered, _ -> failed());
     }
 
-    @Override
-    public void answered(byte[] payload) {
+    private void answered(Continuity now) {
       underWay = false;
       lost = false;
       doubted = false;
-      Continuity now = TrackingWire.vouched(payload);
       boolean continues = now.continues(last);
       last = now;
       knownSequence = askedSequence;
@@ -143,8 +140,7 @@ final class ChangeReceiver {
       transport.flush();
     }
 
-    @Override
-    public void failed(RequestFailure failure) {
+    private void failed() {
       underWay = false;
       last = null;
       lost = true;

@@ -3,9 +3,8 @@ package io.vertikv.resp.tracking;
 import io.vertikv.resp.tracking.KeyDirectory.EarlierChange;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
-import io.vertikv.store.rpc.Transport.ReplyTarget;
-import io.vertikv.store.rpc.Transport.RequestFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +29,7 @@ final class KeySubscriber {
 
   private final Loop home;
   private final Transport transport;
+  private final StoreRequests requests;
   private final long self;
   private final KeyDirectory local;
   private final LongPredicate isLost;
@@ -40,6 +40,7 @@ final class KeySubscriber {
   KeySubscriber(Loop home, Transport transport, long self, KeyDirectory local, LongPredicate isLost) {
     this.home = home;
     this.transport = transport;
+    this.requests = StoreRequests.within(Requests.ANSWER_NANOS, home, transport);
     this.self = self;
     this.local = local;
     this.isLost = isLost;
@@ -71,18 +72,12 @@ final class KeySubscriber {
   }
 
   private void send(long store, List<Read> reads, long bytes, Consumer<DroppedKeys> reader) {
-    transport.request(store, DirectoryWire.subscribe(namesOf(reads)), home.nanoTime() + Requests.ANSWER_NANOS,
-        new ReplyTarget() {
-          @Override
-          public void answered(byte[] payload) {
-            finish(reads, DirectoryWire.earlierChanges(payload, reads.size()), reader);
-          }
-
-          @Override
-          public void failed(RequestFailure failure) {
-            underWayBytes.addAndGet(-bytes);
-            reader.accept(new DroppedKeys(namesOf(reads)));
-          }
+    requests
+        .queue(store, DirectoryWire.subscribe(namesOf(reads)),
+            answer -> DirectoryWire.earlierChanges(answer, reads.size()))
+        .start(earlier -> finish(reads, earlier, reader), _ -> {
+          underWayBytes.addAndGet(-bytes);
+          reader.accept(new DroppedKeys(namesOf(reads)));
         });
   }
 

@@ -110,6 +110,27 @@ class ClusterChannelsTest {
     assertEquals(List.of("heard"), ear.heard);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "01", "0901", "0103", "010100"})
+  void aMalformedAnswerCountsAsNoneAndTheStoreIsToldAllLater(String answer) {
+    stores.garbled.put(3L, HexFormat.of().parseHex(answer));
+    boolean[] known = new boolean[1];
+    stores.store(1).loop.subscribe(ChannelKind.CHANNEL, Bytes.utf8("a"), ear);
+    stores.store(1).loop.whenKnown(() -> known[0] = true);
+    stores.requests = 0;
+    for (int steps = 0; stores.step(); steps++) assertTrue(steps < 100, "the store is asked without a pause");
+    assertTrue(known[0]);
+    assertEquals(2, stores.requests);
+
+    stores.garbled.clear();
+    subscribe(stores.store(1), ChannelKind.CHANNEL, "b", ear);
+    assertEquals(3, stores.requests, "nobody waits for the store that has failed");
+    stores.look();
+    stores.store(3).publish(ChannelKind.CHANNEL, "b", "heard");
+    stores.run();
+    assertEquals(List.of("heard"), ear.heard);
+  }
+
   @Test
   void subscribersOfAStoreThatDoesNotAnswerAreNotCounted() {
     subscribe(stores.store(3), ChannelKind.CHANNEL, "a", ear);

@@ -50,7 +50,7 @@ final class Stores {
         return;
       }
       all.get(store).cluster.asked(from, payload, answer -> tasks.add(() -> {
-        if (open.remove(reply)) reply.answered(answer);
+        if (open.remove(reply)) reply.answered(garbled.getOrDefault(store, answer));
       }));
     }
 
@@ -111,6 +111,8 @@ final class Stores {
   private final Map<Long, Store> all = new LinkedHashMap<>();
   /** These take no requests. */
   final Set<Long> deaf = new HashSet<>();
+  /** What arrives in place of each answer of these stores. */
+  final Map<Long, byte[]> garbled = new LinkedHashMap<>();
   /** These take their requests after {@link #resume}. */
   final Set<Long> paused = new HashSet<>();
   /** What was sent on a link that broke may come behind what is sent on the next one. */

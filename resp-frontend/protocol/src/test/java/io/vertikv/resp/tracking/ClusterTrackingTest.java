@@ -1,6 +1,7 @@
 package io.vertikv.resp.tracking;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,9 +22,11 @@ import io.vertikv.txn.region.Origin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -41,6 +44,8 @@ class ClusterTrackingTest {
   private final List<Store> stores = new ArrayList<>();
   /** These do not answer. */
   private final Set<Long> deaf = new HashSet<>();
+  /** What arrives in place of each answer of these stores. */
+  private final Map<Long, byte[]> garbled = new HashMap<>();
   /** These have no connection with anybody. */
   private final Set<Long> alone = new HashSet<>();
   /** What is asked stays without an answer until further notice. */
@@ -90,7 +95,8 @@ class ClusterTrackingTest {
       Runnable arrives = () -> {
         if (deaf.contains(store)) reply.failed(RequestFailure.DEADLINE);
         else
-          stores.get((int) store - 1).cluster.asked(id, payload, answer -> tasks.add(() -> reply.answered(answer)));
+          stores.get((int) store - 1).cluster.asked(id, payload,
+              answer -> tasks.add(() -> reply.answered(garbled.getOrDefault(store, answer))));
       };
       if (slow) waiting.add(arrives);
       else tasks.add(arrives);
@@ -303,6 +309,44 @@ class ClusterTrackingTest {
     assertEquals(List.of(key), client.told());
     read(client, key);
     assertEquals(List.of(key), client.told(), "the subscription has failed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "09", "01", "0101", "01010500", "010000"})
+  void aMalformedAnswerToASubscriptionDropsItsKeysAndFreesItsMemory(String answer) {
+    TestTracker client = client();
+    String key = "{" + keyAt(3) + "}" + "x".repeat((int) Requests.UNDER_WAY_BYTES_MAX / 16);
+    List<DroppedKeys> dropped = new ArrayList<>();
+    List<KeySubscriber.Read> reads = List.of(new KeySubscriber.Read(Bytes.utf8(key), nanos));
+    garbled.put(3L, HexFormat.of().parseHex(answer));
+    for (int i = 0; i < 20; i++) {
+      asked.clear();
+      store(1).cluster.subscriber().subscribe(reads, dropped::add);
+      run();
+      assertTrue(asked.contains(3L), "no earlier subscription counts as under way");
+    }
+    assertEquals(20, dropped.size());
+    read(client, keyAt(3));
+    assertEquals(List.of(keyAt(3)), client.told());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "09", "0100", "010000000000000001000000000000000105"})
+  void aMalformedAnswerToAListenerInvalidatesAllKeysAndHoldsUpNoAnnouncement(String answer) {
+    List<String> events = new ArrayList<>();
+    ChangeReceiver receiver = new ChangeReceiver(loop(), store(1), 99, _ -> true, () -> events.add("doubt"));
+    receiver.look(List.of(2L), false);
+    garbled.put(2L, HexFormat.of().parseHex(answer));
+    receiver.announce(loop(), () -> events.add("announced"));
+    run();
+    assertEquals(List.of("doubt", "announced"), events);
+    assertTrue(receiver.isLost(2));
+
+    garbled.clear();
+    receiver.look(List.of(2L), true);
+    run();
+    assertEquals(List.of("doubt", "announced", "doubt"), events);
+    assertFalse(receiver.isLost(2));
   }
 
   @Test
