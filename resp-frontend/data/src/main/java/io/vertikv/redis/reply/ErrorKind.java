@@ -24,6 +24,8 @@ public enum ErrorKind {
   BAD_PAYLOAD_CONTENT("ERR Bad data format"),
   NOT_REPLAYABLE("ERR '%s' cannot be replayed"),
   JOB_ACTIVE("ERR the %s has not ended; see vertikv backup jobs"),
+  NO_SUCH_JOB("ERR there is no such job among the last %s"),
+  FUTURE_TIMESTAMP("ERR that time is in the future"),
   REPLY_TOO_LONG("ERR the reply would be too long (%s): nothing was done, ask for less at once"),
   PIECE_TOO_LONG("ERR more than %s bytes of a string in one command, use GETRANGE, SETRANGE or APPEND in parts"),
   DUMP_TOO_LONG(

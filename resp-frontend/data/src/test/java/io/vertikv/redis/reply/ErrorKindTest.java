@@ -36,6 +36,8 @@ class ErrorKindTest {
           BAD_PAYLOAD_FRAME | ERR DUMP payload version or checksum are wrong
           BAD_PAYLOAD_CONTENT | ERR Bad data format
           NOT_REPLAYABLE | ERR 'XIDMPRECORD' cannot be replayed
+          NO_SUCH_JOB | ERR there is no such job among the last 10
+          FUTURE_TIMESTAMP | ERR that time is in the future
           REPLY_TOO_LONG | ERR the reply would be too long (limits.total-output-buffer): nothing was done, ask for less at once
           STILL_STOPPING | TRYAGAIN the last writes of the master are still being applied
           INDEX_BUILDING | TRYAGAIN the index is being built (7 % at one node); see FT.INFO

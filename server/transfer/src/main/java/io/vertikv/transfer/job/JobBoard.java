@@ -49,7 +49,7 @@ public record JobBoard(long number, List<Job> jobs, BackupSchedule schedule) {
   /** @throws CommandError there is no such job */
   Job named(String id) {
     return jobs.stream().filter(job -> job.id().equals(id)).findFirst()
-        .orElseThrow(() -> new CommandError("ERR there is no such job among the last " + JOBS_MAX));
+        .orElseThrow(() -> new CommandError(ErrorKind.NO_SUCH_JOB, String.valueOf(JOBS_MAX)));
   }
 
   /** Changes nothing if the job is on record. @throws CommandError another job is active */

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /** A session command that runs {@link RegionTask}s on regions. The failure of a step is an error reply. On the session's loop. */
 final class RegionTour {
   private static final Logger LOG = LoggerFactory.getLogger(RegionTour.class);
-  private static final RespReply NOT_YET = RespReply.error("ERR that time is in the future");
+  private static final RespReply NOT_YET = RespReply.error(ErrorKind.FUTURE_TIMESTAMP.text());
   static final RespReply TOO_OLD = RespReply.error(
       ErrorKind.TOO_OLD.text("That data is not kept: no lease has covered it continuously (a node drops a lease that "
           + "exceeds disk.lease-max), unsafe-recover has given up writes, or a flush, SWAPDB or FUNCTION has ended the "

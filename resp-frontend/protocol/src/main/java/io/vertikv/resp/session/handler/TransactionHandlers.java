@@ -3,12 +3,13 @@ package io.vertikv.resp.session.handler;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
-import io.vertikv.resp.session.client.Savepoints;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.client.CloseReason;
+import io.vertikv.resp.session.client.Savepoints;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.resp.session.client.Watches;
 import io.vertikv.resp.session.operation.ExecOperation;
@@ -42,7 +43,7 @@ public final class TransactionHandlers {
   private static final CommandError NO_SAVEPOINT = new CommandError("ERR no such savepoint");
   private static final CommandError SAVEPOINT_LIMIT = new CommandError("ERR a transaction may have "
       + Savepoints.COUNT_MAX + " savepoints, with names of up to " + Savepoints.NAME_BYTES_MAX + " bytes");
-  private static final String NOT_YET = "ERR that time is in the future";
+  private static final String NOT_YET = ErrorKind.FUTURE_TIMESTAMP.text();
   private static final long AGO_MILLIS_MAX = Duration.ofDays(365).toMillis();
 
   private TransactionHandlers() {}

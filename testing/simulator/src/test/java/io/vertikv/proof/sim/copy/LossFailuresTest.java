@@ -11,11 +11,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LossFailuresTest {
-  private static final String NO_SUCH_JOB = "ERR there is no such job among the last 10";
+  private static final String NO_SUCH_JOB = ErrorKind.NO_SUCH_JOB.text("10");
 
   @Test
   void aLossExplainsALostPositionTimestampOrJob() {
-    assertTrue(LossFailures.explain(new Refusal("ERR that time is in the future"), false));
+    assertTrue(LossFailures.explain(new Refusal(ErrorKind.FUTURE_TIMESTAMP.text()), false));
     assertTrue(LossFailures.explain(new Refusal(ErrorKind.OTHER_TIMELINE.text()), false));
     assertTrue(LossFailures.explain(new IOException(ErrorKind.OTHER_TIMELINE.text()), true));
     assertTrue(LossFailures.explain(new Refusal(NO_SUCH_JOB), true));
