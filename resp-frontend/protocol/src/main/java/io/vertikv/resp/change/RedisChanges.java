@@ -172,7 +172,7 @@ public final class RedisChanges {
     return stage == null || !stage.hasRows() ? null : StagedValue.decode(stage.result());
   }
 
-  /** Emitting gigabytes would hold up all regions of the apply thread. */
+  /** Emitting gigabytes would hold up the region and the feed. */
   private boolean fitsAsElements(Key key, Header header, Tx was) {
     stagedBytes += DataTypes.of(header).describedBytes(header);
     try (Cursor rows = was.scan(RedisKeys.elements(key, header.generation()), Direction.FORWARD)) {

@@ -3,7 +3,10 @@ package io.vertikv.txn.change;
 import io.vertikv.txn.SharedSettings;
 import java.util.function.Consumer;
 
-/** Turns a commit into records of the change log. Runs on the apply thread of every replica, and may block. */
+/**
+ * Turns a commit into records of the change log, at every replica, and may block. A description that takes long is ended by an exception
+ * from its rows or its consumer, and repeated on another thread than the apply thread. So it must have no other effect than its records.
+ */
 @FunctionalInterface
 public interface ChangeFormat {
   /** For a store whose keys mean nothing. */

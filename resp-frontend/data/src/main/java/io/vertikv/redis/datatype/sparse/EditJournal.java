@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 public final class EditJournal {
   /**
    * A larger value has a journal even without a lease. The leader may learn of the first lease between an edit and its entry, and
-   * the apply thread describes the whole value if that edit has no journal.
+   * the feed gets the whole value if that edit has no journal.
    */
   private static final long UNJOURNALED_BYTES_MAX = 16 << 20;
   private static final int VERSION = 1;
