@@ -31,7 +31,6 @@ final class CopiedSeries {
       local sum = redis.call('TS.RANGE', KEYS[1], '-', '+', 'AGGREGATION', 'sum', 1000000000)
       return redis.call('SET', KEYS[2], sum[1][2].ok)""";
   private static final String READ_HISTORY = """
-      if redis.call('EXISTS', KEYS[1], KEYS[2]) == 0 then return {'', ''} end
       local sum = redis.call('TS.RANGE', KEYS[1], '-', '+', 'AGGREGATION', 'sum', 1000000000)
       return {sum[1][2].ok, redis.call('GET', KEYS[2])}""";
   private static final String READ = """
@@ -61,7 +60,7 @@ final class CopiedSeries {
     Map<Long, Long> sums = samples(both.getLast());
     SimViolation.check(sums.equals(expected), "site %s has the sums %s, but its samples give %s", site.name(), sums,
         expected);
-    checkHistory(site, link);
+    if (!ids.isEmpty()) checkHistory(site, link);
     return ids;
   }
 
