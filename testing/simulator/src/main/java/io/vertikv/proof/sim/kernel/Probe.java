@@ -36,7 +36,6 @@ public enum Probe {
   JOINT_COMMIT_SILENCE("loses the messages of a joint commit in region"),
   UNRECORDED_CHANGES("has lost unrecorded changes"),
   LONG_DESCRIPTION("postpones an entry with long changes in region"),
-  CRASH_DURING_LONG_DESCRIPTION("crashes with a postponed entry in region"),
 
   NO_ROOM_TO_START("finds no room to start"),
   HANGING_DISK_EXIT("exits because its disk hangs"),

@@ -12,7 +12,6 @@ final class ReplicaProbes {
   void crashes() {
     noteIf(replica.group().restoring(), Probe.CRASH_WHILE_RESTORING);
     noteIf(isMerging(), Probe.CRASH_WHILE_MERGING);
-    noteIf(replica.hasPostponed(), Probe.CRASH_DURING_LONG_DESCRIPTION);
     noteIf(members().isJoint(), Probe.CRASH_IN_JOINT_MEMBERSHIP);
     noteIf(replica.group().isTransferring(), Probe.CRASH_DURING_TRANSFER);
     noteIf(votes() && members().voters().size() == 1 && members().peers().size() > 1, Probe.CRASH_OF_ONLY_VOTER);

@@ -48,7 +48,6 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
   private long appliedIndex;
   /** The entries up to here were noted before one of them was postponed, and come a second time. */
   private long notedIndex;
-  private boolean hasPostponed;
   private boolean leaseSeen;
 
   SimReplica(SimStore store, RegionExecutor executor) {
@@ -173,8 +172,7 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
     Postponement postponement = null;
     if (store.mutation() == Mutation.SPLIT_WITHOUT_REQUESTS) applyWithoutRequests(entries, batch);
     else postponement = executor.applyOrPostpone(entries, batch);
-    hasPostponed = postponement != null;
-    if (hasPostponed) {
+    if (postponement != null) {
       notedIndex = Math.max(notedIndex, entries.getLast().index());
       store.trace(Probe.LONG_DESCRIPTION.label(), region, 0);
     }
@@ -184,8 +182,6 @@ public final class SimReplica implements RegionMachine, MutatedReplica {
       store.engine().write(Sabotage.withoutRegionRecords(batch));
     return postponement;
   }
-
-  boolean hasPostponed() { return hasPostponed; }
 
   private void note(RegionLogEntry applied) {
     if (applied instanceof RegionLogEntry.Check) store.acts(SimFeature.CONSISTENCY_CHECKS);
