@@ -24,6 +24,7 @@ public final class TableBank implements AutoCloseable {
   private static final int ACCOUNTS = 50;
   private static final int BALANCE = 1_000;
   private static final int PAUSE_MILLIS = 20;
+  private static final int TRIES_MAX = 3;
   private static final int TIMEOUT_SECONDS = 60;
 
   private final List<Integer> ports;
@@ -41,6 +42,12 @@ public final class TableBank implements AutoCloseable {
 
   /** Creates the tables, and starts the transfers. */
   public void open() {
+    create();
+    teller.start();
+  }
+
+  /** Creates the tables, for a caller that has tellers of its own. */
+  public void create() {
     try (Connection connection = connect(0); Statement sql = connection.createStatement()) {
       sql.execute("CREATE TABLE accounts (id integer PRIMARY KEY, balance integer NOT NULL)");
       sql.execute("CREATE TABLE ledger (id serial PRIMARY KEY, payer integer, payee integer, amount integer)");
@@ -50,10 +57,9 @@ public final class TableBank implements AutoCloseable {
     } catch (SQLException failed) {
       throw new TrialFailed("the bank's tables cannot be created", failed);
     }
-    teller.start();
   }
 
-  private Connection connect(int node) throws SQLException {
+  public Connection connect(int node) throws SQLException {
     return DriverManager.getConnection(
         "jdbc:postgresql://127.0.0.1:" + ports.get(node) + "/vertikv?socketTimeout=" + TIMEOUT_SECONDS,
         login.user(), login.password());
@@ -76,7 +82,8 @@ public final class TableBank implements AutoCloseable {
     }
   }
 
-  private static void transfer(Connection connection, SplittableRandom random) throws SQLException {
+  /** One transaction. After an exception, the connection must be closed or rolled back. */
+  public static void transfer(Connection connection, SplittableRandom random) throws SQLException {
     int payer = random.nextInt(ACCOUNTS);
     int payee = random.nextInt(ACCOUNTS);
     int amount = random.nextInt(1, BALANCE);
@@ -94,17 +101,6 @@ public final class TableBank implements AutoCloseable {
     if (!Poll.until(Duration.ofSeconds(TIMEOUT_SECONDS), PAUSE_MILLIS, () -> acknowledged.get() >= count))
       throw new TrialFailed("the SQL bank makes no progress; the last error: " + lastError);
     return acknowledged.get();
-  }
-
-  /** How many transfers were acknowledged so far. Any thread. */
-  public long acknowledged() {
-    return acknowledged.get();
-  }
-
-  /** Blocks until the teller has ended its last transfer. */
-  public void stop() throws InterruptedException {
-    close();
-    teller.join();
   }
 
   /** Drops the tables, so that another bank can be opened. */
@@ -134,10 +130,23 @@ public final class TableBank implements AutoCloseable {
       }
       if (!balances.equals(explained))
         throw new TrialFailed("the balances are " + balances + " instead of " + explained);
-      transfer(connection, new SplittableRandom(1));
+      transferWithRetries(connection);
       return transfers;
     } catch (SQLException failed) {
       throw new TrialFailed("the SQL bank cannot be used", failed);
+    }
+  }
+
+  /** A region that changes its leader may fail a transaction although all nodes are well. */
+  private static void transferWithRetries(Connection connection) throws SQLException {
+    for (int tries = 1;; tries++) {
+      try {
+        transfer(connection, new SplittableRandom(1));
+        return;
+      } catch (SQLException failed) {
+        if (tries == TRIES_MAX || !"40001".equals(failed.getSQLState())) throw failed;
+        connection.rollback();
+      }
     }
   }
 

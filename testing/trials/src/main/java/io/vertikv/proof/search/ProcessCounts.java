@@ -1,6 +1,7 @@
 package io.vertikv.proof.search;
 
 import io.vertikv.proof.run.Executables;
+import io.vertikv.proof.run.LeakRule;
 import io.vertikv.proof.run.TrialFailed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,22 +16,30 @@ import java.util.stream.Stream;
 
 /** What a node's process holds at one moment. Only on Linux. */
 public record ProcessCounts(long mappings, long openFiles, long threads, long heapKibibytes) {
-  private static final int PARTS = 3;
-  private static final int GROWTH_PERCENT_MAX = 5;
+  private static final int SLACK_PERMILLE = 25;
 
-  /** @param slack what pools and caches may add by themselves */
+  /** @param slack what pools and caches may add by themselves in one part of the {@link LeakRule} */
   private record Count(String name, ToLongFunction<ProcessCounts> of, long slack) {}
 
-  private static final List<Count> COUNTS = List.of(new Count("mappings", ProcessCounts::mappings, 100),
-      new Count("open files", ProcessCounts::openFiles, 20), new Count("threads", ProcessCounts::threads, 10),
-      new Count("KiB of live heap", ProcessCounts::heapKibibytes, 2048));
+  private static final List<Count> COUNTS = List.of(new Count("mappings", ProcessCounts::mappings, 50),
+      new Count("open files", ProcessCounts::openFiles, 10), new Count("threads", ProcessCounts::threads, 5),
+      new Count("KiB of live heap", ProcessCounts::heapKibibytes, 1024));
 
   /** Makes the process collect its garbage. */
   public static ProcessCounts of(long pid) throws IOException, InterruptedException {
-    Path process = Path.of("/proc", Long.toString(pid));
+    return of(pid, jcmd(pid, "GC.class_histogram"));
+  }
+
+  /** Runs a diagnostic command in a Java process, and returns its output. */
+  public static String jcmd(long pid, String command) throws IOException, InterruptedException {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    String histogram = Executables.output(List.of(jcmd, Long.toString(pid), "GC.class_histogram"),
-        printed -> new TrialFailed("jcmd has failed: " + printed)).strip();
+    return Executables.output(List.of(jcmd, "-J-XX:TieredStopAtLevel=1", Long.toString(pid), command),
+        printed -> new TrialFailed("jcmd has failed: " + printed));
+  }
+
+  /** Takes the heap from the output of {@code GC.class_histogram}. */
+  public static ProcessCounts of(long pid, String histogram) throws IOException {
+    Path process = Path.of("/proc", Long.toString(pid));
     long heapBytes = Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
     return new ProcessCounts(Files.readAllLines(process.resolve("maps"), StandardCharsets.ISO_8859_1).size(),
         entries(process.resolve("fd")), entries(process.resolve("task")), heapBytes >> 10);
@@ -43,24 +52,19 @@ public record ProcessCounts(long mappings, long openFiles, long threads, long he
   }
 
   /**
-   * Describes each count that is higher in the last third of the samples than in the middle third. The first third is the warm-up.
+   * Describes each count that keeps growing.
    *
-   * @param samples at least three, at even intervals
+   * @param samples as the {@link LeakRule} needs them
    */
   static List<String> growing(List<ProcessCounts> samples) {
-    int third = samples.size() / PARTS;
     List<String> growing = new ArrayList<>();
     for (Count count : COUNTS) {
-      long middle = median(samples.subList(samples.size() - 2 * third, samples.size() - third), count);
-      long last = median(samples.subList(samples.size() - third, samples.size()), count);
-      if (last - middle > Math.max(count.slack, middle * GROWTH_PERCENT_MAX / 100))
-        growing.add(String.format(Locale.ROOT, "%s have grown from %,d to %,d", count.name, middle, last));
+      List<Long> values = samples.stream().map(count.of::applyAsLong).toList();
+      long share = values.get(values.size() / 2) * SLACK_PERMILLE / 1000;
+      LeakRule.Trend trend = LeakRule.judge(values, Math.max(count.slack, share));
+      if (trend.keepsGrowing()) growing.add(count.name + " keep growing: " + trend);
     }
     return growing;
-  }
-
-  private static long median(List<ProcessCounts> samples, Count count) {
-    return samples.stream().mapToLong(count.of).sorted().toArray()[samples.size() / 2];
   }
 
   @Override

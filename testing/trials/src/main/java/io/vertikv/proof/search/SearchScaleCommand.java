@@ -23,7 +23,8 @@ public final class SearchScaleCommand extends TrialCommand {
   private static final int MIB_MAX = 1 << 17;
   private static final int DOCUMENTS_MAX = 10_000_000;
   private static final int INDEXES_MAX = 1000;
-  private static final int MINUTES_MIN = 3;
+  /** The rule for leaks needs twelve samples. */
+  private static final int MINUTES_MIN = 4;
   private static final int MINUTES_MAX = 24 * 60;
 
   /** The constants are the words of the command line. */

@@ -1,6 +1,7 @@
 package io.vertikv.proof.soak;
 
 import io.vertikv.proof.chaos.load.Endpoints;
+import io.vertikv.proof.chaos.load.SuccessCounts;
 import io.vertikv.proof.chaos.side.SideLoad;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.RespWire;
@@ -15,9 +16,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
  * A publisher and a subscriber at each node, which keep their connections for as long as the node lives. Faults may lose messages, but a
@@ -37,11 +35,12 @@ final class BroadcastLoad implements SideLoad {
   private final Queue<String> problems = new ConcurrentLinkedQueue<>();
   private final AtomicLong connections = new AtomicLong();
   /** By pair of a subscriber's and a publisher's node. */
-  private final AtomicLongArray received;
+  private final SuccessCounts received;
 
   private BroadcastLoad(Endpoints endpoints) {
     this.endpoints = endpoints;
-    received = new AtomicLongArray(endpoints.nodes() * endpoints.nodes());
+    received = new SuccessCounts(endpoints.nodes() * endpoints.nodes(),
+        pair -> "from node " + (pair % endpoints.nodes() + 1) + " to node " + (pair / endpoints.nodes() + 1));
   }
 
   static BroadcastLoad start(Endpoints endpoints) {
@@ -94,7 +93,7 @@ final class BroadcastLoad implements SideLoad {
       long number = Long.parseLong(words[2]);
       Long before = lastByConnection.put(words[1], number);
       if (before != null && before >= number) problem(node, "message " + number + " has come after " + before);
-      received.incrementAndGet(node * endpoints.nodes() + Integer.parseInt(words[0]));
+      received.count(node * endpoints.nodes() + Integer.parseInt(words[0]));
     }
   }
 
@@ -106,11 +105,8 @@ final class BroadcastLoad implements SideLoad {
     if (problems.size() < PROBLEMS_MAX) problems.add("pub/sub at node " + (node + 1) + ": " + what);
   }
 
-  private LongStream counts() { return IntStream.range(0, received.length()).mapToLong(received::get); }
-
-  /** Counts the pair of nodes with the fewest messages, so that one pair without any is noticed. */
   @Override
-  public long successes() { return counts().min().orElseThrow(); }
+  public Map<String, Long> successes() { return received.byName(); }
 
   @Override
   public List<String> problems() { return List.copyOf(problems); }
@@ -119,7 +115,7 @@ final class BroadcastLoad implements SideLoad {
   public String finish() throws InterruptedException {
     abandon();
     for (Thread thread : threads) thread.join();
-    return String.format(Locale.ROOT, "pub/sub: %,d messages were received", counts().sum());
+    return String.format(Locale.ROOT, "pub/sub: %,d messages were received", received.sum());
   }
 
   @Override

@@ -1,14 +1,16 @@
 package io.vertikv.proof.soak;
 
-/** What a node may leak. Each measure has the slack of its {@link LeakRule}: what pools, caches and compactions add by themselves. */
+import io.vertikv.proof.run.LeakRule;
+
+/** What a node may leak. Each measure has the least slack of its {@link LeakRule}: what pools, caches and compactions add by themselves. */
 enum NodeMeasure {
   /** After a full collection. */
-  HEAP("heap, KiB", 512),
-  /** The resident size beyond the heap. */
+  HEAP("heap, KiB", 1_024),
+  /** The anonymous memory beyond the heap. */
   NATIVE("native, KiB", 4_096),
   MAPPINGS("mappings", 10),
-  THREADS("threads", 1),
-  OPEN_FILES("open files", 1),
+  THREADS("threads", 2),
+  OPEN_FILES("open files", 3),
   /** The only measure that a restart does not reset. */
   DISK("disk, KiB", 2_048);
 

@@ -1,26 +1,30 @@
 package io.vertikv.proof.soak;
 
+import io.vertikv.proof.run.LeakRule;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** The samples of one node, and their verdicts. The disk is judged over the whole run, and the other measures over each process life. */
 final class NodeSeries {
-  private static final String ROW = "  %-12s %-11s %7s %9s %9s  %-36s %s";
+  /** In a shorter life, Java still compiles code and the caches still fill after the warm-up. */
+  static final Duration SPAN_MIN = Duration.ofMinutes(20);
+  private static final String ROW = "  %-12s %-11s %7s %9s %9s  %s";
 
   /** One measure over one stretch of samples. */
   private record Row(NodeMeasure measure, List<NodeSample> samples) {
     List<Long> values() { return samples.stream().map(sample -> sample.of(measure)).toList(); }
 
-    LeakRule.Trend trend() {
-      return LeakRule.judge(values(), samples.getLast().at().minus(samples.getFirst().at()), measure.slack());
-    }
+    LeakRule.Trend trend() { return LeakRule.judge(values(), measure.slack()); }
 
-    String floors() {
-      return LeakRule.floors(values()).stream().map(Object::toString).collect(Collectors.joining(" "));
+    boolean keepsGrowing() { return isLongEnough(samples) && trend().keepsGrowing(); }
+
+    String verdict() {
+      if (!isLongEnough(samples)) return "too short to judge";
+      return (keepsGrowing() ? "KEEPS GROWING: " : "level: ") + trend();
     }
 
     String seconds() { return samples.getFirst().at().toSeconds() + "-" + samples.getLast().at().toSeconds(); }
@@ -38,36 +42,35 @@ final class NodeSeries {
 
   /** True if a process has lived long enough for a verdict. */
   boolean hasJudgedLife() {
-    return lives.stream().anyMatch(NodeSeries::isJudged);
+    return lives.stream().anyMatch(NodeSeries::isLongEnough);
   }
 
-  private static boolean isJudged(List<NodeSample> life) {
-    return new Row(NodeMeasure.HEAP, life).trend() != LeakRule.Trend.TOO_SHORT;
+  private static boolean isLongEnough(List<NodeSample> samples) {
+    return samples.size() >= LeakRule.SAMPLES_MIN
+        && samples.getLast().at().minus(samples.getFirst().at()).compareTo(SPAN_MIN) >= 0;
   }
 
   List<String> problems() {
-    return rows().stream().filter(row -> row.trend() == LeakRule.Trend.GROWING)
-        .map(row -> "%s keeps growing in the seconds %s: %s has the floors %s".formatted(name, row.seconds(),
-            row.measure().title(), row.floors()))
-        .toList();
+    return rows().stream().filter(Row::keepsGrowing).map(row -> "%s keeps growing in the seconds %s: %s has the %s"
+        .formatted(name, row.seconds(), row.measure().title(), row.trend())).toList();
   }
 
   /** Shows the lives that were judged, or else the longest life. */
   List<String> table() {
     List<String> lines = new ArrayList<>();
     lines.add(String.format(Locale.ROOT, "%s: %d of %d sampled process lives were long enough to judge", name,
-        lives.stream().filter(NodeSeries::isJudged).count(), lives.size()));
-    lines.add(ROW.formatted("measure", "seconds", "samples", "first", "last", "floors after the warm-up", "verdict"));
+        lives.stream().filter(NodeSeries::isLongEnough).count(), lives.size()));
+    lines.add(ROW.formatted("measure", "seconds", "samples", "first", "last", "verdict"));
     for (Row row : rows())
       lines.add(ROW.formatted(row.measure().title(), row.seconds(), row.samples().size(), row.values().getFirst(),
-          row.values().getLast(), row.floors(), row.trend().words()));
+          row.values().getLast(), row.verdict()));
     return lines;
   }
 
   private List<Row> rows() {
     if (lives.isEmpty()) return List.of();
     List<List<NodeSample>> shown = hasJudgedLife()
-        ? lives.stream().filter(NodeSeries::isJudged).toList()
+        ? lives.stream().filter(NodeSeries::isLongEnough).toList()
         : List.of(Collections.max(lives, Comparator.comparingInt(List::size)));
     List<Row> rows = new ArrayList<>();
     for (List<NodeSample> life : shown)

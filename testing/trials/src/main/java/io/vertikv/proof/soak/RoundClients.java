@@ -12,7 +12,6 @@ import io.vertikv.proof.copy.MoveTrial;
 import io.vertikv.proof.percolator.SwapCounters;
 import io.vertikv.proof.tikv.TikvBankLoad;
 import io.vertikv.proof.tikv.TikvCluster;
-import io.vertikv.proof.workload.WorkloadKind;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.RespReply;
@@ -76,22 +75,22 @@ final class RoundClients implements AutoCloseable {
     }
   }
 
-  void start(Endpoints endpoints, TikvCluster tikv, long seed) {
+  /** @param steps of further clients, by name */
+  void start(Endpoints endpoints, TikvCluster tikv, long seed, Map<String, RepeatedSteps.Step> steps) {
     LoadPlan usual = plan.load();
     LoadPlan seeded = new LoadPlan(usual.clients(), usual.perSecond(), usual.workloads(), usual.eraMillis(), seed,
         usual.folder());
-    tables.open();
+    sides.put("SQL", TellerLoad.start(tables, endpoints.nodes(), seed));
+    steps.forEach((name, step) -> sides.put(name, RepeatedSteps.start(name, endpoints.nodes(), step)));
     sides.put("TiKV", TikvBankLoad.start(tikv, seed, TIKV_CLIENTS, TIKV_REST_MILLIS));
     for (SideKind kind : SIDES) sides.put(kind.option(), kind.start(endpoints, seeded));
     load = Load.start(seeded, endpoints, plan.opener());
   }
 
-  /** By kind of client, so far. */
-  Map<String, Long> successes() {
-    Map<String, Long> all = new LinkedHashMap<>();
-    for (WorkloadKind kind : plan.load().workloads()) all.put(kind.option(), load.acknowledged(kind));
+  /** By kind of client, the counts that must all keep rising while the nodes are well. */
+  Map<String, Map<String, Long>> successes() {
+    Map<String, Map<String, Long>> all = new LinkedHashMap<>(Map.of("histories", load.successes()));
     sides.forEach((name, side) -> all.put(name, side.successes()));
-    all.put("SQL", tables.acknowledged());
     return all;
   }
 
@@ -102,7 +101,7 @@ final class RoundClients implements AutoCloseable {
 
   /** Ends the clients, all at the same time, and returns what their checkers have found. The nodes must be well. */
   List<String> finish() throws InterruptedException {
-    List<Callable<List<String>>> ends = new ArrayList<>(List.of(() -> load.finish().problems(), this::finishTables));
+    List<Callable<List<String>>> ends = new ArrayList<>(List.of(() -> load.finish().problems()));
     for (SideLoad side : sides.values()) {
       ends.add(() -> {
         side.finish();
@@ -119,17 +118,8 @@ final class RoundClients implements AutoCloseable {
     return problems;
   }
 
-  private List<String> finishTables() throws InterruptedException {
-    tables.stop();
-    long stored = tables.audit();
-    return stored >= tables.acknowledged()
-        ? List.of()
-        : List.of("the SQL bank has " + stored + " of " + tables.acknowledged() + " acknowledged transfers");
-  }
-
   @Override
   public void close() {
-    tables.close();
     sides.values().forEach(SideLoad::abandon);
     if (load != null) load.abandon();
   }

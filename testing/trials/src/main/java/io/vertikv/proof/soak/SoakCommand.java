@@ -18,25 +18,30 @@ import picocli.CommandLine.Option;
 
 /** {@code vertikv trial soak}. */
 @Command(name = "soak", header = "Run every kind of client under faults for a long time, and look for leaks.",
-    description = "Three nodes serve Redis, SQL, TiKV and search clients, with backups and a standby. One node has another locale "
-        + "and time zone. Fails on a wrong history, on a copy that differs, or if heap, native memory, mappings, threads, "
+    description = "Three nodes serve clients of Redis, SQL, TiKV, search, the event bus and the change feed, with backups and a standby. "
+        + "One node has another locale "
+        + "and time zone. Fails on a wrong history, on a copy that differs, on a gap in service, or if heap, native memory, mappings, threads, "
         + "open files or disk keep growing. Needs Linux.",
     defaultValueProvider = SoakCommand.Defaults.class)
 public final class SoakCommand extends ClusterTrialCommand {
-  @Option(names = "--minutes", paramLabel = "M", defaultValue = "15",
-      description = "How long. Growth is judged from about 11 minutes on. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--minutes", paramLabel = "M", defaultValue = "60",
+      description = "How long. A run below about 30 minutes cannot judge growth, and says so. Default: ${DEFAULT-VALUE}.")
   private double minutes;
 
   @Option(names = "--round-seconds", paramLabel = "S", defaultValue = "30",
       description = "How long the faults go on between two samples of the nodes. Default: ${DEFAULT-VALUE}.")
   private int roundSeconds;
 
+  @Option(names = "--gap-seconds", paramLabel = "S", defaultValue = "10",
+      description = "How long a healthy node may fail to serve the keys of a region. Default: ${DEFAULT-VALUE}.")
+  private int gapSeconds;
+
   /** The clients of the histories are only some of this trial's clients, so they ask less than in other trials. */
   static final class Defaults implements IDefaultValueProvider {
     @Override
     public String defaultValue(ArgSpec argument) {
       return argument instanceof OptionSpec option
-          ? Map.of("--clients", "6", "--rate", "200").get(option.longestName())
+          ? Map.of("--clients", "6", "--rate", "80").get(option.longestName())
           : null;
     }
   }
@@ -45,10 +50,12 @@ public final class SoakCommand extends ClusterTrialCommand {
   protected boolean run(PrintWriter out) throws IOException, InterruptedException {
     check(minutes > 0, "--minutes = " + minutes + ": must be more than 0");
     checkAtLeast("--round-seconds", roundSeconds, 1);
-    TrialPlan plan = plan(WorkloadKind.LASTING, "soak --minutes " + minutes + " --round-seconds " + roundSeconds);
+    checkAtLeast("--gap-seconds", gapSeconds, 1);
+    TrialPlan plan = plan(WorkloadKind.LASTING,
+        "soak --minutes " + minutes + " --round-seconds " + roundSeconds + " --gap-seconds " + gapSeconds);
     if (plan.nodes() != TikvCluster.NODES) Files.delete(plan.folder());
     check(plan.nodes() == TikvCluster.NODES, "--nodes = " + plan.nodes() + ": must be 3 in this trial");
     return finish(plan, SoakTrial.run(plan, Duration.ofMillis((long) (minutes * TimeUnit.MINUTES.toMillis(1))),
-        Duration.ofSeconds(roundSeconds), out));
+        Duration.ofSeconds(roundSeconds), Duration.ofSeconds(gapSeconds), out));
   }
 }

@@ -2,7 +2,6 @@ package io.vertikv.proof.soak;
 
 import io.vertikv.proof.chaos.cluster.ChaosCluster;
 import io.vertikv.proof.copies.ToolProcess;
-import io.vertikv.proof.copy.ExactComparison;
 import io.vertikv.proof.copy.MoveTrial;
 import io.vertikv.proof.run.NodeProcess;
 import io.vertikv.proof.run.Poll;
@@ -11,23 +10,32 @@ import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.server.shell.ExitCode;
 import io.vertikv.tools.Main;
+import io.vertikv.tools.folder.Folders;
+import io.vertikv.transfer.compare.KeyComparison;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.load.KeySelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The standby and the backups of the cluster. Both must equal the cluster at the end. All methods block. */
+/** The standby and the backups of the cluster. Both must equal the cluster whenever its writers rest. All methods block. */
 final class SoakCopies implements AutoCloseable {
   private static final int ROUNDS_PER_FULL_BACKUP = 3;
   private static final int FULL_BACKUPS_KEPT = 2;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int LOOK_MILLIS = 100;
+  /** A key may expire between the two reads of a comparison. Any other difference stays, because nobody writes. */
+  private static final KeyComparison.Rules EXACTLY = new KeyComparison.Rules(
+      new KeySelection(List.of(), List.of(), List.of()), 0, 3, 2_000, 5, Set.of());
   private static final String MARK = "soak:mark";
 
   private final ChaosCluster cluster;
@@ -76,7 +84,7 @@ final class SoakCopies implements AutoCloseable {
   }
 
   /** Returns when the standby has all that the cluster had acknowledged before the call. */
-  void awaitStandby() throws IOException, InterruptedException {
+  private void awaitStandby() throws IOException, InterruptedException {
     if (!standby.isAlive()) throw new TrialFailed("the standby has ended by itself");
     String mark = Long.toString(++marks);
     try (ClusterLink primary = new ClusterLink(primary()); ClusterLink copy = new ClusterLink(server(standby))) {
@@ -94,17 +102,21 @@ final class SoakCopies implements AutoCloseable {
         requireEqual("the standby", standby));
   }
 
-  /** Takes a last backup of a cluster without writers, and restores it to a new node. Returns a line for the trial's output. */
+  /** Backs up a cluster without writers, and restores the chain to a new node. Returns a line for the trial's output. */
   String compareRestored() throws IOException, InterruptedException {
-    try (NodeProcess restored = SoakNodes.launchSingle(cluster.shape(), folder.resolve("restored"))) {
+    Path data = folder.resolve("restored");
+    long keys;
+    try (NodeProcess restored = SoakNodes.launchSingle(cluster.shape(), data)) {
       createBackup("--incremental");
       incrementalBackups++;
       establish(restored);
       tool("restore", storage, "--port", restored.awaitPort());
-      return String.format(Locale.ROOT,
-          "after %d full and %d incremental backups, the restored node equals the primary in %,d keys", fullBackups,
-          incrementalBackups, requireEqual("the restored node", restored));
+      keys = requireEqual("the restored node", restored);
     }
+    Folders.delete(data);
+    return String.format(Locale.ROOT,
+        "after %d full and %d incremental backups, the restored node equals the primary in %,d keys", fullBackups,
+        incrementalBackups, keys);
   }
 
   private void establish(NodeProcess single) throws InterruptedException {
@@ -112,10 +124,10 @@ final class SoakCopies implements AutoCloseable {
   }
 
   private long requireEqual(String name, NodeProcess copy) throws IOException, InterruptedException {
-    ExactComparison comparison = ExactComparison.of(primary(), server(copy));
-    if (!comparison.differences().isEmpty())
-      throw new TrialFailed(name + " differs from the primary: " + comparison.differences());
-    return comparison.keys();
+    List<String> differences = new ArrayList<>();
+    long keys = KeyComparison.run(primary(), server(copy), EXACTLY, differences::add);
+    if (!differences.isEmpty()) throw new TrialFailed(name + " differs from the primary: " + differences);
+    return keys;
   }
 
   private RedisServer primary() { return MoveTrial.local(cluster.shape().defaultLogin(), cluster.node(0).redisPort()); }
@@ -129,7 +141,9 @@ final class SoakCopies implements AutoCloseable {
   }
 
   private void tool(Object... words) throws IOException, InterruptedException {
-    ToolProcess.start(Program.own(Main.class), toolOutput, words).await(ExitCode.OK);
+    Program own = Program.own(Main.class);
+    List<String> flags = Stream.concat(own.flags().stream(), Stream.of(SoakNodes.FIRST_COMPILER_ONLY)).toList();
+    ToolProcess.start(new Program(own.classPath(), own.mainClass(), flags), toolOutput, words).await(ExitCode.OK);
   }
 
   @Override

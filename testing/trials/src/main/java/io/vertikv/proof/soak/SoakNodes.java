@@ -12,6 +12,11 @@ import java.util.List;
 /** How the nodes of this trial are started, so that their sizes can be measured and level off early. */
 final class SoakNodes {
   static final int HEAP_MEBIBYTES = 384;
+  static final String CLUSTER = "soak";
+  /** For the three nodes of the cluster, beside {@link #SETTINGS}. */
+  static final List<String> CLUSTER_SETTINGS = List.of("--cluster", CLUSTER, "--server-event-bus", "true");
+  /** The optimizing compiler would take much of a small machine, and its code and work space would grow for hours under this load. */
+  static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
   /** Small bounds for everything that grows up to a bound. */
   static final List<String> SETTINGS = List.of("--memory-block-cache", "8MiB", "--memory-memtables", "8MiB",
       "--memory-memtables-max", "8MiB", "--memory-version-cache", "1MiB", "--memory-scripts", "1MiB",
@@ -31,7 +36,9 @@ final class SoakNodes {
    */
   static List<String> command(Path dumps, List<String> javaFlags) {
     List<String> flags = new ArrayList<>(NodeProcess.memoryFlags(HEAP_MEBIBYTES, dumps));
-    flags.addAll(List.of("-Xms" + HEAP_MEBIBYTES + "m", "-XX:+AlwaysPreTouch"));
+    flags.addAll(List.of("-Xms" + HEAP_MEBIBYTES + "m", "-XX:+AlwaysPreTouch", FIRST_COMPILER_ONLY));
+    // A full collection otherwise leaves some garbage in place, and the kernel rounds memory up to huge pages over time.
+    flags.addAll(List.of("-XX:MarkSweepDeadRatio=0", "-XX:-UseTransparentHugePages"));
     flags.addAll(javaFlags);
     List<String> command = new ArrayList<>(List.of("env", "MALLOC_ARENA_MAX=2"));
     command.addAll(Program.own(Main.class).command(flags, List.of()));

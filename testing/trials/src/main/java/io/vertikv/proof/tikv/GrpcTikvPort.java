@@ -1,6 +1,7 @@
 package io.vertikv.proof.tikv;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.proof.chaos.load.SuccessCounts;
 import io.vertikv.proof.percolator.KvRpc;
 import io.vertikv.proof.percolator.TikvPort;
 import io.vertikv.store.proto.ProtoMessage;
@@ -28,12 +29,15 @@ final class GrpcTikvPort implements TikvPort {
   private final TikvCluster cluster;
   /** In the order of the nodes. */
   private final List<Long> stores;
+  private final SuccessCounts answers;
   private int turn;
 
-  GrpcTikvPort(Vertx vertx, TikvCluster cluster, List<Long> stores) {
+  /** @param answers counts, by node, the answers of PD that are no errors */
+  GrpcTikvPort(Vertx vertx, TikvCluster cluster, List<Long> stores, SuccessCounts answers) {
     this.vertx = vertx;
     this.cluster = cluster;
     this.stores = stores;
+    this.answers = answers;
     http = vertx.createHttpClient(EtcdRpc.options());
   }
 
@@ -95,8 +99,12 @@ final class GrpcTikvPort implements TikvPort {
 
   private void askPd(TikvApi api, String method, ProtoWriter request, Consumer<ProtoMessage> done) {
     turn = (turn + 1) % stores.size();
-    send(api, turn, "/pdpb.PD/" + method, request.toByteArray(),
-        response -> done.accept(response == null || response.message(1).has(ERROR) ? null : response));
+    int node = turn;
+    send(api, node, "/pdpb.PD/" + method, request.toByteArray(), response -> {
+      boolean served = response != null && !response.message(1).has(ERROR);
+      if (served) answers.count(node);
+      done.accept(served ? response : null);
+    });
   }
 
   /** A call that fails has no answer, which the client counts. */

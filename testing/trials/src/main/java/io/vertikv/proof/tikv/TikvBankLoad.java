@@ -1,6 +1,7 @@
 package io.vertikv.proof.tikv;
 
 import io.vertikv.proof.chaos.cluster.ChaosFailed;
+import io.vertikv.proof.chaos.load.SuccessCounts;
 import io.vertikv.proof.chaos.side.SideLoad;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.percolator.ClientLife;
@@ -35,6 +36,7 @@ public final class TikvBankLoad implements SideLoad {
 
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final Context loop = vertx.getOrCreateContext();
+  private final SuccessCounts answers = SuccessCounts.atNodes("answers of PD", TikvCluster.NODES);
   private final PercolatorBank bank;
   private final Map<String, Long> events = new ConcurrentSkipListMap<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -42,7 +44,7 @@ public final class TikvBankLoad implements SideLoad {
   private TikvBankLoad(TikvCluster cluster, List<Long> stores, long seed) {
     loop.exceptionHandler(thrown -> failure.compareAndSet(null, thrown));
     bank = new PercolatorBank(
-        new ClientLife.World(new GrpcTikvPort(vertx, cluster, stores), new SimRandom(seed).of("clients"),
+        new ClientLife.World(new GrpcTikvPort(vertx, cluster, stores, answers), new SimRandom(seed).of("clients"),
             LOCK_TTL_MILLIS,
             what -> events.merge(what, 1L, Long::sum), what -> failure.compareAndSet(null, new ChaosFailed(what))),
         ACCOUNTS, TimeUnit.SECONDS.toMillis(LIFE_SECONDS));
@@ -65,8 +67,14 @@ public final class TikvBankLoad implements SideLoad {
     return events;
   }
 
+  long committed() { return bank.committed(); }
+
   @Override
-  public long successes() { return bank.committed(); }
+  public Map<String, Long> successes() {
+    Map<String, Long> all = answers.byName();
+    all.put("commits", committed());
+    return all;
+  }
 
   @Override
   public List<String> problems() {

@@ -47,7 +47,7 @@ final class TikvBankTrial {
   private boolean run(Plan plan, PrintWriter out) throws IOException, InterruptedException {
     for (int kill = 0; kill < plan.kills; kill++) {
       round(kill % TikvCluster.NODES, plan.commits);
-      out.printf(Locale.ROOT, "kill %d of %d: %,d commits%n", kill + 1, plan.kills, bank.successes());
+      out.printf(Locale.ROOT, "kill %d of %d: %,d commits%n", kill + 1, plan.kills, bank.committed());
     }
     bank.await("a death at each step",
         () -> Stream.of(DeathStep.values()).map(DeathStep::label).allMatch(bank.events()::containsKey));
@@ -74,9 +74,9 @@ final class TikvBankTrial {
   }
 
   private void awaitCommits(int more) throws InterruptedException {
-    for (long seen = bank.successes(), goal = seen + more; seen < goal; seen = bank.successes()) {
+    for (long seen = bank.committed(), goal = seen + more; seen < goal; seen = bank.committed()) {
       long before = seen;
-      bank.await("a commit", () -> bank.successes() > before);
+      bank.await("a commit", () -> bank.committed() > before);
     }
   }
 }

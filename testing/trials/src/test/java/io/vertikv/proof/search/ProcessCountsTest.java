@@ -14,7 +14,8 @@ class ProcessCountsTest {
 
   @Test
   void steadyGrowthIsFoundButNotAWarmUpOrAPeak() {
-    assertEquals(List.of("mappings have grown from 12,000 to 18,000", "threads have grown from 80 to 100"),
+    assertEquals(List.of("mappings keep growing: floors 9000 12000 15000 18000, slack 300",
+        "threads keep growing: floors 70 80 90 100, slack 5"),
         growing(at -> new ProcessCounts(3000 + 300 * at, 180, 50 + at, 90_000)));
     assertEquals(List.of(),
         growing(at -> new ProcessCounts(300 * Math.min(at, 15), at == 59 ? 900 : 180, 50, 90_000 + at % 3 * 20_000)));

@@ -25,19 +25,29 @@ class NodeSeriesTest {
 
   @Test
   void aRestartDoesNotHideTheLeakOfAnEarlierLife() {
-    live(1, 18, NodeMeasure.THREADS, at -> 50 + at);
+    live(1, 24, NodeMeasure.THREADS, at -> 50 + at);
     live(2, 30, NodeMeasure.THREADS, _ -> 50);
-    assertEquals(List.of("node 1 keeps growing in the seconds 0-1020: threads has the floors 56 59 62 65"),
+    assertEquals(List.of("node 1 keeps growing in the seconds 0-1380: threads has the floors 58 62 66 70, slack 2"),
         series.problems());
   }
 
   @Test
+  void aLifeIsJudgedFromTwentyMinutesOn() {
+    live(1, 20, NodeMeasure.HEAP, at -> 1_000L * at);
+    assertEquals(List.of(), series.problems());
+    live(1, 1, NodeMeasure.HEAP, at -> 1_000L * at);
+    assertEquals(1, series.problems().size());
+  }
+
+  @Test
   void shortLivesAreNotJudgedButTheirDiskIs() {
-    for (int pid = 1; pid <= 6; pid++) live(pid, 3, NodeMeasure.DISK, at -> 1_000L * at);
+    for (int pid = 1; pid <= 6; pid++) live(pid, 4, NodeMeasure.DISK, at -> 1_000L * at);
     assertFalse(series.hasJudgedLife());
     assertEquals(NodeMeasure.values().length - 1,
         series.table().stream().filter(line -> line.endsWith("too short to judge")).count());
-    assertEquals(List.of("node 1 keeps growing in the seconds 0-1020: disk, KiB has the floors 6000 9000 12000 15000"),
+    assertEquals(
+        List.of(
+            "node 1 keeps growing in the seconds 0-1380: disk, KiB has the floors 8000 12000 16000 20000, slack 2048"),
         series.problems());
   }
 }

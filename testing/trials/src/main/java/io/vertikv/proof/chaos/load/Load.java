@@ -40,6 +40,7 @@ public final class Load {
       .newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("eras").factory());
   private final AtomicInteger unjudged = new AtomicInteger();
   private final Map<WorkloadKind, LongAdder> acknowledged = new EnumMap<>(WorkloadKind.class);
+  private final SuccessCounts servedAtHome;
   private LoadRound present;
   private volatile boolean ending;
 
@@ -49,6 +50,7 @@ public final class Load {
     this.opener = opener;
     this.judge = new RoundChecker(new RetryingReader(endpoints, opener), plan.folder());
     for (WorkloadKind kind : plan.workloads()) acknowledged.put(kind, new LongAdder());
+    servedAtHome = new SuccessCounts(plan.clients(), client -> "client " + client + " at node " + (home(client) + 1));
   }
 
   public static Load start(LoadPlan plan, Endpoints endpoints, LoadSession.Opener opener) {
@@ -84,12 +86,19 @@ public final class Load {
 
   public Meter meter() { return meter; }
 
-  /** How many requests of one of the plan's workloads were acknowledged so far. */
-  public long acknowledged(WorkloadKind kind) {
-    return acknowledged.get(kind).sum();
+  /** The acknowledged requests so far, of each workload, and of each client at its home node. */
+  public Map<String, Long> successes() {
+    Map<String, Long> all = servedAtHome.byName();
+    acknowledged.forEach((kind, count) -> all.put(kind.option(), count.sum()));
+    return all;
   }
 
-  void countAcknowledged(WorkloadKind kind) { acknowledged.get(kind).increment(); }
+  void countAcknowledged(WorkloadKind kind, int client, int node) {
+    acknowledged.get(kind).increment();
+    if (node == home(client)) servedAtHome.count(client);
+  }
+
+  int home(int client) { return client % endpoints.nodes(); }
 
   /** What was found so far. */
   public List<String> problems() {

@@ -53,7 +53,7 @@ final class LoadClient implements Runnable {
     }
   }
 
-  private int home() { return number % load.endpoints().nodes(); }
+  private int home() { return load.home(number); }
 
   private void passOn() {
     LoadRound next = era.next();
@@ -73,7 +73,7 @@ final class LoadClient implements Runnable {
         case RequestOutcome.Unknown maybe -> invocation.unknown();
         case RequestOutcome.Strange odd -> invocation.unknown();
       }
-      if (fate instanceof RequestOutcome.Done) load.countAcknowledged(course.kind());
+      if (fate instanceof RequestOutcome.Done) load.countAcknowledged(course.kind(), number, node);
       load.meter().count(request, fate, sentNanos, System.nanoTime());
     } catch (IOException broken) {
       invocation.unknown();

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.search;
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.chaos.load.SuccessCounts;
 import io.vertikv.proof.chaos.side.RoamingSession;
 import io.vertikv.proof.chaos.side.SideLoad;
 import io.vertikv.proof.run.Credentials;
@@ -47,7 +48,9 @@ public final class SearchClients implements SideLoad {
   private final Map<SearchedData, WriteLedger> ledgers = new EnumMap<>(SearchedData.class);
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<String> problems = new ConcurrentLinkedQueue<>();
-  private final LongAdder acknowledged = new LongAdder();
+  private final SuccessCounts acknowledged;
+  private final SuccessCounts answeredAt;
+  private final SuccessCounts served;
   private final LongAdder unknown = new LongAdder();
   private final AtomicLongArray answered = new AtomicLongArray(QueryForm.values().length);
   private final Map<String, Long> refusals = new ConcurrentSkipListMap<>();
@@ -58,6 +61,9 @@ public final class SearchClients implements SideLoad {
     this.plan = plan;
     seeds = new SplittableRandom(plan.seed());
     writers = Math.ceilDiv(plan.clients(), 2);
+    acknowledged = SuccessCounts.atNodes("writes", endpoints.nodes());
+    answeredAt = SuccessCounts.atNodes("answers", endpoints.nodes());
+    served = new SuccessCounts(plan.clients(), client -> "client " + client);
   }
 
   /** Creates the indexes and the first documents, then starts the plan's clients. Half of them write. */
@@ -101,9 +107,10 @@ public final class SearchClients implements SideLoad {
 
   private void run(int client, SplittableRandom random) {
     long restMicros = plan.perSecond() == 0 ? 0 : TimeUnit.SECONDS.toMicros(plan.clients()) / plan.perSecond();
-    while (!over) {
+    // The clients visit the nodes in turn, so that every node soon has a writer and a searcher.
+    for (int home = client; !over; home++) {
       try (RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS, Credentials.APP),
-          random.nextInt(endpoints.nodes()))) {
+          home)) {
         for (int i = 0; i < REQUESTS_PER_CONNECTION && !over; i++) {
           if (session.connected()) step(client, session, random);
           TimeUnit.MICROSECONDS.sleep(random.nextLong(2 * restMicros + 1));
@@ -120,11 +127,13 @@ public final class SearchClients implements SideLoad {
     List<QueryForm> forms = QueryForm.of(data);
     QueryForm form = forms.get(random.nextInt(forms.size()));
     if (client >= writers) {
-      query(session, data, form, ledger.newest());
+      if (query(session, data, form, ledger.newest())) served.count(client);
     } else if (client < data.documents()) {
       int document = client + writers * random.nextInt(Math.ceilDiv(data.documents() - client, writers));
       WriteLedger.Entry write = ledger.begin(document, random.nextInt(ONE_DELETION_IN) == 0);
-      if (write(session, data, write) && random.nextBoolean()) query(session, data, form, write.state());
+      if (!write(session, data, write)) return;
+      served.count(client);
+      if (random.nextBoolean()) query(session, data, form, write.state());
     }
   }
 
@@ -136,7 +145,7 @@ public final class SearchClients implements SideLoad {
       WireReply reply = session.ask(command);
       if (!(reply instanceof WireReply.Failure(String message))) {
         ledger.acknowledged(write);
-        acknowledged.increment();
+        acknowledged.count(session.node());
         return true;
       }
       countError(session, command, message);
@@ -152,7 +161,8 @@ public final class SearchClients implements SideLoad {
     return false;
   }
 
-  private void query(RoamingSession session, SearchedData data, QueryForm form, DocumentVersion sought) {
+  /** True if the query was answered. */
+  private boolean query(RoamingSession session, SearchedData data, QueryForm form, DocumentVersion sought) {
     WriteLedger ledger = ledgers.get(data);
     List<String> command = form.command(data, sought);
     long began = ledger.beginRead();
@@ -160,14 +170,17 @@ public final class SearchClients implements SideLoad {
       WireReply reply = session.ask(command);
       if (reply instanceof WireReply.Failure(String message)) {
         countError(session, command, message);
-        return;
+        return false;
       }
       form.violation(sought, reply, ledger, began, ledger.now()).ifPresent(violation -> problem(
           "%s at node %d, at %s: %s %s".formatted(data.title(), session.node() + 1, Instant.now(), form.title(),
               violation)));
       answered.incrementAndGet(form.ordinal());
+      answeredAt.count(session.node());
+      return true;
     } catch (IOException broken) {
       count(command, "the connection was lost");
+      return false;
     } finally {
       ledger.endRead(began);
     }
@@ -190,7 +203,12 @@ public final class SearchClients implements SideLoad {
   }
 
   @Override
-  public long successes() { return Math.min(acknowledged.sum(), answers()); }
+  public Map<String, Long> successes() {
+    Map<String, Long> all = served.byName();
+    all.putAll(acknowledged.byName());
+    all.putAll(answeredAt.byName());
+    return all;
+  }
 
   @Override
   public List<String> problems() {
@@ -203,7 +221,7 @@ public final class SearchClients implements SideLoad {
         unknown.sum(), answers());
   }
 
-  private long answers() { return IntStream.range(0, answered.length()).mapToLong(answered::get).sum(); }
+  private long answers() { return answeredAt.sum(); }
 
   /** Bounds the memory of a long run. Any thread, before {@link #finish}. */
   public void forgetReplacedWrites() {

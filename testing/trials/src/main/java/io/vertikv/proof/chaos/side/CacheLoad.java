@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.side;
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.chaos.load.SuccessCounts;
 import io.vertikv.proof.check.tally.HiddenWrites;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.wire.WireReply;
@@ -11,11 +12,11 @@ import io.vertikv.resp.tracking.ClusterTracking;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
@@ -38,7 +39,7 @@ public final class CacheLoad implements SideLoad {
   private final Endpoints endpoints;
   private final HiddenWrites writes = new HiddenWrites(
       TimeUnit.MILLISECONDS.toNanos(ClusterTracking.HIDDEN_MILLIS_MAX));
-  private final LongAdder written = new LongAdder();
+  private final SuccessCounts written = new SuccessCounts(WRITERS, writer -> "writer " + writer);
   private final long[] told = new long[READERS];
   private final Queue<String> problems = new ConcurrentLinkedQueue<>();
   private final List<Thread> threads = new ArrayList<>();
@@ -53,7 +54,8 @@ public final class CacheLoad implements SideLoad {
     for (int i = 0; i < WRITERS; i++) {
       RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS, Credentials.APP), i + 1);
       SplittableRandom random = seeds.split();
-      load.begin("cached writer " + i, () -> load.write(session, random));
+      int writer = i;
+      load.begin("cached writer " + i, () -> load.write(writer, session, random));
     }
     return load;
   }
@@ -67,10 +69,10 @@ public final class CacheLoad implements SideLoad {
     return PREFIX + reader + ":" + random.nextInt(KEYS_OF_READER);
   }
 
-  private void write(RoamingSession session, RandomGenerator random) {
+  private void write(int writer, RoamingSession session, RandomGenerator random) {
     try (session) {
       while (!over) {
-        if (session.connected()) count(session, key(random.nextInt(READERS), random));
+        if (session.connected()) count(writer, session, key(random.nextInt(READERS), random));
         Thread.sleep(random.nextInt(REST_MILLIS_MAX));
       }
     } catch (InterruptedException stopped) {
@@ -78,12 +80,12 @@ public final class CacheLoad implements SideLoad {
     }
   }
 
-  private void count(RoamingSession session, String key) {
+  private void count(int writer, RoamingSession session, String key) {
     try {
       WireReply reply = session.ask(List.of("INCR", key));
       if (reply instanceof WireReply.Number(long count)) {
         writes.acknowledged(key, count, System.nanoTime());
-        written.increment();
+        written.count(writer);
       } else if (!(reply instanceof WireReply.Failure(String why))
           || RequestOutcome.ofError(why) instanceof RequestOutcome.Strange) {
         problem("INCR " + key + " was answered " + reply);
@@ -116,7 +118,11 @@ public final class CacheLoad implements SideLoad {
   }
 
   @Override
-  public long successes() { return Math.min(written.sum(), told()); }
+  public synchronized Map<String, Long> successes() {
+    Map<String, Long> all = written.byName();
+    for (TrackedConnection.Way way : TrackedConnection.Way.values()) all.put("reader by " + way, told[way.ordinal()]);
+    return all;
+  }
 
   @Override
   public List<String> problems() { return new ArrayList<>(problems); }

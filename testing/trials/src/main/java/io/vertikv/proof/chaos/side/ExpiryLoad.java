@@ -4,6 +4,7 @@ import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.LoadSession;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.chaos.load.SuccessCounts;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.run.TrialFailed;
 import io.vertikv.proof.wire.WireReply;
@@ -11,12 +12,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
 /**
@@ -38,9 +39,12 @@ final class ExpiryLoad implements SideLoad {
   private final List<TrueDeadline> deadlines = new ArrayList<>();
   private final Queue<String> problems = new ConcurrentLinkedQueue<>();
   private final AtomicLong keys = new AtomicLong();
-  private final LongAdder checked = new LongAdder();
+  private final SuccessCounts checked;
 
-  private ExpiryLoad(Endpoints endpoints) { this.endpoints = endpoints; }
+  private ExpiryLoad(Endpoints endpoints) {
+    this.endpoints = endpoints;
+    checked = SuccessCounts.atNodes("TTLs", endpoints.nodes());
+  }
 
   static ExpiryLoad start(Endpoints endpoints, LoadPlan plan) {
     ExpiryLoad load = new ExpiryLoad(endpoints);
@@ -95,7 +99,7 @@ final class ExpiryLoad implements SideLoad {
   private boolean check(RoamingSession session, TrueDeadline deadline) throws IOException {
     long sentMillis = System.currentTimeMillis();
     if (!(session.ask(List.of("PTTL", deadline.key())) instanceof WireReply.Number(long pttl))) return false;
-    checked.increment();
+    checked.count(session.node());
     if (!deadline.allows(pttl, sentMillis, System.currentTimeMillis()))
       report(session, "PTTL %s is %d, but the key has %d ms left by the true time".formatted(deadline.key(), pttl,
           deadline.earliestMillis() - sentMillis));
@@ -116,7 +120,7 @@ final class ExpiryLoad implements SideLoad {
   }
 
   @Override
-  public long successes() { return checked.sum(); }
+  public Map<String, Long> successes() { return checked.byName(); }
 
   @Override
   public List<String> problems() { return List.copyOf(problems); }

@@ -3,6 +3,7 @@ package io.vertikv.proof.chaos.side;
 import io.vertikv.proof.chaos.load.Endpoints;
 import io.vertikv.proof.chaos.load.LoadPlan;
 import io.vertikv.proof.chaos.load.RespSession;
+import io.vertikv.proof.chaos.load.SuccessCounts;
 import io.vertikv.proof.check.online.OnlineWorkload;
 import io.vertikv.proof.run.Credentials;
 import io.vertikv.proof.wire.WireReply;
@@ -11,11 +12,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -34,12 +35,13 @@ final class OnlineLoad implements SideLoad {
   /** Its own lock. */
   private final OnlineWorkload workload;
   private final List<Thread> threads = new ArrayList<>();
-  private final LongAdder answered = new LongAdder();
+  private final SuccessCounts answered;
   private int asking;
   private volatile boolean over;
 
   private OnlineLoad(Endpoints endpoints, Function<Consumer<String>, OnlineWorkload> begin) {
     this.endpoints = endpoints;
+    answered = SuccessCounts.atNodes("answers", endpoints.nodes());
     workload = begin.apply(this::problem);
   }
 
@@ -88,7 +90,7 @@ final class OnlineLoad implements SideLoad {
     Runnable end;
     try {
       List<WireReply> replies = session.askAll(pipeline.stream().map(OnlineWorkload.Question::command).toList());
-      answered.add(replies.stream().filter(reply -> !(reply instanceof WireReply.Failure)).count());
+      if (replies.stream().noneMatch(WireReply.Failure.class::isInstance)) answered.count(session.node());
       end = () -> {
         for (int i = 0; i < replies.size(); i++) RequestOutcome.tell(pipeline.get(i), replies.get(i));
       };
@@ -104,7 +106,7 @@ final class OnlineLoad implements SideLoad {
   private void problem(String what) { if (problems.size() < PROBLEMS_MAX) problems.add(what); }
 
   @Override
-  public long successes() { return answered.sum(); }
+  public Map<String, Long> successes() { return answered.byName(); }
 
   @Override
   public List<String> problems() { return new ArrayList<>(problems); }

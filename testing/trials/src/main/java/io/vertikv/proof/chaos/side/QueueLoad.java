@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -93,7 +94,9 @@ public final class QueueLoad implements SideLoad {
   }
 
   @Override
-  public synchronized long successes() { return given + (present == null ? 0 : present.ledger().given()); }
+  public synchronized Map<String, Long> successes() {
+    return Map.of("elements", given + (present == null ? 0 : present.ledger().given()));
+  }
 
   @Override
   public List<String> problems() { return new ArrayList<>(problems); }
