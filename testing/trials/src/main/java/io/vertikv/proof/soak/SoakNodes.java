@@ -35,13 +35,18 @@ final class SoakNodes {
    * The number of malloc's arenas is that of the product's launcher.
    */
   static List<String> command(Path dumps, List<String> javaFlags) {
+    return command(Main.class, dumps, javaFlags);
+  }
+
+  /** The same for any program. */
+  static List<String> command(Class<?> mainClass, Path dumps, List<String> javaFlags) {
     List<String> flags = new ArrayList<>(NodeProcess.memoryFlags(HEAP_MEBIBYTES, dumps));
     flags.addAll(List.of("-Xms" + HEAP_MEBIBYTES + "m", "-XX:+AlwaysPreTouch", FIRST_COMPILER_ONLY));
     // A full collection otherwise leaves some garbage in place, and the kernel rounds memory up to huge pages over time.
     flags.addAll(List.of("-XX:MarkSweepDeadRatio=0", "-XX:-UseTransparentHugePages"));
     flags.addAll(javaFlags);
     List<String> command = new ArrayList<>(List.of("env", "MALLOC_ARENA_MAX=2"));
-    command.addAll(Program.own(Main.class).command(flags, List.of()));
+    command.addAll(Program.own(mainClass).command(flags, List.of()));
     return command;
   }
 
