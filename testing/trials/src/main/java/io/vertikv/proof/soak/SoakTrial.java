@@ -173,9 +173,7 @@ final class SoakTrial {
       awaitService(service);
       for (int round = 1;; round++) {
         playRound(round, seeds.nextLong(), service, copies);
-        search.pauseAndCompare();
-        search.forgetReplacedWrites();
-        requireNone(lastingProblems());
+        compareIndexes(search);
         say("         %s", copies.compareStandby());
         sampleAll(round, copies);
         boolean last = round >= ROUNDS_MIN && elapsed().compareTo(duration) >= 0;
@@ -188,6 +186,15 @@ final class SoakTrial {
     }
     for (SideLoad side : lasting.values()) say("%s", side.finish());
     requireNone(lastingProblems());
+  }
+
+  /** Leaves the searchers and their writers paused. */
+  private void compareIndexes(SearchClients search) throws InterruptedException {
+    Duration began = elapsed();
+    search.pauseAndCompare();
+    search.forgetReplacedWrites();
+    requireNone(lastingProblems());
+    say("         the indexes of all nodes equal the rows, after %d s", elapsed().minus(began).toSeconds());
   }
 
   /** A long gap fails the trial but does not end it, so that growth is still judged. */

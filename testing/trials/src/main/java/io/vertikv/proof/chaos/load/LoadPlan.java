@@ -15,7 +15,7 @@ public record LoadPlan(int clients, int perSecond, List<WorkloadKind> workloads,
   public LoadPlan { workloads = List.copyOf(workloads); }
 
   /** What a client waits between two requests, on average. */
-  long restMicros() {
+  public long restMicros() {
     return perSecond == 0 ? 0 : (long) MICROS_PER_SECOND * clients / perSecond;
   }
 }

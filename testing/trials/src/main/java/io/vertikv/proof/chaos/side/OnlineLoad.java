@@ -36,6 +36,8 @@ final class OnlineLoad implements SideLoad {
   private final OnlineWorkload workload;
   private final List<Thread> threads = new ArrayList<>();
   private final SuccessCounts answered;
+  /** Longer than usual while the plan asks for a light load. */
+  private volatile int restMillisMax = REST_MILLIS_MAX;
   private int asking;
   private volatile boolean over;
 
@@ -47,6 +49,7 @@ final class OnlineLoad implements SideLoad {
 
   static SideLoad start(Endpoints endpoints, LoadPlan plan, Function<Consumer<String>, OnlineWorkload> begin) {
     OnlineLoad load = new OnlineLoad(endpoints, begin);
+    load.restMillisMax = Math.max(REST_MILLIS_MAX, (int) TimeUnit.MICROSECONDS.toMillis(2 * plan.restMicros()));
     SplittableRandom seeds = new SplittableRandom(plan.seed());
     for (int i = 0; i < load.workload.clients(); i++) {
       int client = i;
@@ -64,7 +67,7 @@ final class OnlineLoad implements SideLoad {
           random.nextInt(endpoints.nodes()))) {
         for (int i = 0; (i < QUESTIONS_PER_NODE || isInTransaction(client)) && !over; i++) {
           if (session.connected()) ask(client, session, random);
-          Thread.sleep(random.nextInt(isInTransaction(client) ? TRANSACTION_REST_MILLIS_MAX : REST_MILLIS_MAX));
+          Thread.sleep(random.nextInt(isInTransaction(client) ? TRANSACTION_REST_MILLIS_MAX : restMillisMax));
         }
       } catch (InterruptedException abandoned) {
         return;
@@ -113,6 +116,7 @@ final class OnlineLoad implements SideLoad {
 
   @Override
   public String finish() throws InterruptedException {
+    restMillisMax = REST_MILLIS_MAX;
     synchronized (workload) {
       workload.stop();
     }
