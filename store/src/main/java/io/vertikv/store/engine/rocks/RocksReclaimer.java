@@ -4,6 +4,7 @@ import static io.vertikv.store.engine.rocks.LiveTable.LAST_LEVEL;
 import static io.vertikv.store.engine.rocks.LiveTable.size;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReclaimOutcome;
 import java.util.ArrayList;
@@ -175,9 +176,15 @@ final class RocksReclaimer {
     return dropped;
   }
 
+  /** Also true if the seek meets damage, which must break only the replica that reads it. */
   private static boolean lives(RocksIterator living, LiveTable table) throws RocksDBException {
     living.seek(table.smallestKey());
-    living.status();
+    try {
+      living.status();
+    } catch (RocksDBException unread) {
+      if (RocksFailures.kind(unread.getStatus()) != EngineFailure.Kind.CORRUPTION) throw unread;
+      return true;
+    }
     return living.isValid() && Arrays.compareUnsigned(living.key(), table.largestKey()) <= 0;
   }
 
