@@ -56,8 +56,8 @@ final class RocksDatabase {
   final RunTables runs;
   /** Runs are ingested under the read lock. The write lock is for code that lists tables, and then drops or compacts them. */
   private final ReadWriteLock tableSet = new ReentrantReadWriteLock();
-  /** By family: a damaged table of level 0. Any compaction would read it and stop the store, so there is none. */
-  private final Map<Family, String> damagedAtTop = new ConcurrentHashMap<>();
+  /** By name: the damaged tables of level 0. Any compaction of their families would read them and stop the store, so there is none. */
+  private final Map<String, Family> damagedAtTop = new ConcurrentHashMap<>();
 
   RocksDatabase(Path folder, RocksOptions options, LongSupplier freeBytes) throws RocksDBException {
     this.folder = folder;
@@ -81,7 +81,7 @@ final class RocksDatabase {
         blobRepair::mayCollect);
     pacer = new WritePacer(db, families, config, options.background());
     vacated = new VacatedRanges(db, handle(Family.WRITE), catalogs.get(Family.WRITE));
-    reclaimer = new RocksReclaimer(db, families, List.copyOf(catalogs.values()), tuning, freeBytes);
+    reclaimer = new RocksReclaimer(db, families, List.copyOf(catalogs.values()), tuning, freeBytes, damagedAtTop);
     pool = new IteratorPool(db, families);
     reads = RocksReads.ofNewest(db, families, pool, tombstones);
     reads.warmUp();
@@ -114,7 +114,7 @@ final class RocksDatabase {
   /** See {@link RocksEngine#ingest}. */
   int ingest(Family family, TableFolder from, List<String> tables) throws RocksDBException {
     synchronized (reclaimer) {
-      return ingestion.ingest(handle(family), from, tables, !reclaimer.picks() && !damagedAtTop.containsKey(family));
+      return ingestion.ingest(handle(family), from, tables, !reclaimer.picks() && !damagedAtTop.containsValue(family));
     }
   }
 
@@ -145,10 +145,7 @@ final class RocksDatabase {
   }
 
   /** See {@link RocksEngine#hasRoom}. */
-  void hasRoom() throws RocksDBException {
-    reclaimer.pick(false);
-    for (Family family : damagedAtTop.keySet()) reclaimer.disableCompactions(handle(family), true);
-  }
+  void hasRoom() throws RocksDBException { reclaimer.pick(false); }
 
   private void flushDeletions() throws RocksDBException {
     if (properties.unflushed()) flush();
@@ -159,12 +156,12 @@ final class RocksDatabase {
     synchronized (reclaimer) {
       tuning.look(catalogs.get(Family.WRITE).recent(), freeBytes.getAsLong());
     }
-    if (!damagedAtTop.containsKey(Family.WRITE)) {
+    if (!damagedAtTop.containsValue(Family.WRITE)) {
       clearVacated();
       blobRepair.look(this::compactWithoutBlobs);
     }
     for (Map.Entry<Family, RocksTombstones> each : tombstones.entrySet()) {
-      if (damagedAtTop.containsKey(each.getKey())) continue;
+      if (damagedAtTop.containsValue(each.getKey())) continue;
       boolean calm = each.getValue().isCalm();
       Optional<KeyRange> inTheWay = each.getValue().inTheWay(freeBytes.getAsLong());
       if (inTheWay.isPresent()) compact(each.getKey(), inTheWay.get());
@@ -236,11 +233,11 @@ final class RocksDatabase {
   private void suspendCompactions(EngineTable cause, boolean suspended) throws RocksDBException {
     Family family = cause.place().family();
     boolean changed = suspended
-        ? damagedAtTop.putIfAbsent(family, cause.name()) == null
-        : damagedAtTop.remove(family, cause.name());
+        ? damagedAtTop.putIfAbsent(cause.name(), family) == null
+        : damagedAtTop.remove(cause.name(), family);
     if (!changed) return;
     synchronized (reclaimer) {
-      reclaimer.disableCompactions(handle(family), suspended || reclaimer.picks());
+      reclaimer.fitCompactions(family);
     }
   }
 
@@ -257,8 +254,11 @@ final class RocksDatabase {
     Optional<LiveTable> live = live(table);
     close();
     if (live.isPresent()) RocksManifest.remove(folder, table.place().family(), live.get());
+    // A compaction that began with the opening could read another damaged table, or not fit on the disk.
+    options.disableCompactionsAtOpening();
     RocksDatabase next = new RocksDatabase(folder, options, freeBytes);
-    // The options say whether compactions ran at the first opening, which may differ from the present choice.
+    next.damagedAtTop.putAll(damagedAtTop);
+    next.damagedAtTop.remove(table.name());
     next.reclaimer.pick(true);
     next.reclaimer.pick(reclaimer.picks());
     return next;

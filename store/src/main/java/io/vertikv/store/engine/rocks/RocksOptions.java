@@ -158,6 +158,11 @@ final class RocksOptions implements AutoCloseable {
     }
   }
 
+  /** The next opening begins no compaction until they are enabled. */
+  void disableCompactionsAtOpening() {
+    for (ColumnFamilyDescriptor family : families) family.getOptions().setDisableAutoCompactions(true);
+  }
+
   ColumnFamilyDescriptor family(Family family) { return families.get(family.ordinal()); }
 
   /** What an ordinary compaction may read, and so write: level 0 and the first level below. */

@@ -61,6 +61,8 @@ final class RocksReclaimer {
   private final List<TableCatalog> catalogs;
   private final RocksTuning tuning;
   private final LongSupplier freeBytes;
+  /** By name, with their families: the damaged tables of level 0, which no compaction may read. */
+  private final Map<String, Family> damagedAtTop;
   /** While this class picks: where each family's level 0 goes. */
   private final Map<ColumnFamilyHandle, Integer> entries = new ConcurrentHashMap<>();
   private final Set<String> whole = new HashSet<>();
@@ -94,7 +96,8 @@ final class RocksReclaimer {
 
   /** @param freeBytes on the engine's disk; may block */
   RocksReclaimer(RocksDB db, List<ColumnFamilyHandle> families, List<TableCatalog> catalogs, RocksTuning tuning,
-      LongSupplier freeBytes) {
+      LongSupplier freeBytes, Map<String, Family> damagedAtTop) {
+    this.damagedAtTop = damagedAtTop;
     this.catalogs = catalogs;
     this.tuning = tuning;
     this.db = db;
@@ -108,7 +111,7 @@ final class RocksReclaimer {
   /** From here on this class picks compactions, or else RocksDB. */
   void pick(boolean here) throws RocksDBException {
     if (here == picks()) return;
-    for (ColumnFamilyHandle family : families) disableCompactions(family, here);
+    for (Family family : Family.values()) fitCompactions(family, here);
     entries.clear();
     whole.clear();
     if (!here) return;
@@ -119,8 +122,15 @@ final class RocksReclaimer {
     }
   }
 
-  void disableCompactions(ColumnFamilyHandle family, boolean disabled) throws RocksDBException {
-    RocksOptions.change(db, family, MutableColumnFamilyOptions.builder().setDisableAutoCompactions(disabled).build());
+  /** After the family's damaged tables have changed. */
+  void fitCompactions(Family family) throws RocksDBException {
+    fitCompactions(family, picks());
+  }
+
+  private void fitCompactions(Family family, boolean pickedHere) throws RocksDBException {
+    boolean disabled = pickedHere || damagedAtTop.containsValue(family);
+    RocksOptions.change(db, families.get(family.ordinal()),
+        MutableColumnFamilyOptions.builder().setDisableAutoCompactions(disabled).build());
   }
 
   /** False: RocksDB ends what it had begun, and takes tables away meanwhile that a step here would read. */
@@ -204,7 +214,7 @@ final class RocksReclaimer {
 
   /** If there is garbage, rewrites a table that refers to the oldest blob file. */
   private ReclaimOutcome blobStep(long roomBytes) throws RocksDBException {
-    if (!tuning.mayCollect()) return ReclaimOutcome.NOTHING;
+    if (!tuning.mayCollect() || damagedAtTop.containsValue(Family.WRITE)) return ReclaimOutcome.NOTHING;
     TableCatalog catalog = catalogs.get(Family.WRITE.ordinal());
     TableList tables = catalog.current();
     long garbageMin = Math.max(MIB, (long) (tables.blobFileBytes() * BlobCollection.STOP_SHARE_IF_SHORT));
@@ -254,6 +264,7 @@ final class RocksReclaimer {
     }
     if (steps.size() > before) return;
     tables.level(0).stream().min(Comparator.comparingLong(LiveTable::largestSeqno))
+        .filter(oldest -> !damagedAtTop.containsKey(oldest.name()))
         .ifPresent(oldest -> steps.add(step(family, tables, oldest, entry)));
   }
 

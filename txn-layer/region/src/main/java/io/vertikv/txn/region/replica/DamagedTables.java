@@ -39,7 +39,6 @@ public final class DamagedTables {
   /** By name, the tables that were read since the last replica was quarantined. Used by one worker at a time. */
   private final Map<String, Optional<String>> damage = new HashMap<>();
   private final Set<QuarantineRecord> known = new HashSet<>();
-  private boolean reread;
   /** Whether the engine has refused to discard a table in the present pass. */
   private boolean refused;
   private volatile boolean awaitsEngine;
@@ -77,8 +76,7 @@ public final class DamagedTables {
   private void clear(Collection<QuarantineRecord> broken) {
     cleared.retainAll(broken);
     known.retainAll(broken);
-    if (known.addAll(broken) || broken.isEmpty() || reread) damage.clear();
-    reread = false;
+    if (known.addAll(broken) || broken.isEmpty()) damage.clear();
     Map<String, Boolean> gone = new HashMap<>();
     for (QuarantineRecord each : broken) {
       if (cleared.contains(each)) continue;
@@ -116,8 +114,6 @@ public final class DamagedTables {
       return false;
     }
     LOG.warn("the damaged table {} is discarded: {}", table.name(), damage.get(table.name()).orElseThrow());
-    // The reopened engine must find the other damaged tables again, to suspend their compactions.
-    reread = true;
     return true;
   }
 
