@@ -3,6 +3,8 @@ package io.vertikv.placement.host;
 import io.vertikv.placement.cluster.PlacementConfig;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.cluster.StoreLife;
+import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.driver.StoreStatus;
 import io.vertikv.placement.rule.Isolation;
@@ -66,6 +68,8 @@ public final class PlacementRepair implements PlacementVoters {
   /** On the loop of the group, where it is led. */
   public void everySecond(PlacementQueries cluster) {
     PlacementConfig config = cluster.record().config();
+    Map<Long, StoreRecord> recorded = cluster.record().stores();
+    group.peers().mayForgetOn(store -> isGone(recorded.get(store)));
     if (!group.leads() || cluster.collecting()) return;
     Inspection look = new Inspection(group.status(), group.addresses(), cluster.stores(), config,
         cluster.record().hold().setting());
@@ -81,6 +85,11 @@ public final class PlacementRepair implements PlacementVoters {
       case Step.HandOver(long peer) -> group.transferLeader(peer);
     };
     if (begun) LOG.info("placement group: {}", text(next.get()));
+  }
+
+  /** @param store null: its record was forgotten after its removal */
+  private static boolean isGone(StoreRecord store) {
+    return store == null || store.life() == StoreLife.REMOVED;
   }
 
   private static String text(Step step) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * The peers of a group as one replica knows them: where they live, who has left for good, who is out of service. On the group's loop.
@@ -38,6 +39,7 @@ public final class GroupPeers {
   private final SortedMap<Long, Long> untold = new TreeMap<>();
   private final Set<Long> broken = new HashSet<>();
   private boolean outgrowsDeparted;
+  private LongPredicate goneStores = _ -> false;
 
   /** Blocks, as {@link #reread} does. */
   GroupPeers(EngineReader engine, RaftGroup.Identity identity) {
@@ -78,15 +80,18 @@ public final class GroupPeers {
 
   /**
    * What a change may name. Whoever a committed change names and does not include has left for good, so it must not name those who
-   * were only about to join, by an entry that was never committed.
+   * were only about to join, by an entry that was never committed. If the rest are too many for an entry, it also omits departed
+   * peers whose ids will not be offered again, the oldest first.
    *
    * @param now includes what is merely in the log
    */
   PeerAddresses withoutStrangers(PeerAddresses after, Membership now, List<PeerChange> steps) {
     PeerAddresses named = after;
-    for (long peer : after.storeOfPeer().keySet()) {
-      boolean known = now.contains(peer) || hasLeft(peer) || steps.stream().anyMatch(step -> step.peer() == peer);
-      if (!known) named = named.without(peer);
+    List<Long> others = after.storeOfPeer().keySet().stream()
+        .filter(peer -> !now.contains(peer) && steps.stream().noneMatch(step -> step.peer() == peer)).toList();
+    for (long peer : others) if (!hasLeft(peer)) named = named.without(peer);
+    for (long peer : others) {
+      if (!named.fits() && (outgrowsDeparted || goneStores.test(after.storeOf(peer)))) named = named.without(peer);
     }
     return named;
   }
@@ -140,6 +145,11 @@ public final class GroupPeers {
    * those lived whose stores know that they have left. Their ids must be such that nobody ever offers them again.
    */
   public void outgrowDeparted() { outgrowsDeparted = true; }
+
+  /** Of a group in which each store has one id for all times: the stores that are gone for good, whose peers may be forgotten. */
+  public void mayForgetOn(LongPredicate gone) {
+    goneStores = gone;
+  }
 
   // ---- who is out of service
 
