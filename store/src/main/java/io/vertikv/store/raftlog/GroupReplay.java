@@ -1,7 +1,5 @@
 package io.vertikv.store.raftlog;
 
-import java.util.Arrays;
-
 /**
  * One group's records, read again from some segment on. The oldest segments are gone, so a group may first be seen in
  * its middle; what was still needed of the part before comes later, as REWRITE records. Hence entries may be missing
@@ -10,16 +8,8 @@ import java.util.Arrays;
  * <p>Ordinals tell whether a record of this group is missing between two that were read.
  */
 final class GroupReplay {
-  /** More missing entries in front of one than this is no log of ours. */
-  private static final long GAP_MAX = 1 << 24;
-  private static final int INITIAL_SLOTS = 8;
-
   private final long group;
-  private long base = 1;
-  private int count;
-  private long[] places = new long[INITIAL_SLOTS];
-  private int[] lengths = new int[INITIAL_SLOTS];
-  private long[] terms = new long[INITIAL_SLOTS];
+  private final ReplayedEntries found = new ReplayedEntries();
   private StoredMark mark = StoredMark.ZERO;
   private long markPlace;
   private StoredState state = StoredState.NONE;
@@ -40,14 +30,14 @@ final class GroupReplay {
     boolean intact = true;
     switch (cursor.kind()) {
       case APPEND -> {
-        if (cursor.count() > 0) truncate(cursor.firstIndex());
+        if (cursor.count() > 0) found.truncate(cursor.firstIndex());
         intact = entries(cursor, sequence);
       }
-      case TRUNCATE -> truncate(cursor.fixedFirst());
+      case TRUNCATE -> found.truncate(cursor.fixedFirst());
       case COMPACT -> compact(cursor.mark(), place);
       case RESET -> {
         compact(cursor.mark(), place);
-        truncate(cursor.mark().index() + 1);
+        found.truncate(cursor.mark().index() + 1);
         taint = null;
       }
       case REMOVE -> restart();
@@ -73,7 +63,7 @@ final class GroupReplay {
     if (taint == null) taint = missing();
     index.restore(mark, markPlace, state, statePlace, nextOrdinal);
     if (taint != null) return new GroupHealth.Quarantined(taint);
-    for (int slot = slotAfterMark(); slot < count; slot++) index.add(terms[slot], places[slot], lengths[slot], null);
+    found.addTo(index, mark.index() + 1);
     return GroupHealth.HEALTHY;
   }
 
@@ -92,8 +82,7 @@ final class GroupReplay {
 
   private void restart() {
     begun = false;
-    count = 0;
-    base = 1;
+    found.clear();
     mark = StoredMark.ZERO;
     state = StoredState.NONE;
     markPlace = statePlace = 0;
@@ -106,87 +95,24 @@ final class GroupReplay {
     while (entries.next()) {
       // A damaged entry takes its slot and leaves it empty: a later record may still make it irrelevant.
       long place = entries.valid() ? Segment.place(sequence, entries.offset()) : 0;
-      put(entries.index(), place, place == 0 ? 0 : entries.length(), place == 0 ? 0 : entries.term());
+      found.put(entries.index(), place, place == 0 ? 0 : entries.length(), place == 0 ? 0 : entries.term());
       intact &= entries.valid();
     }
     return intact;
   }
 
-  private void put(long index, long place, int length, long term) {
-    if (count == 0) base = index;
-    long before = Math.max(0, base - index);
-    long slots = Math.max(count, index + 1 - base) + before;
-    if (slots - count > GAP_MAX) {
-      taint = "entry " + index + " lies far from entries " + base + ".." + (base + count - 1);
-      return;
-    }
-    if (before > 0) shift((int) before);
-    int slot = (int) (index - base);
-    if (slot >= places.length) grow(slot + 1);
-    count = (int) slots;
-    places[slot] = place;
-    lengths[slot] = length;
-    terms[slot] = term;
-  }
-
-  private void truncate(long from) {
-    if (from <= base) {
-      count = 0;
-      base = from;
-    } else if (from - base < count) {
-      Arrays.fill(places, (int) (from - base), count, 0);
-      count = (int) (from - base);
-    }
-  }
-
   private void compact(StoredMark mark, long place) {
     this.mark = mark;
     markPlace = place;
-    int dead = Math.min(slotAfterMark(), count);
-    if (dead == count) {
-      count = 0;
-      base = mark.index() + 1;
-      Arrays.fill(places, 0);
-    } else if (dead > places.length / 2) {
-      drop(dead);
-    }
+    found.dropBelow(mark.index() + 1);
   }
-
-  private int slotAfterMark() { return (int) Math.max(0, Math.min(count, mark.index() + 1 - base)); }
 
   private String missing() {
-    long from = Math.max(mark.index() + 1, 1);
-    if (count > 0 && base > from) return "entries " + from + ".." + (base - 1) + " are missing";
-    for (int slot = slotAfterMark(); slot < count; slot++) {
-      if (places[slot] == 0) return "entry " + (base + slot) + " cannot be read";
-    }
-    return null;
-  }
-
-  private void drop(int slots) {
-    int left = count - slots;
-    System.arraycopy(places, slots, places, 0, left);
-    System.arraycopy(lengths, slots, lengths, 0, left);
-    System.arraycopy(terms, slots, terms, 0, left);
-    Arrays.fill(places, left, places.length, 0);
-    base += slots;
-    count = left;
-  }
-
-  private void shift(int slots) {
-    if (count + slots > places.length) grow(count + slots);
-    System.arraycopy(places, 0, places, slots, count);
-    System.arraycopy(lengths, 0, lengths, slots, count);
-    System.arraycopy(terms, 0, terms, slots, count);
-    Arrays.fill(places, 0, slots, 0);
-    base -= slots;
-  }
-
-  private void grow(int slots) {
-    int size = Math.max(slots, places.length + (places.length >> 1));
-    places = Arrays.copyOf(places, size);
-    lengths = Arrays.copyOf(lengths, size);
-    terms = Arrays.copyOf(terms, size);
+    long from = mark.index() + 1;
+    if (!found.isEmpty() && from < found.first())
+      return "entries " + from + ".." + (found.first() - 1) + " are missing";
+    long lacking = found.firstMissing(from);
+    return lacking < found.end() ? "entry " + lacking + " cannot be read" : null;
   }
 
   @Override
