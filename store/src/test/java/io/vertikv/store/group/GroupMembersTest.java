@@ -10,6 +10,8 @@ import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.group.GroupMembers.Progress;
+import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.group.member.PeerAddresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -106,5 +108,40 @@ class GroupMembersTest {
     assertFalse(first.reserveLog(), "the leader will append the end of the phase by itself");
     repeatUntilDone(() -> members.add(4));
     assertEquals(Membership.of(PeerSet.of(1, 2, 4)), first.membership());
+  }
+
+  private ProposeOutcome change(PeerChange step) {
+    ProposeOutcome outcome = first.proposeMembership(List.of(step), first.addresses().with(step.peer(), 4));
+    cluster.until(() -> first.appliedIndex() == first.status().lastIndex());
+    return outcome;
+  }
+
+  /** Learners come and go on store 4, which never answers. */
+  private void comeAndGo(long firstPeer, long lastPeer) {
+    cluster.store(4).connected = false;
+    for (long peer = firstPeer; peer <= lastPeer; peer++) {
+      assertInstanceOf(ProposeOutcome.Proposed.class, change(new PeerChange.AddLearner(peer)), "peer " + peer);
+      assertInstanceOf(ProposeOutcome.Proposed.class, change(new PeerChange.Remove(peer)), "peer " + peer);
+    }
+    cluster.runSeconds(1);
+  }
+
+  @Test
+  void aRegionForgetsItsOldestUnconfirmedDeparturesWhenItCanNameNoMore() {
+    first.peers().outgrowDeparted();
+    comeAndGo(4, 200);
+    PeerAddresses recorded = GroupRecord.addresses(cluster.store(2).engine, GroupCluster.GROUP).orElseThrow();
+    assertEquals(List.of(1L, 2L, 3L, 12L), List.copyOf(recorded.storeOfPeer().headMap(13L).keySet()));
+  }
+
+  @Test
+  void aGroupWithFixedIdsForgetsOnlyThePeersOfStoresThatAreGone() {
+    repeatUntilDone(() -> members.remove(3));
+    comeAndGo(4, 192);
+    assertInstanceOf(ProposeOutcome.Dropped.class, change(new PeerChange.AddLearner(193)));
+    first.peers().mayForgetOn(store -> store == 4);
+    comeAndGo(193, 200);
+    PeerAddresses recorded = GroupRecord.addresses(cluster.store(2).engine, GroupCluster.GROUP).orElseThrow();
+    assertEquals(List.of(1L, 2L, 3L, 12L), List.copyOf(recorded.storeOfPeer().headMap(13L).keySet()));
   }
 }

@@ -18,6 +18,7 @@ import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
+import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.TableExport;
@@ -28,6 +29,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -178,6 +180,29 @@ class BlobRepairTest {
       check(engine, range(1, ROWS), 0, BYTES);
       assertEquals(EngineFailure.Kind.CORRUPTION,
           assertThrows(EngineFailure.class, () -> check(engine, range(0, 1), 0, BYTES)).kind());
+    }
+  }
+
+  /** The search for dead tables reads the first living row of each, from the highest keys down. */
+  @Test
+  void aDamagedFirstValueOnAFullDiskKeepsItsTableAndLetsDeadOnesGo() throws IOException {
+    damage(BYTES / 2);
+    AtomicLong freeBytes = new AtomicLong(Long.MAX_VALUE);
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG, HealthListener.DEAF, freeBytes::get)) {
+      EngineTable damaged = engine.tables(Family.WRITE).getFirst();
+      byte[] dead = {'a'};
+      byte[] living = {'b'};
+      for (byte[] key : List.of(dead, living)) {
+        engine.write(new EngineBatch().put(Family.WRITE, key, key));
+        engine.compact(Family.WRITE, KeyRange.prefix(key));
+      }
+      engine.write(new EngineBatch().delete(Family.WRITE, dead));
+      freeBytes.set(0);
+      for (int i = 0; i < 20; i++) engine.giveBack();
+      List<EngineTable> left = engine.tables(Family.WRITE);
+      assertTrue(left.stream().anyMatch(table -> table.name().equals(damaged.name())));
+      assertEquals(3, left.size(), "the damaged table, the living one and the deletion");
+      check(engine, range(1, ROWS), 0, BYTES);
     }
   }
 }

@@ -15,11 +15,13 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.engine.ReclaimOutcome;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -126,6 +128,49 @@ class RocksDiscardTest {
     RocksManifest.remove(folder, Family.WRITE, new LiveTable(table.name(), 0, 0, new byte[0], new byte[0], 0, 0, 0));
     try (RocksEngine engine = open()) {
       assertEquals(ROWS, rows(engine));
+    }
+  }
+
+  /** Damages the oldest tables and lets the engine find them, and then writes enough for a compaction, which would read them. */
+  private List<EngineTable> damageBeforeACompaction(RocksEngine engine, int count) throws IOException {
+    for (int i = 0; i < count; i++) writeTable(engine, 'b');
+    List<EngineTable> damaged = engine.tables(Family.WRITE);
+    for (EngineTable table : damaged) {
+      flipByte(table);
+      assertTrue(engine.damageIn(table).isPresent());
+    }
+    for (int i = 0; i < RocksOptions.LEVEL_0_FILES; i++) writeTable(engine, 'b');
+    return damaged;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void compactionsResumeOnlyWhenTheLastDamagedTableIsDiscarded(int first) throws IOException {
+    try (RocksEngine engine = open()) {
+      List<EngineTable> damaged = damageBeforeACompaction(engine, 2);
+      assertTrue(engine.discard(damaged.get(first)));
+      engine.awaitCompactions();
+      assertEquals(0, engine.stats().backgroundErrors());
+      assertTrue(engine.discard(damaged.get(1 - first)));
+      CompactionWaits.untilNoneIsDue(engine);
+      assertEquals(1, engine.tables(Family.WRITE).size());
+      assertEquals(ROWS, rows(engine));
+    }
+  }
+
+  @Test
+  void aDamagedTableIsCompactedNeitherOnAFullDiskNorWhenRoomReturns() throws IOException {
+    try (RocksEngine engine = open()) {
+      EngineTable damaged = damageBeforeACompaction(engine, 1).getFirst();
+      for (int i = 0; i < 5; i++) {
+        assertEquals(ReclaimOutcome.NOTHING, engine.giveBack());
+        engine.hasRoom();
+        engine.awaitCompactions();
+      }
+      assertEquals(0, engine.stats().backgroundErrors());
+      assertEquals(ReclaimOutcome.NOTHING, engine.giveBack());
+      assertTrue(engine.discard(damaged));
+      assertEquals(ReclaimOutcome.SOME, engine.giveBack());
     }
   }
 }
