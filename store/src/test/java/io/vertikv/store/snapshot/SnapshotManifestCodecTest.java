@@ -81,6 +81,14 @@ class SnapshotManifestCodecTest {
   }
 
   @Test
+  void aManifestWithTooManyFilesOrAFileWithoutEntriesIsRefused() {
+    DataFile[] files = new DataFile[SnapshotManifest.FILES_MAX + 1];
+    Arrays.setAll(files, i -> file((1_000_000 + i) + "-write.table"));
+    refused(manifest(files));
+    refused(manifest(new DataFile("000001-write.table", Family.WRITE, 0, 1, 0)));
+  }
+
+  @Test
   void noiseNeverDoesMoreThanThrow() {
     Random random = new Random(11);
     byte[] good = SnapshotManifestCodec.encode(manifest(file("000001-write.table"))).array();
