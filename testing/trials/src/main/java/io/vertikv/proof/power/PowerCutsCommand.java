@@ -2,6 +2,7 @@ package io.vertikv.proof.power;
 
 import io.vertikv.proof.power.disk.VolatileDisk;
 import io.vertikv.proof.run.ShapeOption;
+import io.vertikv.proof.run.SignalCleanup;
 import io.vertikv.proof.trial.TrialCommand;
 import io.vertikv.tools.folder.Folders;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.vertikv.proof.soak;
 
 import io.vertikv.proof.chaos.ClusterTrialCommand;
 import io.vertikv.proof.chaos.TrialPlan;
+import io.vertikv.proof.run.SignalCleanup;
 import io.vertikv.proof.tikv.TikvCluster;
 import io.vertikv.proof.workload.WorkloadKind;
 import java.io.IOException;
@@ -55,7 +56,13 @@ public final class SoakCommand extends ClusterTrialCommand {
         "soak --minutes " + minutes + " --round-seconds " + roundSeconds + " --gap-seconds " + gapSeconds);
     if (plan.nodes() != TikvCluster.NODES) Files.delete(plan.folder());
     check(plan.nodes() == TikvCluster.NODES, "--nodes = " + plan.nodes() + ": must be 3 in this trial");
-    return finish(plan, SoakTrial.run(plan, Duration.ofMillis((long) (minutes * TimeUnit.MINUTES.toMillis(1))),
-        Duration.ofSeconds(roundSeconds), Duration.ofSeconds(gapSeconds), out));
+    try (SignalCleanup cleanup = SignalCleanup.ofThisThread()) {
+      try {
+        return finish(plan, SoakTrial.run(plan, Duration.ofMillis((long) (minutes * TimeUnit.MINUTES.toMillis(1))),
+            Duration.ofSeconds(roundSeconds), Duration.ofSeconds(gapSeconds), out));
+      } finally {
+        if (cleanup.isSignalled()) out.println("a signal has stopped the trial and killed its nodes");
+      }
+    }
   }
 }

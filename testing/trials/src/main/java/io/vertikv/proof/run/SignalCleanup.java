@@ -1,4 +1,4 @@
-package io.vertikv.proof.power;
+package io.vertikv.proof.run;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * Lets a thread close its nodes and disks when SIGINT or SIGTERM ends the process. The thread is interrupted, and all child processes are
  * killed until it has closed this object, because it may wait for one of them on a socket, or be about to start another.
  */
-final class SignalCleanup implements AutoCloseable {
+public final class SignalCleanup implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   private static final int LOOK_MILLIS = 50;
 
@@ -19,14 +19,14 @@ final class SignalCleanup implements AutoCloseable {
 
   private SignalCleanup() {}
 
-  static SignalCleanup ofThisThread() {
+  public static SignalCleanup ofThisThread() {
     SignalCleanup cleanup = new SignalCleanup();
     Runtime.getRuntime().addShutdownHook(cleanup.hook);
     return cleanup;
   }
 
   /** From then on, the thread's failures say nothing about the nodes. */
-  boolean isSignalled() { return signalled; }
+  public boolean isSignalled() { return signalled; }
 
   private void stopOwner() {
     signalled = true;
