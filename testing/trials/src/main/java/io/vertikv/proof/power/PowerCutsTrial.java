@@ -148,8 +148,10 @@ final class PowerCutsTrial {
     search.resume();
     writes.write(List.of(node.redisPort()), CONNECTIONS, RECORDED_ACKNOWLEDGEMENTS, random.nextLong());
     writes.expectEnd();
-    node.stop();
-    if (!Files.isRegularFile(cache)) throw new TrialFailed("Java has written no start-up cache, see " + node.output());
+    // Java builds the cache before the process ends, which may take longer than a node is given to stop.
+    ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroy);
+    if (node.awaitEnd() != 0 || !Files.isRegularFile(cache))
+      throw new TrialFailed("the node has not ended with a start-up cache, see " + node.output());
     program = QuickStart.using(cache);
     for (ChaosNode each : cluster.nodes()) each.run(program);
     powered.start(List.of(node.index()));
