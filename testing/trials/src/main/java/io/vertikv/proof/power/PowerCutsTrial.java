@@ -193,7 +193,8 @@ final class PowerCutsTrial {
     Optional<DiskWork> met = cut.aim().isPresent() && supply.awaitFailure(AIM_PATIENCE) ? cut.aim() : Optional.empty();
     supply.fail();
     String name = "cut %d of %d, %s%s".formatted(tally.cuts() + 1, wanted, cut.whom(),
-        met.map(work -> " during " + work.title()).orElse(""));
+        cut.aim().map(work -> (met.isPresent() ? " during " : " after waiting in vain for ") + work.title())
+            .orElse(""));
     CutLosses lost = powered.cut(name, cut.nodes(), drops);
     tally.addCut(cut, met, lost);
     print("%s: %,d sectors dropped", name, lost.total().droppedSectors());
