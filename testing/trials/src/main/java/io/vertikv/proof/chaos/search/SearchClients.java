@@ -106,14 +106,13 @@ public final class SearchClients implements SideLoad {
   }
 
   private void run(int client, SplittableRandom random) {
-    long restMicros = plan.perSecond() == 0 ? 0 : TimeUnit.SECONDS.toMicros(plan.clients()) / plan.perSecond();
     // The clients visit the nodes in turn, so that every node soon has a writer and a searcher.
     for (int home = client; !over; home++) {
       try (RoamingSession session = new RoamingSession(endpoints, RespSession.within(ANSWER_MILLIS, Credentials.APP),
           home)) {
         for (int i = 0; i < REQUESTS_PER_CONNECTION && !over; i++) {
           if (session.connected()) step(client, session, random);
-          TimeUnit.MICROSECONDS.sleep(random.nextLong(2 * restMicros + 1));
+          TimeUnit.MICROSECONDS.sleep(random.nextLong(2 * plan.restMicros() + 1));
         }
       } catch (InterruptedException abandoned) {
         return;
