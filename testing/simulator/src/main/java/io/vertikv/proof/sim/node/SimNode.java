@@ -16,7 +16,6 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.health.Generations;
 import io.vertikv.store.health.RollbackCheck;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** A machine: what outlives a crash (log device, engine files, clocks), and the store that runs on it, if one does. */
