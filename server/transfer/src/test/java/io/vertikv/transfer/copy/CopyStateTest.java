@@ -1,5 +1,6 @@
 package io.vertikv.transfer.copy;
 
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,8 +14,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The end of a backup never lies within a commit that a standby applies in parts. */
 class CopyStateTest {
@@ -79,5 +83,56 @@ class CopyStateTest {
   void aCommitThatStaysInPartsFailsTheBackup() {
     Refusal refusal = assertThrows(Refusal.class, () -> wholeMoment(look(1, true).repeat(1_000)));
     assertTrue(refusal.is(ErrorKind.INCOMPLETE_COPY) && !refusal.isPassing(), refusal.getMessage());
+  }
+
+  @Test
+  void aClusterFromBeforeStandbysIsWholeAndServesItsClients() throws IOException {
+    ClusterLink old = new CannedServer().link();
+    assertEquals(0, CopyState.loadedAt(old));
+    assertEquals("", CopyState.checkpoint(old, "name"));
+    assertFalse(CopyState.admitClients(old));
+    assertTrue(CopyState.refuseClients(old).orElseThrow().startsWith("the cluster version is below"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      -ERR other | ''         | ''                       | ''           | ERR other
+      -NOPERM no | ''         | vertikv_standby_lag_ms:0 | ''           | needs +standby
+      -NOPERM no | unfinished | role:master              | ''           | LOADING
+      -NOPERM no | -NOPERM no | role:master              | unfinished   | LOADING
+      -NOPERM no | -NOPERM no | role:master              | -READONLY no | needs +standby
+      -NOPERM no | -ERR other | role:master              | ''           | ERR other
+      """)
+  void dataIsNotTakenForWholeIfThatCannotBeSeen(String role, String checkpoint, String info, String replay,
+      String why) {
+    CannedServer node = new CannedServer().on("STANDBY GET", role).on("STANDBY CHECKPOINT", checkpoint).on("INFO", info)
+        .on("REPLAY", replay);
+    assertFails(why, () -> CopyState.requireComplete(node.link()));
+  }
+
+  @Test
+  void aRestoreGoesOnBesideClientsOnlyIfItsUserMayNotRefuseThem() throws IOException {
+    CannedServer node = new CannedServer().on("STANDBY WRITER", "-NOPERM writer", "+OK", "+OK", "-TRYAGAIN later")
+        .on("STANDBY GET", "-NOPERM get", "-ERR other");
+    assertEquals(Optional.of("NOPERM writer"), CopyState.refuseClients(node.link()));
+    assertEquals(Optional.of("NOPERM get"), CopyState.refuseClients(node.link()));
+    assertFails("ERR other", () -> CopyState.refuseClients(node.link()));
+    assertFails("TRYAGAIN", () -> CopyState.refuseClients(node.link()));
+  }
+
+  @Test
+  void aUserWhoMayNotReadTheRoleLearnsThatClientsAreStillRefused() throws IOException {
+    CannedServer node = new CannedServer().on("STANDBY GET", "-ERR other", "-NOPERM no").on("ROLLBACK", "+OK")
+        .on("BEGIN", 5, "-" + ErrorKind.INCOMPLETE_COPY.text("a restore"));
+    assertFails("ERR other", () -> CopyState.admitClients(node.link()));
+    assertFalse(CopyState.admitClients(node.link()));
+    assertFails("LOADING", () -> CopyState.admitClients(node.link()));
+  }
+
+  @Test
+  void theWaitForANodeThatStaysLoadingEnds() throws IOException {
+    CannedServer node = new CannedServer().on("INFO", "# Persistence\nloading:1");
+    CopyState.awaitServing(node.link());
+    assertEquals(Duration.ofSeconds(30).toNanos(), node.runtime().nanoTime());
   }
 }

@@ -1,0 +1,75 @@
+package io.vertikv.transfer.copy;
+
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.redis.reply.ErrorKind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a loader does with keys and batches that the cluster does not take. */
+class BulkLoaderRefusalsTest {
+  private final List<String> lost = Collections.synchronizedList(new ArrayList<>());
+  private final CannedServer cluster = CannedServer.cluster(1_000, 10_000);
+
+  private void load(int db, int valueBytes, String... keys) throws IOException {
+    try (BulkLoader loader = new BulkLoader(cluster, 1, 64 << 10, lost::add)) {
+      for (String key : keys) loader.addString(db, key.getBytes(UTF_8), new byte[valueBytes], 0);
+      loader.finish();
+    }
+  }
+
+  @Test
+  void aKeyThatCannotBeSentIsNamedOnceAndItsOldValueRemoved() throws IOException {
+    load(0, 2_000, "large", "large");
+    load(5, 1, "elsewhere");
+    load(0, 1, "k".repeat(1_001));
+    assertEquals(3, lost.size());
+    assertTrue(lost.getFirst().matches("\"large\" of database 0: .*limits.bulk-length.*"), lost.getFirst());
+    assertEquals("\"elsewhere\" of database 5: there is no such database (server.databases)", lost.get(1));
+    assertEquals(List.of("DEL large"), cluster.heard("DEL"));
+  }
+
+  @Test
+  void aLoadEndsWhenVeryManyKeysAreRefused() {
+    String[] keys = IntStream.rangeClosed(0, 10_000).mapToObj(Integer::toString).toArray(String[]::new);
+    assertFails("more than 10000 keys were refused", () -> load(0, 1_001, keys));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void anImpossibleCountOfStoredKeysEndsTheLoad(int stored) {
+    cluster.on("RESTORE-KEYS", stored);
+    assertFails(stored + " of 1 keys were stored", () -> load(0, 1, "a"));
+  }
+
+  @Test
+  void batchesAreNotTriedAgainOnceTheClusterOrTheUserLacksThem() throws IOException {
+    for (String error : List.of("ERR unknown command", "NOPERM no", ErrorKind.UNKNOWN_TO_SOME.text())) {
+      int before = cluster.heard("RESTORE").size();
+      cluster.on("RESTORE-KEYS", "-" + error);
+      load(0, 600, "a", "b", "c");
+      assertEquals(1 + 3, cluster.heard("RESTORE").size() - before);
+    }
+    assertEquals(3, cluster.heard("RESTORE-KEYS").size());
+    assertEquals(List.of(), lost);
+  }
+
+  @Test
+  void anErrorOfTheValueLosesOneKeyAndAnyOtherEndsTheLoad() throws IOException {
+    cluster.on("RESTORE", "-WRONGTYPE no");
+    load(0, 1, "a");
+    assertEquals(List.of("\"a\" of database 0: WRONGTYPE no"), lost);
+    cluster.on("RESTORE", "-" + ErrorKind.UNKNOWN_TO_SOME.text());
+    assertFails("older program", () -> load(0, 1, "b"));
+    assertEquals(List.of("DEL a"), cluster.heard("DEL"));
+  }
+}

@@ -1,0 +1,91 @@
+package io.vertikv.transfer.copy;
+
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.redis.index.CatalogCommands;
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.resp.change.RegionTask;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Which refusals a link and its users wait out, pass over or pass on. */
+class ClusterLinkTest {
+  private final CannedServer node = new CannedServer();
+  private final ClusterLink link = node.link();
+
+  @Test
+  void aPipelineIsSentAgainFromItsFirstPassingError() throws IOException {
+    node.on("A", "-ERR stays").on("B", "-TRYAGAIN later", 2).on("C", 3);
+    assertEquals(List.of(RespReply.error("ERR stays"), RespReply.integer(2), RespReply.integer(3)),
+        link.pipeline(Stream.of("A", "B", "C").map(name -> WriteCommand.of(0, name)).toList()));
+    assertEquals(List.of("A", "B", "C", "B", "C"), node.heard(""));
+  }
+
+  @Test
+  void aLockIsWaitedForLongerButNotForEver() {
+    node.on("A", "-LOCKTIMEOUT held");
+    assertFails("LOCKTIMEOUT", () -> new ClusterLink(node, Duration.ofSeconds(2)).call("A"));
+    long seconds = Duration.ofNanos(node.runtime().nanoTime()).toSeconds();
+    assertTrue(seconds >= 60 && seconds <= 64, seconds + " s");
+  }
+
+  @Test
+  void aReplyOfAnotherFormIsNotAskedForAgain() {
+    node.on("", "+OK");
+    assertThrows(ProtocolException.class, link::now);
+    assertEquals(1, node.heard("BEGIN").size());
+    assertThrows(ProtocolException.class, () -> ReplyParts.items(RespReply.OK));
+    assertThrows(ProtocolException.class, () -> ReplyParts.bytes(RespReply.NIL));
+  }
+
+  @Test
+  void onlyAMovedCheckpointMeansThatAnotherClientWasFirst() throws IOException {
+    node.on("REPLAY", "-CHECKPOINT moved", "-NOPERM no");
+    assertFalse(link.moveCheckpoint("name", "a", "b"));
+    assertFails("NOPERM", () -> link.moveCheckpoint("name", "a", "b"));
+  }
+
+  @Test
+  void estimatedNumbersOfKeysAreCountedInABlock() throws IOException {
+    node.on("MULTI", "+OK").on("INFO", "vertikv_keyspace_estimated:1", "+QUEUED").on("EXEC", List.of("db0:keys=3"));
+    assertEquals("db0:keys=3", link.keyspace());
+  }
+
+  @Test
+  void aConnectionDoesWithoutAllowOomOnlyIfTheNodeOrTheUserLacksIt() throws IOException {
+    node.on("ALLOW-OOM", "-ERR unknown command", "-" + ErrorKind.UNKNOWN_TO_SOME.text(), "-NOPERM no", "-BUSY now")
+        .on("PING", 1);
+    for (int i = 0; i < 3; i++) assertEquals(RespReply.integer(1), node.allowingOom().open().call("PING"));
+    assertFails("BUSY", () -> node.allowingOom().open());
+  }
+
+  @Test
+  void indexesThatMayNotBeReadDifferFromNone() throws IOException {
+    node.on(CatalogCommands.READ, "-NOPERM no", "-ERR unknown command", "-ERR other");
+    assertEquals(Optional.empty(), ClusterIndexes.read(link));
+    assertEquals(Optional.of(Map.of()), ClusterIndexes.read(link));
+    assertFails("ERR other", () -> ClusterIndexes.read(link));
+  }
+
+  @Test
+  void aLeaseThatARegionLacksIsLostAlsoForAUserWhoMayNotRenewIt() throws IOException {
+    node.on("RETENTION RENEW", "-ERR other", "-NOPERM no")
+        .on("RETENTION LIST", List.of(List.of("name", "l", RegionTask.ListLeases.MISSING, 1)));
+    try (LeaseKeeper lease = LeaseKeeper.keep(node, "l", 1)) {
+      assertFails("ERR other", () -> lease.confirm(link));
+      assertFails("has lapsed", () -> lease.confirm(link));
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.vertikv.transfer.load;
+
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.transfer.copy.CannedServer;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports of unusual and damaged files. */
+class FileImportTest {
+  private static final String END = "\u00ff" + "\0".repeat(8);
+  private static final String SET = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n";
+
+  @TempDir
+  Path folder;
+  private final StringWriter said = new StringWriter();
+  private final Report report = new Report(new PrintWriter(said), new PrintWriter(said));
+  private final CannedServer cluster = CannedServer.cluster(1_000, 10_000).on("RESTORE-KEYS", 1)
+      .on("RETENTION LIST", List.of()).on("RETENTION CREATE", 1)
+      .answering("REPLAY", line -> line.matches("REPLAY \\S+") ? "" : List.of());
+
+  private Path file(String name, String content) throws IOException {
+    return Files.writeString(folder.resolve(name), content, ISO_8859_1);
+  }
+
+  private FileImport imported(Path path, Path sortFolder) throws IOException {
+    KeySelection all = new KeySelection(List.of(), List.of(), List.of());
+    try (FileImport work = new FileImport(path, cluster, all, new FileImport.Loading(1, sortFolder), report)) {
+      work.open();
+      work.run(true);
+      return work;
+    }
+  }
+
+  private FileImport imported(String content) throws IOException { return imported(file("input", content), folder); }
+
+  private static String string(String key) { return "\0\1" + key + "\1v"; }
+
+  @Test
+  void filesOfRedisAndValkeyMayFollowEachOther() throws IOException {
+    assertEquals("2 keys", imported("VALKEY080" + string("a") + END + "REDIS0009" + string("b") + END).summary());
+    assertEquals(2, cluster.heard("RESTORE-KEYS").size());
+    assertEquals(0, report.losses());
+  }
+
+  @Test
+  void anExpiredKeyIsCountedAndNotSent() throws IOException {
+    String expired = "\u00fc\1" + "\0".repeat(7) + string("a");
+    FileImport done = imported("REDIS0009" + expired + END);
+    assertEquals("0 keys; 1 had expired", done.summary());
+    assertTrue(done.hasMatched());
+    assertEquals(List.of(), cluster.heard("RESTORE-KEYS"));
+    assertEquals("1 keys", imported("REDIS0009\u00fc" + "\1".repeat(7) + "\0" + string("a") + END).summary());
+  }
+
+  @Test
+  void anExpiredKeyIsKeptIfCommandsMayRenewIt() throws IOException {
+    String start = "REDIS0009\u00fa\10aof-base\u00c0\1\u00fc\1" + "\0".repeat(7);
+    assertEquals("1 keys, 1 commands", imported(start + string("a") + END + SET).summary());
+  }
+
+  @Test
+  void aScriptOfThePreambleIsKnownToLaterCallsByItsHash() throws IOException {
+    cluster.on("EXEC", List.of(1, List.of()));
+    String call = "*3\r\n$7\r\nEVALSHA\r\n$40\r\ne0e1f9fabfc9d4800c877a703b823ac0578ff8db\r\n$1\r\n0\r\n";
+    List<String> checkpoint = new ArrayList<>(List.of(""));
+    cluster.answering("REPLAY", line -> {
+      String[] words = line.split(" ", -1);
+      if (words.length == 2) return checkpoint.getLast();
+      checkpoint.add(words[3]);
+      return List.of();
+    });
+    imported("REDIS0009\u00fa\10aof-base\u00c0\1\u00fa\3lua\10return 1" + END + call);
+    assertEquals(List.of("EVAL return 1 0"), cluster.heard("EVAL"));
+    assertEquals(List.of(), cluster.heard("SCRIPT"));
+  }
+
+  @Test
+  void aLongTrailerIsNamedAsLost() throws IOException {
+    imported("REDIS0009" + END + " ".repeat(50) + "x");
+    assertTrue(said.toString().contains("what follows the end of the RDB data at byte 18"), said.toString());
+  }
+
+  @Test
+  void anImportWorksWithoutItsSortFolder() throws IOException {
+    assertEquals("1 keys", imported(file("input", "REDIS0009" + string("a") + END), folder.resolve("none")).summary());
+    assertTrue(said.toString().contains("cannot sort in"), said.toString());
+    assertEquals(1, cluster.heard("RESTORE-KEYS").size());
+  }
+
+  @Test
+  void aFileOfAnotherKindIsRefusedBeforeAnythingIsSent() {
+    assertFails("is empty", () -> imported(""));
+    assertFails("is neither", () -> imported("key,value"));
+    assertEquals(List.of(), cluster.heard(""));
+  }
+
+  @Test
+  void onlyTheLastFileOfAManifestMayBreakOff() throws IOException {
+    Path manifest = file("a.manifest", "file a type b\nfile b seq 1 type i\n");
+    file("a", "#TS:1\r\n" + SET);
+    file("b", "");
+    assertEquals("0 keys, 1 commands", imported(manifest, folder).summary());
+    file("a", SET + SET.substring(0, 9));
+    assertFails("It has ended after 0 keys, 1 commands", () -> imported(manifest, folder));
+  }
+
+  @Test
+  void aStoppedCommandDoesNotBeginItsNextStep() throws IOException {
+    report.ifStopped("Some keys are stored.");
+    Thread.currentThread().interrupt();
+    try {
+      assertThrows(InterruptedIOException.class, () -> report.ifStopped("All keys are gone."));
+    } finally {
+      assertTrue(Thread.interrupted());
+    }
+    assertEquals("Some keys are stored.", report.leftBehind());
+  }
+}
