@@ -1,6 +1,7 @@
 package io.vertikv.redis.rdb;
 
 import io.vertikv.redis.rdb.BadPayload.Kind;
+import io.vertikv.redis.type.ValueType;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
@@ -50,6 +51,11 @@ public final class RdbPayload {
 
   /** By a payload's first byte. */
   public static boolean isString(byte first) { return first == RdbDecoder.STRING; }
+
+  /** By a payload's first byte. Null: the value is of a module, or of an unknown type. */
+  public static ValueType typeOf(byte first) {
+    return hasFieldTtls(first) ? ValueType.HASH : RdbDecoder.typeOf(first);
+  }
 
   /** By a payload's first byte. */
   public static boolean hasFieldTtls(byte first) {

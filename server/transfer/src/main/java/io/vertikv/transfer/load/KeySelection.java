@@ -6,6 +6,7 @@ import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.datatype.DataType;
 import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.keyspace.DataCommands;
+import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.type.Glob;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.WriteCommand;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 public final class KeySelection {
   /** Each of their keys stands for itself; so many words belong to it. */
   private static final Map<String, Integer> DIVISIBLE = Map.of("DEL", 1, "UNLINK", 1, "MSET", 2, "MSETNX", 2);
+  private static final int PAYLOAD_AT = 3;
 
   /** A class of its own, so that the import of an RDB file does not build the table of all commands. */
   private static final class Known {
@@ -83,8 +85,9 @@ public final class KeySelection {
     List<Integer> keys = new ArrayList<>();
     Args args = Args.of(command.db(), command.words().toArray(byte[][]::new));
     spec.chosenBy(args).keys().each(args, keys::add);
+    ValueType type = typeOf(command, spec);
     List<Integer> wanted = keys.stream()
-        .filter(at -> takes(command.db(), command.words().get(at), Known.TYPES.get(spec.name()))).toList();
+        .filter(at -> takes(command.db(), command.words().get(at), type)).toList();
     if (wanted.size() == keys.size()) return takes(command.db()) ? command : null;
     if (wanted.isEmpty()) return replaced(command, spec, keys);
     Integer step = DIVISIBLE.get(spec.name());
@@ -93,12 +96,25 @@ public final class KeySelection {
         wanted.stream().map(at -> command.words().subList(at, Math.min(at + step, args.count()))).toList());
   }
 
+  /** The type of the command's keys; null: not known. */
+  private static ValueType typeOf(WriteCommand command, CommandSpec spec) {
+    if (!spec.name().matches("RESTORE(-ASKING)?")) return Known.TYPES.get(spec.name());
+    byte[] payload = command.words().get(PAYLOAD_AT);
+    return payload.length == 0 ? null : RdbPayload.typeOf(payload[0]);
+  }
+
   /** A value of an unwanted type may take the place of a wanted one. */
   private WriteCommand replaced(WriteCommand command, CommandSpec spec, List<Integer> keys) {
-    boolean replaces = spec.name().matches("P?SET(EX)?|MSET|BITOP|.*STORE");
-    List<byte[]> gone = keys.stream().limit(spec.name().equals("MSET") ? keys.size() : 1).map(command.words()::get)
+    List<byte[]> gone = overwritten(spec.name(), keys).stream().map(command.words()::get)
         .filter(key -> takes(command.db(), key, null)).toList();
-    return replaces && !gone.isEmpty() ? WriteCommand.of(command.db(), "DEL", gone) : null;
+    return gone.isEmpty() ? null : WriteCommand.of(command.db(), "DEL", gone);
+  }
+
+  /** The positions of the keys that a command overwrites whatever their type. */
+  private static List<Integer> overwritten(String name, List<Integer> keys) {
+    if (name.matches("MSET(EX)?")) return keys;
+    if (name.matches("GEORADIUS(BYMEMBER)?")) return keys.subList(1, keys.size());
+    return name.matches("P?SET(EX)?|BITOP|.*STORE|RESTORE-ASKING") ? keys.subList(0, 1) : List.of();
   }
 
   private static WriteCommand mixed(WriteCommand command, Consumer<String> lost) {
