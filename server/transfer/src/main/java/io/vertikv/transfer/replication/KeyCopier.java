@@ -56,11 +56,11 @@ final class KeyCopier implements RdbReader.Listener {
    *
    * @throws IOException a later round may succeed
    */
-  static void copy(StaleKeys stale, MasterShard shard, String replicationId, ReplicationService.Host node)
-      throws IOException {
+  static void copy(StaleKeys stale, MasterShard shard, String replicationId, RespLink.Opener cluster,
+      LongSupplier wallMillis) throws IOException {
     try (RespLink master = shard.master().open();
-        BulkLoader loader = new BulkLoader(node.cluster(), 1, BulkLoader.SMALL_BUFFER_BYTES, stale::lost)) {
-      KeyCopier copier = new KeyCopier(stale, replicationId, master, loader, node::wallMillis);
+        BulkLoader loader = new BulkLoader(cluster, 1, BulkLoader.SMALL_BUFFER_BYTES, stale::lost)) {
+      KeyCopier copier = new KeyCopier(stale, replicationId, master, loader, wallMillis);
       try {
         copier.copyAll(shard.slots() != null);
       } finally {

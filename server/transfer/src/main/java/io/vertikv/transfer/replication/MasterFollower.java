@@ -248,7 +248,7 @@ final class MasterFollower {
     applier.flush();
     while (stale.waitingCount() > 0) {
       try {
-        KeyCopier.copy(stale, shard, replicationId, node);
+        KeyCopier.copy(stale, shard, replicationId, node.cluster(), node::wallMillis);
         problem = "";
         stale.committed();
         applier.flush();
