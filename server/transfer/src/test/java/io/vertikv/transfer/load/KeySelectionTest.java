@@ -43,6 +43,12 @@ class KeySelectionTest {
         |    | hash | MSET a 1 b 2            | DEL a b
         |    | hash | SUNIONSTORE a b c       | DEL a
         |    | hash | BITOP NOT a b           | DEL a
+        |    | hash | MSETEX 2 a 1 b 2 PXAT 5 | DEL a b
+        |    | hash | GEORADIUS a 0 0 1 m STORE b | DEL b
+        |    | hash | GEORADIUSBYMEMBER a x 1 m STOREDIST b | DEL b
+        |    | hash | RESTORE a 0 \16list REPLACE | DEL a
+        |    | list | RESTORE a 0 \16list REPLACE | RESTORE a 0 \16list REPLACE
+        |    | list | RESTORE a 0 unknown     | RESTORE a 0 unknown
         |    | hash | RPUSH a 1               |
         |    | hash | PERSIST a               | PERSIST a
       """)

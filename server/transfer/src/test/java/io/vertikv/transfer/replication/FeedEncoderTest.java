@@ -1,6 +1,7 @@
 package io.vertikv.transfer.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.type.WriteCommand;
@@ -73,5 +74,29 @@ class FeedEncoderTest {
   void aVertikvGetsTheDefinitionsOfAllDatabasesWithinTheirCommit() throws IOException {
     assertEquals("| MULTI | SELECT 1 | DEL a | " + CREATE + " | EXEC",
         sent(encoder(FeedEncoder.Receiver.VERTIKV), false, "1 DEL a", "1 " + CREATE));
+  }
+
+  @Test
+  void anOlderRedisGetsNoIdempotentIdsAndNoTtlsOfFields() throws IOException {
+    FeedEncoder out = new FeedEncoder(RdbDialect.REDIS72, FeedEncoder.Receiver.OTHER,
+        (db, key) -> omissions.add(db + new String(key, StandardCharsets.UTF_8)), omissions::add, Set.of());
+    assertEquals("| SELECT 0 | DEL a",
+        sent(out, false, "0 XIDMPRECORD s p i 1-1", "0 XCFGSET s", "0 HPEXPIREAT h 5 FIELDS 1 f", "0 DEL a"));
+    assertEquals(List.of("0h"), omissions);
+  }
+
+  @Test
+  void onlyARedisGetsACopyAsAScript() throws IOException {
+    String copy = "0 COPY a b DB 1 REPLACE";
+    String script = sent(encoder(FeedEncoder.Receiver.OTHER), false, copy);
+    assertTrue(script.startsWith("| SELECT 0 | EVAL ") && script.endsWith(" 2 a b DB 1 REPLACE"), script);
+    assertEquals("| SELECT 0 | COPY a b DB 1 REPLACE", sent(encoder(FeedEncoder.Receiver.VERTIKV), false, copy));
+  }
+
+  @Test
+  void aVeryLargeGapIsPaddedInParts() {
+    FeedEncoder out = encoder(FeedEncoder.Receiver.OTHER);
+    out.pad(1L << 40);
+    assertEquals(256, out.length() >> 10);
   }
 }

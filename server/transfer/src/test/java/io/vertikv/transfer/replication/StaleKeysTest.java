@@ -9,6 +9,7 @@ import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.Refusal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -100,5 +101,57 @@ class StaleKeysTest {
     assertEquals(new FollowRecord(FollowRecord.Phase.FOLLOWING, 2, "order-1", 1700, true, "9f", "ab", ""), record);
     assertEquals("1 SWITCHED 2 order-1 0 down - - [k]", record.switched("k").text());
     assertTrue(record.switched(losses.summary().repeat(3)).text().getBytes(StandardCharsets.UTF_8).length < 900);
+  }
+
+  @Test
+  void aCopyThatIsAheadOfTheStreamOutlastsACommitAndAFunction() {
+    copyAll(100);
+    stale.committed();
+    assertTrue(admits(20, "FUNCTION FLUSH"));
+    assertEquals(List.of(), waiting());
+    assertFalse(admits(21, "XREADGROUP GROUP g c STREAMS u >"));
+  }
+
+  @Test
+  void aSwapConcernsOnlyTheKeysOfItsTwoDatabases() {
+    assertTrue(admits(20, "SWAPDB 2 3"));
+    assertEquals(List.of("0:u"), waiting());
+    assertTrue(admits(21, "SWAPDB 0 3"));
+    assertEquals(List.of("0:u", "3:u"), waiting());
+  }
+
+  @Test
+  void aScriptBesideWaitingKeysIsALoss() {
+    assertTrue(admits(20, "EVAL script 0"));
+    assertTrue(losses.summary().contains("a script ran"), losses.summary());
+  }
+
+  @Test
+  void aFailedCommandThatNoCopyOfAKeyRepairsIsALoss() {
+    for (String line : List.of("FLUSHDB", "EVALSHA 12 1 k", "FT._DROPINDEXIFX i"))
+      stale.failed(command(line), "ERR no");
+    assertEquals(3, losses.count());
+    assertEquals(List.of("0:u"), waiting());
+  }
+
+  @Test
+  void theMasterNamesTheKeysOfACommandOfAnUnknownForm() {
+    StaleKeys asking = new StaleKeys(losses,
+        command -> command.words().stream().skip(1).map(name -> new Key(0, name)).toList());
+    asking.failed(command("INCR a b"), "ERR arity");
+    assertEquals(2, asking.waitingCount());
+    asking.failed(command("OTHER"), "ERR unknown");
+    assertEquals(1, losses.count());
+  }
+
+  @Test
+  void keysBeyondTheLimitAreLosses() {
+    List<Key> many = IntStream.range(1, StaleKeys.KEYS_MAX + 2)
+        .mapToObj(i -> new Key(0, Integer.toString(i).getBytes(StandardCharsets.UTF_8))).toList();
+    StaleKeys full = new StaleKeys(losses, _ -> many);
+    full.failed(command("OTHER"), "ERR unknown");
+    full.failed(command("INCR 1"), "ERR no");
+    assertEquals(StaleKeys.KEYS_MAX, full.waitingCount());
+    assertEquals(1, losses.count());
   }
 }

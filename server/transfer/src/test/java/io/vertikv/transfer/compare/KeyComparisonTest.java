@@ -1,0 +1,189 @@
+package io.vertikv.transfer.compare;
+
+import static io.vertikv.transfer.copy.CannedServer.NIL;
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.redis.index.CatalogCommands;
+import io.vertikv.transfer.copy.CannedServer;
+import io.vertikv.transfer.copy.ExtraData;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.load.KeySelection;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Comparisons with servers of other kinds: an old Redis, a Redis Cluster, and versions of RediSearch. */
+class KeyComparisonTest {
+  private static final List<Object> DEFINITION = List.of("key_type", "HASH", "prefixes", List.of("p:"));
+
+  @AutoClose
+  private final CannedServer source = redis("one");
+  @AutoClose
+  private final CannedServer target = redis("other");
+  private final List<String> skipped = new ArrayList<>();
+  private int rechecks;
+  private int differencesMax = 100;
+
+  /** An empty server that knows no optional command. */
+  private static CannedServer redis(String id) {
+    return new CannedServer().on("INFO", "").on("INFO server", "run_id:" + id + "\r\n").on("SCAN",
+        List.of("0", List.of()));
+  }
+
+  private static void holdsString(CannedServer server, String value) {
+    server.on("INFO keyspace", "db0:keys=1").on("SCAN", List.of("0", List.of("k"))).on("EXISTS", 1)
+        .on("TYPE", "+string")
+        .on("PTTL", -1).on("GETRANGE", value);
+  }
+
+  private static void becomesVertikv(CannedServer server) {
+    server.on("INFO server", "vertikv_version:1\r\n").on("SELECT", "-ERR DB index is out of range");
+  }
+
+  private List<String> differences() throws IOException { return differences(source.listen(), target.listen()); }
+
+  private List<String> differences(RedisServer one, RedisServer other) throws IOException {
+    List<String> found = new ArrayList<>();
+    KeySelection all = new KeySelection(List.of(), List.of(), List.of());
+    KeyComparison.run(one, other, new KeyComparison.Rules(all, 30_000, rechecks, 0, differencesMax, Set.of()),
+        new KeyComparison.Listener() {
+          @Override
+          public void differs(String difference) { found.add(difference); }
+
+          @Override
+          public void skipped(String what) { skipped.add(what); }
+        });
+    return found;
+  }
+
+  @Test
+  void theTtlOfAnOldRedisIsComparedWithAnExpiryTime() throws IOException {
+    holdsString(source, "v");
+    holdsString(target, "v");
+    source.on("PTTL", 3_600_000, 60_000);
+    target.on("PEXPIRETIME", System.currentTimeMillis() + 3_600_000).on("MEMORY", NIL);
+    assertEquals(List.of(), differences());
+    assertTrue(differences().getFirst().contains("the expiry"));
+  }
+
+  @Test
+  void aKeyThatCatchesUpOrVanishesIsNoDifference() throws IOException {
+    holdsString(source, "new");
+    holdsString(target, "old");
+    target.on("GETRANGE", "old", "new");
+    rechecks = 1;
+    assertEquals(List.of(), differences());
+    source.on("TYPE", "+none");
+    target.on("TYPE", "+none");
+    assertEquals(List.of(), differences());
+  }
+
+  @Test
+  void aValueThatCannotBeComparedIsADifference() throws IOException {
+    for (CannedServer side : List.of(source, target)) {
+      holdsString(side, "v");
+      side.on("TYPE", "+other", "+ReJSON-RL").on("DUMP", NIL);
+    }
+    assertEquals(List.of("db 0 \"k\": the type \"other\" cannot be compared"), differences());
+    assertTrue(differences().getFirst().contains("the value cannot be compared"));
+  }
+
+  @Test
+  void aClusterIsReadAtItsMastersAndHasOnlyOneDatabase() throws IOException {
+    RedisServer cluster = source.listen();
+    List<Object> master = List.of(cluster.host(), cluster.port());
+    source.on("INFO cluster", "cluster_enabled:1").on("SELECT", "-ERR SELECT is not allowed in cluster mode")
+        .on("CLUSTER SLOTS", List.of(List.of(0, 99, master)), List.of(List.of(0, 16_383, master)));
+    target.on("INFO keyspace", "db1:keys=2").on("SELECT", "+OK").on("SCAN", List.of("7", List.of("a", "b")));
+    differencesMax = 1;
+    assertFails("slot 100 of the cluster", () -> differences(cluster, target.listen()));
+    assertEquals(List.of("db 1 \"a\": only at the target; the source has no such database"),
+        differences(cluster, target.listen()));
+    source.on("SELECT", "-NOPERM no");
+    assertFails(cluster + " answers: NOPERM no", () -> differences(cluster, target.listen()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-MOVED 1 other", "-ASK 1 other"})
+  void movingSlotsEndTheComparisonWithAdvice(String error) {
+    holdsString(source, "v");
+    source.on("SCAN", error);
+    assertFails("Its slots are moving", this::differences);
+  }
+
+  @Test
+  void twoNodesOfOneClusterAndAPortForClusterClientsAreRefused() {
+    for (CannedServer side : List.of(source, target)) {
+      becomesVertikv(side);
+      side.on("INFO cluster", "cluster_enabled:1").on("CLUSTER NODES", "id host:1@2 master");
+    }
+    assertTrue(
+        assertThrows(IllegalArgumentException.class, this::differences).getMessage().contains("the same server"));
+    source.on("CLUSTER NODES", "-NOPERM no");
+    target.on("INFO cluster", "vertikv_cluster_client_port:1");
+    assertTrue(assertThrows(IllegalArgumentException.class, this::differences).getMessage().contains("ordinary port"));
+  }
+
+  @Test
+  void indexesAreComparedByWhatAllVersionsOfRediSearchReport() throws IOException {
+    source.on("FT._LIST", List.of("i")).on("FT.INFO", List.of("index_definition", DEFINITION, "attributes",
+        List.of(List.of("identifier", "f", "attribute", "f", "type", "TEXT", "SORTABLE"), List.of())));
+    target.on("FT._LIST", List.of("i")).on("FT.INFO",
+        List.of("index_definition", DEFINITION, "fields", List.of(List.of("f", "type", "TEXT"), List.of("flag"))),
+        List.of("index_name", "i"));
+    assertEquals(List.of(), differences());
+    assertEquals(List.of("index \"i\" of db 0: the definitions differ"), differences());
+  }
+
+  @Test
+  void anIndexOfAVertikvEqualsTheSameOneOfARedis() throws IOException {
+    source.on("FT._LIST", List.of("i")).on("FT.INFO", List.of("index_definition", DEFINITION, "attributes",
+        List.of(List.of("identifier", "f", "attribute", "f", "type", "TEXT"))));
+    becomesVertikv(target);
+    target.on(CatalogCommands.READ,
+        List.of(List.of(CatalogCommands.CREATE, "i", "ON", "HASH", "PREFIX", "1", "p:", "SCHEMA", "f", "TEXT")));
+    for (ExtraData kind : ExtraData.ALL)
+      if (kind != ExtraData.USERS) target.on(kind.keys().space().command("SCAN"), List.of(NIL, List.of()));
+    assertEquals(List.of(), differences());
+    assertEquals(List.of(), differences(target.listen(), source.listen()));
+    assertEquals(Set.of("users, because Redis writes the same rules in other words"), Set.copyOf(skipped));
+  }
+
+  @Test
+  void indexesAreSkippedOnlyIfTheUserMayNotReadThem() throws IOException {
+    target.on("FT._LIST", "-NOPERM no", "-ERR other");
+    assertEquals(List.of(), differences());
+    assertEquals(List.of("search indexes, because a user may not read their definitions"), skipped);
+    assertFails("answers: ERR other", this::differences);
+  }
+
+  @Test
+  void aKeyThatChangesItsTypeWhileItIsReadDiffersAndOtherErrorsEndTheComparison() throws IOException {
+    holdsString(source, "v");
+    holdsString(target, "-WRONGTYPE no");
+    assertEquals(List.of("db 0 \"k\": it changed while it was read"), differences());
+    source.on("GETRANGE", "-WRONGTYPE no", "-NOPERM no");
+    assertEquals(List.of("db 0 \"k\": it changed while it was read"), differences());
+    assertFails("answers: NOPERM no", this::differences);
+  }
+
+  @Test
+  void aServerWithoutSmismemberIsAskedForEachMember() throws IOException {
+    for (CannedServer side : List.of(source, target)) {
+      holdsString(side, "");
+      side.on("TYPE", "+set").on("SCARD", 2).on("SISMEMBER", 1);
+    }
+    source.on("SSCAN k 0", List.of("5", List.of())).on("SSCAN k 5", List.of("0", List.of("a", "b")));
+    assertEquals(List.of(), differences());
+    target.on("SISMEMBER k b", 0);
+    assertTrue(differences().getFirst().contains("\"b\""));
+  }
+}
