@@ -186,4 +186,48 @@ class KeyComparisonTest {
     target.on("SISMEMBER k b", 0);
     assertTrue(differences().getFirst().contains("\"b\""));
   }
+
+  private static void holdsRawKeys(CannedServer server, String... keysAndValues) {
+    becomesVertikv(server);
+    for (ExtraData kind : ExtraData.ALL)
+      if (kind != ExtraData.USERS) server.on(kind.keys().space().command("SCAN"), List.of(NIL, List.of()));
+    server.on("ACL", List.of()).answering("RAW.SCAN", line -> {
+      String[] words = line.split(" ", -1);
+      boolean hasLetters = words[1].compareTo("a") <= 0 && (words[2].isEmpty() || words[2].compareTo("a") > 0);
+      // As a cluster below version 11.
+      if (line.endsWith("KEYSONLY")) return "-ERR syntax error";
+      return List.of(NIL, hasLetters ? List.of(keysAndValues) : List.of());
+    });
+  }
+
+  @Test
+  void theTtlsOfRawKeysAreCompared() throws IOException {
+    holdsRawKeys(source, "a", "v", "b", "v", "c", "v", "d", "v");
+    holdsRawKeys(target, "a", "v", "b", "v", "c", "v", "d", "v");
+    source.on("RAW.PTTL", -1, 5, 5, 9_000_000);
+    target.on("RAW.PTTL", 5, -1, 9_000_000, 5);
+    assertEquals(
+        List.of("raw key \"a\": it has a TTL only at the target", "raw key \"b\": it has a TTL only at the source",
+            "raw key \"c\": it expires later at the target", "raw key \"d\": it expires later at the source"),
+        differences());
+  }
+
+  @Test
+  void aRawKeyThatIsGoneAtTheRecheckIsNoDifference() throws IOException {
+    holdsRawKeys(source, "a", "v");
+    holdsRawKeys(target);
+    source.on("RAW.PTTL", -1).on("RAW.SCAN a ", List.of(NIL, List.of()));
+    target.on("RAW.PTTL", -2);
+    assertEquals(List.of("raw key \"a\": only at the source"), differences());
+    rechecks = 1;
+    assertEquals(List.of(), differences());
+  }
+
+  @Test
+  void rawKeysAreNamedWhenTheOtherSideIsARedisAlsoAtAnOldCluster() throws IOException {
+    holdsRawKeys(source, "a", "v");
+    assertTrue(differences().getFirst().startsWith("raw keys (\"a\"): only at the source;"));
+    assertTrue(
+        differences(target.listen(), source.listen()).getFirst().startsWith("raw keys (\"a\"): only at the target;"));
+  }
 }

@@ -151,4 +151,30 @@ class ApplierTest {
       assertTrue(applier.lastCommitHadFailures());
     }
   }
+
+  @Test
+  void aStandbyGoesOnWithinATransactionThatAnEarlierApplierHasBegun() throws IOException {
+    checkpoint = "begun";
+    List<Boolean> partial = new ArrayList<>();
+    try (Applier applier = new Applier(cluster, "name", new Applier.Policy() {
+      @Override
+      public void lost(String what) { lost.add(what); }
+
+      @Override
+      public boolean isExact() { return true; }
+
+      @Override
+      public long commandsAfter(String stored) { return 2; }
+
+      @Override
+      public void partial(boolean begins) { partial.add(begins); }
+    })) {
+      List<WriteCommand> transaction = Stream.of("a", "b", "c").map(key -> WriteCommand.of(0, "INCR", key)).toList();
+      applier.add(transaction, "t0");
+      applier.add(transaction.subList(0, 1), "t1");
+      applier.flush();
+    }
+    assertEquals(List.of("t0 0 2 INCR c", "t1 0 2 INCR a"), commits);
+    assertEquals(List.of(true, false), partial);
+  }
 }

@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.type.WriteCommand;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,5 +75,36 @@ class BulkLoaderRefusalsTest {
     cluster.on("RESTORE", "-" + ErrorKind.UNKNOWN_TO_SOME.text());
     assertFails("older program", () -> load(0, 1, "b"));
     assertEquals(List.of("DEL a"), cluster.heard("DEL"));
+  }
+
+  @Test
+  void rawKeysKeepTheirOrderAsCommandsAfterARefusedBatch() throws IOException {
+    cluster.on("RESTORE-KEYS", "-ERR too old");
+    List<String> lines = List.of("RAW.SET c " + "v".repeat(1_000), "RAW.SET b " + "v".repeat(600),
+        "RAW.SET a " + "v".repeat(600), "RAW.SET b v");
+    try (BulkLoader loader = new BulkLoader(cluster, 1, 64 << 10, lost::add)) {
+      for (String line : lines) loader.add(WriteCommand.of(WriteCommand.NO_DATABASE, List.of(line.split(" ", -1))));
+      loader.finish();
+    }
+    assertEquals(lines, cluster.heard("RAW"));
+    assertEquals(1, cluster.heard("RESTORE-KEYS").size());
+  }
+
+  @Test
+  void keysOfTwoDatabasesArriveInTheirOwnThroughTheSortFile(@TempDir Path folder) throws IOException {
+    cluster.on("RESTORE-KEYS", "-ERR unknown command");
+    try (BulkLoader loader = new BulkLoader(cluster, 1, 4 << 10, lost::add)) {
+      loader.sortIn(folder, _ -> {}, failure -> lost.add(failure.toString()));
+      for (int i = 0; i < 40; i++) loader.addString(i / 20, (i / 20 + ":" + i).getBytes(UTF_8), new byte[500], 0);
+      loader.finish();
+    }
+    List<String> heard = cluster.heard("");
+    // An earlier SELECT only asks whether the database exists.
+    int selected = heard.lastIndexOf("SELECT 1");
+    for (int i = 0; i < heard.size(); i++)
+      if (heard.get(i).startsWith("RESTORE-PART"))
+        assertEquals(i > selected, heard.get(i).startsWith("RESTORE-PART 1:"));
+    assertEquals(40, Set.copyOf(cluster.heard("RESTORE-PART")).size());
+    assertEquals(List.of(), lost);
   }
 }

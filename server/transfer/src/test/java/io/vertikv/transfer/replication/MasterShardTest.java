@@ -74,4 +74,16 @@ class MasterShardTest {
         .forEach(word -> items.add(new String(word, ISO_8859_1)));
     return items;
   }
+
+  @Test
+  void theFirstMasterDropsTheIndexesOfTheFlushedDatabase() throws IOException {
+    CannedServer cluster = CannedServer.cluster(1_000, 10_000).on("RETENTION LIST", List.of()).on("RETENTION CREATE", 1)
+        .on("SNAPSHOT", List.of(NIL, List.of())).on(CatalogCommands.READ, index("first"), index("second"));
+    shard(0, 5).clearSlots(cluster, db -> db == 1);
+    assertEquals(List.of("FT._DROPINDEXIFX second"), cluster.heard("FT._DROP"));
+  }
+
+  private static List<Object> index(String name) {
+    return List.of(List.of(CatalogCommands.CREATE, name, "SCHEMA", "f", "TEXT"));
+  }
 }

@@ -44,7 +44,7 @@ class UnusualReplicationPeersTest {
     final Map<String, String> replies = new ConcurrentHashMap<>(
         Map.of("PSYNC", FULL_COPY, "INFO", bulk("master_replid:" + ID)));
     final BlockingQueue<RespLink> replicas = new LinkedBlockingQueue<>();
-    final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getByName(LocalServer.HOST));
+    final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
 
     PlayedMaster() throws IOException { untilClosed(this::accept); }
 
@@ -129,7 +129,7 @@ class UnusualReplicationPeersTest {
   @Test
   void aReplicaThatComesBackWithAnOffsetThatIsNotKeptGetsAllDataUnderANewId() throws IOException {
     try (RespLink first = node.open(); RespLink second = node.open()) {
-      first.call("REPLCONF", "listening-port", 1);
+      for (RespLink replica : List.of(first, second)) replica.call("REPLCONF", "listening-port", 1);
       String id = ReplyParts.text(first.call("PSYNC", "?", -1)).split(" ", -1)[1];
       readFile(first);
       node.awaitInfo("replication", "state=online");
@@ -137,6 +137,7 @@ class UnusualReplicationPeersTest {
       String answer = ReplyParts.text(second.call("PSYNC", id, Long.MAX_VALUE / 2));
       assertTrue(answer.startsWith("FULLRESYNC ") && !answer.contains(id), answer);
       assertHas(readFile(second), "written-meanwhile");
+      assertHas(node.text("INFO", "replication"), "connected_slaves:1");
     }
   }
 
@@ -178,6 +179,18 @@ class UnusualReplicationPeersTest {
       assertHas(node.text("PSYNC", "?", -1), "FULLRESYNC");
     } finally {
       for (RespLink replica : replicas) replica.close();
+    }
+  }
+
+  @Test
+  void noFeedWaitsForAToolThatHasLeft() throws IOException {
+    for (String request : List.of("SYNC", "PSYNC ? -1")) {
+      try (RespLink tool = node.open()) {
+        tool.tell(List.of(request.split(" ", -1)));
+        node.awaitInfo("replication", "state=online");
+        assertEquals(1, ReplyParts.items(node.call("RETENTION", "LIST")).size());
+      }
+      MoveTrial.await(() -> ReplyParts.items(node.call("RETENTION", "LIST")).isEmpty());
     }
   }
 }
