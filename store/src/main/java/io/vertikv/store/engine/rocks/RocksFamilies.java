@@ -80,9 +80,10 @@ final class RocksFamilies {
     }
   }
 
-  private boolean isEmpty(ColumnFamilyHandle handle) {
+  private boolean isEmpty(ColumnFamilyHandle handle) throws RocksDBException {
     try (RocksIterator all = db.newIterator(handle)) {
       all.seekToFirst();
+      all.status();
       return !all.isValid();
     }
   }
