@@ -21,4 +21,12 @@ class RestoreCheckTest {
     assertTrue(
         RestoreCheck.lackOfDisk(List.of(store("removed", 1_000, 0), store("serving", 1, 0)), 1, 100).isPresent());
   }
+
+  @Test
+  void aGatewayHasNoRoomAndAStoreThatHasNotToldItsDiskMayHave() {
+    JsonObject small = store("serving", 1, 0);
+    assertTrue(
+        RestoreCheck.lackOfDisk(List.of(small, store("serving", 1_000, 0).put("gateway", true)), 1, 100).isPresent());
+    assertTrue(RestoreCheck.lackOfDisk(List.of(small, store("serving", 0, 0).putNull("disk")), 1, 100).isEmpty());
+  }
 }

@@ -1,6 +1,8 @@
 package io.vertikv.transfer.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** The schedule's decisions and records, with clocks that the test moves. */
 class BackupScheduleTest {
@@ -258,5 +261,116 @@ class BackupScheduleTest {
             "3e0100000000000000010203060166016300", "3e01000000000000000102030700"),
         Stream.of(stored.encode(), export.encode(), tried.encode(), verified.encode()).map(HexFormat.of()::formatHex)
             .toList());
+  }
+
+  private void assertWaitsForJob(Executable order) {
+    assertTrue(assertThrows(CommandError.class, order).is(ErrorKind.JOB_ACTIVE));
+  }
+
+  @Test
+  void aCancelledBackupWaitsForItsIntervalAndACancelledPruneForTheNextBackup() {
+    set(plan("/b", 1_000, 0, 2));
+    submitDue();
+    end(Job.JobState.CANCELLED);
+    assertEquals(List.of("", "F"), List.of(play(1_000), play(1)));
+    assertEquals(Optional.of(ScheduleStep.PRUNE), submitDue());
+    end(Job.JobState.CANCELLED);
+    assertEquals(List.of("", "FP"), List.of(play(999), play(2)));
+    assertEquals(0, status().failures());
+  }
+
+  @Test
+  void aCancelledCheckOfANewPrimaryIsRepeatedAndNoBackupComesBeforeIt() {
+    store(board.withSchedule(BackupSchedule.NONE.copyOf(1, plan("/b", DAY, 0, 2)).takenOver(wallMillis)));
+    ScheduleRun run = board.schedule().run();
+    assertEquals(run, run.withDue(ScheduleStep.FULL));
+    submitDue();
+    end(Job.JobState.CANCELLED);
+    assertEquals(1, status().failures());
+    assertEquals("TFP", play(40));
+  }
+
+  @Test
+  void incrementalBackupsEndWithThePlanThatHadThem() {
+    set(plan("/b", DAY, 10, 2));
+    play(15, ScheduleStep.INCREMENTAL);
+    order(plan("/b", DAY, 0, 2), ScheduleStep.FORCED_SET);
+    end(Job.JobState.SUCCEEDED);
+    assertEquals("", play(100));
+    assertEquals(List.of("a"), board.schedule().holding("a").released());
+  }
+
+  @Test
+  void aRepeatedOrderChangesNothingAndASecondOneWaitsForTheCheckOfTheFirst() {
+    set(plan("/b", DAY, 0, 2));
+    Job check = job(plan("/b", DAY, 0, 3).order(ScheduleStep.SET));
+    store(ScheduleChanges.set(board, check, Object::equals));
+    assertEquals(board, ScheduleChanges.set(board, check, Object::equals));
+    assertWaitsForJob(() -> order(plan("/b", DAY, 0, 4), ScheduleStep.SET));
+  }
+
+  @Test
+  void aPlanWaitsForItsCheckIfItIsForcedOnAFailingScheduleOrTheScheduleDoesNotRunYet() {
+    set(plan("/b", DAY, 0, 2));
+    play(30, ScheduleStep.FULL);
+    pass(1);
+    assertEquals(Optional.of(ScheduleStep.FULL), submitDue());
+    assertWaitsForJob(() -> order(plan("/b", 2 * DAY, 0, 2), ScheduleStep.FORCED_SET));
+    order(plan("/b", 2 * DAY, 0, 2), ScheduleStep.SET);
+    assertEquals(2 * DAY, board.schedule().plan().terms().fullSeconds());
+    assertEquals(Job.JobState.RUNNING, board.active().orElseThrow().state());
+    store(board.withSchedule(board.schedule().suspended()));
+    assertWaitsForJob(() -> order(plan("/b", 3 * DAY, 0, 2), ScheduleStep.SET));
+  }
+
+  @Test
+  void theEndOfAScheduleCancelsACheckUnlessThatHasSucceededAlready() {
+    order(plan("/b", DAY, 0, 2), ScheduleStep.SET);
+    BackupSchedule ended = board.schedule().ended(wallMillis);
+    assertEquals(Job.JobState.CANCELLED, ScheduleChanges.end(board, ended).active().orElseThrow().state());
+    store(board.withActive(_ -> true, job -> job.in(Job.JobState.SUCCEEDED, "")));
+    assertTrue(assertThrows(CommandError.class, () -> ScheduleChanges.end(board, ended)).is(ErrorKind.TRY_AGAIN));
+    end(Job.JobState.SUCCEEDED);
+    submitDue();
+    store(ScheduleChanges.end(board, board.schedule().ended(wallMillis)));
+    end(Job.JobState.SUCCEEDED);
+    assertEquals(Job.JobState.CANCELLED, board.jobs().getFirst().state());
+    assertFalse(status().isScheduled());
+  }
+
+  @Test
+  void aFormerPrimaryCancelsItsBackupBeforeItSubmitsTheLastOne() {
+    set(plan("/b", DAY, HOUR, 2));
+    submitDue();
+    Job last = job(board.schedule().plan().order(ScheduleStep.INCREMENTAL));
+    store(ScheduleChanges.handOver(board, last));
+    assertEquals(Job.JobState.CANCELLED, board.active().orElseThrow().state());
+    end(Job.JobState.CANCELLED);
+    store(ScheduleChanges.handOver(board, last));
+    assertEquals(Optional.of(last), board.active());
+    assertNull(board.schedule().run());
+  }
+
+  @Test
+  void theSameBucketAtAnotherServerIsAnotherStorage() {
+    SchedulePlan amazon = plan("s3://b", DAY, 0, 2);
+    SchedulePlan other = new SchedulePlan(amazon.terms(), new JobTarget("s3://b", "http://s.invalid", "", 30, 120, ""),
+        amazon.share(), "u");
+    assertTrue(amazon.lossAfter(other).orElseThrow().startsWith("the schedule writes to s3://b at http://s.invalid"));
+  }
+
+  @Test
+  void aScheduleNeedsAnIntervalOfAtMostAYearAndACount() {
+    for (Map<String, String> wrong : List.of(Map.of("keep", "2"), Map.of("full-every", "10"),
+        Map.of("keep", "2", "full-every", "" + 367 * DAY)))
+      assertThrows(CommandError.class, () -> ScheduleRequest.parse("/b", wrong, "u"), wrong::toString);
+  }
+
+  @Test
+  void onlySecretsThatExistAreSealedAnew() {
+    assertEquals("s2", BackupSchedule.NONE.set(plan("/b", DAY, 0, 2), 1).resealed(sealed -> sealed + 2).sealed());
+    assertEquals(BackupSchedule.NONE, BackupSchedule.NONE.resealed(sealed -> sealed + 2));
+    ScheduleExport none = new ScheduleExport(7, null, "");
+    assertEquals(none, ScheduleExport.decode(none.encode()));
   }
 }

@@ -90,4 +90,36 @@ class WorkDivisionTest {
     }
     assertTrue(ofFastStore <= 0.45 * all, ofFastStore + " of " + all);
   }
+
+  private static RegionRoute route(long region, long version, long leader) {
+    return new RegionRoute(region, JobRanges.of(region, region + 1), new RegionEpoch(version, version), leader,
+        List.of());
+  }
+
+  @Test
+  void aPieceFollowsItsLeaderAndOutlastsTheLossOfThatStore() {
+    RouteCache routes = new RouteCache();
+    routes.put(List.of(route(1, 1, 1), route(2, 1, 1)));
+    WorkDivision division = new WorkDivision.ByRegions(routes);
+    PendingPieces pending = new PendingPieces(division);
+    pending.join(1);
+    pending.join(2);
+    List<Piece> pieces = division.cut(JobRanges.of(1, 3), 2);
+    pieces.forEach(pending::add);
+    routes.put(List.of(route(2, 2, 2)));
+    assertEquals(pieces.subList(0, 1), pending.take(1));
+    pending.leave(2);
+    pending.leave(2);
+    assertEquals(pieces.subList(1, 2), pending.take(1));
+    pending.leave(1);
+    pending.putBack(1, pieces);
+    pending.join(3);
+    assertEquals(pieces.getFirst(), pending.take(3).getFirst());
+  }
+
+  @Test
+  void anEmptyRangeOrOneAfterTheLastIsNoResult() {
+    for (UnitResult wrong : List.of(done(KeyRange.ALL, JobRanges.of(1, 2)), done(JobRanges.of(1, 1))))
+      assertThrows(IOException.class, () -> JobRanges.gaps(KeyRange.ALL, List.of(wrong)));
+  }
 }

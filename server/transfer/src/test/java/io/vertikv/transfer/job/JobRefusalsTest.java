@@ -1,0 +1,94 @@
+package io.vertikv.transfer.job;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.job.ClusterJobs;
+import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.FolderStorage;
+import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ScriptedServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Jobs that are refused, and what a failure means for a job. */
+class JobRefusalsTest {
+  private final PasswordCipher cipher = PasswordCipher.withoutSecret();
+  private final List<String> opened = new ArrayList<>();
+  private Optional<URI> ownEndpoint = Optional.of(URI.create("http://storage.invalid"));
+
+  @TempDir
+  private Path folder;
+
+  private final class RecordingStorages implements JobStorages {
+    @Override
+    public BackupStorage open(JobTarget target, TargetSecrets secrets, Consumer<String> warn) {
+      opened.add(target.location());
+      return new FolderStorage(folder);
+    }
+
+    @Override
+    public Optional<URI> ownEndpoint() { return ownEndpoint; }
+  }
+
+  private void open(JobOrder.Goal goal, String location, String endpoint, String keyId) throws IOException {
+    JobNode node = new JobNode(1, null, new RecordingStorages(), cipher, false, 1, 1, null, null);
+    JobTarget target = new JobTarget(location, endpoint, "", 1, 1,
+        new TargetSecrets(keyId, keyId, "", "").seal(cipher));
+    node.open(new JobOrder(goal, target, new JobOrder.NodeShare(1, 0, 1), "")).close();
+  }
+
+  @Test
+  void credentialsForAmazonDoNotGoToTheServerOfTheNodesEnvironment() throws IOException {
+    JobOrder.Goal backUp = new JobOrder.BackUp(false, 1);
+    assertTrue(assertThrows(IOException.class, () -> open(backUp, "s3://refused", "", "id")).getMessage()
+        .contains("give --s3-endpoint"));
+    open(backUp, "s3://named", "http://other.invalid", "id");
+    open(backUp, "s3://own-credentials", "", "");
+    open(new JobOrder.Scheduled(ScheduleStep.FULL, new ScheduleTerms(10, 0, 1, 1)), "s3://in-force", "", "id");
+    ownEndpoint = Optional.empty();
+    open(backUp, "s3://amazon", "", "id");
+    assertEquals(List.of("s3://named", "s3://own-credentials", "s3://in-force", "s3://amazon"), opened);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"at, 1, backup, b, exclude each other", "history, h, backup, b, exclude each other",
+      "s3-region, r, threads, 1, need a target s3://",
+      "s3-endpoint, http://s.invalid, threads, 1, need a target s3://"})
+  void optionsThatContradictEachOtherAreRefused(String one, String value, String other, String its, String cause) {
+    JobOptions options = new JobOptions(Map.of(one, value, other, its));
+    String said = assertThrows(CommandError.class, () -> options.order(ClusterJobs.JobKind.RESTORE, "/b", "")).text();
+    assertTrue(said.contains(cause), said);
+  }
+
+  @Test
+  void anOutageAmongTheCausesPassesAndAFailureWithoutAClearTextIsNamedByItsClass() {
+    assertEquals(new JobFailure(JobFailure.CauseKind.PASSING, "unit"),
+        JobFailure.of(new IOException("unit", new Refusal("TRYAGAIN no leader"))));
+    assertEquals("java.nio.file.AccessDeniedException: /b", JobFailure.of(new AccessDeniedException("/b")).cause());
+    assertEquals("java.io.IOException", JobFailure.of(new IOException()).cause());
+  }
+
+  @Test
+  void aClusterWithoutJobsOrAUserWithoutTheRightSeesNoActiveJob() throws IOException {
+    for (String error : List.of(ErrorKind.UNKNOWN_COMMAND.text(" 'JOB'"), "NOPERM no"))
+      assertEquals(Optional.empty(), new JobClient(ScriptedServer.linkTo(_ -> RespReply.error(error))).active());
+    assertThrows(Refusal.class, new JobClient(ScriptedServer.linkTo(_ -> RespReply.error("ERR broken")))::active);
+  }
+}
