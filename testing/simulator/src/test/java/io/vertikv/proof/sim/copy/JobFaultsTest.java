@@ -57,6 +57,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -433,5 +434,37 @@ class JobFaultsTest {
     storage.put(file, intact);
     new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, report), report, true, false).run(tool.to(site));
     assertLists(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void aRestoreShutsOutAWorkerThatIsLostWhileItLoadsAndRepeatsItsUnit() throws IOException {
+    backUpChain();
+    List<Long> lost = new ArrayList<>();
+    fault = (store, _) -> {
+      if (!isRestoring() || !lost.isEmpty() || store == latestJob().claim().store()) return;
+      lost.add(store);
+      if (!threads.await(() -> false, SimThreads.FOREVER, true)) throw ClusterLink.interrupted();
+    };
+    String id = jobs.submitRestore(folder, true);
+    assertTrue(world.eventually(() -> !lost.isEmpty()));
+    long token = latestJob().claim().token();
+    site.kill(lost.getFirst());
+    assertTrue(world.eventually(() -> latestJob().isActive() && latestJob().claim().token() != token));
+    jobs.follow(id, report);
+    assertLists(2);
+  }
+
+  @Test
+  @Tag("slow")
+  void aUnitThatMeetsAnOutageOfTheClusterIsRepeated() throws IOException {
+    fill();
+    AtomicBoolean isOut = new AtomicBoolean(true);
+    fault = (_, _) -> { if (isOut.getAndSet(false)) throw new Refusal(ErrorKind.TRY_AGAIN, "no leader"); };
+    jobs.backUp(folder, false, report);
+    assertTrue(said.toString().contains("so the other nodes do its share"), said::toString);
+    isOut.set(true);
+    jobs.follow(jobs.submitRestore(folder, true), report);
+    assertLists(1);
   }
 }

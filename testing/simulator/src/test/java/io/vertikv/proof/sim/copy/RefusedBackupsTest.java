@@ -1,0 +1,247 @@
+package io.vertikv.proof.sim.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.transfer.backup.BackupChain;
+import io.vertikv.transfer.backup.BackupHandover;
+import io.vertikv.transfer.backup.BackupManifest;
+import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.SnapshotPoint;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.CopyJob;
+import io.vertikv.transfer.copy.CopyState;
+import io.vertikv.transfer.copy.LeaseKeeper;
+import io.vertikv.transfer.copy.TimelinePosition;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Backups from a cluster that refuses a request, or whose storage another process changes at a chosen request. */
+@Tag("slow")
+class RefusedBackupsTest extends SitesFixture {
+  private static final String SCAN = "SNAPSHOT SCAN";
+  private static final String TOO_OLD = ErrorKind.TOO_OLD.text("the lease has ended");
+  private static final String NO_PERMISSION = ErrorKind.NO_PERMISSION.text("not for this user");
+
+  private final Site site = site("site");
+  private final InterceptedCluster cluster = new InterceptedCluster(threads, tool.to(site));
+
+  @BeforeEach
+  void fill() throws IOException { call(site, "SET k first"); }
+
+  private List<BackupSet> complete() throws IOException {
+    return BackupSet.allIn(storage).stream().filter(BackupSet::isComplete).toList();
+  }
+
+  private void assertRestores(String value) throws IOException {
+    Site target = site("target");
+    restore(tool.to(target), false);
+    assertEquals(value, text(target, "GET k"));
+  }
+
+  private long count(String text) { return said().lines().filter(line -> line.contains(text)).count(); }
+
+  @Test
+  void aClusterWithAFullDiskIsBackedUpWithoutItsMarks() throws IOException {
+    cluster.refuse("REPLAY backup:", ErrorKind.NO_ROOM.text("the disk is full"));
+    chain(cluster).full();
+    assertSaid("the backup will not name its cluster: MISCONF");
+    assertSaid("metrics will not show this backup: MISCONF");
+    assertRestores("first");
+  }
+
+  @Test
+  void aSnapshotThatKeepsEndingIsTriedThreeTimesAndLeavesNoLease() throws IOException {
+    cluster.refuse(SCAN, TOO_OLD);
+    assertRefused(TOO_OLD, chain(cluster)::increment);
+    assertEquals(2, count("the backup begins again"));
+    assertEquals(List.of(), complete());
+    assertEquals(Map.of(), LeaseKeeper.all(link(site)));
+  }
+
+  @Test
+  void aSnapshotIsNotRepeatedAfterARefusalThatWouldStay() throws IOException {
+    for (String error : List.of(NO_PERMISSION, ErrorKind.OTHER_TIMELINE.text())) {
+      cluster.refuse(SCAN, error);
+      assertRefused(error, chain(cluster)::full);
+    }
+    assertEquals(0, count("begins again"));
+    assertEquals(List.of(), complete());
+  }
+
+  @Test
+  void aClusterWithoutPartialSnapshotsIsScannedWithoutThemAlsoAtTheSecondTry() throws IOException {
+    cluster.on("INFO server", () -> RespReply.bulk("vertikv_cluster_version:12"));
+    cluster.refuse("SNAPSHOT SCAN-KEPT", ErrorKind.UNKNOWN_SUBCOMMAND.text(""));
+    cluster.once("SNAPSHOT SCAN ", () -> RespReply.error(TOO_OLD));
+    chain(cluster).full();
+    assertEquals(1, count("begins again"));
+    assertRestores("first");
+  }
+
+  @Test
+  void aResumedBackupWhoseSnapshotHasEndedMustBeginAgain() throws IOException {
+    ClusterLink link = new ClusterLink(cluster);
+    SnapshotPoint snapshot = new SnapshotPoint("ended", CopyState.wholeMoment(link),
+        TimelinePosition.now(link).timeline(), null);
+    String id = BackupSet.newId(snapshot.ts(), true, "0000000a", tool);
+    cluster.refuse(SCAN, NO_PERMISSION);
+    assertRefused(NO_PERMISSION, () -> writer(cluster).resume(link, id, snapshot));
+    cluster.refuse(SCAN, TOO_OLD);
+    assertFalse(writer(cluster).resume(link, id, snapshot));
+    assertEquals(List.of(), complete());
+  }
+
+  @Test
+  void settingsThatTheUserMayNotReadAreNamedOnceAndTheUsersComeWithoutTheirKeys() throws IOException {
+    call(site, "ACL SETUSER app on >secret +get");
+    cluster.refuse("CONFIG STORED|SQL.USERS", NO_PERMISSION);
+    BackupChain chain = chain(cluster);
+    chain.increment();
+    chain.increment();
+    assertEquals(1, report.losses());
+    assertSaid("left out: the stored directives");
+    assertContains("user app on", BackupManifest.of(complete().getLast(), storage).users().toString());
+    cluster.refuse("CONFIG STORED|SQL.USERS", "ERR broken");
+    assertRefused("ERR broken", chain::increment);
+  }
+
+  @Test
+  void anIdleArchiveWritesASetOnlyForAChangeOfUsersOrSettings() throws IOException {
+    BackupChain chain = chain(cluster);
+    for (int round = 0; round < 4; round++) chain.increment();
+    assertEquals(2, complete().size());
+    call(site, "ACL SETUSER app on");
+    chain.increment();
+    assertEquals(3, complete().size());
+    cluster.on("CONFIG STORED", () -> RespReply.array(RespReply.bulk("timeout"), RespReply.bulk("9")));
+    chain.increment();
+    assertEquals(Map.of("timeout", "9"), BackupManifest.of(complete().getLast(), storage).settings().directives());
+  }
+
+  @Test
+  void anArchiveEndsAtAFailureOfItsFirstRoundAndOutlastsLaterOnes() throws IOException {
+    cluster.once(SCAN, () -> RespReply.error(NO_PERMISSION));
+    assertRefused(NO_PERMISSION, () -> chain(cluster).archive(Duration.ofSeconds(1)));
+    CopyJob archive = new CopyJob(tool, "archive", () -> chain(cluster).archive(Duration.ofSeconds(1)));
+    assertTrue(world.eventually(() -> count("changes ") > 0));
+    cluster.once("CHANGES", () -> RespReply.error(NO_PERMISSION));
+    assertTrue(world.eventually(() -> count("the archive is behind") == 1));
+    call(site, "SET k second");
+    assertTrue(world.eventually(() -> count(": 1 commands") > 0), this::said);
+    archive.interrupt();
+    archive.join();
+    assertRestores("second");
+  }
+
+  @Test
+  void theLastChangesOfAFormerPrimaryNeedItsLease() throws IOException {
+    chain(cluster).increment();
+    cluster.refuse("CHANGES .* CURSOR", TOO_OLD);
+    assertRefused(TOO_OLD, chain(cluster)::finish);
+    cluster.refuse("CHANGES .* CURSOR", NO_PERMISSION);
+    assertRefused(NO_PERMISSION, chain(cluster)::finish);
+    call(site, "RETENTION DROP " + BackupSet.lease(complete().getFirst().chain()));
+    assertRefused("the changes before the switchover are not stored: the cluster has not kept", chain(cluster)::finish);
+    assertEquals(1, complete().size());
+  }
+
+  @Test
+  void theLastChangesOfAFormerPrimaryGoOnAfterThoseOfAFasterWriter() throws IOException {
+    chain(cluster).increment();
+    cluster.once("CHANGES .* CURSOR", () -> {
+      chain(tool.to(site)).increment();
+      call(site, "SET k last");
+      return RespReply.error(TOO_OLD);
+    });
+    chain(cluster).finish();
+    List<BackupSet> changes = complete().stream().filter(set -> !set.full()).toList();
+    assertEquals(changes.getFirst().untilTs(), changes.getLast().fromTs());
+    assertRestores("last");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFullBackupThatIsDeletedDuringAnIncrementIsReplacedUnlessANewerOneExists(boolean hasNewer) throws IOException {
+    chain(cluster).increment();
+    BackupSet base = complete().getFirst();
+    cluster.once("RETENTION RENEW " + BackupSet.lease(base.chain()), () -> {
+      if (hasNewer) chain(tool.to(site)).full();
+      base.files().forEach(storage::delete);
+      return null;
+    });
+    chain(cluster).increment();
+    assertEquals(hasNewer ? 0 : 1, count("so a full backup follows"));
+    assertEquals(1, complete().stream().filter(BackupSet::full).count());
+    assertRestores("first");
+  }
+
+  @Test
+  void aRepeatedPreparationOfASwitchoverKeepsItsLeases() throws IOException {
+    BackupHandover.prepare(link(site), 5, Duration.ofHours(1));
+    Map<String, Long> leases = LeaseKeeper.all(link(site));
+    BackupHandover.prepare(link(site), 5, Duration.ofHours(1));
+    assertEquals(2, leases.size());
+    assertEquals(leases, LeaseKeeper.all(link(site)));
+  }
+
+  @Test
+  void theLastChangesAreNotAddedToTheChainOfALostHistory() throws IOException {
+    chain(cluster).increment();
+    cluster.refuse("RETENTION TIMELINE \\d", ErrorKind.OTHER_TIMELINE.text());
+    assertRefused("not stored: the last backup is not on the cluster's timeline", chain(cluster)::finish);
+    assertEquals(1, complete().size());
+  }
+
+  @Test
+  void aLeaseThatLapsesJustAfterItWasListedBeginsANewChain() throws IOException {
+    chain(cluster).increment();
+    AtomicInteger listings = new AtomicInteger();
+    String lease = BackupSet.lease(complete().getFirst().chain());
+    cluster.on("RETENTION LIST", () -> {
+      if (listings.incrementAndGet() == 2) call(site, "RETENTION DROP " + lease);
+      return null;
+    });
+    chain(cluster).increment();
+    assertSaid("the cluster has not kept the changes");
+    assertEquals(2, complete().stream().map(BackupSet::chain).distinct().count());
+  }
+
+  @Test
+  void aChainWithoutItsLatestChangesIsNotExtended() throws IOException {
+    BackupChain chain = chain(cluster);
+    chain.increment();
+    call(site, "SET k second");
+    chain.increment();
+    for (BackupSet set : complete()) if (!set.full()) set.files().forEach(storage::delete);
+    chain(cluster).increment();
+    assertSaid("the cluster has not kept the changes");
+    assertRestores("second");
+  }
+
+  @Test
+  void anArchiveListsTheStorageAgainAfterFiveMinutesAndMarksAnIdleHour() throws IOException {
+    BackupChain chain = chain(cluster);
+    chain.increment();
+    chain.increment();
+    site.shiftClocks(Duration.ofHours(2).toMillis());
+    world.pass(200);
+    chain.increment();
+    assertEquals(3, complete().size());
+    for (BackupSet set : complete()) set.files().forEach(storage::delete);
+    tool.pause(Duration.ofMinutes(5).toMillis());
+    chain.increment();
+    assertRestores("first");
+  }
+}
