@@ -9,6 +9,8 @@ import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,5 +75,30 @@ class BackupCheckTest {
     write(10, 20);
     assertTrue(assertThrows(IOException.class, () -> BackupMoment.of(pin, storage(), report)).getMessage()
         .contains("does not have the backups with which the restore has begun"));
+  }
+
+  @Test
+  void changesWithoutTheirFullBackupAreOneFault() throws IOException {
+    write(10, 10);
+    for (long fromTs : List.of(20L, 30L))
+      new BackupManifest(BackupSet.newId(fromTs, false, "0000000b", CopyRuntime.SYSTEM), fromTs + 10,
+          BackupManifest.Source.UNKNOWN, List.of(), List.of(), List.of(), ClusterSettings.NONE).writeTo(storage());
+    assertCheckFails(": 1");
+    assertSaid("the full backup before");
+  }
+
+  @Test
+  void aManifestOfALaterVersionIsNotGuessedAt() throws IOException {
+    storage().put(BackupSet.manifestName(id(10, true), 10), "{\"version\": 3}".getBytes(StandardCharsets.UTF_8));
+    assertCheckFails("faults in");
+    assertSaid("was written by a later version");
+  }
+
+  @Test
+  void otherFilesInTheFolderAreIgnored() throws IOException {
+    write(10, 10);
+    Files.writeString(folder.resolve("notes"), "text");
+    Files.writeString(Files.createDirectory(folder.resolve("lost+found")).resolve("file"), "text");
+    assertEquals(1, storage().list().size());
   }
 }

@@ -373,4 +373,24 @@ class BackupScheduleTest {
     ScheduleExport none = new ScheduleExport(7, null, "");
     assertEquals(none, ScheduleExport.decode(none.encode()));
   }
+
+  @Test
+  void aLeaseThatIsReleasedWhileOthersAreDroppedIsNotForgotten() {
+    assertEquals(List.of("b"), BackupSchedule.NONE.holding("a").holding("b").withoutReleased(List.of("a")).released());
+  }
+
+  @Test
+  void aCoordinatorThatHasLostItsClaimDoesNotChangeTheSchedule() {
+    set(plan("/b", DAY, HOUR, 2));
+    submitDue();
+    store(board.withActive(_ -> true, job -> job.claimedBy(1, 7)));
+    assertEquals(board, board.withScheduleOfClaim(6, schedule -> schedule.holding("a")));
+    assertEquals("a", board.withScheduleOfClaim(7, schedule -> schedule.holding("a")).schedule().lease());
+  }
+
+  @Test
+  void aTimeIsShownInTheLargestUnitThatDividesIt() {
+    assertEquals(List.of("61s", "90m", "25h", "2d"),
+        Stream.of(61L, 5_400L, 25 * HOUR, 2 * DAY).map(ScheduleTerms::span).toList());
+  }
 }

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.job.ClusterJobs;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -16,6 +19,7 @@ import io.vertikv.transfer.copy.TimelinePosition;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -120,5 +124,24 @@ class JobFormatsTest {
       board = board.withSubmitted(job("j" + i, new JobOrder.BackUp(false, 1)).afterPulse(talkative).endedAt(1));
     assertEquals(10, board.jobs().size());
     assertTrue(board.encode().length < 40_000, board.encode().length + " bytes");
+  }
+
+  @Test
+  void aSnapshotWithoutChangesAndARestoreThatKeepsTheSettingsAreReadBack() {
+    SnapshotPoint plain = new SnapshotPoint("l", new CopyState.WholeMoment(1, new CopyState("", "")), "a", null);
+    WorkRequest request = new WorkRequest(1, 2, 3, new UnitTask.StoreKeys("s", plain), List.of());
+    assertEquals(request, WorkRequest.decode(request.encode()));
+    JobOrder order = new JobOptions(Map.of("keep-settings", "yes")).order(ClusterJobs.JobKind.RESTORE, "/b", "u");
+    ByteWriter out = new ByteWriter();
+    order.writeTo(out);
+    assertEquals(order, JobOrder.readFrom(new ByteReader(out.toByteArray())));
+    assertThrows(MalformedBytes.class, () -> SchedulePlan.readFrom(new ByteReader(out.toByteArray())));
+  }
+
+  @Test
+  void anAnswerOfAnUnknownKindIsRefused() {
+    byte[] answer = new WorkAnswer.Declined().encode();
+    answer[answer.length - 1] = 99;
+    assertThrows(MalformedBytes.class, () -> WorkAnswer.decode(answer));
   }
 }

@@ -91,4 +91,11 @@ class JobRefusalsTest {
       assertEquals(Optional.empty(), new JobClient(ScriptedServer.linkTo(_ -> RespReply.error(error))).active());
     assertThrows(Refusal.class, new JobClient(ScriptedServer.linkTo(_ -> RespReply.error("ERR broken")))::active);
   }
+
+  @Test
+  void aLastingRefusalAndADefectEndTheJob() {
+    assertEquals(JobFailure.CauseKind.FINAL, JobFailure.of(new Refusal("NOPERM no")).kind());
+    assertEquals(new JobFailure(JobFailure.CauseKind.FINAL, "java.lang.IllegalStateException: defect"),
+        JobFailure.of(new IllegalStateException("defect")));
+  }
 }

@@ -122,4 +122,12 @@ class WorkDivisionTest {
     for (UnitResult wrong : List.of(done(KeyRange.ALL, JobRanges.of(1, 2)), done(JobRanges.of(1, 1))))
       assertThrows(IOException.class, () -> JobRanges.gaps(KeyRange.ALL, List.of(wrong)));
   }
+
+  @Test
+  void aUnitWithLongKeysHasFewerRanges() {
+    PendingPieces pending = new PendingPieces(new WorkDivision.ByRegions(new RouteCache()));
+    pending.join(1);
+    for (int i = 0; i < 3; i++) pending.add(new Piece(new KeyRange(new byte[20_000 + i], new byte[20_001 + i]), 1));
+    assertEquals(2, pending.take(1).size());
+  }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.copy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -438,20 +439,17 @@ class JobFaultsTest {
 
   @Test
   @Tag("slow")
-  void aRestoreShutsOutAWorkerThatIsLostWhileItLoadsAndRepeatsItsUnit() throws IOException {
+  void aRestoreShutsOutAnAttemptThatGaveUpWhileItLoadedBeforeItRepeatsTheUnit() throws IOException {
     backUpChain();
-    List<Long> lost = new ArrayList<>();
-    fault = (store, _) -> {
-      if (!isRestoring() || !lost.isEmpty() || store == latestJob().claim().store()) return;
-      lost.add(store);
-      if (!threads.await(() -> false, SimThreads.FOREVER, true)) throw ClusterLink.interrupted();
+    String lastFile = lastFileOfSnapshot();
+    List<Long> tokens = new ArrayList<>();
+    fault = (_, file) -> {
+      if (!isRestoring() || !file.equals(lastFile)) return;
+      tokens.add(latestJob().claim().token());
+      if (tokens.size() == 1) throw new Refusal(ErrorKind.TRY_AGAIN, "no leader");
     };
-    String id = jobs.submitRestore(folder, true);
-    assertTrue(world.eventually(() -> !lost.isEmpty()));
-    long token = latestJob().claim().token();
-    site.kill(lost.getFirst());
-    assertTrue(world.eventually(() -> latestJob().isActive() && latestJob().claim().token() != token));
-    jobs.follow(id, report);
+    jobs.follow(jobs.submitRestore(folder, true), report);
+    assertNotEquals(tokens.get(0), tokens.get(1));
     assertLists(2);
   }
 

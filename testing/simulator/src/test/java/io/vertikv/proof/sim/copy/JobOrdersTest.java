@@ -232,4 +232,16 @@ class JobOrdersTest extends SitesFixture {
     client(standby).unschedule();
     await(primary, status -> !status.isScheduled() && !status.hasCopyProblem());
   }
+
+  @Test
+  void aJobRestoresTheBackupThatItsOrderNames() throws IOException {
+    Site site = filled();
+    chain(tool.to(site)).full();
+    String first = BackupSet.allIn(storage).getFirst().id();
+    call(site, "SET k later");
+    chain(tool.to(site)).full();
+    client(site).follow(text(site, "JOB RESTORE " + folder + " backup " + first + " replace yes keep-settings yes"),
+        report);
+    assertEquals("v", text(site, "GET k"));
+  }
 }

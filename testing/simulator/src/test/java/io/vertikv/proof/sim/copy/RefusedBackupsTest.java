@@ -244,4 +244,28 @@ class RefusedBackupsTest extends SitesFixture {
     chain.increment();
     assertRestores("first");
   }
+
+  @Test
+  void aResumedBackupThatHasItsManifestIsNotWrittenAgain() throws IOException {
+    chain(cluster).full();
+    chain(cluster).full();
+    List<BackupSet> written = complete();
+    ClusterLink link = new ClusterLink(cluster);
+    cluster.refuse(SCAN, TOO_OLD);
+    assertTrue(writer(cluster).resume(link, written.getLast().id(),
+        new SnapshotPoint("ended", CopyState.wholeMoment(link), TimelinePosition.now(link).timeline(), null)));
+    assertEquals(written, complete());
+  }
+
+  @Test
+  void aSetOfAnotherWriterThatIsNotOnTheTimelineIsNotContinued() throws IOException {
+    chain(cluster).increment();
+    cluster.once("CHANGES .* CURSOR", () -> {
+      chain(tool.to(site)).increment();
+      cluster.refuse("RETENTION TIMELINE \\d", ErrorKind.OTHER_TIMELINE.text());
+      return RespReply.error(TOO_OLD);
+    });
+    assertRefused(TOO_OLD, chain(cluster)::finish);
+    assertEquals(2, complete().size());
+  }
 }

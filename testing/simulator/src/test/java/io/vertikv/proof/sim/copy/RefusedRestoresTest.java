@@ -141,4 +141,14 @@ class RefusedRestoresTest extends SitesFixture {
     assertRefused("ERR broken", () -> restore(cluster, false));
     assertSaid("clients may get LOADING until the next restore or backup accept-restore");
   }
+
+  @Test
+  void aFullMemoryAndAMomentWithoutALeaderAreNoObstacles() throws IOException {
+    cluster.once("FLUSHALL", () -> {
+      cluster.once("FLUSHALL", () -> RespReply.error(ErrorKind.OOM.text("command not allowed")));
+      return RespReply.error(ErrorKind.TRY_AGAIN.text("no leader"));
+    });
+    restore(cluster, true);
+    assertEquals("saved", text(target, "GET k"));
+  }
 }

@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.copy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
@@ -187,10 +188,11 @@ class StandbyOrdersTest extends SitesFixture {
   void aFirstCopyDuringWhichARangeIsDeletedEndsWithThePrimarysState() throws IOException {
     for (String line : List.of("SET k before", "RAW.SET a 1", "RAW.SET b 1", "RAW.SET z 1")) call(primary, line);
     Site standby = site("standby");
-    ClusterLink atPrimary = link(primary);
+    ClusterLink atStandby = link(standby);
     follow(standby, primary);
-    // The second lease is that of the snapshot.
-    for (int looks = 0; LeaseKeeper.all(atPrimary).size() < 2; world.pass(1)) assertTrue(++looks < 5_000);
+    // The standby stores a position when it has opened the snapshot, and then deletes its own data.
+    for (int looks = 0; atStandby.checkpointIfAllowed(ReplayCommand.STANDBY_POSITION).isEmpty();)
+      assertTrue(++looks < 5_000);
     world.cutLink(true);
     for (String line : List.of("SET k between", "RAW.DELRANGE a y", "RAW.SET b 2", "SET k after")) call(primary, line);
     world.cutLink(false);
@@ -209,5 +211,15 @@ class StandbyOrdersTest extends SitesFixture {
     assertContains("see --address", node(standby).status().cancelled());
     call(primary, "SET k after");
     awaitValue(standby, "after");
+  }
+
+  @Test
+  void aStandbyWithDataOrAnIncompleteCopyDoesNotFollowAnotherPrimary() throws IOException {
+    call(primary, "SET k before");
+    Site standby = standbyOf(primary);
+    Site other = site("other");
+    assertRefused("this cluster has keys", () -> follow(standby, other));
+    changeRole(standby, JsonObject.of("phase", "COPYING", "partial", true));
+    assertRefused("has an incomplete copy", () -> follow(standby, other));
   }
 }
