@@ -2,6 +2,7 @@ package io.vertikv.redis.rdb;
 
 import io.vertikv.redis.rdb.BadPayload.Kind;
 import io.vertikv.redis.type.ValueType;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
@@ -25,6 +26,8 @@ public final class RdbPayload {
   /** Valkey 9's. Valkey leaves the versions from 12 to 79 to Redis. */
   static final int VERSION_OF_VALKEY_9 = 80;
   static final int FOOTER = 10;
+  /** Precedes a big-endian number of 64 bits, such as the id of a module. */
+  private static final byte LENGTH_OF_64_BITS = (byte) 0x81;
 
   private RdbPayload() {}
 
@@ -52,9 +55,14 @@ public final class RdbPayload {
   /** By a payload's first byte. */
   public static boolean isString(byte first) { return first == RdbDecoder.STRING; }
 
-  /** By a payload's first byte. Null: the value is of a module, or of an unknown type. */
-  public static ValueType typeOf(byte first) {
-    return hasFieldTtls(first) ? ValueType.HASH : RdbDecoder.typeOf(first);
+  /** By a payload's first bytes; the rest is not checked. Null: the type or the module is unknown. */
+  public static ValueType typeOf(byte[] payload, ModuleForm.Lookup modules) {
+    if (payload.length == 0) return null;
+    if (payload[0] != RdbDecoder.MODULE_2)
+      return hasFieldTtls(payload[0]) ? ValueType.HASH : RdbDecoder.typeOf(payload[0]);
+    if (payload.length < 2 + Long.BYTES || payload[1] != LENGTH_OF_64_BITS) return null;
+    ModuleForm form = modules.named(ModuleId.of(ByteBuffer.wrap(payload).getLong(2)).name());
+    return form == null ? null : form.tag();
   }
 
   /** By a payload's first byte. */

@@ -21,7 +21,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -44,6 +43,7 @@ public final class FileImport implements IndexListener, Closeable {
 
   private final RespLink.Opener cluster;
   private final KeySelection selection;
+  private final CommandSelection commandSelection;
   private final Loading loading;
   private final Report report;
   private final String name;
@@ -64,6 +64,7 @@ public final class FileImport implements IndexListener, Closeable {
       throws IOException {
     this.cluster = cluster;
     this.selection = selection;
+    commandSelection = new CommandSelection(selection, report::lost);
     this.loading = loading;
     this.report = report;
     name = new InputFile(path).toString();
@@ -168,6 +169,7 @@ public final class FileImport implements IndexListener, Closeable {
 
   @Override
   public boolean wants(int db, byte[] key, ValueType type, long expireAtMillis) {
+    if (hasCommands) commandSelection.meet(db, key, type);
     if (!selection.takes(db, key, type)) return false;
     boolean over = !hasCommands && expireAtMillis != 0 && expireAtMillis < System.currentTimeMillis();
     if (over) expired++;
@@ -207,8 +209,8 @@ public final class FileImport implements IndexListener, Closeable {
   private void replay(boolean alone) throws IOException {
     try (Applier applier = new Applier(cluster, LeaseKeeper.newName("import"), report::lost)) {
       for (List<WriteCommand> transaction = next(); transaction != null; transaction = next()) {
-        List<WriteCommand> wanted = transaction.stream().map(command -> selection.of(command, report::lost))
-            .filter(Objects::nonNull).toList();
+        List<WriteCommand> wanted = transaction.stream().flatMap(command -> commandSelection.of(command).stream())
+            .toList();
         for (WriteCommand command : wanted)
           if (!alone && ON_ALL_KEYS.contains(command.name()))
             throw new IOException(

@@ -10,6 +10,7 @@ import io.vertikv.redis.index.IndexCatalog;
 import io.vertikv.redis.rdb.ByteSource;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.CommandStream;
+import io.vertikv.transfer.load.CommandSelection;
 import io.vertikv.transfer.load.FileImport;
 import io.vertikv.transfer.load.KeySelection;
 import java.io.IOException;
@@ -79,9 +80,10 @@ final class AofDecoders {
   /** Takes the steps of {@link FileImport}, which would send the commands to a cluster. */
   private static void read(ByteSource source, KeySelection selection) throws IOException {
     CommandStream stream = new CommandStream(source, 0);
+    CommandSelection commands = new CommandSelection(selection, _ -> {});
     while (source.peek() == 'R' || source.peek() == 'V') RdbDecoders.read(source, _ -> {});
     for (List<WriteCommand> transaction = stream.next(); transaction != null; transaction = stream.next())
-      for (WriteCommand command : transaction) selection.of(command, _ -> {});
+      for (WriteCommand command : transaction) commands.of(command);
   }
 
   /** An import reads the manifest when it is made. It opens the files and connects only later. */
