@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.copy;
 
 import io.vertikv.proof.sim.kernel.SimViolation;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupHistories;
 import io.vertikv.transfer.backup.BackupHistory;
@@ -15,6 +16,7 @@ import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
+import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
@@ -86,15 +88,27 @@ final class CheckedBackups {
     AtomicLong fullOnesBefore = new AtomicLong();
     SimJobs jobs = new SimJobs(world, process, source);
     CopyJob.Body local = full ? chain::full : chain::increment;
-    begun = new Begun(new CopyJob(process, "backup", () -> {
-      // A job outlasts its killed client, and comes back with older folders.
-      jobs.awaitNone();
+    begun = new Begun(new CopyJob(process, "backup", () -> runAfterJobs(jobs, () -> {
       fullOnesBefore.set(fullOnes());
       if (asJob) jobs.backUp(folder, !full, report);
       else local.run();
-    }), asJob, full, histories.present(), histories.now(), fullOnesBefore);
+    })), asJob, full, histories.present(), histories.now(), fullOnesBefore);
     // The next round of an archive would not know what the job has written.
     if (asJob) chain = null;
+  }
+
+  /** A job outlasts its killed client, and comes back with older folders, also just after the wait for it has ended. */
+  private void runAfterJobs(SimJobs jobs, CopyJob.Body backup) throws IOException {
+    while (true) {
+      int putBacks = source.putBacks();
+      jobs.awaitNone();
+      try {
+        backup.run();
+        return;
+      } catch (Refusal refusal) {
+        if (!refusal.is(ErrorKind.JOB_ACTIVE) || source.putBacks() == putBacks) throw refusal;
+      }
+    }
   }
 
   private void startProcess() {

@@ -55,6 +55,7 @@ final class Site {
   /** Null: the site is left in peace. */
   private SimNemesis nemesis;
   private boolean stopped;
+  private int putBacks;
 
   /** @param features those of the run that this site has */
   Site(CopyWorld world, String name, boolean single, Set<SimFeature> features) {
@@ -174,8 +175,14 @@ final class Site {
   /** The copies stay as they are, and may be put back again. */
   void putBack(List<SimNode.Folder> copies) {
     stop(false);
+    putBacks++;
     for (SimNode node : cluster.nodes()) node.swapFolder(copies.get((int) node.id() - 1).copy(random));
     startWithLoss();
+  }
+
+  /** How often its folders have been put back. */
+  int putBacks() {
+    return putBacks;
   }
 
   /**

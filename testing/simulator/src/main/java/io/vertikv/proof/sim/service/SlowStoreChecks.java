@@ -11,6 +11,7 @@ import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.redis.type.SlotSpan;
 import io.vertikv.store.health.SlowScore;
 import io.vertikv.store.version.Feature;
 import java.util.List;
@@ -142,7 +143,9 @@ final class SlowStoreChecks {
     if (record.versions().cluster() >= Feature.GATHERED_LEADERS.since() && LayoutTrial.mayGather(cluster, record))
       return false;
     if (record.stores().get(node.id()).draining()) return false;
-    return node.store().replicas().all().stream().map(SimReplica::group)
+    // The regions of one slot move only together.
+    return node.store().replicas().all().stream()
+        .filter(replica -> SlotSpan.of(replica.executor().region().range()).mainSlot().isEmpty()).map(SimReplica::group)
         .filter(group -> group.leaderStore() != 0 && group.membership().voters().contains(group.peer()))
         .anyMatch(group -> led(cluster.node(group.leaderStore())) >= 2);
   }
