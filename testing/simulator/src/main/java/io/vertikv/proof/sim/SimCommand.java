@@ -186,7 +186,8 @@ public final class SimCommand extends TrialCommand {
         result.steps(), result.virtualNanos() / NANOS_PER_SECOND, result.committed(), result.acknowledged());
     out.println("features: " + SimFeature.options(plan.profile().swarm().present()));
     plan.afterSecondCopy()
-        .ifPresent(next -> out.println("features of the run after it: " + SimFeature.options(next.featuresOfLastRun())));
+        .ifPresent(
+            next -> out.println("features of the run after it: " + SimFeature.options(next.featuresOfLastRun())));
     if (!result.held()) out.println("again: " + plan.command());
   }
 

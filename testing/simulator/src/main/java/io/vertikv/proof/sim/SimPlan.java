@@ -60,7 +60,9 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text, bo
   }
 
   /** The features of the seed's run of one cluster, if it has one. */
-  Set<SimFeature> featuresOfLastRun() { return afterSecondCopy().orElse(this).profile().swarm().present(); }
+  Set<SimFeature> featuresOfLastRun() {
+    return afterSecondCopy().orElse(this).profile().swarm().present();
+  }
 
   boolean isIdle() {
     return size.isEmpty() && (with.contains(SimFeature.IDLE_CLUSTER) || mutation.focus() == Focus.IDLE);

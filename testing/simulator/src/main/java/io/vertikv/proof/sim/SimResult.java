@@ -29,7 +29,8 @@ public record SimResult(long traceHash, long steps, long virtualNanos, long comm
     Map<String, Long> both = new TreeMap<>(happened);
     copies.happened.forEach((what, count) -> both.merge(what, count, Long::sum));
     return new SimResult(31 * copies.traceHash + traceHash, copies.steps + steps, copies.virtualNanos + virtualNanos,
-        copies.committed + committed, copies.acknowledged + acknowledged, copies.reads + reads, copies.unknown + unknown,
+        copies.committed + committed, copies.acknowledged + acknowledged, copies.reads + reads,
+        copies.unknown + unknown,
         violation, both, withThoseOfCopies(acted, copies.acted),
         withThoseOfCopies(actedUnderFaults, copies.actedUnderFaults), commands, phases, trace);
   }

@@ -26,7 +26,9 @@ public final class SignalCleanup implements AutoCloseable {
   }
 
   /** From then on, the thread's failures say nothing about the nodes. */
-  public boolean isSignalled() { return signalled; }
+  public boolean isSignalled() {
+    return signalled;
+  }
 
   private void stopOwner() {
     signalled = true;
