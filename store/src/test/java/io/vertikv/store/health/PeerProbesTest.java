@@ -95,7 +95,7 @@ class PeerProbesTest {
     byte[] whole = ProbeWire.answer(ProbeWire.request(null), status);
     assertEquals(version + common + "00000001" + "0000000000000002" + "00000064", HexFormat.of().formatHex(whole));
     assertEquals(status, ProbeWire.decode(whole, trips));
-    whole[0] += 4;
+    whole[0] = (byte) (whole[0] + 4);
     assertThrows(MalformedBytes.class, () -> ProbeWire.decode(whole, trips));
   }
 
