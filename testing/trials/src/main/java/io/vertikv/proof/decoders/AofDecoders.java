@@ -13,7 +13,10 @@ import io.vertikv.transfer.copy.CommandStream;
 import io.vertikv.transfer.load.CommandSelection;
 import io.vertikv.transfer.load.FileImport;
 import io.vertikv.transfer.load.KeySelection;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -92,7 +95,8 @@ final class AofDecoders {
       boolean utf16 = random.nextInt(5) == 0;
       return new DecoderSample(utf16 ? "UTF-16" : "bytes", MANIFEST.getBytes(utf16 ? UTF_16 : ISO_8859_1), input -> {
         try (ScratchFile file = ScratchFile.of(".manifest", input)) {
-          new FileImport(file.path(), null, null, null, null).close();
+          PrintWriter unread = new PrintWriter(Writer.nullWriter());
+          new FileImport(file.path(), null, null, null, new Report(unread, unread)).close();
         }
       });
     }, Vocabulary.of("file seq type b i h \n \r # \" ' \\ \\x00 \\x2f / . .. - % \0 \377\376 \357\273\277",
