@@ -273,8 +273,12 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
     boolean forgets = focus == Focus.FORGETTING
         || (front() || !swarm.focused()) && !has(SimFeature.SERVICE_CHECK) && !oneIn("forgets requests", 3);
     int batchBytes = (has(SimFeature.JOINT_COMMITS) ? 1_000 : 100) + draw.nextInt(3_000);
-    return new RegionConfig(draw.nextInt(30_000), batchBytes, ENTRY_BYTES_MAX, batchBytes + draw.nextInt(6_000),
-        1 + draw.nextInt(8), 1 + draw.nextInt(3),
+    int cacheBytes = draw.nextInt(30_000);
+    int unappliedBytes = batchBytes + draw.nextInt(6_000);
+    // A batch has at most the operations of one turn, and waits a round trip for its timestamp.
+    int runOperations = forService(16) + 1 + draw.nextInt(8);
+    return new RegionConfig(cacheBytes, batchBytes, ENTRY_BYTES_MAX, unappliedBytes,
+        runOperations, 1 + draw.nextInt(3),
         (forService(500) + draw.nextInt(300) * (patienceMillis > IMPATIENT_MILLIS ? 10 : 1)) * SimScheduler.MILLI,
         (long) swarm.rate(RETENTION, 2_000), 1 + draw.nextInt(50),
         forgets ? few(random.of("requests")) : RequestLimits.DEFAULT, 1 + draw.nextInt(10), WORK_BYTES_MAX);
