@@ -177,7 +177,7 @@ public final class ApplyWorker {
     submit(0, target, loop, entries);
   }
 
-  /** The same for a group whose entries get {@link ApplyMarks}, and may be postponed. */
+  /** Submits the entries of a group, which get {@link ApplyMarks} and may be postponed. */
   public void submit(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) {
     queue.offer(new Applied(group, target, loop, entries));
     long bytesMax = mayExtend ? behind.extendedBytesMax() : behind.bytesMax();

@@ -41,7 +41,7 @@ public sealed interface KeySpace permits RedisKeySpace, OrderedKeySpace {
    */
   WriteCommand commandFor(byte[] row, byte[] value);
 
-  /** The same in the change feed, where the rows before the commit can tell what is new. May block. */
+  /** As {@link #commandFor}, for the change feed, where the rows before the commit can tell what is new. May block. */
   default WriteCommand commandForChange(byte[] row, byte[] value, CommittedWrite.Rows before) {
     return commandFor(row, value);
   }

@@ -124,7 +124,7 @@ class ClusterChannelsTest {
 
     stores.garbled.clear();
     subscribe(stores.store(1), ChannelKind.CHANNEL, "b", ear);
-    assertEquals(3, stores.requests, "nobody waits for the store that has failed");
+    assertEquals(3, stores.requests, "no client waits for the store that has failed");
     stores.look();
     stores.store(3).publish(ChannelKind.CHANNEL, "b", "heard");
     stores.run();

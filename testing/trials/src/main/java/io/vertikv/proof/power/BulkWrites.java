@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Overwrites a few keys with large values until the node ends. The audited writes are small, and would take many seconds to fill a segment
- * or a memtable. Nobody checks these values, so a refused write is of no concern; {@link CutTally} shows if the cuts meet too little.
+ * or a memtable. These values are not checked, so a refused write is of no concern; {@link CutTally} shows if the cuts meet too little.
  */
 final class BulkWrites {
   private static final String PREFIX = "bulk-";

@@ -193,7 +193,7 @@ final class PowerCutsTrial {
     Optional<DiskWork> met = cut.aim().isPresent() && supply.awaitFailure(AIM_PATIENCE) ? cut.aim() : Optional.empty();
     supply.fail();
     String name = "cut %d of %d, %s%s".formatted(tally.cuts() + 1, wanted, cut.whom(),
-        cut.aim().map(work -> (met.isPresent() ? " during " : " after waiting in vain for ") + work.title())
+        cut.aim().map(work -> (met.isPresent() ? " during " : " after missing ") + work.title())
             .orElse(""));
     CutLosses lost = powered.cut(name, cut.nodes(), drops);
     tally.addCut(cut, met, lost);

@@ -33,7 +33,7 @@ final class SoakCopies implements AutoCloseable {
   private static final int FULL_BACKUPS_KEPT = 2;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int LOOK_MILLIS = 100;
-  /** A key may expire between the two reads of a comparison. Any other difference stays, because nobody writes. */
+  /** A key may expire between the two reads of a comparison. Any other difference stays, because no client writes. */
   private static final KeyComparison.Rules EXACTLY = new KeyComparison.Rules(
       new KeySelection(List.of(), List.of(), List.of()), 0, 3, 2_000, 5, Set.of());
   private static final String MARK = "soak:mark";

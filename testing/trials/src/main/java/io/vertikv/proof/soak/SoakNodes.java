@@ -38,7 +38,7 @@ final class SoakNodes {
     return command(Main.class, dumps, javaFlags);
   }
 
-  /** The same for any program. */
+  /** The command that starts any program with the flags of a node. */
   static List<String> command(Class<?> mainClass, Path dumps, List<String> javaFlags) {
     List<String> flags = new ArrayList<>(NodeProcess.memoryFlags(HEAP_MEBIBYTES, dumps));
     flags.addAll(List.of("-Xms" + HEAP_MEBIBYTES + "m", "-XX:+AlwaysPreTouch", FIRST_COMPILER_ONLY));

@@ -27,7 +27,7 @@ public final class VolatileDisk implements AutoCloseable {
   /** Null while the folder is not mounted. */
   private FuseDevice device;
   private CompletableFuture<Void> served;
-  /** The process is ending, so nobody would undo another mount. */
+  /** The process is ending, so another mount would never be undone. */
   private boolean exiting;
 
   private VolatileDisk(Path folder) { this.folder = folder; }

@@ -66,7 +66,7 @@ public final class RegionApplier {
     finish(entries, batch);
   }
 
-  /** The same, but stops before an entry whose changes take long to describe. Null: all entries are applied. */
+  /** As {@link #apply(List, EngineBatch)}, but stops before an entry whose changes take long to describe. Null: all entries are applied. */
   public Postponement applyOrPostpone(List<LogEntry> entries, EngineBatch batch) {
     parts.rows.follow(batch);
     int applied = 0;
