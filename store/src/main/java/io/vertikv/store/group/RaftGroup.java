@@ -49,6 +49,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * One replica of a Raft group on its loop: asks the pure node what it wants done, gets it done by the log writer, the
@@ -629,14 +630,25 @@ public final class RaftGroup implements AckTarget {
    * leads. A peer that takes another one's place may be at the same store, and one that is out of service has nothing.
    */
   public Set<Long> storesWith(long index) {
+    return storesWith(index, _ -> true);
+  }
+
+  private Set<Long> storesWith(long index, LongPredicate counts) {
     Set<Long> stores = new TreeSet<>();
     if (!leads()) return stores;
     RaftStatus status = node.status();
     Set<Long> broken = brokenPeers();
-    if (status.stableIndex() >= index) stores.add(peers.storeOf(identity.peer()));
+    if (status.stableIndex() >= index && counts.test(identity.peer())) stores.add(peers.storeOf(identity.peer()));
     for (RaftStatus.PeerStatus peer : status.peers())
-      if (peer.matched() >= index && !broken.contains(peer.peer())) stores.add(peers.storeOf(peer.peer()));
+      if (peer.matched() >= index && !broken.contains(peer.peer()) && counts.test(peer.peer()))
+        stores.add(peers.storeOf(peer.peer()));
     return stores;
+  }
+
+  /** As {@link #storesWith}, for each set of voters in the newest membership, whose majorities overlap every quorum that could elect. */
+  public List<VoterCopies> votersWith(long index) {
+    return Stream.of(node.membership().voters(), node.membership().outgoing()).filter(voters -> !voters.isEmpty())
+        .map(voters -> new VoterCopies(voters.size(), storesWith(index, voters::contains))).toList();
   }
 
   /** The task runs whenever {@link #storesWith} may tell more, in the middle of a turn: it may only look. Null: nobody wants to know. */

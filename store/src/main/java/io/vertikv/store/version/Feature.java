@@ -142,7 +142,9 @@ public enum Feature {
   /** A transaction may lock those of its units that are free, and learn which others are not. */
   TRIED_LOCKS(36),
   /** The answer to a probe has the store's monotonic clock, on which the deadlines of commits under SQL's lease lie. */
-  MONOTONIC_DEADLINES(37);
+  MONOTONIC_DEADLINES(37),
+  /** A leader that names the stores with a region's commits also tells which of them are voters, and of how many. */
+  VOTER_COPIES(38);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

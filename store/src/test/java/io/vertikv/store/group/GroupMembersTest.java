@@ -14,6 +14,7 @@ import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +109,19 @@ class GroupMembersTest {
     assertFalse(first.reserveLog(), "the leader will append the end of the phase by itself");
     repeatUntilDone(() -> members.add(4));
     assertEquals(Membership.of(PeerSet.of(1, 2, 4)), first.membership());
+  }
+
+  @Test
+  void theCopiesOfVotersLeaveOutALearnerAndHaveBothSetsOfAJointPhase() {
+    members.add(4);
+    cluster.runSeconds(2);
+    long index = first.commitIndex();
+    VoterCopies outgoing = new VoterCopies(3, Set.of(1L, 2L, 3L));
+    assertEquals(Set.of(1L, 2L, 3L, 4L), first.storesWith(index));
+    assertEquals(List.of(outgoing), first.votersWith(index));
+    assertInstanceOf(ProposeOutcome.Proposed.class,
+        first.proposeMembership(List.of(new PeerChange.Promote(4), new PeerChange.Remove(1)), first.addresses()));
+    assertEquals(List.of(new VoterCopies(3, Set.of(2L, 3L, 4L)), outgoing), first.votersWith(index));
   }
 
   private ProposeOutcome change(PeerChange step) {

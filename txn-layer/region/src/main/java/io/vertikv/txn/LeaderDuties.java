@@ -3,6 +3,7 @@ package io.vertikv.txn;
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.group.VoterCopies;
 import io.vertikv.txn.lease.RetentionLeases;
 import java.util.List;
 import java.util.Set;
@@ -147,4 +148,7 @@ public interface LeaderDuties {
    * @param key   must lie in the region
    */
   Set<Long> copies(Waiter place, byte[] key, int wanted);
+
+  /** The voters among the {@link #copies} that this run has found with the same place, for each set of voters. Only on the loop. */
+  List<VoterCopies> voterCopies(Waiter place);
 }

@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
+import io.vertikv.store.group.VoterCopies;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.named.NamedLockRequest;
@@ -685,4 +686,7 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
 
   @Override
   public Set<Long> copies(Waiter place, byte[] key, int wanted) { throw new UnsupportedOperationException(); }
+
+  @Override
+  public List<VoterCopies> voterCopies(Waiter place) { throw new UnsupportedOperationException(); }
 }

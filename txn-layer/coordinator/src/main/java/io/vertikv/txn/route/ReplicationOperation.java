@@ -4,13 +4,17 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.group.VoterCopies;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.route.wire.PortableOperation;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -20,17 +24,20 @@ import java.util.function.Consumer;
  * <pre>
  * mark u8 = 0xA8, which no other operation begins with | version u8 = 1 | key sized | wanted varint
  * outcome: version u8 = 1 | end of the region's range sized, empty: none | store varint*
+ *      or: version u8 = 2 | end of the range | sets of voters u8 | (voters varint | count varint | store varint*)* | store varint*
  * </pre>
  */
 public final class ReplicationOperation implements WaitingOperation, PortableOperation {
   private static final int MARK = 0xA8;
   private static final int VERSION = 1;
+  private static final int OUTCOME_WITH_VOTERS = 2;
 
   private final byte[] key;
   private final int wanted;
   private final Consumer<RegionFailure> end;
   private final Waiter waiter = new Waiter();
   private Set<Long> stores = Set.of();
+  private List<VoterCopies> voters = List.of();
   private byte[] rangeEnd = KeyRange.ALL.end();
 
   /**
@@ -48,7 +55,8 @@ public final class ReplicationOperation implements WaitingOperation, PortableOpe
   /** One that came from another store and is completed there. */
   public static ReplicationOperation read(ByteReader in) {
     in.u8();
-    version(in);
+    int version = in.u8();
+    if (version != VERSION) throw new MalformedBytes("a question for copies of version " + version);
     byte[] key = in.sized();
     long wanted = in.varint();
     if (wanted < 0 || wanted > Integer.MAX_VALUE) throw new MalformedBytes("so many copies are wanted: " + wanted);
@@ -58,13 +66,13 @@ public final class ReplicationOperation implements WaitingOperation, PortableOpe
     });
   }
 
-  private static void version(ByteReader in) {
-    int version = in.u8();
-    if (version != VERSION) throw new MalformedBytes("a question for copies of version " + version);
-  }
-
   /** They have all that the region had committed when it was asked. */
   Set<Long> stores() { return stores; }
+
+  /** The voters among these stores. Empty if the leader does not know of {@link Feature#VOTER_COPIES} yet. */
+  List<VoterCopies> voters() {
+    return voters;
+  }
 
   /** The answer is about all keys from the one that was named to here; empty: to the end of the key space. */
   byte[] rangeEnd() {
@@ -83,7 +91,9 @@ public final class ReplicationOperation implements WaitingOperation, PortableOpe
   /** One that does not wait may run at one leader after the other, and each has a log of its own. */
   @Override
   public void run(Tx tx) {
-    stores = LeaderDuties.of(tx).copies(wanted == 0 ? new Waiter() : waiter, key, wanted);
+    Waiter place = wanted == 0 ? new Waiter() : waiter;
+    stores = LeaderDuties.of(tx).copies(place, key, wanted);
+    voters = tx.supports(Feature.VOTER_COPIES) ? LeaderDuties.of(tx).voterCopies(place) : List.of();
     rangeEnd = tx.region().range().end();
   }
 
@@ -92,7 +102,12 @@ public final class ReplicationOperation implements WaitingOperation, PortableOpe
 
   @Override
   public byte[] outcome() {
-    ByteWriter out = new ByteWriter().u8(VERSION).sized(rangeEnd);
+    ByteWriter out = new ByteWriter().u8(voters.isEmpty() ? VERSION : OUTCOME_WITH_VOTERS).sized(rangeEnd);
+    if (!voters.isEmpty()) out.u8(voters.size());
+    for (VoterCopies set : voters) {
+      out.varint(set.voters()).varint(set.stores().size());
+      set.stores().forEach(out::varint);
+    }
     stores.forEach(out::varint);
     return out.toByteArray();
   }
@@ -100,10 +115,23 @@ public final class ReplicationOperation implements WaitingOperation, PortableOpe
   @Override
   public void recall(byte[] outcome) {
     ByteReader in = new ByteReader(outcome);
-    version(in);
+    int version = in.u8();
+    if (version != VERSION && version != OUTCOME_WITH_VOTERS)
+      throw new MalformedBytes("an answer about copies of version " + version);
     rangeEnd = in.sized();
+    voters = new ArrayList<>();
+    for (int sets = version == VERSION ? 0 : in.u8(); sets > 0; sets--) voters.add(readVoters(in));
     stores = new HashSet<>();
     while (in.remaining() > 0) stores.add(in.varint());
+  }
+
+  private static VoterCopies readVoters(ByteReader in) {
+    long size = in.varint();
+    long count = in.varint();
+    if (count < 0 || count > size) throw new MalformedBytes(count + " copies among " + size + " voters");
+    Set<Long> holders = new HashSet<>();
+    for (long read = 0; read < count; read++) holders.add(in.varint());
+    return new VoterCopies(size, holders);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.group.VoterCopies;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.txn.fanout.FanOut;
@@ -23,15 +24,15 @@ import java.util.function.IntConsumer;
  * question until it can say yes. A leader that is none any more, or whose region was split, gives it back: then the region is looked for, as any operation does it,
  * and asked again. For the loop of the gateway.
  */
-final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Long>, Void> {
+final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<ReplicationOperation, Void> {
   /** So long after the time is over leaders may yet tell how many copies there are. */
   private static final long LAST_WORD_MILLIS = 100;
   private static final long AGAIN_MILLIS = 50;
   /** A batch cannot wait for copies, so it adds a round trip if a write is recent. That pays only where most regions have none. */
   private static final int BATCHED_REGIONS_MIN = 64;
 
-  /** The stores that have all of the data of this key's region. */
-  record Holders(byte[] key, Set<Long> stores) {}
+  /** The stores that have all of the data of this key's region, and the {@linkplain ReplicationOperation#voters voters} among them. */
+  record Holders(byte[] key, Set<Long> stores, List<VoterCopies> voters) {}
 
   private final Loop loop;
   private final RegionGateway regions;
@@ -60,7 +61,7 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
   }
 
   @Override
-  public LoopPromise<FanOut.Answer<Set<Long>>, Void> visit(KeyRange range) {
+  public LoopPromise<FanOut.Answer<ReplicationOperation>, Void> visit(KeyRange range) {
     return (answered, _) -> {
       Part part = new Part(range, answered);
       open.add(part);
@@ -78,25 +79,25 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
 
   /** A region with too few copies stays a gap, whose visit waits for them. */
   @Override
-  public LoopPromise<Map<Integer, FanOut.Answer<Set<Long>>>, Void> visitInBatch(List<KeyRange> ranges) {
+  public LoopPromise<Map<Integer, FanOut.Answer<ReplicationOperation>>, Void> visitInBatch(List<KeyRange> ranges) {
     List<ReplicationOperation> looks = ranges.stream().map(range -> new ReplicationOperation(range.start(), 0, _ -> {}))
         .toList();
     return (then, failed) -> regions.runInBatch(looks, done -> {
       if (over) return;
-      Map<Integer, FanOut.Answer<Set<Long>>> answers = new HashMap<>();
+      Map<Integer, FanOut.Answer<ReplicationOperation>> answers = new HashMap<>();
       done.stream().forEach(index -> {
         ReplicationOperation look = looks.get(index);
         if (look.stores().size() >= wanted || withdrawn)
-          answers.put(index, new FanOut.Answer<>(look.stores(), look.rangeEnd()));
+          answers.put(index, new FanOut.Answer<>(look, look.rangeEnd()));
       });
       then.accept(answers);
     }, _ -> failed.accept(null));
   }
 
   @Override
-  public boolean take(Set<Long> stores, KeyRange covered) {
-    least = Math.min(least, stores.size());
-    holders.add(new Holders(covered.start(), stores));
+  public boolean take(ReplicationOperation answered, KeyRange covered) {
+    least = Math.min(least, answered.stores().size());
+    holders.add(new Holders(covered.start(), answered.stores(), answered.voters()));
     return true;
   }
 
@@ -137,13 +138,13 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
   /** A range that lies in one region, as far as is known. */
   private final class Part {
     private final KeyRange range;
-    private final Consumer<FanOut.Answer<Set<Long>>> then;
+    private final Consumer<FanOut.Answer<ReplicationOperation>> then;
     private ReplicationOperation asked;
     /** Null: it stands nowhere. */
     private WaitHandle waiting;
     private int failures;
 
-    Part(KeyRange range, Consumer<FanOut.Answer<Set<Long>>> then) {
+    Part(KeyRange range, Consumer<FanOut.Answer<ReplicationOperation>> then) {
       this.range = range;
       this.then = then;
     }
@@ -178,7 +179,7 @@ final class ReplicationWait implements ReplicationWaitHandle, FanOut.Task<Set<Lo
 
     private void answered() {
       open.remove(this);
-      then.accept(new FanOut.Answer<>(asked.stores(), asked.rangeEnd()));
+      then.accept(new FanOut.Answer<>(asked, asked.rangeEnd()));
     }
   }
 }

@@ -89,11 +89,18 @@ final class SyncedWait implements ReplicationWaitHandle {
 
   private int disks(Holders region) { return (int) region.stores().stream().filter(synced::contains).count(); }
 
+  /** True if the commit is on the disks of a majority of the voters; in a joint membership, of both sets. */
+  private boolean isDurable(Holders region) {
+    if (region.voters().isEmpty()) return seemsDurable(region);
+    return region.voters().stream().allMatch(voters -> voters.hasMajorityOn(synced));
+  }
+
   /**
-   * True if the commit is on the disks of a majority. All its holders are one, unless the leader has left out a replica that is out of service.
+   * The estimate for a leader that names no voters, in which a learner may pass for one.
+   * All holders of a commit are a majority, unless the leader has left out a replica that is out of service.
    * The route counts learners too, so half of its stores suffice then. If a holder does not answer, the others must be more than half.
    */
-  private boolean isDurable(Holders region) {
+  private boolean seemsDurable(Holders region) {
     int disks = disks(region);
     RegionRoute route = known.find(region.key());
     if (disks == region.stores().size()) return route == null || 2 * disks >= route.stores().size();

@@ -17,7 +17,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Waits of store 1 for the disks of one region with three replicas. */
 class DurableWaitTest implements RegionGateway {
@@ -36,6 +39,8 @@ class DurableWaitTest implements RegionGateway {
   private final List<Consumer<Boolean>> late = new ArrayList<>();
   /** The stores that have the region's last commit. */
   private List<Long> holders = STORES;
+  /** The voters' stores, in two sets if the membership is joint. Empty: the leader answers as below cluster version 38. */
+  private List<List<Long>> voters = List.of();
   private int questionsToRegion;
   private int ends;
 
@@ -51,7 +56,13 @@ class DurableWaitTest implements RegionGateway {
   @Override
   public WaitHandle await(WaitingOperation operation) {
     questionsToRegion++;
-    ByteWriter outcome = new ByteWriter().u8(1).sized(KeyRange.ALL.end());
+    ByteWriter outcome = new ByteWriter().u8(voters.isEmpty() ? 1 : 2).sized(KeyRange.ALL.end());
+    if (!voters.isEmpty()) outcome.u8(voters.size());
+    for (List<Long> set : voters) {
+      List<Long> holding = set.stream().filter(holders::contains).toList();
+      outcome.varint(set.size()).varint(holding.size());
+      holding.forEach(outcome::varint);
+    }
     holders.forEach(outcome::varint);
     operation.codec().recall(outcome.toByteArray());
     loop.execute(operation::completed);
@@ -150,6 +161,32 @@ class DurableWaitTest implements RegionGateway {
     pass(50);
     assertEquals(1, ends);
   }
+
+  /** The region has a replica on each of the stores 1 to 5, and all except the last have the commit. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      # voters | outgoing | stores that cannot sync | ends
+      1 2 5    |          | 2                       | 0
+      1 2 5    |          | 3 4                     | 1
+      1 2 3 4  |          | 2 3                     | 0
+      1 2 3    | 1 4 5    | 4                       | 0
+      1 4 5    | 1 2 3    | 4                       | 0
+      1 2 3    | 1 2 4    | 3 4                     | 1
+      """)
+  void onlyAMajorityOfEachSetOfVotersCounts(String incoming, String outgoing, String unsynced, int expected) {
+    routes.put(List.of(new RegionRoute(2, KeyRange.ALL, new RegionEpoch(5, 5), 1, stores("1 2 3 4 5"))));
+    holders = stores("1 2 3 4");
+    voters = outgoing == null ? List.of(stores(incoming)) : List.of(stores(incoming), stores(outgoing));
+    failing.addAll(stores(unsynced));
+    awaitDisks(SyncedWait.MAJORITY, _ -> ends++);
+    pass(1_000);
+    assertEquals(expected, ends);
+    failing.clear();
+    pass(300);
+    assertEquals(1, ends);
+  }
+
+  private static List<Long> stores(String ids) { return Stream.of(ids.split(" ", -1)).map(Long::valueOf).toList(); }
 
   @Test
   void twoDisksAreNoMajorityOfFiveReplicas() {

@@ -3,6 +3,7 @@ package io.vertikv.txn.region;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.VoterCopies;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.SharedSettings;
@@ -48,6 +49,11 @@ public final class RegionBounds {
 
   /** See {@link RaftGroup#storesWith}. */
   public Set<Long> storesWith(long index) { return group.storesWith(index); }
+
+  /** See {@link RaftGroup#votersWith}. */
+  public List<VoterCopies> votersWith(long index) {
+    return group.votersWith(index);
+  }
 
   /** Of an operation that met a key outside. */
   public RegionFailure elsewhere(SharedSettings settings) {

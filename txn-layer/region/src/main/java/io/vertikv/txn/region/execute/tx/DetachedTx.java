@@ -7,6 +7,7 @@ import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.VoterCopies;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -428,6 +429,9 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public Set<Long> copies(Waiter place, byte[] key, int wanted) { throw onlyOnLoop(); }
+
+  @Override
+  public List<VoterCopies> voterCopies(Waiter place) { throw onlyOnLoop(); }
 
   private static IllegalStateException onlyOnLoop() {
     return new IllegalStateException("this operation must run on its region's loop");

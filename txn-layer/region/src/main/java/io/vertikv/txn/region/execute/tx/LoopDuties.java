@@ -3,6 +3,7 @@ package io.vertikv.txn.region.execute.tx;
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.group.VoterCopies;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
@@ -196,6 +197,9 @@ public final class LoopDuties implements LeaderDuties {
     place.copies = wanted;
     return stores;
   }
+
+  @Override
+  public List<VoterCopies> voterCopies(Waiter place) { return bounds.votersWith(place.index); }
 
   /** Where the operation wants to wait, since it has found nothing; null: it has its outcome. */
   public Waiter waiter() {
