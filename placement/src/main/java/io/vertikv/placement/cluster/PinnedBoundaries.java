@@ -15,10 +15,15 @@ public record PinnedBoundaries(NavigableSet<Bytes> keys) {
   /** @throws IllegalArgumentException if the keys take more than {@link #BYTES_MAX} */
   public PinnedBoundaries {
     keys = Collections.unmodifiableNavigableSet(new TreeSet<>(keys));
-    if (keys.stream().mapToLong(Bytes::length).sum() > BYTES_MAX)
+    if (bytes(keys) > BYTES_MAX)
       throw new IllegalArgumentException("the pinned boundaries would take more than " + BYTES_MAX
           + " bytes: release some with `vertikv ctl merge --unpin`");
   }
+
+  private static long bytes(NavigableSet<Bytes> keys) { return keys.stream().mapToLong(Bytes::length).sum(); }
+
+  /** The bytes that further keys may take. */
+  public long freeBytes() { return BYTES_MAX - bytes(keys); }
 
   public boolean contains(Bytes key) {
     return keys.contains(key);

@@ -26,15 +26,22 @@ final class ManualSplits {
     while (parts.size() > PARTS_MAX) parts.removeFirst();
   }
 
-  /** Asks again until the record has the boundaries. */
+  /** Asks again until the record has the boundaries. A boundary that would be refused for the limit of pins waits for room. */
   List<ClusterCommand> wishes(ClusterView view) {
     if (view.record().versions().cluster() < Versions.MERGES) parts.clear();
+    if (parts.isEmpty()) return List.of();
+    long freeBytes = view.record().pins().freeBytes();
     List<Bytes> keys = new ArrayList<>();
     for (Iterator<Long> each = parts.iterator(); each.hasNext();) {
       RegionEntry part = view.regions().get(each.next());
       if (part == null) continue;
-      if (view.record().pins().contains(part.region().start())) each.remove();
-      else keys.add(part.region().start());
+      Bytes key = part.region().start();
+      if (view.record().pins().contains(key)) {
+        each.remove();
+      } else if (key.length() <= freeBytes) {
+        keys.add(key);
+        freeBytes -= key.length();
+      }
     }
     return keys.isEmpty() ? List.of() : List.of(new ClusterCommand.PinBoundaries(keys, true));
   }

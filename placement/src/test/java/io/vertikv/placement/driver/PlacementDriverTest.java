@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.CommandResult;
+import io.vertikv.placement.cluster.PinnedBoundaries;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
 import io.vertikv.placement.cluster.StoreAddresses;
@@ -308,6 +309,19 @@ class PlacementDriverTest {
     apply(new ClusterCommand.PinBoundaries(boundary, false));
     tick(1_000);
     assertEquals(Set.of(), state.pins().keys());
+  }
+
+  @Test
+  void atTheLimitOfPinsABoundaryIsProposedOnlyOnceItFits() {
+    splitByHand(Versions.MERGES);
+    List<Bytes> oneByte = List.of(Bytes.utf8("a"));
+    apply(new ClusterCommand.PinBoundaries(List.of(Bytes.of(new byte[PinnedBoundaries.BYTES_MAX - 1])), true));
+    apply(new ClusterCommand.PinBoundaries(oneByte, true));
+    assertFalse(
+        driver.tick(_ -> false, now).commands().stream().anyMatch(ClusterCommand.PinBoundaries.class::isInstance));
+    apply(new ClusterCommand.PinBoundaries(oneByte, false));
+    tick(1_000);
+    assertTrue(state.pins().contains(Bytes.utf8("m")));
   }
 
   @Test
