@@ -52,6 +52,11 @@ public interface Engine extends EngineReader, AutoCloseable {
   /** Throws an {@link EngineFailure} of kind CORRUPTION unless these are tables with keys of this place. Blocks. */
   void examine(FamilyRange place, TableFolder from, List<String> tables);
 
+  /** The damage in the engine's own tables on which {@link #ingest} would fail, even after the place was erased. Blocks. */
+  default Optional<EngineFailure> damageInTheWay(FamilyRange place, TableFolder from, List<String> tables) {
+    return Optional.empty();
+  }
+
   /**
    * Adds the entries of exported files to a range that is empty for readers and has no other writer. What was added survives a crash
    * when this returns, but like {@link #writeDurably} it has no place in the order of batches. A snapshot that was taken since the last

@@ -305,7 +305,10 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
       Optional<RegionPoint> point = receiver.point(id);
       Region own = bounds.of(group.id());
       boolean isNew = group.isEmpty() && own != null && point.isPresent() && own.range().contains(point.get().range());
-      Runnable restore = () -> replica.suspend(() -> receiver.restore(id, isNew, outcome -> ended(id, outcome, done)));
+      Runnable restore = () -> replica.suspend(() -> receiver.restore(id, isNew, outcome -> {
+        ended(id, outcome, done);
+        if (outcome instanceof RestoreOutcome.Damaged(EngineFailure evidence)) groups.broke(group, evidence);
+      }));
       if (point.isEmpty()) {
         restore.run();
         return;
@@ -343,6 +346,8 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
           replica.resume();
           done.restored(false);
         }
+        case RestoreOutcome.Damaged(EngineFailure evidence) ->
+          ended(id, new RestoreOutcome.Unchanged(evidence.getMessage()), done);
         case RestoreOutcome.Halfway(String reason) ->
           fatal.accept(new IllegalStateException(id + " was only partly installed: " + reason));
       }

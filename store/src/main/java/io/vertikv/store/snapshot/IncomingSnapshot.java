@@ -192,6 +192,11 @@ final class IncomingSnapshot {
   private Optional<RestoreOutcome> beginRestore(boolean isNew) {
     try {
       restore = RegionRestore.prepare(owner.place.engine(), owner.place.store(), transfer.snapshot());
+      Optional<EngineFailure> damage = restore.damageInTheWay();
+      if (damage.isPresent()) {
+        deleteFiles();
+        return damage.map(RestoreOutcome.Damaged::new);
+      }
     } catch (IOException | EngineFailure | MalformedBytes e) {
       deleteFiles();
       return Optional.of(new RestoreOutcome.Unchanged(e.toString()));

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Replaces a region's data by that of a received snapshot. An engine ingests a few files of one family at a time, so the change is made of
@@ -66,6 +67,12 @@ final class RegionRestore {
   }
 
   SnapshotManifest manifest() { return manifest; }
+
+  /** The damage in the engine on which step 3 would fail, here and at each later start. */
+  Optional<EngineFailure> damageInTheWay() {
+    return SnapshotManifest.inFiles(manifest.point()).stream()
+        .flatMap(place -> engine.damageInTheWay(place, folder, manifest.tables(place.family())).stream()).findFirst();
+  }
 
   /** Step 2. @param isNew the replica has never had a state, and no other replica has had keys of the snapshot's range since it was made */
   void begin(boolean isNew) {

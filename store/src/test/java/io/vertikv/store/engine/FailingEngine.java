@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.KeyRange;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** An engine whose calls fail as the test chooses. A call that fails changes nothing. */
 public final class FailingEngine implements Engine {
@@ -60,6 +61,12 @@ public final class FailingEngine implements Engine {
 
   @Override
   public void examine(FamilyRange place, TableFolder from, List<String> tables) { engine.examine(place, from, tables); }
+
+  @Override
+  public Optional<EngineFailure> damageInTheWay(FamilyRange place, TableFolder from, List<String> tables) {
+    return Optional.ofNullable(failures.get(Call.INGEST)).filter(EngineFailure.Kind.CORRUPTION::equals)
+        .map(kind -> new EngineFailure(kind, "a table is damaged", null));
+  }
 
   @Override
   public int ingest(FamilyRange place, TableFolder from, List<String> tables) {

@@ -3,6 +3,7 @@ package io.vertikv.store.group;
 import static io.vertikv.store.group.GroupCluster.GROUP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -93,6 +94,17 @@ class GroupSnapshotsTest {
     behind.engine.recover();
     assertEquals(1, SnapshotRecovery.run(behind.engine, new SnapshotStore(behind.disk)).restored().size());
     assertEquals(leader.rows(), behind.rows());
+  }
+
+  @Test
+  void damageThatAnIngestionWouldMeetBreaksTheReceiversReplicaAndNotItsStore() throws IOException {
+    behind.engine.fail(FailingEngine.Call.INGEST, EngineFailure.Kind.CORRUPTION);
+    cluster.until(() -> !behind.breakdowns.isEmpty() || !behind.fatal.isEmpty());
+    assertEquals(List.of(), behind.fatal);
+    assertEquals(EngineFailure.Kind.CORRUPTION,
+        assertInstanceOf(EngineFailure.class, behind.breakdowns.getFirst()).kind());
+    assertEquals(new SnapshotRecovery(List.of(), List.of()),
+        SnapshotRecovery.run(behind.engine, new SnapshotStore(behind.disk)));
   }
 
   @Test

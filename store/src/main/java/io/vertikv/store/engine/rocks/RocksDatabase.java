@@ -10,6 +10,7 @@ import io.vertikv.store.engine.ReclaimOutcome;
 import io.vertikv.store.engine.TableFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -116,6 +117,19 @@ final class RocksDatabase {
     synchronized (reclaimer) {
       return ingestion.ingest(handle(family), from, tables, !reclaimer.picks() && !damagedAtTop.containsValue(family));
     }
+  }
+
+  /**
+   * See {@link RocksEngine#damageInTheWay}. To find a new table's level, RocksDB seeks its first key in the overlapping tables, from level 0
+   * down to the first level that has data or a deletion there. The erasure of a range thus hides all damage except that of level 0.
+   */
+  Optional<EngineFailure> damageInTheWay(FamilyRange place, TableFolder from, List<String> tables)
+      throws RocksDBException {
+    List<byte[]> firstKeys = new ArrayList<>();
+    for (String table : tables) firstKeys.add(RocksTables.firstKey(from.path(table)));
+    return LiveTables.of(db, handle(place.family())).stream()
+        .filter(live -> live.level() == 0 && live.range().overlaps(place.range()))
+        .flatMap(live -> RocksTables.damageAt(folder.resolve(live.name()), firstKeys).stream()).findFirst();
   }
 
   /** See {@link RocksEngine#hasRoomForTable}. */

@@ -177,6 +177,11 @@ public final class RocksEngine implements Engine {
   }
 
   @Override
+  public Optional<EngineFailure> damageInTheWay(FamilyRange place, TableFolder from, List<String> tables) {
+    return tables.isEmpty() ? Optional.empty() : query("examine", () -> open.damageInTheWay(place, from, tables));
+  }
+
+  @Override
   public int ingest(FamilyRange place, TableFolder from, List<String> tables) {
     AtomicInteger taken = new AtomicInteger();
     insideOrStop("ingest", () -> taken.set(open.ingest(place.family(), from, tables)));

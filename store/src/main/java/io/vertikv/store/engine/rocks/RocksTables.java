@@ -11,6 +11,7 @@ import io.vertikv.store.engine.TableFolder;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;
@@ -58,6 +59,35 @@ final class RocksTables implements SlicedExport.Tables {
       return Optional.empty();
     } catch (RocksDBException failure) {
       return Optional.of(failure);
+    }
+  }
+
+  /** Reads only the blocks of these keys. Other failures are left out, because a compaction may have deleted the file. */
+  static Optional<EngineFailure> damageAt(Path table, List<byte[]> keys) {
+    try {
+      for (byte[] key : keys) seek(table, key);
+      return Optional.empty();
+    } catch (RocksDBException failure) {
+      return Optional.of(RocksFailures.of("reading " + table.getFileName(), failure))
+          .filter(found -> found.kind() == EngineFailure.Kind.CORRUPTION);
+    }
+  }
+
+  /** The table must not be empty. */
+  static byte[] firstKey(Path table) throws RocksDBException {
+    return seek(table, new byte[0]).orElseThrow();
+  }
+
+  private static Optional<byte[]> seek(Path table, byte[] key) throws RocksDBException {
+    try (Options plain = new Options();
+        SstFileReader reader = new SstFileReader(plain);
+        ReadOptions reads = new ReadOptions()) {
+      reader.open(table.toString());
+      try (SstFileReaderIterator entries = reader.newIterator(reads)) {
+        entries.seek(key);
+        entries.status();
+        return entries.isValid() ? Optional.of(entries.key()) : Optional.empty();
+      }
     }
   }
 

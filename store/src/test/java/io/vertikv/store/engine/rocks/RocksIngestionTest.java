@@ -5,6 +5,7 @@ import static io.vertikv.store.engine.rocks.RandomRows.key;
 import static io.vertikv.store.engine.rocks.RandomRows.put;
 import static java.util.stream.IntStream.range;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -29,11 +30,15 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDBException;
 
 @Timeout(120)
@@ -230,6 +235,31 @@ class RocksIngestionTest {
       RocksDBException refusal = assertThrows(RocksDBException.class, () -> offer(bare.parts, region));
       assertEquals(EngineFailure.Kind.CORRUPTION, RocksFailures.kind(refusal.getStatus()));
     }
+  }
+
+  /** The region's old rows lie in one table, with values in blob files or not. */
+  @ParameterizedTest
+  @CsvSource({"true, 10", "true, 1000", "false, 10", "false, 1000"})
+  void damageIsInTheWayExactlyIfTheIngestionFailsOnIt(boolean atLevel0, int valueBytes) throws IOException {
+    put(engine, range(0, ROWS / 2), 0, valueBytes);
+    engine.flush();
+    if (!atLevel0) engine.compact(Family.WRITE, place(0).range());
+    Exported region = export(0, 1, MIB / 4);
+    assertEquals(Optional.empty(), engine.damageInTheWay(region.place, region.folder, region.tables));
+    try (RandomAccessFile file = new RandomAccessFile(folder.resolve("engine").resolve(tables().getFirst()).toFile(),
+        "rw")) {
+      file.write(new byte[64]);
+    }
+    crash();
+    Exported other = export(1, 1, MIB);
+    assertEquals(Optional.empty(), engine.damageInTheWay(other.place, other.folder, other.tables));
+    ingest(other);
+    assertEquals(atLevel0, engine.damageInTheWay(region.place, region.folder, region.tables).isPresent());
+    RegionErasure.run(engine, List.of(place(0)));
+    Executable ingestion = () -> assertEquals(1,
+        engine.ingest(region.place, region.folder, region.tables.subList(0, 1)));
+    if (atLevel0) assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, ingestion).kind());
+    else assertDoesNotThrow(ingestion);
   }
 
   @Test

@@ -275,7 +275,7 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
           region.applied().resume();
           done.restored(false);
         }
-        case RestoreOutcome.Halfway halfway -> throw new AssertionError(halfway);
+        case RestoreOutcome.Halfway _, RestoreOutcome.Damaged _ -> throw new AssertionError(outcome);
       }
     }));
   }
