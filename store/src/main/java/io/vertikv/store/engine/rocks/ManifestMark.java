@@ -29,6 +29,8 @@ final class ManifestMark {
   private final Path folder;
   /** The MANIFEST's name and length at the last attempt. Guarded by this. */
   private String handled = "";
+  /** The largest version that {@link #advanceFor} has handled. Guarded by this. */
+  private long handledVersion = -1;
 
   ManifestMark(Path folder) { this.folder = folder; }
 
@@ -51,6 +53,17 @@ final class ManifestMark {
       remove(failure);
     }
     handled = state;
+  }
+
+  /**
+   * As {@link #advance}, but touches no file if the mark has passed this version. The Raft log asks for each region's flushed state.
+   *
+   * @param version see {@link RocksProperties#versionOfAll}
+   */
+  synchronized void advanceFor(long version) {
+    if (version <= handledVersion) return;
+    advance();
+    handledVersion = version;
   }
 
   /** Leaves out a fragment that RocksDB is still appending, because a power cut may yet take its rest. */

@@ -101,8 +101,10 @@ public final class RocksEngine implements Engine {
     try {
       byte[] value = open.reads.get(family, key, tier);
       // RocksDB also flushes by itself, and the caller may cut the Raft log up to this value.
-      if (tier == ReadTier.FLUSHED) open.mark.advance();
+      if (tier == ReadTier.FLUSHED) open.mark.advanceFor(open.properties.versionOfAll());
       return value;
+    } catch (RocksDBException e) {
+      throw RocksFailures.of("read", e);
     } finally {
       gate.leave();
     }

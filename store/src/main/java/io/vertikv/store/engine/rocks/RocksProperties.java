@@ -57,6 +57,11 @@ final class RocksProperties {
     return db.getLongProperty(families.get(family.ordinal()), "rocksdb.current-super-version-number");
   }
 
+  /** Rises whenever reads begin to see other tables in any family, which is after the MANIFEST has that edit. */
+  long versionOfAll() throws RocksDBException {
+    return sum("current-super-version-number");
+  }
+
   /** Whether memory holds anything but records, of which there are always some. */
   boolean unflushed() throws RocksDBException {
     for (Family family : Family.values()) {

@@ -71,6 +71,21 @@ class ManifestMarkTest {
     assertDamageIsRefusedFrom(before);
   }
 
+  /** A look at the missing file CURRENT would fail, and so remove the mark. */
+  @Test
+  void readsOfTheFlushedStateLookAtNoFileWhileTheTablesStay() throws IOException {
+    try (RocksEngine engine = open()) {
+      writeToAllFamilies(engine);
+      engine.flush();
+      engine.awaitCompactions();
+      assertArrayEquals(key(1), engine.get(Family.META, LONG_KEY, ReadTier.FLUSHED));
+      Path manifest = manifest();
+      Files.delete(folder.resolve("CURRENT"));
+      for (int region = 0; region < 10_000; region++) engine.get(Family.META, key(region), ReadTier.FLUSHED);
+      assertEquals(OptionalLong.of(Files.size(manifest)), ManifestMark.of(manifest));
+    }
+  }
+
   @Test
   void aMarkThatCannotBeWrittenIsRemovedAndTheFlushSucceeds() throws IOException {
     try (RocksEngine engine = open()) {
