@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.acl.UserTable;
+import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.ScriptedServer;
 import io.vertikv.transfer.load.Report;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class OlderClusterTest {
     List<String> leftOut = new ArrayList<>();
     RespReply pages = RespReply.bulk("{\"settings\": [], \"rules\": [{\"rule\": \"r\"}]}");
     assertEquals(ClusterSettings.NONE, ClusterSettings
-        .of(ScriptedServer.linkTo(request -> request.name().equals("CONFIG") ? UNKNOWN : pages), leftOut::add));
+        .of(CannedServer.linkTo(request -> request.name().equals("CONFIG") ? UNKNOWN : pages), leftOut::add));
     assertEquals(List.of("the placement rule r: the placement leader is too old"), leftOut);
   }
 
@@ -44,7 +44,7 @@ class OlderClusterTest {
   void aRefusedRuleIsALossUnlessTheStoresCannotMeetIt(String error, int losses) throws IOException {
     ClusterSettings backedUp = new ClusterSettings(new TreeMap<>(), new TreeMap<>(),
         new TreeMap<>(Map.of("r", new TreeMap<>(Map.of("replicas", "5")))));
-    ClusterLink link = ScriptedServer
+    ClusterLink link = CannedServer
         .linkTo(request -> request.text(1).equals("SET") ? RespReply.error(error) : UNKNOWN);
     new RestoredSettings(link, backedUp, false).apply(report);
     assertEquals(losses, report.losses());
@@ -54,7 +54,7 @@ class OlderClusterTest {
   @Test
   void usersThatWouldNotFitBesideTheClustersOwnAreAnObstacle() throws IOException {
     String rules = " on ~" + "k".repeat(UserTable.BYTES_MAX / 2);
-    ClusterLink link = ScriptedServer.linkTo(
+    ClusterLink link = CannedServer.linkTo(
         request -> request.name().equals("ACL") ? RespReply.array(RespReply.bulk("user own" + rules)) : UNKNOWN);
     assertTrue(new RestoredUsers(link, List.of("user saved" + rules), "default").obstacles().getFirst()
         .contains("together exceed"));
@@ -62,14 +62,14 @@ class OlderClusterTest {
 
   @Test
   void aNodeWithoutJobsIsNoCopyButAnOutageIsNoAnswer() throws IOException {
-    assertEquals(0, FolderOrigin.copiedTs(ScriptedServer.linkTo(_ -> UNKNOWN)));
+    assertEquals(0, FolderOrigin.copiedTs(CannedServer.linkTo(_ -> UNKNOWN)));
     assertThrows(Refusal.class,
-        () -> FolderOrigin.copiedTs(ScriptedServer.linkTo(_ -> RespReply.error("TRYAGAIN no leader"))));
+        () -> FolderOrigin.copiedTs(CannedServer.linkTo(_ -> RespReply.error("TRYAGAIN no leader"))));
   }
 
   @Test
   void aCopyThatDoesNotLearnItsDateCountsAsNewerThanAnyBackup() throws IOException {
     RespReply undated = RespReply.bulk(JsonObject.of("copiedTs", Long.MAX_VALUE).encode());
-    assertEquals(Long.MAX_VALUE, FolderOrigin.copiedTs(ScriptedServer.linkTo(_ -> undated)));
+    assertEquals(Long.MAX_VALUE, FolderOrigin.copiedTs(CannedServer.linkTo(_ -> undated)));
   }
 }

@@ -4,21 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.store.version.Feature;
+import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.ClusterLink;
-import io.vertikv.transfer.copy.ScriptedServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** How long a restore waits for a cluster's version. */
 class RisingVersionTest {
   private static long waitedMillis(int version, RespReply stores) throws IOException {
-    ScriptedServer server = new ScriptedServer(
+    CannedServer server = new CannedServer(
         request -> request.name().equals("INFO") ? RespReply.bulk("vertikv_cluster_version:" + version) : stores);
     RisingVersion.await(new ClusterLink(server));
-    return server.millis();
+    return TimeUnit.NANOSECONDS.toMillis(server.runtime().nanoTime());
   }
 
   private static RespReply withOldStore(String state) {

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.store.bytes.ByteWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -31,12 +35,19 @@ import org.junit.jupiter.api.function.Executable;
 /**
  * A server that answers each command by the start of its words, in memory or on a port of the loopback interface. A reply is a number,
  * a list, {@link #NIL}, or a text: an error if it starts with "-", a status with "+", and otherwise a string with a byte for each char.
+ * A command without such a rule goes to the server's {@link Script}.
  * Pauses of the thread that has created the server take no real time.
  */
 public final class CannedServer implements RespLink.Opener, Closeable {
   public static final Object NIL = Special.NO_VALUE;
   /** The connection ends instead of a reply. */
   public static final Object HANG_UP = Special.NO_REPLY;
+
+  /** Answers one request. An exception breaks the connection. */
+  @FunctionalInterface
+  public interface Script {
+    RespReply answer(WriteCommand request) throws IOException;
+  }
 
   private enum Special { NO_VALUE, NO_REPLY }
 
@@ -46,6 +57,16 @@ public final class CannedServer implements RespLink.Opener, Closeable {
   private final List<String> heard = new ArrayList<>();
   private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
   private final CopyRuntime runtime = new VirtualPauses();
+  private final Script script;
+
+  public CannedServer() { this(_ -> RespReply.error("ERR unknown command")); }
+
+  public CannedServer(Script script) { this.script = script; }
+
+  /** Returns a link to a server with this script. */
+  public static ClusterLink linkTo(Script script) {
+    return new CannedServer(script).link();
+  }
 
   /** Answers what a loader asks first, as a cluster with two databases and these limits. */
   public static CannedServer cluster(long wordBytesMax, long commandBytesMax) {
@@ -90,8 +111,9 @@ public final class CannedServer implements RespLink.Opener, Closeable {
       @Override
       public void flush() throws IOException {
         ByteArrayOutputStream answered = new ByteArrayOutputStream();
-        serve(new ByteArrayInputStream(toByteArray()), answered);
+        InputStream sent = new ByteArrayInputStream(toByteArray());
         reset();
+        serve(sent, answered);
         replies.add(answered.toByteArray());
       }
     };
@@ -129,22 +151,22 @@ public final class CannedServer implements RespLink.Opener, Closeable {
 
   private void serve(InputStream in, OutputStream out) throws IOException {
     for (RespInput input = new RespInput(new ByteSource(in)); input.source().peek() >= 0;) {
-      Object reply = answer(
-          input.command().stream().map(word -> new String(word, ISO_8859_1)).collect(Collectors.joining(" ")));
+      Object reply = answer(input.command());
       if (reply == HANG_UP) return;
       out.write(encoded(reply).getBytes(ISO_8859_1));
     }
   }
 
-  private synchronized Object answer(String line) {
+  private synchronized Object answer(List<byte[]> words) throws IOException {
+    String line = words.stream().map(word -> new String(word, ISO_8859_1)).collect(Collectors.joining(" "));
     heard.add(line);
-    return rules.stream().filter(rule -> line.startsWith(rule.start())).findFirst()
-        .map(rule -> rule.reply().apply(line))
-        .orElse("-ERR unknown command");
+    for (Rule rule : rules) if (line.startsWith(rule.start())) return rule.reply().apply(line);
+    return script.answer(new WriteCommand(0, words));
   }
 
   private static String encoded(Object reply) {
     return switch (reply) {
+      case RespReply scripted -> new String(RespEncoder.encoded(scripted, 2).bytes(), ISO_8859_1);
       case Number number -> ":" + number + "\r\n";
       case List<?> items ->
         "*" + items.size() + "\r\n" + items.stream().map(CannedServer::encoded).collect(Collectors.joining());
@@ -171,6 +193,7 @@ public final class CannedServer implements RespLink.Opener, Closeable {
   private static final class VirtualPauses implements CopyRuntime {
     private final Thread owner = Thread.currentThread();
     private final AtomicLong nanos = new AtomicLong();
+    private final RandomGenerator random = new Random(1);
 
     @Override
     public long nanoTime() { return nanos.get(); }
@@ -188,7 +211,7 @@ public final class CannedServer implements RespLink.Opener, Closeable {
     public Task start(String name, Runnable work) { return SYSTEM.start(name, work); }
 
     @Override
-    public RandomGenerator random() { return SYSTEM.random(); }
+    public RandomGenerator random() { return random; }
 
     @Override
     public RespLink connect(RedisServer server, int connectMillis, int silenceMillis) throws IOException {

@@ -11,8 +11,8 @@ import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.resp.shared.PasswordCipher;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.FolderStorage;
+import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.ScriptedServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
@@ -88,8 +88,8 @@ class JobRefusalsTest {
   @Test
   void aClusterWithoutJobsOrAUserWithoutTheRightSeesNoActiveJob() throws IOException {
     for (String error : List.of(ErrorKind.UNKNOWN_COMMAND.text(" 'JOB'"), "NOPERM no"))
-      assertEquals(Optional.empty(), new JobClient(ScriptedServer.linkTo(_ -> RespReply.error(error))).active());
-    assertThrows(Refusal.class, new JobClient(ScriptedServer.linkTo(_ -> RespReply.error("ERR broken")))::active);
+      assertEquals(Optional.empty(), new JobClient(CannedServer.linkTo(_ -> RespReply.error(error))).active());
+    assertThrows(Refusal.class, new JobClient(CannedServer.linkTo(_ -> RespReply.error("ERR broken")))::active);
   }
 
   @Test

@@ -13,9 +13,9 @@ import io.vertikv.transfer.backup.BackupManifest;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.FolderStorage;
 import io.vertikv.transfer.backup.SnapshotPoint;
+import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.CopyState;
-import io.vertikv.transfer.copy.ScriptedServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,8 +34,8 @@ class UnitAttemptTest {
   private Path folder;
   private int pages;
 
-  private UnitAttempt attempt(ScriptedServer.Script script, UnitTask task, KeyRange... ranges) {
-    JobNode node = new JobNode(1, new ScriptedServer(script), (_, _, _) -> new FolderStorage(folder), null, false, 2,
+  private UnitAttempt attempt(CannedServer.Script script, UnitTask task, KeyRange... ranges) {
+    JobNode node = new JobNode(1, new CannedServer(script), (_, _, _) -> new FolderStorage(folder), null, false, 2,
         4L << 30, null, new BackgroundShare(BackgroundShare.SLOWDOWN_MAX));
     JobOrder order = new JobOptions(Map.of()).order(ClusterJobs.JobKind.BACKUP, "/backups", "");
     Job job = new Job("j", order, 1, Job.JobState.RUNNING, "", 0, Job.Claim.reservedFor(1), JobProgress.NONE);

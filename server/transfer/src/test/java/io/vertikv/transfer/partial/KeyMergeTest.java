@@ -8,8 +8,8 @@ import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.ScriptedServer;
 import io.vertikv.transfer.load.Report;
 import io.vertikv.transfer.partial.MergeTally.IfExists;
 import io.vertikv.txn.ordered.SqlRange;
@@ -36,12 +36,12 @@ class KeyMergeTest {
   private final Report report = new Report(new PrintWriter(said), new PrintWriter(said));
   private final List<WriteCommand> sent = new ArrayList<>();
   /** By a command's name: the next replies, before the usual one. */
-  private final Map<String, Queue<ScriptedServer.Script>> replies = new HashMap<>();
+  private final Map<String, Queue<CannedServer.Script>> replies = new HashMap<>();
   private MergeTally tally;
 
   private RespReply answer(WriteCommand request) throws IOException {
     sent.add(request);
-    ScriptedServer.Script next = replies.getOrDefault(request.name(), new ArrayDeque<>()).poll();
+    CannedServer.Script next = replies.getOrDefault(request.name(), new ArrayDeque<>()).poll();
     if (next != null) return next.answer(request);
     return switch (request.name()) {
       case "CONFIG" -> RespReply.array(RespReply.bulk(request.text(2)), RespReply.bulk("2000000"));
@@ -54,7 +54,7 @@ class KeyMergeTest {
     };
   }
 
-  private void next(String command, ScriptedServer.Script reply) {
+  private void next(String command, CannedServer.Script reply) {
     replies.computeIfAbsent(command, _ -> new ArrayDeque<>()).add(reply);
   }
 
@@ -68,7 +68,7 @@ class KeyMergeTest {
 
   private KeyMerge merge(IfExists ifExists) throws IOException {
     tally = new MergeTally(ifExists, report);
-    return new KeyMerge(new ScriptedServer(this::answer), tally);
+    return new KeyMerge(new CannedServer(this::answer), tally);
   }
 
   private void restore(KeyPart... parts) throws IOException {

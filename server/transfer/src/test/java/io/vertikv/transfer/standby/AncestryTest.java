@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.ScriptedServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -20,7 +20,7 @@ class AncestryTest {
   private static final Ancestry ONE = Ancestry.parse("0000000a");
 
   private static ClusterLink announcing(String text, RespReply now) {
-    return ScriptedServer.linkTo(request -> request.name().equals("STANDBY") ? RespReply.bulk(text) : now);
+    return CannedServer.linkTo(request -> request.name().equals("STANDBY") ? RespReply.bulk(text) : now);
   }
 
   private static RespReply at(long millis) { return RespReply.integer(Timestamps.of(millis, 0)); }
@@ -38,7 +38,7 @@ class AncestryTest {
   @Test
   void anAnnouncementIsRepeatedIfAnotherNodeHasChangedItsCheckpoint() throws IOException {
     List<String> stored = new ArrayList<>(List.of("first"));
-    Ancestry.Announcement.OF_FOLLOWER.write(ScriptedServer.linkTo(request -> {
+    Ancestry.Announcement.OF_FOLLOWER.write(CannedServer.linkTo(request -> {
       if (request.words().size() == 2) return RespReply.bulk(stored.getLast());
       if (stored.size() == 1) stored.add("rival");
       if (!request.text(2).equals(stored.getLast())) return RespReply.error("CHECKPOINT it has moved");
@@ -50,11 +50,11 @@ class AncestryTest {
 
   @Test
   void aSourceThatRefusesForGoodHasNoAncestryButAnOutageIsNoAnswer() throws IOException {
-    assertEquals(Ancestry.NONE, Ancestry.through(ScriptedServer.linkTo(_ -> RespReply.error("NOPERM no"))));
+    assertEquals(Ancestry.NONE, Ancestry.through(CannedServer.linkTo(_ -> RespReply.error("NOPERM no"))));
     RespReply outage = RespReply.error("TRYAGAIN no leader");
-    assertThrows(Refusal.class, () -> Ancestry.ofStandby(ScriptedServer.linkTo(_ -> outage)));
+    assertThrows(Refusal.class, () -> Ancestry.ofStandby(CannedServer.linkTo(_ -> outage)));
     assertThrows(Refusal.class, () -> Ancestry
-        .through(ScriptedServer.linkTo(request -> request.name().equals("STANDBY") ? RespReply.bulk("") : outage)));
+        .through(CannedServer.linkTo(request -> request.name().equals("STANDBY") ? RespReply.bulk("") : outage)));
   }
 
   @Test

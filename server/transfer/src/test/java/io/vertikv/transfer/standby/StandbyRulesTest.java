@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
-import io.vertikv.transfer.copy.ScriptedServer;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.List;
@@ -46,7 +46,7 @@ class StandbyRulesTest {
     List<String> nodes = IntStream.rangeClosed(1, 17).mapToObj(port -> "node:" + port).toList();
     assertThrows(IllegalArgumentException.class, () -> PeerCluster.split(String.join(",", nodes)));
     assertThrows(IllegalArgumentException.class, () -> PeerCluster.split("n".repeat(5_000) + ":1"));
-    ClusterLink cluster = ScriptedServer.linkTo(request -> request.words().size() == 3
+    ClusterLink cluster = CannedServer.linkTo(request -> request.words().size() == 3
         ? RespReply.array(nodes.stream().map(RespReply::bulk).toList())
         : RespReply.EMPTY_ARRAY);
     assertEquals(nodes.subList(0, 16), PeerCluster.split(PeerCluster.nodesOf(cluster, true)));
