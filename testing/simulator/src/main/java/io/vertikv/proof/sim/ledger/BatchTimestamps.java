@@ -2,6 +2,7 @@ package io.vertikv.proof.sim.ledger;
 
 import static io.vertikv.proof.sim.kernel.SimViolation.check;
 
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.TimestampNeed;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
@@ -14,12 +15,13 @@ import io.vertikv.txn.region.execute.tx.RegionTx;
 /**
  * Checks that the batches of one replica have timestamps which are great enough for their writes. A write gets more than all that the oracle had given
  * out at its run. A prewrite may count from its transaction's read instead, if only ends of transactions have run between the two. A commit gets at least
- * the timestamp of its transaction. The batches also go to the checks of {@link FixedVersions}, and of the {@link TimestampLedger#expectAtMostNext upper bound}.
+ * the timestamp of its transaction. The batches also go to the checks of {@link FixedVersions} and {@link WorkerVersions}, and of the {@link TimestampLedger#expectAtMostNext upper bound}.
  */
 public final class BatchTimestamps {
   private final TimestampLedger oracle;
   private final boolean inCluster;
   private final FixedVersions versions = new FixedVersions();
+  private final WorkerVersions workerVersions = new WorkerVersions();
   /** The transaction whose read was the last operation, not counting ends of transactions; null: that was another operation. */
   private TransactionId reader;
   private long givenAtRead;
@@ -61,6 +63,8 @@ public final class BatchTimestamps {
     /** Null: the last run has not written on the loop. */
     private Batch written;
     private long floorTs;
+    /** Null: the last run on the loop has missed nothing, or has seen no uncommitted batch. */
+    private WorkerVersions.Departure departure;
 
     Watched(RegionOperation operation, TimestampNeed need, boolean onlyPrepares) {
       super(operation);
@@ -72,12 +76,19 @@ public final class BatchTimestamps {
     public void run(Tx tx) {
       written = null;
       if (!(tx instanceof RegionTx onLoop)) {
-        operation.run(tx);
+        operation.run(departure == null ? tx : departure.watching(tx));
         return;
       }
       floorTs = floorOf(need);
-      operation.run(tx);
+      departure = null;
+      try {
+        operation.run(tx);
+      } catch (NotInMemory cold) {
+        departure = workerVersions.leaves(onLoop.run().youngest());
+        throw cold;
+      }
       if (onLoop.undo().wrote()) written = onLoop.run().gate();
+      if (written != null && !onlyPrepares) workerVersions.wrote(written);
       if (inCluster && written != null && !(need instanceof TimestampNeed.Fresh)) oracle.expectAtMostNext(written);
       if (onLoop.run().hasFixedVersions() && !onlyPrepares) versions.note(onLoop.run().youngest());
     }
@@ -85,6 +96,7 @@ public final class BatchTimestamps {
     @Override
     public void released(CommitTimes times) {
       versions.expectNoneReused();
+      if (departure != null) departure.expectFixedVersions(operation);
       if (times instanceof Batch batch && batch == written)
         check(batch.commitTs > floorTs, "%s is in a batch with timestamp %s, but needs one above %s", operation,
             batch.commitTs, floorTs);

@@ -53,7 +53,7 @@ final class DetachedRuns {
      */
     void done(Batch seen, List<Runnable> following, boolean sawExpiry, RegionFailure failure);
 
-    /** It has met a unit that a transaction over several regions holds. */
+    /** It has met a unit that a transaction over several regions holds, or has asked for a version that was not fixed. */
     void held(byte[] unit);
   }
 
@@ -80,14 +80,20 @@ final class DetachedRuns {
     this.telling = parts.outcomes();
   }
 
-  /** A reading operation sees what its region's loop would have shown it now. */
+  /**
+   * A reading operation sees what its region's loop would have shown it now. Later operations may overwrite the rows of the open batch under the same
+   * version, so those rows have none. An operation that asks for one comes back as {@linkplain Read#held held}, and its next run ends the batch. Most
+   * reads ask for none, and do not cost an entry.
+   */
   void read(ParkedOperation parked, RegionTx tx, Read then) {
     tx.run().scans();
+    if (parked.wasHeldOnWorker) tx.run().fixVersions();
     List<PendingRows.Row> pending = new ArrayList<>();
-    index.forEach(row -> pending.add(new PendingRows.Row(row.key, row.value, row.version())));
+    index.forEach(row -> pending.add(new PendingRows.Row(row.key, row.value, tx.run().fixedVersionOf(row))));
     Batch seen = tx.run().youngest();
     Detached detached = detach(tx, new PendingRows(pending), tx.locks().unreadable());
     run(parked, detached, failure -> {
+      parked.wasHeldOnWorker |= detached.tx().held() != null;
       if (detached.tx().held() == null) then.done(seen, detached.tx().following(), detached.tx().sawExpiry(), failure);
       else then.held(detached.tx().held());
     });

@@ -15,6 +15,8 @@ public final class ParkedOperation {
   public long turnsUntilNanos;
   /** The first key of the unit that it waited for last; null: none, or the whole region. */
   public byte[] heldAt;
+  /** A run on a worker has come back without an outcome. The next one may ask for the version of any row. */
+  public boolean wasHeldOnWorker;
 
   public ParkedOperation(RegionOperation operation) { this.operation = operation; }
 }

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -453,6 +454,40 @@ class RegionExecutorTest {
       long watched = ((Version) watch.result).commitTs();
       assertEquals(watched, ((Version) same.result).commitTs());
       assertTrue(((Version) later.result).commitTs() > watched, "written again, with the same value");
+    }
+  }
+
+  /** A transaction that had read between the two writes took the key for unchanged, and overwrote the second one. */
+  @Test
+  void aVersionThatAWorkerReadsStandsForOneValue() throws Exception {
+    record Seen(String value, Version version) {}
+    Function<Boolean, TestOperation> read = onWorker -> new TestOperation(Mode.READ, null, tx -> {
+      if (onWorker && !tx.execution().hasTime()) throw NotInMemory.INSTANCE;
+      return new Seen(text(tx.get(bytes("a"))), tx.version(bytes("a")));
+    });
+    try (TestStore store = open()) {
+      TestOperation between = read.apply(true);
+      TestOperation behind = read.apply(false);
+      store.run(put("a", "1"), between, put("a", "2"), behind);
+      Seen first = (Seen) between.result;
+      Seen last = (Seen) behind.result;
+      assertEquals("2", last.value());
+      assertEquals(first.value().equals("2"), first.version().commitTs() == last.version().commitTs(), first.value());
+    }
+  }
+
+  @Test
+  void aReadOnAWorkerThatAsksForNoVersionEndsNoBatch() throws Exception {
+    try (TestStore store = open()) {
+      TestOperation between = new TestOperation(Mode.READ, null, tx -> {
+        if (!tx.execution().hasTime()) throw NotInMemory.INSTANCE;
+        return text(tx.get(bytes("a")));
+      });
+      TestOperation ofFirst = version();
+      TestOperation ofSecond = new TestOperation(Mode.READ, null, tx -> tx.version(bytes("b")));
+      store.run(put("a", "1"), between, put("b", "2"), ofFirst, ofSecond);
+      assertEquals("1", between.result);
+      assertEquals(((Version) ofFirst.result).commitTs(), ((Version) ofSecond.result).commitTs());
     }
   }
 

@@ -111,7 +111,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
     return false;
   }
 
-  /** The unit at which the run ended because somebody holds it; null: none. */
+  /** The unit at which the run ended because somebody holds it, or its version is not fixed; null: none. */
   public byte[] held() {
     return held;
   }
@@ -316,7 +316,10 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   public Version version(byte[] key) {
     require(key);
     PendingRows.Row row = pending.get(key);
-    if (row != null) return row.version();
+    if (row != null) {
+      if (row.version() == null) stopAt(key);
+      return row.version();
+    }
     // Only the number: WATCH keeps a version for long, and would keep the value with it.
     long commitTs = MvccReader.newest(engine, key, ReadTier.DISK).commitTs();
     return () -> commitTs;

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region.execute.tx;
 
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.Version;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.cache.UnappliedBatches;
@@ -56,7 +57,12 @@ public final class OpenRun {
     fixedVersions |= asOf != 0;
   }
 
-  void fixVersions() { fixedVersions = true; }
+  public void fixVersions() { fixedVersions = true; }
+
+  /** Null: a later operation of this run may give the row another value under the same version. */
+  public Version fixedVersionOf(KeyState row) {
+    return row.batch == batch && !fixedVersions ? null : row.version();
+  }
 
   /** True if the version of a row of this batch was given out or backdated. Later writes to the row must go into another batch. */
   public boolean hasFixedVersions() {

@@ -16,7 +16,12 @@ import java.util.TreeMap;
 
 /** The rows that were not yet applied when an operation left the loop. After a mass write they are many, so they are sorted only if needed. One worker. */
 public final class PendingRows {
-  /** @param value null: deleted */
+  /**
+   * A row as the loop has left it.
+   *
+   * @param value   null: deleted
+   * @param version null: it is not fixed yet
+   */
   public record Row(byte[] key, byte[] value, Version version) {}
 
   /** So many searches through the list cost less than sorting it. */
