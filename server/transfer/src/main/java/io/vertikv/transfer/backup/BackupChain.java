@@ -90,11 +90,14 @@ public final class BackupChain {
     end = writer.livingChain(link, all).orElse(null);
     if (RestorePlan.fullOnes(all).isEmpty()) beginAgain("there is no full backup here yet");
     else if (end == null) beginAgain(NOT_KEPT);
-    else if (!writer.isInHistory(link, end, all)) beginAgain(ROLLED_BACK);
     else extend(all);
   }
 
   private void extend(List<BackupSet> all) throws IOException {
+    if (!writer.isInHistory(link, end, all)) {
+      leaveChain(ROLLED_BACK);
+      return;
+    }
     if (!storeChangesOrAll()) return;
     writer.endLaterChains(link, end, all);
     replaceIfDamaged(all);
@@ -154,12 +157,12 @@ public final class BackupChain {
       } catch (Refusal refusal) {
         if (!refusal.is(ErrorKind.TOO_OLD)) throw refusal;
         if (refusal.is(ErrorKind.OTHER_TIMELINE)) {
-          beginAgain(ROLLED_BACK);
+          leaveChain(ROLLED_BACK);
           return false;
         }
       }
       if (!followOtherWriter()) {
-        beginAgain(NOT_KEPT);
+        leaveChain(NOT_KEPT);
         return false;
       }
     }
@@ -197,9 +200,18 @@ public final class BackupChain {
     return writer.release(link, end, changes.untilTs());
   }
 
-  private void beginAgain(String reason) throws IOException {
+  /** The chain cannot go on. A later one may, since losses leave the leases of the chains that they have ended. */
+  private void leaveChain(String reason) throws IOException {
     // What is left of the old lease would only take space.
-    if (end != null) link.call("RETENTION", "DROP", BackupSet.lease(end.chain()));
+    link.call("RETENTION", "DROP", BackupSet.lease(end.chain()));
+    List<BackupSet> all = BackupSet.allIn(storage);
+    end = writer.livingChainAfter(end.chain(), link, all).orElse(null);
+    last = null;
+    if (end == null) beginAgain(reason);
+    else extend(all);
+  }
+
+  private void beginAgain(String reason) throws IOException {
     report.say(reason + ", so this is a full one");
     end = writer.beginChain(link, kept);
   }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the sets of a storage from a running cluster. A failover costs a pause; whatever else fails leaves a set without a manifest. */
 public final class BackupWriter {
@@ -67,7 +68,17 @@ public final class BackupWriter {
    * the older one has the time between their full backups.
    */
   Optional<ChainEnd> livingChain(ClusterLink link, List<BackupSet> all) throws IOException {
-    for (String chain : leasedChains(link, all)) {
+    return firstLiving(leasedChains(link, all), link, all);
+  }
+
+  /** As {@link #livingChain}, of the chains that began after this one. */
+  Optional<ChainEnd> livingChainAfter(String ended, ClusterLink link, List<BackupSet> all) throws IOException {
+    return firstLiving(leasedChainsAfter(ended, link, all), link, all);
+  }
+
+  private Optional<ChainEnd> firstLiving(List<String> chains, ClusterLink link, List<BackupSet> all)
+      throws IOException {
+    for (String chain : chains) {
       OptionalLong keptFrom = LeaseKeeper.find(link, BackupSet.lease(chain));
       if (keptFrom.isEmpty()) continue;
       Optional<BackupSet> end = keptEnd(chain, keptFrom.getAsLong(), all);
@@ -80,16 +91,27 @@ public final class BackupWriter {
 
   /** Those with a complete full backup, oldest first. */
   private static List<String> leasedChains(ClusterLink link, List<BackupSet> all) throws IOException {
+    return leased(chains(all), link);
+  }
+
+  private static List<String> leasedChainsAfter(String earlier, ClusterLink link, List<BackupSet> all)
+      throws IOException {
+    return leased(chains(all).dropWhile(each -> !each.equals(earlier)).skip(1), link);
+  }
+
+  private static Stream<String> chains(List<BackupSet> all) {
+    return RestorePlan.fullOnes(all).stream().map(BackupSet::chain).distinct();
+  }
+
+  private static List<String> leased(Stream<String> chains, ClusterLink link) throws IOException {
     Set<String> leases = LeaseKeeper.all(link).keySet();
-    return RestorePlan.fullOnes(all).stream().map(BackupSet::chain).distinct()
-        .filter(chain -> leases.contains(BackupSet.lease(chain))).toList();
+    return chains.filter(chain -> leases.contains(BackupSet.lease(chain))).toList();
   }
 
   /** Drops the leases of the listed chains that began after the one that was extended. */
   void endLaterChains(ClusterLink link, ChainEnd extended, List<BackupSet> all) throws IOException {
     if (RestorePlan.fullOnes(all).stream().allMatch(set -> set.chain().equals(extended.chain))) return;
-    for (String chain : leasedChains(link, all).stream().dropWhile(each -> !each.equals(extended.chain)).skip(1)
-        .toList())
+    for (String chain : leasedChainsAfter(extended.chain, link, all))
       link.call("RETENTION", "DROP", BackupSet.lease(chain));
   }
 

@@ -21,6 +21,7 @@ import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.RestorePlan;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
+import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
@@ -103,6 +104,29 @@ class BackupAfterRollbackTest {
     rolledBack.set(true);
     backup.await();
     assertNotEquals(lost.id(), RestorePlan.to(Long.MAX_VALUE, BackupSet.allIn(storage)).full().id());
+  }
+
+  @Test
+  void anIncrementPassesTheLeasedChainOfALostHistoryAndExtendsTheNextOne() throws IOException {
+    MemoryBackups storage = new MemoryBackups(world, random.of("storage"));
+    RespLink.Opener cluster = new SimProcess(world, 1).to(site);
+    bank.transferAt(site);
+    chain(storage, cluster, cluster).increment();
+    List<SimNode.Folder> copy = site.copyFolders();
+    bank.transferAt(site);
+    chain(storage, cluster, cluster).increment();
+    site.putBack(copy);
+    bank.transferAt(site);
+    chain(storage, cluster, cluster).fullBeforeIncrements();
+    BackupSet base = BackupSet.allIn(storage).getLast();
+
+    bank.transferAt(site);
+    chain(storage, cluster, cluster).increment();
+
+    RestorePlan plan = RestorePlan.to(Long.MAX_VALUE, BackupSet.allIn(storage));
+    assertEquals(base.id(), plan.full().id());
+    assertEquals(1, plan.changes().size());
+    assertEquals(Set.of(BackupSet.lease(base.chain())), LeaseKeeper.all(new ClusterLink(cluster)).keySet());
   }
 
   private static BackupChain chain(MemoryBackups storage, RespLink.Opener cluster, RespLink.Opener ofSnapshot) {
