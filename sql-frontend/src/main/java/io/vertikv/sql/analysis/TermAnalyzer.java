@@ -12,8 +12,10 @@ import io.vertikv.sql.text.QuerySyntax;
 import io.vertikv.sql.text.SqlExpr;
 import io.vertikv.sql.text.SqlLexer;
 import io.vertikv.sql.type.ColumnType;
+import io.vertikv.sql.type.NumberRanges;
 import io.vertikv.sql.type.PgType;
 import io.vertikv.sql.type.SqlValues;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -64,7 +66,7 @@ final class TermAnalyzer {
     int slots = analyzer.slots();
     int volatileAggregates = calls.volatileAggregates;
     Term term = switch (expression) {
-      case SqlExpr.Literal(PgType type, Object value) -> coercions.leniency.literal(type, value);
+      case SqlExpr.Literal(PgType type, Object value) -> coercions.leniency.literal(type, expanded(value));
       case SqlExpr.Parameter(int number) -> coercions.parameter(number - 1);
       case SqlExpr.Name(List<String> parts) -> names.resolve(parts);
       case SqlExpr.Star(List<String> table) -> names.wholeRow(table);
@@ -90,6 +92,13 @@ final class TermAnalyzer {
     return slots == analyzer.slots() || volatileAggregates < calls.volatileAggregates || term.inputs().isVolatile()
         ? term
         : known.computeIfAbsent(expression, _ -> term);
+  }
+
+  /** A literal is counted by its text, but eight characters with an exponent can stand for 131,072 digits. */
+  private Object expanded(Object literal) {
+    return literal instanceof BigDecimal number && number.scale() < 0
+        ? analyzer.scope.decoded(NumberRanges.numeric(number))
+        : literal;
   }
 
   private static Term keyword(String name, Term meaning) {

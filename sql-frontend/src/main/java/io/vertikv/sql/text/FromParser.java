@@ -2,6 +2,7 @@ package io.vertikv.sql.text;
 
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.type.PgType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -9,31 +10,60 @@ import java.util.Set;
 final class FromParser {
   private static final Set<String> KINDS = Set.of("inner", "left", "right", "full");
 
+  /** A join without its left side, which is known only when the conditions after it have been read. */
+  private record Step(String kind, QuerySyntax.From right, SqlExpr on, List<String> using) {
+    static Step cross(QuerySyntax.From right) { return new Step("inner", right, null, null); }
+  }
+
   private FromParser() {}
 
-  static QuerySyntax.From read(TokenReader in) { return joins(primary(in), in); }
+  static QuerySyntax.From read(TokenReader in) {
+    QuerySyntax.From first = primary(in);
+    List<Step> steps = new ArrayList<>();
+    readJoins(steps, in);
+    return takeSteps(first, steps);
+  }
 
-  private static QuerySyntax.From joins(QuerySyntax.From first, TokenReader in) {
-    for (QuerySyntax.From left = first;;) {
-      if (in.skip("cross", "join")) left = new QuerySyntax.Join("inner", left, primary(in), null, null);
-      else if (in.has("natural") || in.has("join") || in.peek().isOneOf(KINDS)) left = join(left, in);
-      else return left;
+  /** Joins the steps from left to right, and removes them from their list. */
+  private static QuerySyntax.From takeSteps(QuerySyntax.From first, List<Step> steps) {
+    QuerySyntax.From left = first;
+    for (Step step : steps) left = new QuerySyntax.Join(step.kind, left, step.right, step.on, step.using);
+    steps.clear();
+    return left;
+  }
+
+  private static void readJoins(List<Step> steps, TokenReader in) {
+    while (true) {
+      if (in.skip("cross", "join")) steps.add(Step.cross(primary(in)));
+      else if (in.has("natural") || in.has("join") || in.peek().isOneOf(KINDS)) readJoin(steps, in);
+      else return;
     }
   }
 
-  private static QuerySyntax.From join(QuerySyntax.From left, TokenReader in) {
+  private static void readJoin(List<Step> steps, TokenReader in) {
     boolean natural = in.skip("natural");
     String kind = in.peek().isOneOf(KINDS) ? in.name() : "inner";
     in.skip("outer");
     in.expect("join");
-    if (natural) return new QuerySyntax.Join(kind, left, primary(in), null, List.of());
     QuerySyntax.From first = primary(in);
-    QuerySyntax.From right = joins(first, in);
-    if (in.skip("on")) return new QuerySyntax.Join(kind, left, right, OperatorParser.expression(in), null);
-    if (kind.equals("inner") && !in.has("using")) return H2Syntax.crossed(left, first, right);
-    if (!in.skip("using")) return new QuerySyntax.Join(kind, left, right, new SqlExpr.Literal(PgType.BOOL, true), null);
+    if (natural) {
+      steps.add(new Step(kind, first, null, List.of()));
+      return;
+    }
+    int at = steps.size();
+    steps.add(Step.cross(first));
+    readJoins(steps, in);
+    // H2's JOIN without ON takes only the first of the tables after it, so that later conditions see the left side.
+    if (kind.equals("inner") && !in.has("on") && !in.has("using")) return;
+    QuerySyntax.From right = takeSteps(first, steps.subList(at + 1, steps.size()));
+    steps.set(at, withCondition(kind, right, in));
+  }
+
+  private static Step withCondition(String kind, QuerySyntax.From right, TokenReader in) {
+    if (in.skip("on")) return new Step(kind, right, OperatorParser.expression(in), null);
+    if (!in.skip("using")) return new Step(kind, right, new SqlExpr.Literal(PgType.BOOL, true), null);
     if (in.peek(1).is("as")) throw SqlError.unsupported("an alias for USING");
-    return new QuerySyntax.Join(kind, left, right, null, in.names());
+    return new Step(kind, right, null, in.names());
   }
 
   private static QuerySyntax.From primary(TokenReader in) {

@@ -91,13 +91,6 @@ public final class H2Syntax {
     return in.has("values") && (next.isGroup() || next.isString() || next.kind() == SqlToken.Kind.NUMBER);
   }
 
-  /** JOIN without ON takes only the first of the tables after it, so that later conditions see the left side. */
-  static QuerySyntax.From crossed(QuerySyntax.From left, QuerySyntax.From first, QuerySyntax.From all) {
-    return all instanceof QuerySyntax.Join join && !all.equals(first)
-        ? new QuerySyntax.Join(join.kind(), crossed(left, first, join.left()), join.right(), join.on(), join.using())
-        : new QuerySyntax.Join("inner", left, all, null, null);
-  }
-
   /** {@code TABLE(id int = (1, 2), name text = $1)} is unnest of one array for each column. */
   static QuerySyntax.From table(SqlToken columns, QuerySyntax.Alias alias) {
     List<String> names = new ArrayList<>();

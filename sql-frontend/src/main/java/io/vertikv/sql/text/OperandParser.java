@@ -56,7 +56,7 @@ final class OperandParser {
   private static SqlExpr number(String text) {
     if (text.startsWith("x"))
       return new SqlExpr.Literal(PgType.UNKNOWN, bytes(text.substring(2, text.length() - 1)));
-    return number((BigDecimal) TextForm.read(PgType.NUMERIC.single(), text, null),
+    return number(TextForm.literal(text),
         text.chars().allMatch(Character::isDigit));
   }
 

@@ -104,9 +104,10 @@ public final class OperatorParser {
     SqlExpr operand = above(Level.SIGN);
     // The sign is part of a number, so that the least integer is one.
     if (sign.equals("-") && operand instanceof SqlExpr.Literal(_, Number number)) {
-      BigDecimal negated = new BigDecimal(number.toString()).negate();
+      BigDecimal negated = (number instanceof BigDecimal decimal ? decimal : BigDecimal.valueOf(number.longValue()))
+          .negate();
       return OperandParser.number(negated,
-          number instanceof Long || negated.toString().equals(Long.toString(Long.MIN_VALUE)));
+          number instanceof Long || negated.equals(BigDecimal.valueOf(Long.MIN_VALUE)));
     }
     return operator(sign, operand);
   }

@@ -12,13 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Reads queries. */
 public final class QueryParser {
   private static final Set<String> STARTS = Set.of("select", "with", "values", "table");
-  private static final int GROUPING_SETS_MAX = 64;
 
   private QueryParser() {}
 
@@ -119,7 +116,8 @@ public final class QueryParser {
         ? List.of()
         : in.list(QueryParser::target);
     return new QuerySyntax.Select(distinct, targets, in.skip("from") ? in.list(FromParser::read) : List.of(), where(in),
-        in.skip("group", "by") ? groupBy(in) : List.of(), in.skip("having") ? expression(in) : null, windows(in),
+        in.skip("group", "by") ? GroupingParser.read(in) : List.of(), in.skip("having") ? expression(in) : null,
+        windows(in),
         in.skip("qualify") ? expression(in) : null);
   }
 
@@ -159,40 +157,5 @@ public final class QueryParser {
         throw SqlState.WINDOWING_ERROR.error("window \"" + name + "\" is already defined");
     }
     return windows;
-  }
-
-  private static List<List<SqlExpr>> groupBy(TokenReader in) {
-    if (!in.skip("all") && in.has("distinct")) throw SqlError.unsupported("GROUP BY DISTINCT");
-    return product(in.list(QueryParser::groupingSets));
-  }
-
-  private static List<List<SqlExpr>> product(List<List<List<SqlExpr>>> factors) {
-    List<List<SqlExpr>> sets = List.of(List.of());
-    for (List<List<SqlExpr>> factor : factors) {
-      if (sets.size() * factor.size() > GROUPING_SETS_MAX)
-        throw SqlError.unsupported("a query with more than " + GROUPING_SETS_MAX + " grouping sets");
-      sets = sets.stream()
-          .flatMap(set -> factor.stream().map(more -> Stream.concat(set.stream(), more.stream()).toList())).toList();
-    }
-    return sets;
-  }
-
-  private static List<List<SqlExpr>> groupingSets(TokenReader in) {
-    if (in.skip("grouping", "sets"))
-      return in.inside(inner -> inner.list(QueryParser::groupingSets)).stream().flatMap(List::stream).toList();
-    if (!(in.has("rollup") || in.has("cube")) || !in.peek(1).isGroup()) return List.of(groupKeys(in));
-    boolean isCube = in.next().is("cube");
-    List<List<SqlExpr>> keys = in.inside(inner -> inner.list(QueryParser::groupKeys));
-    if (isCube) return product(keys.stream().map(key -> List.of(key, List.<SqlExpr>of())).toList());
-    // One set too many is enough to be refused.
-    return IntStream.rangeClosed(0, Math.min(keys.size(), GROUPING_SETS_MAX))
-        .mapToObj(count -> keys.stream().limit(count).flatMap(List::stream).toList()).toList().reversed();
-  }
-
-  private static List<SqlExpr> groupKeys(TokenReader in) {
-    boolean isList = in.peek().isGroup();
-    if (isList && in.peek().inner().isEmpty()) return in.inside(OperatorParser::expressions);
-    SqlExpr key = expression(in);
-    return isList && key instanceof SqlExpr.Special row && row.is("row") ? row.operands() : List.of(key);
   }
 }

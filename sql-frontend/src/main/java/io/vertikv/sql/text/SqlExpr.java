@@ -8,7 +8,7 @@ import java.util.List;
 public sealed interface SqlExpr {
   // Constants stand in their records. In this interface, two threads could deadlock while they initialize the classes.
 
-  /** A string and NULL have the type UNKNOWN. */
+  /** A string and NULL have the type UNKNOWN. A numeric with an exponent may have a negative scale. */
   record Literal(PgType type, Object value) implements SqlExpr {
     public static final SqlExpr NULL = new Literal(PgType.UNKNOWN, null);
   }

@@ -4,7 +4,6 @@ import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.memory.RunningWork;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.TreeMap;
@@ -35,8 +34,7 @@ public final class Jsonb implements Comparable<Jsonb> {
     switch (value.kind()) {
       case NULL, BOOLEAN -> out.add(value.toString());
       case STRING -> JsonSpan.quote(value.unquoted(), out);
-      case NUMBER -> out
-          .add(((BigDecimal) TextForm.read(PgType.NUMERIC.single(), value.toString(), ZoneOffset.UTC)).toPlainString());
+      case NUMBER -> out.add(NumberForms.decimal(value.toString()).toPlainString());
       case OBJECT -> normalizeObject(value, keysLeft, out);
       case ARRAY -> {
         int empty = out.add('[').length();

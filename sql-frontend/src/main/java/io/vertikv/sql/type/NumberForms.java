@@ -16,6 +16,8 @@ final class NumberForms {
   /** Reading a number takes quadratic time. */
   private static final int LENGTH_MAX = 150_000;
   private static final int PLAIN_EXPONENT_MIN = -4;
+  /** A decimal with a higher power of ten never lies halfway between two floats: its odd factor would need more than 54 bits. */
+  private static final int HALFWAY_EXPONENT_MAX = 23;
   private static final int FLOAT4_DIGITS = 6;
   private static final int FLOAT8_DIGITS = 15;
   private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?");
@@ -27,7 +29,7 @@ final class NumberForms {
     if (!Double.isFinite(value)) return Double.toString(value);
     String sign = Math.copySign(1, value) < 0 ? "-" : "";
     if (value == 0) return sign + "0";
-    BigDecimal number = shortest(Math.abs(value), single).stripTrailingZeros();
+    BigDecimal number = shortest(Math.abs(value), single);
     int exponent = number.precision() - number.scale() - 1;
     if (exponent >= PLAIN_EXPONENT_MIN && exponent < (single ? FLOAT4_DIGITS : FLOAT8_DIGITS))
       return sign + number.toPlainString();
@@ -37,15 +39,25 @@ final class NumberForms {
   /** Unlike Java, PostgreSQL takes no decimal that lies halfway to the next float, and may give a tiny value one digit. */
   private static BigDecimal shortest(double value, boolean single) {
     double above = single ? Math.ulp((float) value) : Math.ulp(value);
-    if (above <= 1 && value >= (single ? Float.MIN_NORMAL : Double.MIN_NORMAL))
-      return new BigDecimal(single ? Float.toString((float) value) : Double.toString(value));
-    double below = value - (single ? Math.nextDown((float) value) : Math.nextDown(value));
+    BigDecimal ofJava = new BigDecimal(single ? Float.toString((float) value) : Double.toString(value))
+        .stripTrailingZeros();
+    if (above > 1 && -ofJava.scale() <= HALFWAY_EXPONENT_MAX) return notHalfway(value, single, ofJava.precision());
+    if (ofJava.precision() != 2 || value >= (single ? Float.MIN_NORMAL : Double.MIN_NORMAL)) return ofJava;
+    BigDecimal oneDigit = ofJava.round(new MathContext(1, RoundingMode.HALF_EVEN));
+    return (single ? oneDigit.floatValue() : oneDigit.doubleValue()) == value ? oneDigit : ofJava;
+  }
+
+  /** @param digitsMin those of Java's text, which is the shortest if halfway is allowed */
+  private static BigDecimal notHalfway(double value, boolean single, int digitsMin) {
+    BigDecimal above = new BigDecimal(single ? Math.ulp((float) value) : Math.ulp(value));
+    BigDecimal below = new BigDecimal(value - (single ? Math.nextDown((float) value) : Math.nextDown(value)));
     BigDecimal exact = new BigDecimal(value);
-    for (int digits = 1;; digits++) {
+    for (int digits = digitsMin;; digits++) {
       for (RoundingMode mode : List.of(RoundingMode.HALF_EVEN, RoundingMode.UP)) {
         BigDecimal rounded = exact.round(new MathContext(digits, mode));
         BigDecimal twiceError = rounded.subtract(exact).multiply(BigDecimal.TWO);
-        if (twiceError.abs().compareTo(new BigDecimal(twiceError.signum() > 0 ? above : below)) < 0) return rounded;
+        if (twiceError.abs().compareTo(twiceError.signum() > 0 ? above : below) < 0)
+          return rounded.stripTrailingZeros();
       }
     }
   }
@@ -88,12 +100,15 @@ final class NumberForms {
     };
   }
 
-  static BigDecimal numeric(String text) {
+  static BigDecimal numeric(String text) { return NumberRanges.numeric(decimal(text)); }
+
+  /** Keeps the exponent as a negative scale, because computing its zeros takes more than linear time. */
+  static BigDecimal decimal(String text) {
     if (!DECIMAL.matcher(text).matches())
       throw named(text).isPresent() ? NumberRanges.notFinite() : new IllegalArgumentException();
     if (text.length() > LENGTH_MAX) throw NumberRanges.numericOverflow();
     try {
-      return NumberRanges.numeric(new BigDecimal(text));
+      return NumberRanges.withinNumeric(new BigDecimal(text));
     } catch (NumberFormatException _) {
       throw NumberRanges.numericOverflow();
     }

@@ -30,9 +30,14 @@ public final class NumberRanges {
 
   /** The same number, with a scale that is not negative. */
   public static BigDecimal numeric(BigDecimal number) {
+    return withinNumeric(number).scale() < 0 ? number.setScale(0) : number;
+  }
+
+  /** The number itself, whatever its scale. */
+  static BigDecimal withinNumeric(BigDecimal number) {
     if (number.scale() > SCALE_MAX || (number.signum() != 0 && wholeDigits(number) > WHOLE_DIGITS_MAX))
       throw numericOverflow();
-    return number.scale() < 0 ? number.setScale(0) : number;
+    return number;
   }
 
   /** Negative if zeros follow the point. */

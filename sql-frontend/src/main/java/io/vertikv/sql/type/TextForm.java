@@ -73,6 +73,11 @@ public final class TextForm {
         .collect(ListText.items(text).stream().map(each -> each == null ? null : read(item, each, zone)));
   }
 
+  /** A number of a statement's text. Its scale may be negative, until {@link NumberRanges#numeric} makes a value of it. */
+  public static BigDecimal literal(String number) {
+    return NumberForms.decimal(number);
+  }
+
   private static Object read(PgType type, String text, ZoneId zone) {
     try {
       return switch (type) {

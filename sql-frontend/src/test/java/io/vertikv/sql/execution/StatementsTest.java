@@ -49,6 +49,13 @@ class StatementsTest {
   }
 
   @Test
+  void aLiteralWithAnExponentIsAWholeNumeric() {
+    assertEquals("1200 -1200 0 1800.0 131072",
+        ask("select 1.2e3, -12e2, scale(1e3), 12e2 * 1.5, length(1e131071::text)"));
+    assertEquals("22003", ask("select 1e131072"));
+  }
+
+  @Test
   void nullsMakeConditionsUnknown() {
     assertEquals("f; null; f; null", ask("select id not in (select boss from t) from t order by id"));
     assertEquals("null f",

@@ -2,9 +2,12 @@ package io.vertikv.sql.type;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
+import java.lang.management.ManagementFactory;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -39,5 +42,17 @@ class JsonbTest {
     Jsonb other = Jsonb.parse("{\"a\": [0], \"b\": 1e1}");
     assertEquals(0, one.compareTo(other));
     assertEquals(one.hashCode(), other.hashCode());
+  }
+
+  @Test
+  void theZerosOfAnExponentAreWrittenWithoutArithmetic() {
+    assertEquals("[-120, 0, 0.0120, 0.00]", Jsonb.parse("[-1.2E+2, -0e9, 1.20e-2, 0e-2]").toString());
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    long before = threads.getCurrentThreadAllocatedBytes();
+    Jsonb longest = Jsonb.parse("1e131071");
+    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+    assertEquals("1" + "0".repeat(131_071), longest.toString());
+    assertTrue(allocated < 1 << 20, allocated + " bytes");
+    assertEquals(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, refusal("1e131072"));
   }
 }
