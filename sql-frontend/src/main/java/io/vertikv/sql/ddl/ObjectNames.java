@@ -7,11 +7,14 @@ import io.vertikv.sql.runtime.SystemTable;
 import io.vertikv.sql.schema.Privilege;
 import io.vertikv.sql.schema.SchemaDefinition;
 import io.vertikv.sql.schema.SqlCatalog;
+import io.vertikv.sql.schema.TableConstraint;
 import io.vertikv.sql.schema.TableDefinition;
 import io.vertikv.sql.setting.SessionSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds the objects that a statement names, and chooses names as PostgreSQL does. */
 final class ObjectNames {
@@ -106,7 +109,12 @@ final class ObjectNames {
   }
 
   static String forConstraint(SqlCatalog catalog, TableDefinition table, List<String> columns, String suffix) {
-    return choose(table.name(), columns, suffix, name -> withConstraint(catalog, table.schema(), name) != null);
+    String plain = choose(table.name(), columns, suffix, _ -> false);
+    if (withConstraint(catalog, table.schema(), plain) == null) return plain;
+    // Many numbers may be taken, so the schema is not searched again for each.
+    Set<String> taken = catalog.all(TableDefinition.class, each -> each.schema().equals(table.schema())).stream()
+        .flatMap(each -> each.constraints().stream()).map(TableConstraint::name).collect(Collectors.toSet());
+    return choose(table.name(), columns, suffix, taken::contains);
   }
 
   /** Null if no table of the schema has a constraint of this name. */

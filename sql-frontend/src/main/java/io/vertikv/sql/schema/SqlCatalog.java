@@ -273,12 +273,14 @@ public final class SqlCatalog {
     for (IndexDefinition index : table.indexes())
       enter(index.oid(), index.hidden() ? null : new Name(table.schema(), index.name()), held);
     for (TableConstraint constraint : table.constraints()) enter(constraint.oid(), null, held);
+    Map<Long, Set<Long>> byParent = new HashMap<>();
     for (TableConstraint.ForeignKey key : table.foreignKeys()) {
-      Set<Long> keys = new TreeSet<>(references.getOrDefault(key.parent(), List.of()));
+      Set<Long> keys = byParent.computeIfAbsent(key.parent(),
+          parent -> new TreeSet<>(references.getOrDefault(parent, List.of())));
       if (held == null) keys.remove(key.oid());
       else keys.add(key.oid());
-      references.put(key.parent(), keys.isEmpty() ? null : List.copyOf(keys));
     }
+    byParent.forEach((parent, keys) -> references.put(parent, keys.isEmpty() ? null : List.copyOf(keys)));
   }
 
   private void enter(long oid, Name name, Held held) {
