@@ -20,6 +20,14 @@ public final class RegexLimits {
 
   private RegexLimits() {}
 
+  /**
+   * How many bytes {@link RegexTokens#compile} may copy. RE2/J copies a literal, as an array of ints, for each character that it appends
+   * to it, and the rest of the pattern for each bracket. A pattern with alternatives is compiled twice.
+   */
+  public static long copiedBytes(String regex) {
+    return (long) Integer.BYTES * regex.length() * regex.length();
+  }
+
   public static boolean ignoresCase(String regex) { return IGNORES_CASE.matcher(regex).find(); }
 
   /** True if the compiler might never return. */

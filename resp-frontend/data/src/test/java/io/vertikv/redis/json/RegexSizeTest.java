@@ -1,12 +1,15 @@
 package io.vertikv.redis.json;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import com.sun.management.ThreadMXBean;
 import io.vertikv.store.bytes.RegexLimits;
 import io.vertikv.store.bytes.RegexTokens;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -51,5 +54,20 @@ class RegexSizeTest {
       }
     }
     assertTrue(invalid < 0.9 * patterns, invalid + " are not valid");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "[a]", "(a)", "\u4e00"})
+  void theCompilersCopiesAreReportedAsWork(String part) {
+    JsonStore store = new JsonStore();
+    store.run("JSON.SET", "k", "$", "[\"b\"]");
+    String path = "$[?(@ =~ 'b|" + part.repeat(1_900 / part.length()) + "')]";
+    assertEquals("[\"b\"]", store.text("JSON.GET", "k", path));
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    long before = threads.getCurrentThreadAllocatedBytes();
+    store.run("JSON.GET", "k", path);
+    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+    // A row stands for a pass over 1 KiB.
+    assertTrue(allocated < 2048 * store.tx.work().rows, allocated + " bytes, " + store.tx.work().rows + " rows");
   }
 }

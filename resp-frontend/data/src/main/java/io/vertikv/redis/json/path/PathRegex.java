@@ -45,6 +45,8 @@ final class PathRegex {
     work.keep(RegexLimits.COMPILED_BYTES_PER_CHAR * size);
     if (RegexLimits.cannotFold(regex)) throw CANNOT_FOLD;
     work.step(RegexLimits.stepsForClasses(regex));
+    // The limit on memory already bounds the number of long patterns, so their copies need not count as steps.
+    work.reportScan(RegexLimits.copiedBytes(regex));
     try {
       return Optional.of(RegexTokens.compile(regex, Pattern::compile));
     } catch (PatternSyntaxException _) {

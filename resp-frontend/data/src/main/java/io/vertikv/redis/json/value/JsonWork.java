@@ -52,6 +52,11 @@ public final class JsonWork {
   /** One pass over so many bytes. */
   public void scan(long bytes) { step(1 + bytes / BYTES_PER_STEP); }
 
+  /** As {@link #scan}, for work that another limit bounds. It does not count towards this command's steps. */
+  public void reportScan(long bytes) {
+    apart().scan(bytes);
+  }
+
   /** Memory that is filled, and held until the command ends. */
   public void keep(long bytes) {
     keptBytes += bytes;
