@@ -7,22 +7,29 @@ import io.vertikv.redis.command.CommandSpec.Flag;
 import io.vertikv.resp.table.BoundCommand;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Which commands a selector allows: the rules as they were said, and the bits that they come to. Changed only while its user is being made. */
 final class CommandRules {
   private static final BadRule OF_SUBCOMMAND = new BadRule("Allowing first-arg of a subcommand is not supported");
 
+  /** @param rule as {@code +get} */
+  private record Said(int position, String rule) {}
+
   private final CommandCatalog catalog;
   private final BitSet allowed = new BitSet();
   /** Of commands that are not allowed as such, by index; in lower case. */
   private final Map<Integer, Set<String>> firstArguments = new HashMap<>();
-  /** Since the last of all or none, as {@code +get}; each name once. */
-  private final List<String> said = new ArrayList<>();
+  /** Since the last of all or none, by name. Sorted, so that the rules on a command's subcommands and arguments lie together. */
+  private final NavigableMap<String, Said> said = new TreeMap<>();
+  private int rulesSaid;
   private boolean beganWithAll;
 
   CommandRules(CommandCatalog catalog) { this.catalog = catalog; }
@@ -41,8 +48,8 @@ final class CommandRules {
         ? category(name.substring(1), allow)
         : command(name, allow) || allow && firstArgument(name);
     if (!known && !trusted && !catalog.isMissing(name)) throw BadRule.UNKNOWN;
-    said.removeIf(earlier -> earlier.substring(1).equals(name) || earlier.startsWith(name + "|", 1));
-    said.add(rule.charAt(0) + name);
+    said.subMap(name + '|', name + (char) ('|' + 1)).clear();
+    said.put(name, new Said(rulesSaid++, rule.charAt(0) + name));
   }
 
   private boolean category(String name, boolean allow) {
@@ -89,7 +96,7 @@ final class CommandRules {
 
   /** True if a rule allows the command by its name, rather than by a category. */
   boolean names(BoundCommand command) {
-    return said.contains("+" + command.name);
+    return said.get(command.name) instanceof Said(_, String rule) && rule.startsWith("+");
   }
 
   boolean allows(BoundCommand command) { return command != null && allowed.get(command.index); }
@@ -102,7 +109,7 @@ final class CommandRules {
 
   List<String> words() {
     List<String> words = new ArrayList<>(List.of(beganWithAll ? "+@all" : "-@all"));
-    words.addAll(said);
+    said.values().stream().sorted(Comparator.comparingInt(Said::position)).map(Said::rule).forEachOrdered(words::add);
     return words;
   }
 }

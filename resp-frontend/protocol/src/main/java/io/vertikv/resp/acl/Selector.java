@@ -9,6 +9,7 @@ import io.vertikv.redis.type.Glob;
 import io.vertikv.resp.table.BoundCommand;
 import io.vertikv.txn.ordered.SqlRange;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ final class Selector {
   private final CommandCatalog catalog;
   private final CommandRules commands;
   private final List<KeyPattern> keys = new ArrayList<>();
+  /** The positions in {@link #keys}, by the text of the pattern. */
+  private final Map<String, Integer> keyPositions = new HashMap<>();
   private final Map<String, Glob> channels = new LinkedHashMap<>();
   private boolean allKeys;
   private boolean allChannels;
@@ -43,6 +46,7 @@ final class Selector {
       case "allkeys", "~*", "resetkeys" -> {
         allKeys = !word.equals("resetkeys");
         keys.clear();
+        keyPositions.clear();
       }
       case "allchannels", "&*", "resetchannels" -> {
         allChannels = !word.equals("resetchannels");
@@ -73,17 +77,12 @@ final class Selector {
     };
     String text = tilde < 0 ? "" : rule.substring(tilde + 1);
     if (RuleText.hasBlank(text)) throw BadRule.SYNTAX;
-    int at = -1;
-    for (int i = 0; i < keys.size(); i++) {
-      KeyPattern known = keys.get(i);
-      if (!known.text.equals(text)) continue;
-      access |= known.access;
-      at = i;
-    }
+    Integer at = keyPositions.putIfAbsent(text, keys.size());
+    if (at != null) access |= keys.get(at).access;
     KeyPattern pattern = new KeyPattern(text, Glob.of(RuleText.bytes(text)), access);
     // It is written as ~*, behind which no other pattern could be read again.
     if (pattern.glob.matchesAll() && access == BOTH) apply("allkeys", false);
-    else if (at < 0) keys.add(pattern);
+    else if (at == null) keys.add(pattern);
     else keys.set(at, pattern);
   }
 

@@ -14,10 +14,12 @@ import io.vertikv.resp.server.TestServer;
 import io.vertikv.resp.server.Wire;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -141,6 +143,32 @@ class PermissionsTest {
   @Test
   void aRuleBehindAWrittenSelectorStaysWithTheUser() {
     assertEquals(read("user u +set|a) (~k +get)").line(), read("user u (~k +get) +set|a)").line());
+  }
+
+  private List<String> wordsOfSelector(Stream<String> rules) {
+    Selector selector = new Selector(catalog);
+    rules.forEachOrdered(rule -> selector.apply(rule, false));
+    return selector.words();
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = """
+      %R~a ~b %W~a,                            ~a ~b resetchannels -@all
+      %R~a ~b resetkeys ~b %W~a,               ~b %W~a resetchannels -@all
+      +set +get +del -set,                     resetchannels -@all +get +del -set
+      +get|a +getex|b +get|~ +del +get +get|c, resetchannels -@all +getex|b +del +get +get|c
+      """)
+  void aLaterRuleChangesTheEarlierOneOnItsSubject(String rules, String words) {
+    assertEquals(words, String.join(" ", wordsOfSelector(Stream.of(rules.split(" ", -1)))));
+  }
+
+  /** A file has room for so many. Comparing each rule with all earlier ones would be 45 billion comparisons. */
+  @ParameterizedTest
+  @ValueSource(strings = {"~", "+get|"})
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void manyRulesAreReadWithoutQuadraticWork(String prefix) {
+    int rules = 300_000;
+    assertEquals(rules + 2, wordsOfSelector(IntStream.range(0, rules).mapToObj(number -> prefix + number)).size());
   }
 
   private User read(String file) {
