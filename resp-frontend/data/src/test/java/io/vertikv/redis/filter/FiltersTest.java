@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.datatype.DataType;
 import io.vertikv.redis.datatype.ModuleType;
 import io.vertikv.redis.memory.DataTable;
 import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
@@ -20,6 +22,9 @@ import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.txn.change.CommittedWrite;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -196,6 +201,24 @@ class FiltersTest {
       }
     }
     assertTrue(refused > 3 * header.length, refused + " refused");
+  }
+
+  @Test
+  void theHeaderOfAHugeFilterIsLoadedAndItsDumpRefusedWithoutItsZeros() {
+    run("CF.INSERT k CAPACITY 4 ITEMS a");
+    ByteBuffer header = ByteBuffer.wrap(bytes(replies(run("CF.SCANDUMP k 0")).getLast()))
+        .order(ByteOrder.LITTLE_ENDIAN);
+    run("DUMP k");
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    long before = threads.getCurrentThreadAllocatedBytes();
+    assertEquals(FilterShape.TOO_LARGE.text(),
+        assertThrows(CommandError.class, () -> run("CF.LOADCHUNK c 1", header.putLong(Long.BYTES, 1L << 32).array()))
+            .text());
+    run("CF.LOADCHUNK c 1", header.putLong(Long.BYTES, 1L << 31).array());
+    assertEquals(YES, run("CF.ADD c item"));
+    assertTrue(assertThrows(CommandError.class, () -> run("DUMP c")).is(ErrorKind.DUMP_TOO_LONG));
+    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+    assertTrue(allocated < 4 << 20, allocated + " bytes");
   }
 
   @Test

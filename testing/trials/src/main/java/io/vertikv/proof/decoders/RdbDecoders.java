@@ -17,6 +17,7 @@ import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.rdb.RdbReader;
 import io.vertikv.redis.rdb.RdbWriter;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.WriteCommand;
@@ -166,6 +167,8 @@ final class RdbDecoders {
     try {
       tx.run(DumpedValues.words(line));
     } catch (CommandError refusal) {
+      // A short header can make a filter of 4 GiB, whose zeros are not stored. A session returns such a dump in pages.
+      if (refusal.is(ErrorKind.DUMP_TOO_LONG)) return;
       throw new IllegalStateException(line + " refuses a value that was restored: " + refusal.text(), refusal);
     }
   }
