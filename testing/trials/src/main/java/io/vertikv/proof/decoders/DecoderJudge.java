@@ -3,9 +3,11 @@ package io.vertikv.proof.decoders;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,8 @@ final class DecoderJudge {
   /** An input is limited in processor time, so that a busy machine fails none. One that only waits gets so many times as long. */
   private static final int WAITING_FACTOR = 10;
   private static final int FRAMES_SHOWN = 8;
+  private static final int REPEATS_MIN = 64;
+  private static final int REPEATED_BYTES_MAX = 32;
   private static final int RESERVE_BYTES = 4 << 20;
   private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
@@ -131,8 +135,7 @@ final class DecoderJudge {
     tally.allocated((double) outcome.allocatedBytes() / bytesMax);
     if (!isOwn(outcome)) tally.fail(foreignError(damaged, outcome.thrown()));
     else if (outcome.allocatedBytes() > bytesMax)
-      tally.fail(new DecoderTally.Fault(damaged, "memory " + damaged.sample().variant(),
-          "allocates " + outcome.allocatedBytes() + " bytes, and its bound is " + bytesMax));
+      tally.fail(beyondBound(damaged, outcome.allocatedBytes(), bytesMax));
     else if (outcome.thrown() == null) tally.accept();
     else tally.refuse(outcome.thrown());
   }
@@ -153,13 +156,28 @@ final class DecoderJudge {
     }
   }
 
+  private static DecoderTally.Fault beyondBound(SampleDamage.Damaged damaged, long bytes, long bytesMax) {
+    return new DecoderTally.Fault(damaged,
+        "memory " + damaged.sample().variant() + repeatedBytes(damaged.input().bytes()),
+        "allocates " + bytes + " bytes, " + 100 * bytes / bytesMax + " % of its bound of " + bytesMax,
+        (double) bytes / bytesMax);
+  }
+
+  /** The bytes that make up most of a long input. An allocation has no stack trace, so these tell one cause from another. */
+  private static List<Integer> repeatedBytes(byte[] input) {
+    int[] counts = new int[1 << Byte.SIZE];
+    for (byte each : input) counts[Byte.toUnsignedInt(each)]++;
+    int countMin = Math.max(REPEATS_MIN, input.length / REPEATED_BYTES_MAX);
+    return IntStream.range(0, counts.length).filter(each -> counts[each] >= countMin).boxed().toList();
+  }
+
   private static DecoderTally.Fault foreignError(SampleDamage.Damaged damaged, Throwable thrown) {
     // A stack overflows at any frame of the recursion.
     String place = thrown instanceof StackOverflowError
         ? damaged.sample().variant()
         : Stream.of(thrown.getStackTrace()).filter(frame -> frame.getClassName().startsWith("io.vertikv.")).limit(2)
             .toList().toString();
-    return new DecoderTally.Fault(damaged, thrown.getClass().getName() + place,
+    return new DecoderTally.Fault(damaged, thrown.getClass().getName() + place + DecoderTally.withoutDetails(thrown),
         "throws " + thrown + frames(thrown.getStackTrace()));
   }
 

@@ -1,5 +1,6 @@
 package io.vertikv.proof.decoders;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
 /** What a decoder has made of its inputs. Thread-safe, because a judge may leave a thread behind. */
 final class DecoderTally {
   private static final int ERRORS_MAX = 10_000;
-  private static final int FAULTS_MAX = 20;
+  static final int KINDS_MAX = 8;
   private static final int MESSAGE_LENGTH_MAX = 80;
   /** The parts of a message that come from the input. */
   private static final Pattern DETAILS = Pattern.compile("(?s)(['\"`]| near ).*|-?\\d+|[^ -~]");
@@ -20,12 +21,19 @@ final class DecoderTally {
   /**
    * An input that was not handled.
    *
-   * @param kind equal for faults that have the same cause
+   * @param kind equal for faults that probably have the same cause
+   * @param boundShare what the input has allocated, as a share of its bound; 0 if the fault is not one of memory
    */
-  record Fault(SampleDamage.Damaged damaged, String kind, String description) {}
+  record Fault(SampleDamage.Damaged damaged, String kind, String description, double boundShare) {
+    Fault(SampleDamage.Damaged damaged, String kind, String description) { this(damaged, kind, description, 0); }
+  }
 
   private final Set<String> errors = new HashSet<>();
   private final Map<String, Fault> faults = new LinkedHashMap<>();
+  /** Null while no input has exceeded its bound. */
+  private Fault worst;
+  /** Null unless there are too many kinds. The last is kept, because it may be the one that has ended the run. */
+  private Fault lastOfOtherKinds;
   private long accepted;
   private long refused;
   private long failed;
@@ -35,17 +43,23 @@ final class DecoderTally {
 
   synchronized void refuse(Throwable error) {
     refused++;
-    String message = String.valueOf(error.getMessage());
-    String start = message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX));
-    if (errors.size() < ERRORS_MAX) errors.add(DETAILS.matcher(start).replaceAll(""));
+    if (errors.size() < ERRORS_MAX) errors.add(withoutDetails(error));
   }
 
-  /** Keeps the shortest input of each kind. */
+  /** The start of the message, without numbers and quotations. */
+  static String withoutDetails(Throwable error) {
+    String message = String.valueOf(error.getMessage());
+    return DETAILS.matcher(message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX))).replaceAll("");
+  }
+
+  /** Keeps the shortest input of each kind, and the one that is furthest beyond its bound. */
   synchronized void fail(Fault fault) {
     failed++;
-    if (faults.size() < FAULTS_MAX || faults.containsKey(fault.kind()))
+    if (fault.boundShare() > (worst == null ? 0 : worst.boundShare())) worst = fault;
+    if (faults.size() < KINDS_MAX || faults.containsKey(fault.kind()))
       faults.merge(fault.kind(), fault, BinaryOperator.minBy(
           Comparator.comparingInt(each -> each.damaged().input().bytes().length)));
+    else lastOfOtherKinds = fault;
   }
 
   synchronized void allocated(double shareOfBound) { boundShareMax = Math.max(boundShareMax, shareOfBound); }
@@ -66,5 +80,10 @@ final class DecoderTally {
     return boundShareMax;
   }
 
-  synchronized List<Fault> faults() { return List.copyOf(faults.values()); }
+  synchronized List<Fault> faults() {
+    List<Fault> shown = new ArrayList<>(faults.values());
+    if (lastOfOtherKinds != null) shown.add(lastOfOtherKinds);
+    if (worst != null && !shown.contains(worst)) shown.add(worst);
+    return shown;
+  }
 }

@@ -117,6 +117,32 @@ class DecoderJudgeTest {
     assertFinds("allocates ", length -> Arrays.fill(new byte[(int) Math.min(length, 1 << 20)], (byte) 1));
   }
 
+  /** One variant with two causes: each of its letters allocates when it is repeated. */
+  @Test
+  void eachCauseOfAllocationIsReportedAndSoIsTheWorstInput() throws InterruptedException {
+    TestedDecoder twoCauses = new TestedDecoder(_ -> new DecoderSample("letters", new byte[1], input -> {
+      String text = new String(input.bytes(), UTF_8);
+      if (text.contains("a".repeat(100)) || text.contains("b".repeat(100)))
+        Arrays.fill(new byte[256 * text.length()], (byte) 1);
+    }), Vocabulary.of("a b", LengthForm.BIG_ENDIAN), List.of(), new MemoryBound(16 << 10, 16));
+    DecoderTally tally = judge(twoCauses, 1, INPUTS);
+    List<String> inputs = tally.faults().stream().map(fault -> new String(fault.damaged().input().bytes(), UTF_8))
+        .toList();
+    for (String letter : List.of("a", "b"))
+      assertTrue(inputs.stream().anyMatch(input -> input.length() < 2_000 && input.contains(letter.repeat(100))),
+          letter);
+    assertEquals(tally.boundShareMax(),
+        tally.faults().stream().mapToDouble(DecoderTally.Fault::boundShare).max().orElseThrow());
+  }
+
+  @Test
+  void errorsFromOnePlaceDifferByTheirMessagesAndOnlyAFewAreReported() throws InterruptedException {
+    DecoderTally tally = judge(decoder(length -> {
+      throw new IllegalStateException("cause " + (char) ('a' + length % 23));
+    }), 1, 10 * INPUTS);
+    assertEquals(DecoderTally.KINDS_MAX + 1, tally.faults().stream().map(DecoderTally.Fault::kind).distinct().count());
+  }
+
   @Test
   void anInputThatDoesNotEndFails() throws InterruptedException {
     TestedDecoder spinning = decoder(_ -> {
