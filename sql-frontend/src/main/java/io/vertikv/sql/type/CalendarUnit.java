@@ -1,6 +1,9 @@
 package io.vertikv.sql.type;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The units of intervals, from the least to the greatest, with their spellings. */
 public enum CalendarUnit {
@@ -18,22 +21,30 @@ public enum CalendarUnit {
   CENTURY(1_200, 0, 0, "c|cent|century|centuries"),
   MILLENNIUM(12_000, 0, 0, "mils?|millennia|millennium.*");
 
+  /** Has one group for each unit. */
+  private static final Pattern SPELLINGS = Pattern.compile(
+      Stream.of(values()).map(unit -> "(" + unit.spellings + ")").collect(Collectors.joining("|")),
+      Pattern.CASE_INSENSITIVE);
+
   private final int months;
   private final int days;
   private final long micros;
-  private final Pattern spellings;
+  private final String spellings;
 
   CalendarUnit(int months, int days, long micros, String spellings) {
     this.months = months;
     this.days = days;
     this.micros = micros;
-    this.spellings = Pattern.compile(spellings, Pattern.CASE_INSENSITIVE);
+    this.spellings = spellings;
   }
 
   /** Null if there is none. */
   public static CalendarUnit named(String name) {
-    for (CalendarUnit unit : values()) if (unit.spellings.matcher(name).matches()) return unit;
-    return null;
+    Matcher spelled = SPELLINGS.matcher(name);
+    if (!spelled.matches()) return null;
+    int group = 1;
+    while (spelled.start(group) < 0) group++;
+    return values()[group - 1];
   }
 
   public PgInterval length() { return new PgInterval(months, days, micros); }

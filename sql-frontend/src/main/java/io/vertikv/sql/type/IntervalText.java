@@ -17,6 +17,7 @@ public final class IntervalText {
   private static final String NUMBER = "(?:\\d++\\.?\\d*+|\\.\\d++)";
   private static final Pattern FIELD = Pattern
       .compile("(?:[-+] *)?(?:\\d+:\\d+(?::\\d+)?(?:\\.\\d*)?|\\d+-\\d+|" + NUMBER + ")(?![-.:/\\d])|[a-z]+");
+  private static final Pattern SEPARATORS = Pattern.compile("[\\s@,]*");
   private static final Pattern ISO = Pattern
       .compile("P(?=.)" + "#Y)?#M)?#W)?#D)?(?:T#H)?#M)?#S)?)?".replace("#", "(?:(-?" + NUMBER + ")"));
   private static final List<CalendarUnit> ISO_UNITS = List.of(CalendarUnit.YEAR, CalendarUnit.MONTH, CalendarUnit.WEEK,
@@ -81,7 +82,7 @@ public final class IntervalText {
   /** From the right, because a unit follows its number, and a bare number before hours counts days. */
   private void readFields(CalendarUnit last, boolean minutesFirst) {
     Matcher fields = FIELD.matcher(text.toLowerCase(Locale.ROOT));
-    if (!fields.replaceAll("").matches("[\\s@,]*")) throw unread();
+    if (!SEPARATORS.matcher(fields.replaceAll("")).matches()) throw unread();
     CalendarUnit unit = last;
     boolean ago = false;
     for (MatchResult each : fields.reset().results().toList().reversed()) {
@@ -116,7 +117,7 @@ public final class IntervalText {
   }
 
   private void readClock(String field, boolean minutesFirst) {
-    String digits = field.replaceFirst("[-+]", "");
+    String digits = field.startsWith("-") || field.startsWith("+") ? field.substring(1) : field;
     if (digits.indexOf(':') == digits.lastIndexOf(':'))
       digits = minutesFirst || digits.contains(".") ? "0:" + digits : digits + ":0";
     String[] parts = digits.split(":", -1);

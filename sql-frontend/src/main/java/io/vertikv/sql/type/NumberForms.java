@@ -52,7 +52,9 @@ final class NumberForms {
     BigDecimal above = new BigDecimal(single ? Math.ulp((float) value) : Math.ulp(value));
     BigDecimal below = new BigDecimal(value - (single ? Math.nextDown((float) value) : Math.nextDown(value)));
     BigDecimal exact = new BigDecimal(value);
-    for (int digits = digitsMin;; digits++) {
+    // Two decimals of at most so many digits are never read as the same float, so Java's is the only one of them to try.
+    int distinctDigits = single ? FLOAT4_DIGITS : FLOAT8_DIGITS;
+    for (int digits = digitsMin;; digits = Math.max(digits, distinctDigits) + 1) {
       for (RoundingMode mode : List.of(RoundingMode.HALF_EVEN, RoundingMode.UP)) {
         BigDecimal rounded = exact.round(new MathContext(digits, mode));
         BigDecimal twiceError = rounded.subtract(exact).multiply(BigDecimal.TWO);
