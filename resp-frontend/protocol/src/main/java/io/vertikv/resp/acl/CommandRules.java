@@ -109,7 +109,9 @@ final class CommandRules {
 
   List<String> words() {
     List<String> words = new ArrayList<>(List.of(beganWithAll ? "+@all" : "-@all"));
-    said.values().stream().sorted(Comparator.comparingInt(Said::position)).map(Said::rule).forEachOrdered(words::add);
+    List<Said> inOrder = new ArrayList<>(said.values());
+    inOrder.sort(Comparator.comparingInt(Said::position));
+    for (Said each : inOrder) words.add(each.rule);
     return words;
   }
 }
