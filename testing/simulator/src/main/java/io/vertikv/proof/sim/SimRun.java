@@ -2,6 +2,7 @@ package io.vertikv.proof.sim;
 
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.sim.fault.AimedFaults;
+import io.vertikv.proof.sim.fault.BusyLoops;
 import io.vertikv.proof.sim.fault.ChangedRowFault;
 import io.vertikv.proof.sim.fault.IndexFaults;
 import io.vertikv.proof.sim.fault.MachineFaults;
@@ -78,6 +79,7 @@ public final class SimRun {
   private final AimedFaults aimed;
   private final MachineFaults accidents;
   private final SickNodes sick;
+  private final BusyLoops busyLoops;
   private final SimGrowth growth;
   private final PlacementFaults placement;
   private final ReplicaLowering lowering;
@@ -107,6 +109,7 @@ public final class SimRun {
     aimed = new AimedFaults(cluster, heldRanges);
     accidents = new MachineFaults(cluster, random.of("accidents"));
     sick = new SickNodes(cluster);
+    busyLoops = new BusyLoops(cluster);
     growth = new SimGrowth(cluster);
     placement = new PlacementFaults(cluster, random.of("placement trouble"));
     lowering = new ReplicaLowering(cluster, random.of("lowering"));
@@ -189,6 +192,7 @@ public final class SimRun {
     olderCopies.leave();
     indexFaults.leave();
     sick.leave();
+    busyLoops.leave();
     placement.leave();
     lowering.leave();
   }

@@ -66,4 +66,9 @@ public interface OnlineWorkload {
 
   /** What was done, for people. */
   String summary();
+
+  /** True if its clients must meet each other, and so should hardly rest between their questions. */
+  default boolean isEager() {
+    return false;
+  }
 }

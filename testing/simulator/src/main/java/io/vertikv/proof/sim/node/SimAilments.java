@@ -24,6 +24,7 @@ public final class SimAilments {
   private long logDelayNanos;
   private long periodNanos;
   private long shareNanos;
+  private long passNanos;
   private long timestampDelayNanos;
   private boolean losesTimestamps;
 
@@ -52,6 +53,16 @@ public final class SimAilments {
   public void runInTurns(long runNanos, long stopNanos) {
     shareNanos = runNanos;
     periodNanos = runNanos + stopNanos;
+  }
+
+  /** Loops begin their turns only at this interval; 0 ends it. */
+  public void turnEvery(long nanos) {
+    passNanos = nanos;
+  }
+
+  /** How long a loop that has work waits for its next turn. */
+  long turnWaitNanos() {
+    return processorWaitNanos() + (passNanos == 0 ? 0 : passNanos - time.nowNanos() % passNanos);
   }
 
   /** Its answers to requests for timestamps leave so much later. */

@@ -156,7 +156,7 @@ public final class SimLoop implements Loop {
     scheduled = true;
     long delay = thread.backlogNanos() > 0
         ? thread.backlogNanos()
-        : random.nextInt(TURN_MICROS_MAX) * SimScheduler.MICRO + machine.processorWaitNanos();
+        : random.nextInt(TURN_MICROS_MAX) * SimScheduler.MICRO + machine.turnWaitNanos();
     time.after(Math.max(delay, pausedUntil - time.nowNanos()), () -> thread.execute(this::turn));
   }
 

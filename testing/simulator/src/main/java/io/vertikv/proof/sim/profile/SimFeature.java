@@ -84,6 +84,7 @@ public enum SimFeature {
   LARGE_VALUES(Kind.WORKLOAD, 20, FRONT_END),
   LARGE_REMOVALS(Kind.WORKLOAD, 20, FRONT_END),
   HOT_COLLECTIONS(Kind.WORKLOAD, 20, FRONT_END),
+  FIELD_COUNTERS(Kind.WORKLOAD, 25, FRONT_END),
   LONG_REPLIES(Kind.WORKLOAD, 20, FRONT_END),
   GENERATED_COMMANDS(Kind.WORKLOAD, 35, FRONT_END),
   EXPIRY(Kind.WORKLOAD, 25, FRONT_END),
@@ -147,6 +148,8 @@ public enum SimFeature {
   TIGHT_ADMISSION(Kind.FAULT, 20, FRONT_END),
   /** All batches try their locks, as large ones do under a crowd. */
   TRIED_LOCKS(Kind.FAULT, 30, FRONT_END, REGIONS),
+  /** Requests pile up between the turns of a loop, so that they share batches. */
+  BUSY_LOOPS(Kind.FAULT, 35),
   COLD_READS(Kind.FAULT, 50),
   SYNC_FAILURES(Kind.FAULT, 50),
   WRITE_FAILURES(Kind.FAULT, 50),
@@ -196,7 +199,7 @@ public enum SimFeature {
 
   /** A run that looks for one thing, or is asked for any feature, has these only if they are named. */
   static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES, FINITE_HARDWARE,
-      TIGHT_ADMISSION, TRIED_LOCKS);
+      TIGHT_ADMISSION, TRIED_LOCKS, FIELD_COUNTERS, BUSY_LOOPS);
 
   /** What relies on three copies, or three clocks, from the first moment. */
   public static final List<SimFeature> NEED_FOUNDERS = List.of(UPGRADE, GATEWAY, REPLICA_LOWERING, BIT_FLIPS,

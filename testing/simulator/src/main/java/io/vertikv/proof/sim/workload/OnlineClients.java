@@ -19,6 +19,7 @@ final class OnlineClients extends ClientGroup {
   private final OnlineWorkload workload;
   private final SimFeature feature;
   private final Pattern acts;
+  private final int restMillis;
   private int asking;
 
   OnlineClients(SimCluster cluster, RandomGenerator random, OnlineWorkload workload, SimFeature feature, String acts) {
@@ -26,6 +27,7 @@ final class OnlineClients extends ClientGroup {
     this.workload = workload;
     this.feature = feature;
     this.acts = Pattern.compile(acts);
+    restMillis = workload.isEager() ? 1 : cluster.profile().restMillis;
     for (int i = 0; i < workload.clients(); i++) new Client(i).later();
   }
 
@@ -49,9 +51,9 @@ final class OnlineClients extends ClientGroup {
 
     Client(int number) { this.number = number; }
 
-    void later() { later(stopped ? LOOK_MILLIS : cluster.profile().restMillis); }
+    void later() { later(stopped ? LOOK_MILLIS : restMillis); }
 
-    private void later(int restMillis) { within(2L * restMillis, this::begin); }
+    private void later(int meanMillis) { within(2L * meanMillis, this::begin); }
 
     private void begin() {
       if (idle()) {
@@ -107,7 +109,7 @@ final class OnlineClients extends ClientGroup {
       asking--;
       cluster.trace().note(number, "has asked " + question.command().getFirst(), node, 0);
       // A snapshot takes a question for each region, and placement may have made hundreds: the rests would outlast the time to heal.
-      later(stopped || workload.isInTransaction(number) ? 1 : cluster.profile().restMillis);
+      later(stopped || workload.isInTransaction(number) ? 1 : restMillis);
       return question;
     }
   }

@@ -6,6 +6,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.CLIENT_CACHES;
 import static io.vertikv.proof.sim.profile.SimFeature.DIRECT_REQUESTS;
 import static io.vertikv.proof.sim.profile.SimFeature.EVICTION;
 import static io.vertikv.proof.sim.profile.SimFeature.EXPIRY;
+import static io.vertikv.proof.sim.profile.SimFeature.FIELD_COUNTERS;
 import static io.vertikv.proof.sim.profile.SimFeature.FILTERS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
 import static io.vertikv.proof.sim.profile.SimFeature.GENERATED_COMMANDS;
@@ -29,6 +30,7 @@ import static io.vertikv.proof.sim.profile.SimFeature.USERS;
 import io.vertikv.proof.check.Verdict;
 import io.vertikv.proof.check.online.ConfigWorkload;
 import io.vertikv.proof.check.online.CopyWorkload;
+import io.vertikv.proof.check.online.FieldCounterWorkload;
 import io.vertikv.proof.check.online.FilterWorkload;
 import io.vertikv.proof.check.online.HotCollectionWorkload;
 import io.vertikv.proof.check.online.InfoWorkload;
@@ -134,6 +136,7 @@ public final class Workloads implements SimTraffic {
     online(SimFeature.SERIES_RULES, "TS.", _ -> new SeriesWorkload(Workloads::violation));
     online(LARGE_REMOVALS, "EVAL", _ -> new LargeRemovalWorkload(Workloads::violation));
     online(HOT_COLLECTIONS, "EVAL", _ -> new HotCollectionWorkload(Workloads::violation));
+    online(FIELD_COUNTERS, "EVAL", _ -> new FieldCounterWorkload(Workloads::violation));
     online(LONG_REPLIES, "HGETALL|DUMP", _ -> new LongReadWorkload(Workloads::violation,
         () -> note("has checked a streamed reply"), FaultProfile.REPLY_BYTES_MAX, cluster.profile().snapshotsMayEnd()));
   }
