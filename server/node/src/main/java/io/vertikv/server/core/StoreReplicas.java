@@ -103,7 +103,9 @@ public final class StoreReplicas implements Replicas, ReplicaLeaders {
     Held replica = held.remove(region);
     if (replica == null) return;
     replica.count();
-    replica.hosted.executor().merges().successor().ifPresent(successor -> remember(region, successor));
+    // A merged replica still names its successor to the channels that have it, and they close when their routes change.
+    replica.hosted.executor().merges().successor().ifPresentOrElse(successor -> remember(region, successor),
+        replica.leader::removed);
   }
 
   private synchronized void remember(long region, RegionFailure successor) {

@@ -145,11 +145,18 @@ public final class LeaderChannel {
 
   private void leaderChanged() {
     if (closed) return;
+    if (replica != null && replica.leader().isRemoved()) dropReplica();
     tracker.forget();
     long leader = replica == null ? 0 : replica.leader().leaderStore();
     if (leader != 0) line.leaderIs(leader);
     if (target() == 0 || leader != 0 && leader != target()) seek(true);
     afterNews();
+  }
+
+  /** A channel whose target keeps answering never looks for its replica again, and would keep a removed one in memory. */
+  private void dropReplica() {
+    findReplica();
+    line.renewAttempt();
   }
 
   /** A channel that is in use stays with its target until that refuses, since the route may come from a store that is behind. */

@@ -42,7 +42,7 @@ final class OpenChannels {
 
   /** The channel may be unused. Channels are closed in a task of their own, so that none is closed within a call to it. */
   void release(LeaderChannel channel) {
-    if (channel.released) return;
+    if (channel.released || channel.isClosed()) return;
     channel.released = true;
     released.add(channel);
     if (released.size() <= idleMax || evictionScheduled) return;
@@ -55,11 +55,14 @@ final class OpenChannels {
     while (released.size() > idleMax / 2) {
       LeaderChannel channel = released.remove();
       channel.released = false;
-      if (!channel.isClosed() && channel.isUnused() && !channel.knowsMoreThanRoute()) close(channel);
+      if (channel.isUnused() && !channel.knowsMoreThanRoute()) close(channel);
     }
   }
 
+  /** The channel leaves the queue too, where it would keep the closed replica of a merged region in memory. */
   void close(LeaderChannel channel) {
+    if (channel.released) released.remove(channel);
+    channel.released = false;
     byRegion.remove(channel.route().region(), channel);
     channel.close();
   }

@@ -397,7 +397,7 @@ final class OrderedLine implements RemoteSender.Listener {
   }
 
   /** An empty line has no order to keep, so its next operation begins an attempt, at the channel's latest target. */
-  private void renewAttempt() {
+  void renewAttempt() {
     if (state != State.FLOWING || line.count() > 0) return;
     beginAttempt();
     adoptReplica();

@@ -12,6 +12,7 @@ public final class RegionLeader {
   private volatile long leaderStore;
   private volatile long relayedStore;
   private volatile boolean refusesHandovers;
+  private volatile boolean removed;
 
   /** On the replica's loop, as often as wanted: with every change of roles, or with every tick. */
   public void is(long store) {
@@ -36,6 +37,14 @@ public final class RegionLeader {
   public boolean refusesHandovers() {
     return refusesHandovers;
   }
+
+  /** The store has removed the replica, so the listeners should drop their references to it. On the replica's loop. */
+  public void removed() {
+    removed = true;
+    changed();
+  }
+
+  boolean isRemoved() { return removed; }
 
   private void changed() {
     for (Listener each : listeners) each.loop().execute(each.changed());

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestId;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -140,6 +142,57 @@ class OpenChannelsTest {
     assertEquals(20, cluster.servers.get(2L).rememberedOrders());
     writeToEach(70, 1_000);
     assertEquals(64, cluster.servers.get(2L).rememberedOrders());
+  }
+
+  @Test
+  void aLeaderForgetsAbandonedOrdersHoweverFewItHas() {
+    cluster = new RegionsCluster();
+    splitInto(40);
+    writeToEach(40, 10_000);
+    assertEquals(6, cluster.servers.get(2L).rememberedOrders(), "those of the last minute");
+    writeToEach(40, 0);
+    assertEquals(80, cluster.wire.requests);
+  }
+
+  private static long countInMemory(List<WeakReference<LocalReplica>> replicas) {
+    System.gc();
+    return replicas.stream().filter(replica -> !replica.refersTo(null)).count();
+  }
+
+  @Test
+  void aRouterKeepsNoReplicaOfAMergedRegion() {
+    cluster = new RegionsCluster();
+    List<WeakReference<LocalReplica>> merged = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      splitInto(2);
+      writeToEach(2, 0);
+      merged.add(new WeakReference<>(cluster.find(cluster.regionOf(key(1)).region)));
+      cluster.merge(key(0), key(1));
+      cluster.hear(key(0));
+      writeToEach(2, 0);
+    }
+    assertEquals(0, countInMemory(merged));
+    assertEquals(1, cluster.router.channelsOpen());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void aRouterKeepsNoReplicaThatHasMovedToAnotherStore(long formerLeader) {
+    cluster = new RegionsCluster();
+    splitInto(20);
+    List<Long> regions = List.copyOf(cluster.regions.keySet());
+    regions.forEach(region -> cluster.lead(region, formerLeader));
+    writeToEach(20, 0);
+    List<WeakReference<LocalReplica>> moved = regions.stream().map(region -> new WeakReference<>(cluster.find(region)))
+        .toList();
+    for (long region : regions) {
+      cluster.find(region).leader().removed();
+      cluster.destroy(region, 1);
+      cluster.lead(region, 2);
+    }
+    cluster.time.settle();
+    assertEquals(0, countInMemory(moved));
+    writeToEach(20, 0);
   }
 
   @Test

@@ -145,6 +145,15 @@ final class RegionsCluster implements Replicas, RouteSource {
     return child.region;
   }
 
+  /** The region of the left key takes over its neighbour, which has the right key and whose replicas are destroyed. */
+  void merge(String leftKey, String rightKey) {
+    Notebook left = regionOf(leftKey);
+    Notebook right = regions.remove(regionOf(rightKey).region);
+    left.range = new KeyRange(left.range.start(), right.range.end());
+    left.version = Math.max(left.version, right.version) + 1;
+    for (long store = 1; store <= 3; store++) destroy(right.region, store);
+  }
+
   /** Another loop of the process has learned of the region of the key. */
   void hear(String key) {
     cache.put(List.of(regionOf(key).route()));

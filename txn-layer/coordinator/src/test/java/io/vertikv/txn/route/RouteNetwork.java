@@ -73,6 +73,7 @@ public final class RouteNetwork implements Transport {
   private void arrive(Question question) {
     handlers.apply(question.store()).asked(1, question.payload(), payload -> time.loop().execute(() -> {
       if (dumb.contains(question.store()) || !open.remove(question.reply())) return;
+      asked.remove(question.reply());
       question.reply().answered(garbled ? new byte[]{99} : payload);
     }));
   }

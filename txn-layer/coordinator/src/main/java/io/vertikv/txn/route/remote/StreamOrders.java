@@ -15,6 +15,8 @@ import java.util.function.BooleanSupplier;
 final class StreamOrders {
   /** After so long the sender has received the last answer. */
   private static final long IDLE_NANOS = 1_000_000_000;
+  /** After so long an order is forgotten however few there are: its region may be merged, or its stream's process gone. */
+  private static final long ABANDONED_NANOS = 60 * IDLE_NANOS;
   /** With so many times the orders that are kept anyway, the oldest are forgotten even if they are in use. */
   private static final int HARD_LIMIT_FACTOR = 64;
   /** More than one, so that the table shrinks after a burst. */
@@ -37,7 +39,7 @@ final class StreamOrders {
   private final Map<Long, StreamOrder.Lanes> lanesByStream = new HashMap<>();
 
   /**
-   * @param keptCount       so many orders are kept, however long they are idle
+   * @param keptCount       so many orders are kept until they have been idle for a minute
    * @param idleAttemptsEnd whether all senders end an attempt when they have its answers; if not, idle orders are kept up to the hard limit
    */
   StreamOrders(int keptCount, BooleanSupplier idleAttemptsEnd) {
@@ -64,10 +66,11 @@ final class StreamOrders {
 
   private void makeRoom(long nowNanos) {
     if (orders.size() >= (long) HARD_LIMIT_FACTOR * keptCount) removeOldest();
-    for (int i = 0; i < VISITS_PER_NEW_ORDER && orders.size() >= keptCount && idleAttemptsEnd.getAsBoolean(); i++) {
+    for (int i = 0; i < VISITS_PER_NEW_ORDER && !orders.isEmpty() && idleAttemptsEnd.getAsBoolean(); i++) {
+      long keptNanos = orders.size() >= keptCount ? IDLE_NANOS : ABANDONED_NANOS;
       Map.Entry<Key, StreamOrder> oldest = orders.firstEntry();
       if (oldest.getValue().underWay > 0) orders.putLast(oldest.getKey(), oldest.getValue());
-      else if (nowNanos - oldest.getValue().usedNanos >= IDLE_NANOS) removeOldest();
+      else if (nowNanos - oldest.getValue().usedNanos >= keptNanos) removeOldest();
       else return;
     }
   }
