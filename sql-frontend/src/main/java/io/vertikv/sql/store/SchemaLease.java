@@ -53,6 +53,7 @@ final class SchemaLease {
   static final class Grant {
     private final Tenure tenure;
     private final Buffer version;
+    private final Object token = new Object();
 
     private Grant(Tenure tenure, Buffer version) {
       this.tenure = tenure;
@@ -60,6 +61,11 @@ final class SchemaLease {
     }
 
     Buffer version() { return version; }
+
+    /** Stands for this grant in comparisons. A kept grant would keep the session that asked for the lease in memory, with its connection. */
+    Object token() {
+      return token;
+    }
 
     boolean isValid() { return tenure.grant == this && tenure.isConfirmed(); }
 

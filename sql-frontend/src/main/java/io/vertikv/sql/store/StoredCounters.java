@@ -54,8 +54,8 @@ public final class StoredCounters {
     private long left;
     /** Null: the block has only one number. */
     private Buffer mark;
-    /** The lease under which the mark was last read; may be null. */
-    private volatile SchemaLease.Grant checkedUnder;
+    /** The token of the grant under which the mark was last read; may be null. */
+    private volatile Object checkedUnder;
   }
 
   private final Map<Long, Block> blocks = new ConcurrentHashMap<>();
@@ -99,10 +99,10 @@ public final class StoredCounters {
       if (counter.isTemporary()) return temporary.next(counter);
       if (blocks.size() > BLOCKS_MAX) blocks.clear();
       Block block = blocks.computeIfAbsent(counter.id, _ -> new Block());
-      SchemaLease.Grant grant = transaction.grant();
-      if (transaction.beginsToUse(counter) && (grant == null || grant != block.checkedUnder)) {
+      Object token = transaction.grant() instanceof SchemaLease.Grant grant ? grant.token() : null;
+      if (transaction.beginsToUse(counter) && (token == null || !token.equals(block.checkedUnder))) {
         giveUpIfRevoked(counter, block);
-        block.checkedUnder = grant;
+        block.checkedUnder = token;
       }
       synchronized (block) {
         if (block.left == 0) {

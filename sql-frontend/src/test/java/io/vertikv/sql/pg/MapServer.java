@@ -11,14 +11,19 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import java.lang.ref.WeakReference;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
 import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -29,11 +34,12 @@ public final class MapServer implements AutoCloseable {
   private static final String RIGHTS = "administrator";
 
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  private final Queue<WeakReference<Storage>> clients = new ConcurrentLinkedQueue<>();
   private final SqlServer server;
 
   public MapServer(boolean readCommitted) {
     server = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, true, readCommitted),
-        new MapAccess(new MapStorage(vertx), new AtomicInteger()), new NoMonitor(), new Random(1),
+        new MapAccess(new MapStorage(vertx), new AtomicInteger(), clients), new NoMonitor(), new Random(1),
         _ -> SqlAdmission.NONE);
     vertx.deployVerticle(server).await();
   }
@@ -42,6 +48,12 @@ public final class MapServer implements AutoCloseable {
   public Connection connect(String options) throws SQLException {
     return DriverManager
         .getConnection("jdbc:postgresql://127.0.0.1:" + server.port() + "/vertikv?user=default" + options);
+  }
+
+  /** The number of sessions, open or closed, that survive a full collection. */
+  long sessionsInMemory() {
+    System.gc();
+    return clients.stream().filter(client -> !client.refersTo(null)).count();
   }
 
   /** The rest of the rows, each with the separator between its values. NULL is "null". */
@@ -59,7 +71,9 @@ public final class MapServer implements AutoCloseable {
   public void close() { vertx.close().await(); }
 
   /** Answers the steps of SQL.SESSION as a node without passwords and limits does. */
-  private record MapAccess(Storage storage, AtomicInteger processIds) implements ClusterAccess {
+  private record MapAccess(Storage storage, AtomicInteger processIds, Queue<WeakReference<Storage>> clients)
+      implements
+        ClusterAccess {
     @Override
     public int nodes() { return 1; }
 
@@ -90,7 +104,21 @@ public final class MapServer implements AutoCloseable {
     @Override
     public Future<SessionClient> connect(ClientOptions user, boolean confined, IntSupplier home) {
       Reply roles = new Reply.Items(List.of(new Reply.Text(Buffer.buffer(RIGHTS + " default"))));
-      return Future.succeededFuture(new SessionClient(storage, _ -> Future.succeededFuture(roles), () -> {}));
+      return Future.succeededFuture(new SessionClient(newClient(), _ -> Future.succeededFuture(roles), () -> {}));
+    }
+
+    /** Each session reaches the storage through an object of its own, as in a node. */
+    private Storage newClient() {
+      Storage client = (Storage) Proxy.newProxyInstance(Storage.class.getClassLoader(), new Class<?>[]{Storage.class},
+          (_, method, arguments) -> {
+            try {
+              return method.invoke(storage, arguments);
+            } catch (InvocationTargetException thrown) {
+              throw thrown.getCause();
+            }
+          });
+      clients.add(new WeakReference<>(client));
+      return client;
     }
   }
 
