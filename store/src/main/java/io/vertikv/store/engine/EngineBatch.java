@@ -54,6 +54,9 @@ public final class EngineBatch {
   /** A larger buffer is kept while batches of many changes fill this part of it. */
   private static final int USED_PART = 4;
   private static final int MANY_CHANGES = 8 << 10;
+  /** A larger buffer shrinks to this size after {@link #SMALL_BATCHES_MAX} batches in a row that have left most of it unused. */
+  private static final int LASTING_BYTES = 1 << 20;
+  private static final int SMALL_BATCHES_MAX = 256;
   /** A larger batch holds one large entry, which is in memory twice already. */
   private static final int COPIED_BYTES_MAX = 16 << 20;
   /** A copy of a smaller batch costs little. */
@@ -66,6 +69,8 @@ public final class EngineBatch {
 
   private ByteWriter records;
   private int count;
+  /** The batches in a row that have left most of a large buffer unused. */
+  private int smallBatches;
   private final List<KeyRange> vacated = new ArrayList<>(0);
   private final List<SortedRun> runs = new ArrayList<>(0);
   private final List<Runnable> whenCleared = new ArrayList<>(0);
@@ -89,8 +94,10 @@ public final class EngineBatch {
     runs.clear();
     vacated.clear();
     int room = records.buffer().length;
-    if (room > KEPT_BYTES_MAX && (count < MANY_CHANGES || sizeBytes() < room / USED_PART))
-      records = new ByteWriter(INITIAL_BYTES);
+    boolean mostlyUnused = sizeBytes() < room / USED_PART;
+    smallBatches = room > LASTING_BYTES && mostlyUnused ? smallBatches + 1 : 0;
+    if (room > KEPT_BYTES_MAX && (count < MANY_CHANGES || mostlyUnused)) records = new ByteWriter(INITIAL_BYTES);
+    else if (smallBatches >= SMALL_BATCHES_MAX) records = new ByteWriter(LASTING_BYTES);
     records.clear();
     records.u64(0).u32(0);
     count = 0;

@@ -2,6 +2,7 @@ package io.vertikv.store.engine;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.Bytes;
@@ -87,6 +88,29 @@ class EngineBatchTest {
     assertArrayEquals(new EngineBatch().toByteArray(), batch.toByteArray());
     assertEquals(0, batch.count());
     assertEquals(List.of(), seen(batch));
+  }
+
+  private static void fillAndClear(EngineBatch batch, int times, int valueBytes) {
+    byte[] value = new byte[valueBytes];
+    for (int i = 0; i < times; i++) batch.put(Family.WRITE, utf8("k"), value).clear();
+  }
+
+  @Test
+  void aLargeBufferIsKeptOnlyWhileLargeBatchesRecur() {
+    EngineBatch batch = new EngineBatch();
+    fillAndClear(batch, 1, 6 << 20);
+    byte[] large = batch.buffer();
+    for (int i = 0; i < 3; i++) {
+      fillAndClear(batch, 200, 100);
+      fillAndClear(batch, 1, 4 << 20);
+    }
+    assertSame(large, batch.buffer());
+    fillAndClear(batch, 256, 100);
+    byte[] small = batch.buffer();
+    assertEquals(1 << 20, small.length);
+    fillAndClear(batch, 600, 100);
+    assertSame(small, batch.buffer());
+    assertArrayEquals(new EngineBatch().toByteArray(), batch.toByteArray());
   }
 
   @Test
