@@ -43,7 +43,7 @@ class SwarmTest {
   @Test
   void rareFeaturesAreDrawnOnlyByRunsThatAskForNothing() {
     Set<SimFeature> rare = Set.of(SimFeature.SNAPSHOT_FILES, SimFeature.PACED_WRITES, SimFeature.FINITE_HARDWARE,
-        SimFeature.TIGHT_ADMISSION, SimFeature.TRIED_LOCKS);
+        SimFeature.TIGHT_ADMISSION, SimFeature.TRIED_LOCKS, SimFeature.FIELD_COUNTERS, SimFeature.BUSY_LOOPS);
     Set<SimFeature> ofFreeRuns = new HashSet<>();
     for (long seed = 1; seed <= 100; seed++) {
       ofFreeRuns.addAll(drawn(SimPlan.of(seed)));
@@ -51,6 +51,19 @@ class SwarmTest {
       assertTrue(Collections.disjoint(rare, drawn(SimPlan.of(seed, Mutation.REQUEST_IDS_IGNORED))));
     }
     assertTrue(ofFreeRuns.containsAll(rare));
+  }
+
+  /** A recovery would replace that sickness with one that makes a store slow. */
+  @Test
+  void aRunThatAsksForAnotherSicknessDrawsNoRecovery() {
+    Set<SimFeature> withCutLinks = new HashSet<>();
+    Set<SimFeature> withStarvedNodes = new HashSet<>();
+    for (long seed = 1; seed <= 30; seed++) {
+      withCutLinks.addAll(drawn(SimPlan.of(seed, SimFeature.SERVICE_CHECK, SimFeature.CUT_LINKS)));
+      withStarvedNodes.addAll(drawn(SimPlan.of(seed, SimFeature.SERVICE_CHECK, SimFeature.STARVED_NODES)));
+    }
+    assertFalse(withCutLinks.contains(SimFeature.RECOVERY));
+    assertTrue(withStarvedNodes.contains(SimFeature.RECOVERY));
   }
 
   @Test

@@ -192,6 +192,9 @@ public enum SimFeature {
   public static final List<SimFeature> SICKNESSES = List.of(HANGING_DISKS, DEGRADED_DISKS, CUT_LINKS, LONG_DELAYS,
       STARVED_NODES, STOPPED_NODES, LATE_TIMESTAMPS);
 
+  /** The sicknesses for which a store counts as slow. A run with {@link #RECOVERY} ends with one of them. */
+  public static final List<SimFeature> SLOWING = List.of(DEGRADED_DISKS, STARVED_NODES, STOPPED_NODES);
+
   /** What acts only between nodes, or is corrected only by them: a single node follows its clock, and has no copy of its data. */
   public static final List<SimFeature> NEED_OTHERS = List.of(REPLICA_MOVES, PLACEMENT, CONSISTENCY_CHECKS, BIT_FLIPS,
       OLDER_COPIES, LONG_ABSENCES, PARTITIONS, LEADER_TRANSFERS, FALSE_SUSPICIONS, DEMOTIONS, CUT_LINKS, LONG_DELAYS,

@@ -51,6 +51,8 @@ public final class Swarm {
     if (focused || copySite) absent.add(SimFeature.LONG_ABSENCES);
     if (!Collections.disjoint(forced, SimFeature.NEED_OTHERS)) absent.add(SimFeature.SINGLE_NODE);
     if (!Collections.disjoint(forced, SimFeature.NEED_FOUNDERS)) absent.add(SimFeature.GROWTH);
+    if (SimFeature.SICKNESSES.stream().anyMatch(each -> forced.contains(each) && !SimFeature.SLOWING.contains(each)))
+      absent.add(SimFeature.RECOVERY);
     isFree = !focused && forced.isEmpty();
     if (!isFree) absent.addAll(SimFeature.OF_FREE_RUNS);
     draw(absent);

@@ -30,8 +30,6 @@ public final class ServiceTrial {
   /** The faults that no other phase has. Overload comes first, while no store is slow. */
   private static final List<SimFeature> OF_THIS_TRIAL = List.of(SimFeature.OVERLOAD, SimFeature.SILENT_ORACLE,
       SimFeature.WRONG_CLOCK, SimFeature.LOST_TIMESTAMPS, SimFeature.BLOCKED_LOOP);
-  private static final List<SimFeature> SLOWING = List.of(SimFeature.DEGRADED_DISKS, SimFeature.STARVED_NODES,
-      SimFeature.STOPPED_NODES);
 
   private final SimCluster cluster;
   private final RandomGenerator random;
@@ -77,7 +75,7 @@ public final class ServiceTrial {
   private List<SimFeature> drawFaults() {
     List<SimFeature> faults = new ArrayList<>(OF_THIS_TRIAL.stream().filter(cluster::has).toList());
     boolean recovers = cluster.has(SimFeature.RECOVERY);
-    List<SimFeature> possible = recovers ? SLOWING : SimFeature.SICKNESSES;
+    List<SimFeature> possible = recovers ? SimFeature.SLOWING : SimFeature.SICKNESSES;
     List<SimFeature> drawn = possible.stream().filter(cluster::has).toList();
     if (!drawn.isEmpty()) faults.add(pick(drawn));
     else if (recovers || faults.isEmpty()) faults.add(pick(possible));
@@ -145,7 +143,7 @@ public final class ServiceTrial {
 
   /** No node is healthy, so only replies are due. */
   private void overload() {
-    SimFeature kind = pick(SLOWING);
+    SimFeature kind = pick(SimFeature.SLOWING);
     List<Sickness> all = Sickness.beginEverywhere(kind, cluster, random);
     watch.promise(new Promise(kind.option() + " at all stores", all.getFirst().delayNanos(), _ -> false));
     slowness.expectNoneSlow();
