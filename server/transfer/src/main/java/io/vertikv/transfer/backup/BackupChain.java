@@ -107,9 +107,10 @@ public final class BackupChain {
   public void finish() throws IOException {
     List<BackupSet> all = list();
     end = writer.livingChain(link, all).orElse(null);
-    if (end == null || !writer.isInHistory(link, end, all))
-      throw new IOException(
-          "the changes before the switchover are not stored: " + (end == null ? NOT_KEPT : ROLLED_BACK));
+    String reason = end == null ? NOT_KEPT : ROLLED_BACK;
+    while (end != null && !writer.isInHistory(link, end, all))
+      end = writer.livingChainAfter(end.chain(), link, all).orElse(null);
+    if (end == null) throw new IOException("the changes before the switchover are not stored: " + reason);
     for (boolean stored = false; !stored;) {
       try {
         storeChanges();

@@ -106,10 +106,8 @@ class BackupAfterRollbackTest {
     assertNotEquals(lost.id(), RestorePlan.to(Long.MAX_VALUE, BackupSet.allIn(storage)).full().id());
   }
 
-  @Test
-  void anIncrementPassesTheLeasedChainOfALostHistoryAndExtendsTheNextOne() throws IOException {
-    MemoryBackups storage = new MemoryBackups(world, random.of("storage"));
-    RespLink.Opener cluster = new SimProcess(world, 1).to(site);
+  /** Returns the full backup of a new chain. The chain before it has lost a commit, and still has its lease. */
+  private BackupSet beginChainAfterLoss(MemoryBackups storage, RespLink.Opener cluster) throws IOException {
     bank.transferAt(site);
     chain(storage, cluster, cluster).increment();
     List<SimNode.Folder> copy = site.copyFolders();
@@ -118,9 +116,25 @@ class BackupAfterRollbackTest {
     site.putBack(copy);
     bank.transferAt(site);
     chain(storage, cluster, cluster).fullBeforeIncrements();
-    BackupSet base = BackupSet.allIn(storage).getLast();
-
     bank.transferAt(site);
+    return BackupSet.allIn(storage).getLast();
+  }
+
+  @Test
+  void theLastChangesBeforeASwitchoverPassTheLeasedChainOfALostHistory() throws IOException {
+    MemoryBackups storage = new MemoryBackups(world, random.of("storage"));
+    RespLink.Opener cluster = new SimProcess(world, 1).to(site);
+    beginChainAfterLoss(storage, cluster);
+    chain(storage, cluster, cluster).finish();
+    assertEquals(1, RestorePlan.to(Long.MAX_VALUE, BackupSet.allIn(storage)).changes().size());
+  }
+
+  @Test
+  void anIncrementPassesTheLeasedChainOfALostHistoryAndExtendsTheNextOne() throws IOException {
+    MemoryBackups storage = new MemoryBackups(world, random.of("storage"));
+    RespLink.Opener cluster = new SimProcess(world, 1).to(site);
+    BackupSet base = beginChainAfterLoss(storage, cluster);
+
     chain(storage, cluster, cluster).increment();
 
     RestorePlan plan = RestorePlan.to(Long.MAX_VALUE, BackupSet.allIn(storage));
