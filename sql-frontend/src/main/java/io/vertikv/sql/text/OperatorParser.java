@@ -107,7 +107,8 @@ public final class OperatorParser {
       BigDecimal negated = (number instanceof BigDecimal decimal ? decimal : BigDecimal.valueOf(number.longValue()))
           .negate();
       return OperandParser.number(negated,
-          number instanceof Long || negated.equals(BigDecimal.valueOf(Long.MIN_VALUE)));
+          number instanceof Long
+              || (negated.scale() == 0 && negated.compareTo(BigDecimal.valueOf(Long.MIN_VALUE)) == 0));
     }
     return operator(sign, operand);
   }
