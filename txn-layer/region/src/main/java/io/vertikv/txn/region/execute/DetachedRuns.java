@@ -53,7 +53,7 @@ final class DetachedRuns {
      */
     void done(Batch seen, List<Runnable> following, boolean sawExpiry, RegionFailure failure);
 
-    /** It has met a unit that a transaction over several regions holds, or has asked for a version that was not fixed. */
+    /** The read has met a unit that a transaction over several regions holds, or has asked for a version that was not fixed. */
     void held(byte[] unit);
   }
 
