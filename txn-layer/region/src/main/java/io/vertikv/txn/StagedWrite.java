@@ -20,7 +20,7 @@ public interface StagedWrite {
   /**
    * On the coordinator's loop, like the builder.
    *
-   * @param id     negative, so it is no {@link Tx#uniqueId}
+   * @param id     negative, so it is no {@link Tx#newGeneration}
    * @param values under the {@link #sources}, none of them null
    * @return null if they are not what it can read
    */

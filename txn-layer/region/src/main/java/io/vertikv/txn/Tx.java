@@ -63,8 +63,13 @@ public interface Tx {
   /** The time that TTLs are compared with: {@link #nowMillis}, or 0 if no key expires, as when another server's writes are replayed. */
   long expiryMillis();
 
-  /** A rising number that no other call returns for keys of this region. Names a collection's generation. */
+  /** A rising number that no other call returns for a key of this region while that key exists. */
   long uniqueId();
+
+  /** A positive number under which a key has never had rows, also if the key was created and deleted since this transaction has read it. */
+  default long newGeneration() {
+    return uniqueId();
+  }
 
   /** Seeded per transaction, so that a run can be repeated. */
   RandomGenerator random();

@@ -47,7 +47,7 @@ final class StoredFilter<S extends FilterShape> {
 
   /** For an absent key, which exists once this is saved. */
   static <S extends FilterShape> StoredFilter<S> create(Tx tx, KeyEntry entry, FilterType<S> type, S shape) {
-    return new StoredFilter<>(tx, entry, type.tag(), tx.uniqueId(), shape);
+    return new StoredFilter<>(tx, entry, type.tag(), tx.newGeneration(), shape);
   }
 
   /** Null if the key is absent or of another type. */

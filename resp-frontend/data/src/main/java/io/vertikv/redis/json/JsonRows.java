@@ -61,7 +61,7 @@ final class JsonRows {
 
   /** No text yet, under a new generation. */
   static JsonRows empty(Tx tx, Key key) {
-    return new JsonRows(tx, key, tx.uniqueId(), new ArrayList<>(), ArrayEnds.NONE);
+    return new JsonRows(tx, key, tx.newGeneration(), new ArrayList<>(), ArrayEnds.NONE);
   }
 
   static JsonRows of(Tx tx, Key key, Header header) {

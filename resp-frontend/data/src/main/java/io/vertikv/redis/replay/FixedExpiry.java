@@ -45,6 +45,9 @@ public record FixedExpiry(Tx tx, long expiryMillis) implements Tx {
   public long uniqueId() { return tx.uniqueId(); }
 
   @Override
+  public long newGeneration() { return tx.newGeneration(); }
+
+  @Override
   public RandomGenerator random() { return tx.random(); }
 
   @Override

@@ -63,7 +63,7 @@ public final class Series {
     this.entry = entry;
     this.options = options;
     key = entry.key();
-    generation = tx.uniqueId();
+    generation = tx.newGeneration();
     links = new RuleLinks();
     SeriesRows rows = new SeriesRows(tx, key, generation);
     samples = new SampleStore(rows, new ChunkTree(rows), new Tail());

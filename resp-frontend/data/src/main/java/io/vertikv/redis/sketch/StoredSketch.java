@@ -52,7 +52,7 @@ public final class StoredSketch {
     this.tx = tx;
     this.entry = entry;
     this.tag = tag;
-    generation = entry.exists() ? entry.header().generation() : tx.uniqueId();
+    generation = entry.exists() ? entry.header().generation() : tx.newGeneration();
     array = new SparseBytes(tx, entry.key(), generation, !entry.exists());
     expireAtMillis = entry.expireAtMillis();
     if (!entry.exists()) return;

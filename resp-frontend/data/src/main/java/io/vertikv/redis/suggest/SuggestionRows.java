@@ -47,7 +47,7 @@ final class SuggestionRows {
   /** An absent key gives an empty dictionary, which {@link #save} creates. */
   static SuggestionRows open(Tx tx, Key key) {
     KeyEntry entry = KeyEntry.of(tx, key, TAG);
-    return entry.exists() ? stored(tx, entry) : new SuggestionRows(tx, entry, tx.uniqueId());
+    return entry.exists() ? stored(tx, entry) : new SuggestionRows(tx, entry, tx.newGeneration());
   }
 
   private static SuggestionRows stored(Tx tx, KeyEntry entry) {

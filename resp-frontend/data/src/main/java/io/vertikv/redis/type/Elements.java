@@ -78,7 +78,7 @@ public final class Elements {
 
   /** None yet, under a generation that nothing was ever written to. */
   public static Elements fresh(Tx tx, Key key) {
-    return new Elements(tx, key, tx.uniqueId(), 0, Removals.NONE);
+    return new Elements(tx, key, tx.newGeneration(), 0, Removals.NONE);
   }
 
   public long size() { return size; }
@@ -190,7 +190,7 @@ public final class Elements {
         living.add(element);
       }
     }
-    generation = tx.uniqueId();
+    generation = tx.newGeneration();
     removals = Removals.NONE;
     lastName = null;
     for (OverlayCursor.Entry each : living) {

@@ -46,7 +46,7 @@ final class VectorSet {
   static VectorSet open(Tx tx, Key key, VectorShape ifAbsent) {
     KeyEntry entry = KeyEntry.of(tx, key, VectorHeader.TAG);
     if (entry.exists()) return existing(tx, entry);
-    return new VectorSet(tx, entry, tx.uniqueId(), 0, new VectorHeader(ifAbsent, 0, 0, 0, 0));
+    return new VectorSet(tx, entry, tx.newGeneration(), 0, new VectorHeader(ifAbsent, 0, 0, 0, 0));
   }
 
   private static VectorSet existing(Tx tx, KeyEntry entry) {

@@ -67,7 +67,7 @@ public interface UnitLayout {
     return false;
   }
 
-  /** The {@linkplain io.vertikv.txn.Tx#uniqueId unique id} that this key of the unit lies under; 0: none. */
+  /** The {@linkplain io.vertikv.txn.Tx#newGeneration generation} that this key of the unit lies under; 0: none. */
   default long uniqueIdOf(byte[] start, byte[] key) {
     return 0;
   }

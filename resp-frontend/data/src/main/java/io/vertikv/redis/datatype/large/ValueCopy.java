@@ -111,7 +111,7 @@ public final class ValueCopy {
 
   private void copyAtOnce(LongConsumer weigh) {
     if (type.copy(tx, source, target, weigh)) return;
-    long generation = tx.uniqueId();
+    long generation = tx.newGeneration();
     for (KeyRange range : parts) {
       try (Cursor rows = tx.scan(range, Direction.FORWARD)) {
         while (rows.next()) {

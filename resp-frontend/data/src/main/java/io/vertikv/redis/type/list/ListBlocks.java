@@ -316,7 +316,7 @@ final class ListBlocks {
 
   /** From the header to blocks, once. */
   private void convert() {
-    generation = tx.uniqueId();
+    generation = tx.newGeneration();
     removals = Removals.NONE;
     lastKey = null;
     List<Packed> pieces = ListBlock.cut(inline, ListEnd.HEAD);

@@ -73,7 +73,7 @@ public final class RedisStream {
   /** An empty one, to take the place of whatever the key holds; its time to die stays. */
   public static RedisStream create(Tx tx, KeyEntry entry) {
     RedisStream stream = new RedisStream(tx, entry);
-    stream.keys = new StreamKeys(entry.key(), tx.uniqueId());
+    stream.keys = new StreamKeys(entry.key(), tx.newGeneration());
     stream.entries = new IdTree(stream.nodes());
     stream.changed = true;
     return stream;

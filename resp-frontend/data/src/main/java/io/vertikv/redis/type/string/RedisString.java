@@ -114,7 +114,7 @@ public final class RedisString {
       return;
     }
     expectWritable(length);
-    long generation = tx.uniqueId();
+    long generation = tx.newGeneration();
     segments(generation).writeNew(from, offset, length);
     entry.write(Header.ofParts(ValueType.STRING, Encoding.SEGMENTS, expireAtMillis, generation, length, NOTHING));
   }
@@ -160,7 +160,7 @@ public final class RedisString {
       entry.write(Header.ofChangedString(0, value));
       return;
     }
-    long generation = tx.uniqueId();
+    long generation = tx.newGeneration();
     segments.forEach(segments(generation)::put);
     entry.write(Header.ofParts(ValueType.STRING, Encoding.SEGMENTS, 0, generation, length, NOTHING));
   }
@@ -179,7 +179,7 @@ public final class RedisString {
 
   private Segments toSegments(long newLength) {
     Header header = entry.header();
-    Segments segments = segments(tx.uniqueId());
+    Segments segments = segments(tx.newGeneration());
     if (header != null) segments.writeNew(header.bytes(), header.bodyOffset(), header.bodyLength());
     entry.write(Header.ofParts(ValueType.STRING, Encoding.SEGMENTS, expireAtMillis(), segments.generation(), newLength,
         NOTHING));

@@ -8,6 +8,14 @@ import io.vertikv.txn.split.KeyUnits;
 
 /** The time and the unique ids of a {@link GatheredTx}, which it keeps ahead of those of the regions that it has read. */
 public final class GatheredClock {
+  /** Regions count their ids from their timestamps, which stay below this for five centuries. */
+  private static final long GENERATIONS_MIN = 1L << 62;
+
+  /**
+   * Random, because a region reserves no ids for a transaction. A key that was read as absent may be created and deleted before the commit, and the
+   * garbage collection would take the transaction's rows for those of the deleted value.
+   */
+  private final long generationsFrom;
   private long nowMillis;
   private boolean clockMayBeWrong;
   /** The latest of the regions' clocks; {@link #nowMillis} stands still in a snapshot. */
@@ -26,7 +34,10 @@ public final class GatheredClock {
   private long passMillis;
   private long passIdsFrom;
 
-  GatheredClock(long nowMillis) { this.nowMillis = nowMillis; }
+  GatheredClock(long nowMillis, long random) {
+    this.nowMillis = nowMillis;
+    generationsFrom = GENERATIONS_MIN + (random >>> 3);
+  }
 
   long nowMillis() { return frozen ? frozenMillis : nowMillis; }
 
@@ -107,19 +118,26 @@ public final class GatheredClock {
 
   long uniqueId() { return uniqueIdsFrom + ++uniqueIds; }
 
+  /** Counts as an id that was given out. */
+  long newGeneration() {
+    return generationsFrom + ++uniqueIds;
+  }
+
   long idsGiven() { return uniqueIds; }
 
   /** Only the first so many stay given out. */
   void keepIds(long count) { uniqueIds = count; }
 
-  boolean hasGiven(long id) { return id > uniqueIdsFrom && id <= uniqueIdsFrom + uniqueIds; }
+  boolean hasGiven(long generation) {
+    return generation > generationsFrom && generation <= generationsFrom + uniqueIds;
+  }
 
   /** The greatest that was given out; 0: none was. */
   public long lastUniqueId() {
     return uniqueIds == 0 ? 0 : uniqueIdsFrom + uniqueIds;
   }
 
-  /** No unit that it has read or written has rows under a greater one. */
+  /** The greatest that it has given out, or has learned from a region. */
   public long greatestUniqueId() {
     return Math.max(regionsUniqueId, lastUniqueId());
   }

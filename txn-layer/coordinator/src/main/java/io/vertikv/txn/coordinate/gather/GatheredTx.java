@@ -75,7 +75,7 @@ public final class GatheredTx extends BufferedTx {
     this.version = version;
     this.units = units;
     this.seed = seed;
-    this.clock = new GatheredClock(nowMillis);
+    this.clock = new GatheredClock(nowMillis, seed);
     this.known = new KnownUnits(units, settings, clock, this::wrote);
     this.place = new RunPlace(clock);
     this.access = new UnitAccess(units, known, clock, this::miss,
@@ -387,6 +387,9 @@ public final class GatheredTx extends BufferedTx {
 
   @Override
   public long uniqueId() { return clock.uniqueId(); }
+
+  @Override
+  public long newGeneration() { return clock.newGeneration(); }
 
   @Override
   public RandomGenerator random() { return random; }

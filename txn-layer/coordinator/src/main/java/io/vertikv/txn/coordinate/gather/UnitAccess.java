@@ -200,7 +200,7 @@ public final class UnitAccess {
     return rows;
   }
 
-  /** Nothing is stored under an id that this transaction has given out. */
+  /** Nothing is stored under a generation that this transaction has given out. */
   private boolean isOfNewId(byte[] start, byte[] key) {
     return clock.idsGiven() > 0 && clock.hasGiven(units.uniqueIdOf(start, key));
   }
