@@ -21,6 +21,10 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   @Override
   public final AccessCounts tally() { return tally; }
 
+  /** Only where the region itself gives out the ids. */
+  @Override
+  public long newGeneration() { return uniqueId(); }
+
   /** Of use only where a miss costs a round trip. */
   @Override
   public void prefetch(Iterable<byte[]> keys) {}

@@ -67,9 +67,7 @@ public interface Tx {
   long uniqueId();
 
   /** A positive number under which a key has never had rows, also if the key was created and deleted since this transaction has read it. */
-  default long newGeneration() {
-    return uniqueId();
-  }
+  long newGeneration();
 
   /** Seeded per transaction, so that a run can be repeated. */
   RandomGenerator random();

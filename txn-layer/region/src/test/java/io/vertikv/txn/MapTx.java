@@ -378,6 +378,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public long uniqueId() { return ++uniqueId; }
 
   @Override
+  public long newGeneration() { return uniqueId(); }
+
+  @Override
   public RandomGenerator random() { return random; }
 
   @Override

@@ -34,6 +34,9 @@ public record CountingTx(Tx below, int[] reads) implements Tx {
   public long uniqueId() { return below.uniqueId(); }
 
   @Override
+  public long newGeneration() { return below.newGeneration(); }
+
+  @Override
   public RandomGenerator random() { return below.random(); }
 
   @Override

@@ -130,6 +130,9 @@ public final class BenchServer {
     public long uniqueId() { return 1; }
 
     @Override
+    public long newGeneration() { return 1; }
+
+    @Override
     public RandomGenerator random() { return random; }
 
     @Override

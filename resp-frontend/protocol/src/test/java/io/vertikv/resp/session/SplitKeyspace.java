@@ -407,6 +407,9 @@ public final class SplitKeyspace implements RegionGateway {
     public long uniqueId() { return data.uniqueId(); }
 
     @Override
+    public long newGeneration() { return data.newGeneration(); }
+
+    @Override
     public RandomGenerator random() { return data.random(); }
 
     @Override

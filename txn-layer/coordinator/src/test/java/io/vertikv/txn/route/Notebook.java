@@ -131,6 +131,9 @@ final class Notebook {
     public long uniqueId() { throw new UnsupportedOperationException(); }
 
     @Override
+    public long newGeneration() { throw new UnsupportedOperationException(); }
+
+    @Override
     public RandomGenerator random() { throw new UnsupportedOperationException(); }
 
     @Override
