@@ -18,6 +18,7 @@ import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.direct.DirectReader;
 import io.vertikv.txn.region.replica.RegionHost;
+import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,6 +116,31 @@ class JointCommitTest {
     assertEquals("0+/0+", result(start(tx -> append(tx, "a") + "/" + append(tx, "y"))));
     assertEquals("0++/0+", result(appendToBoth()));
     assertEquals(List.of(), regions.steps);
+  }
+
+  /** An MSET that waits for its batch during a SWAPDB has named the keys of the other database. */
+  @Test
+  void anOverwriteOfOtherKeysThanItHasNamedCountsThem() {
+    copyRows("a", "z");
+    result(appendToBoth());
+    for (String key : List.of("b", "y")) assertNull(result(submit(key, get(key))));
+
+    result(coordinate(new TestOperation(Mode.WRITE, null, tx -> {
+      for (String key : List.of("b", "y")) {
+        if (tx.get(bytes(key)) == null) tx.countKey(bytes(key), 0, 1);
+        tx.put(bytes(key), bytes("1"));
+      }
+      return "OK";
+    }) {
+      @Override
+      public void keys(Consumer<byte[]> each) { Stream.of("a", "z").forEach(key -> each.accept(bytes(key))); }
+
+      @Override
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.ONLY_OVERWRITES; }
+    }));
+
+    for (String key : List.of("b", "y"))
+      assertEquals(1L, result(submit(key, new TestOperation(Mode.READ, null, tx -> tx.region().counter(0)))), key);
   }
 
   @Test

@@ -108,9 +108,10 @@ public final class UnitAccess {
     if (!run.following().isEmpty() || !run.reminders().isEmpty() || clock.idsGiven() > 0) return false;
     List<OverlayCursor.Entry> written = run.written();
     for (OverlayCursor.Entry entry : written) {
-      if (known.get(Bytes.of(entry.key())) == null || entry.value() == null
-          || !units.isPlain(entry.key(), entry.value()))
-        return false;
+      GatheredUnit unit = known.get(Bytes.of(entry.key()));
+      // A region counts only assumed units. After a swap of databases, an operation uses other units than it has named.
+      if (unit == null || !unit.assumed) return false;
+      if (entry.value() == null || !units.isPlain(entry.key(), entry.value())) return false;
     }
     return run.wrote() && written.size() == known.touched().size();
   }
