@@ -159,6 +159,11 @@ public final class KeySpaces {
     }
 
     @Override
+    public long expireAtMillis(byte[] start, byte[] first, byte[] key, byte[] value) {
+      return at(start).expireAtMillis(start, first, key, value);
+    }
+
+    @Override
     public boolean hasRows(byte[] start, byte[] value) { return at(start).hasRows(start, value); }
 
     @Override

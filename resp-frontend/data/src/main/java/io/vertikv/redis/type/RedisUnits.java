@@ -52,6 +52,16 @@ public final class RedisUnits extends NamedUnits {
   }
 
   @Override
+  public long expireAtMillis(byte[] start, byte[] first, byte[] key, byte[] value) {
+    if (!contains(start)) return 0;
+    Header header = Header.decode(first);
+    if (Arrays.equals(start, key)) return header.expireAtMillis();
+    boolean isField = header.type() == ValueType.HASH && header.encoding().hasParts()
+        && RedisKeys.elements(RedisKeys.keyOf(start), header.generation()).contains(key);
+    return isField ? FieldRecord.expireAtMillis(value) : 0;
+  }
+
+  @Override
   public boolean hasRows(byte[] start, byte[] value) {
     return contains(start) && Header.decode(value).encoding().hasParts();
   }

@@ -61,6 +61,12 @@ public final class OrderedKeys extends NamedUnits {
     return contains(bound) ? keyOf(bound) : new byte[0];
   }
 
+  /** The values of other key spaces have forms of their own. */
+  @Override
+  public long expireAtMillis(byte[] start, byte[] first, byte[] key, byte[] value) {
+    return this == RAW && contains(start) ? RawValue.decode(first).expireAtMillis() : 0;
+  }
+
   @Override
   public byte[] borderBetween(byte[] before, byte[] start) { return null; }
 }

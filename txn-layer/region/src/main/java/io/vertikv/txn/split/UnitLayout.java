@@ -52,6 +52,15 @@ public interface UnitLayout {
     return false;
   }
 
+  /**
+   * The last moment at which a stored row of a unit is alive by its own TTL, in milliseconds since 1970; 0: it has no TTL.
+   *
+   * @param first the value under the unit's first key
+   */
+  default long expireAtMillis(byte[] start, byte[] first, byte[] key, byte[] value) {
+    return 0;
+  }
+
   /** True if the unit is a collection that is at least as large with the second value under its first key as with the first. */
   default boolean hasNotShrunk(byte[] start, byte[] before, byte[] after) {
     return false;

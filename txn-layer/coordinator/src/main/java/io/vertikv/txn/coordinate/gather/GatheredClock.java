@@ -10,6 +10,8 @@ import io.vertikv.txn.split.KeyUnits;
 public final class GatheredClock {
   /** Regions count their ids from their timestamps, which stay below this for five centuries. */
   private static final long GENERATIONS_MIN = 1L << 62;
+  /** No time reaches this one, and the next is not yet a reading of a monotonic clock. */
+  private static final long NEVER = 1L << 61;
 
   /**
    * Random, because a region reserves no ids for a transaction. A key that was read as absent may be created and deleted before the commit, and the
@@ -24,6 +26,8 @@ public final class GatheredClock {
   private long asOf;
   /** 0: the transaction may commit at any time. */
   private long deadlineMillis;
+  /** The last moment at which all the live rows that it has replaced are still alive. */
+  private long aliveUntilMillis = NEVER;
   private boolean frozen;
   /** What {@link #nowMillis} was when the run off the loop started: it must not change within a run. */
   private long frozenMillis;
@@ -48,7 +52,21 @@ public final class GatheredClock {
 
   public long asOf() { return asOf; }
 
-  public long deadlineMillis() { return deadlineMillis; }
+  /** From this time on, regions refuse its prewrite; 0: never. Only SQL calls {@link #commitBefore}, and its rows have no TTLs. */
+  public long deadlineMillis() {
+    return deadlineMillis != 0 || aliveUntilMillis == NEVER ? deadlineMillis : aliveUntilMillis + 1;
+  }
+
+  /**
+   * Notes the TTL of a row that the transaction replaces. Expiry changes no version until the sweep comes, and the sweep passes over locked keys. So a later
+   * commit would bring back a value that other clients have found expired.
+   *
+   * @param expireAtMillis 0: never
+   */
+  void commitBeforeExpiry(long expireAtMillis) {
+    if (expireAtMillis != 0 && expireAtMillis >= nowMillis())
+      aliveUntilMillis = Math.min(aliveUntilMillis, expireAtMillis);
+  }
 
   /** See {@link io.vertikv.txn.region.OpenTransaction#commitBefore}. */
   public void commitBefore(long millis) {

@@ -173,6 +173,14 @@ public final class UnitAccess {
     if (!unit.there() && value.length > 0 && Arrays.equals(key, unit.start)) unit.created = value;
   }
 
+  /** After {@link #write}: when the committed row under this key expires; 0: never, or it was not read. */
+  long expireAtMillis(byte[] key) {
+    GatheredUnit unit = known.get(Bytes.of(units.startOf(key)));
+    if (unit.reading == 0 || !unit.there()) return 0;
+    byte[] row = Arrays.equals(key, unit.start) ? unit.value : unit.rows == null ? null : unit.rows.rows().get(key);
+    return row == null ? 0 : units.expireAtMillis(unit.start, unit.value, key, row);
+  }
+
   /** A value that the last run has put under this first key of an absent unit; null: none. */
   public byte[] createdValue(byte[] key) {
     GatheredUnit unit = footprint == null ? null : known.get(Bytes.of(key));

@@ -1,0 +1,87 @@
+package io.vertikv.proof.sim.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.ReplyParts;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An open transaction writes a value whose TTL ends before the commit. The sweep passes over a locked key, so the key's version stays. */
+class ExpiredMeanwhileTest extends SitesFixture {
+  /** Longer than the TTLs of these tests. */
+  private static final int EXPIRING_MILLIS = 1_500;
+
+  private Site site;
+  private ClusterLink transaction;
+
+  @BeforeEach
+  void connect() {
+    site = site("primary");
+    transaction = link(site);
+  }
+
+  private void send(String... lines) throws IOException {
+    for (String line : lines) transaction.call(List.of(line.split(" ", -1)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PESSIMISTIC, SET k v PX 1000, PERSIST k, GET k", "SNAPSHOT, SET k v PX 1000, PEXPIRE k 100000, GET k",
+      "PESSIMISTIC, HSETEX k PX 1000 FIELDS 1 f v, HPERSIST k FIELDS 1 f, HGET k f",
+      "PESSIMISTIC, RAW.SET k v PX 1000, RAW.SET k w, RAW.GET k"})
+  void aValueThatAnotherClientHasFoundExpiredDoesNotComeBack(String mode, String create, String extend, String read)
+      throws IOException {
+    send(create, "BEGIN " + mode, "LOCK k", extend);
+    world.pass(EXPIRING_MILLIS);
+    assertInstanceOf(RespReply.Nil.class, call(site, read));
+
+    assertRefused("CONFLICT", () -> send("COMMIT"));
+    assertInstanceOf(RespReply.Nil.class, call(site, read));
+  }
+
+  /** The last two would be a reading of a monotonic clock, and an overflow. */
+  @ParameterizedTest
+  @ValueSource(strings = {"PX 100000", "PXAT 4611686018427387904", "PXAT 9223372036854775807"})
+  void aTtlThatOutlastsTheTransactionCausesNoConflict(String ttl) throws IOException {
+    send("SET k v " + ttl, "BEGIN PESSIMISTIC", "PERSIST k");
+    world.pass(EXPIRING_MILLIS);
+    send("COMMIT");
+    assertEquals(-1, ReplyParts.integer(call(site, "PTTL k")));
+  }
+
+  @Test
+  void aKeyThatHadExpiredBeforeItWasReadCausesNoConflict() throws IOException {
+    send("SET k v PX 1000");
+    ClusterLink locker = link(site);
+    locker.call("BEGIN");
+    locker.call("LOCK", "k");
+    world.pass(EXPIRING_MILLIS);
+    send("BEGIN");
+    locker.call("ROLLBACK");
+    send("LOCK k", "SET k w NX", "COMMIT");
+    assertEquals("w", text(site, "GET k"));
+  }
+
+  @Test
+  void aDeletionCausesNoConflict() throws IOException {
+    send("SET k v PX 1000", "BEGIN PESSIMISTIC", "DEL k", "SET other v");
+    world.pass(EXPIRING_MILLIS);
+    send("COMMIT");
+    assertEquals("v", text(site, "GET other"));
+  }
+
+  @Test
+  void aTtlThatTheTransactionHasSetItselfCausesNoConflict() throws IOException {
+    send("BEGIN", "SET k v PX 1000", "PERSIST k");
+    world.pass(EXPIRING_MILLIS);
+    send("COMMIT");
+    assertEquals("v", text(site, "GET k"));
+  }
+}
