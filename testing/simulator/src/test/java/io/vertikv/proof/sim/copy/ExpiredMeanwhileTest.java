@@ -70,6 +70,15 @@ class ExpiredMeanwhileTest extends SitesFixture {
   }
 
   @Test
+  void aWriteThatKeepsTheTtlCausesNoConflict() throws IOException {
+    send("SET k 1 PX 1000", "BEGIN PESSIMISTIC", "INCR k", "SET other v");
+    world.pass(EXPIRING_MILLIS);
+    send("COMMIT");
+    assertEquals("v", text(site, "GET other"));
+    assertInstanceOf(RespReply.Nil.class, call(site, "GET k"));
+  }
+
+  @Test
   void aDeletionCausesNoConflict() throws IOException {
     send("SET k v PX 1000", "BEGIN PESSIMISTIC", "DEL k", "SET other v");
     world.pass(EXPIRING_MILLIS);

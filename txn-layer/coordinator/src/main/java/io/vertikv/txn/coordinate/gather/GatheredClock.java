@@ -26,7 +26,7 @@ public final class GatheredClock {
   private long asOf;
   /** 0: the transaction may commit at any time. */
   private long deadlineMillis;
-  /** The last moment at which all the live rows that it has replaced are still alive. */
+  /** The last moment at which all the live rows whose TTLs it has removed or extended are still alive. */
   private long aliveUntilMillis = NEVER;
   private boolean frozen;
   /** What {@link #nowMillis} was when the run off the loop started: it must not change within a run. */
@@ -58,7 +58,7 @@ public final class GatheredClock {
   }
 
   /**
-   * Notes the TTL of a row that the transaction replaces. Expiry changes no version until the sweep comes, and the sweep passes over locked keys. So a later
+   * Notes a TTL that the transaction removes or extends. Expiry changes no version until the sweep comes, and the sweep passes over locked keys. So a later
    * commit would bring back a value that other clients have found expired.
    *
    * @param expireAtMillis 0: never

@@ -361,7 +361,7 @@ public final class GatheredTx extends BufferedTx {
     access.write(key, value);
     // Only the prewrite of an open transaction has a deadline. A deletion brings nothing back, and MIGRATE must not fail over one.
     if (ranges != null && value.length > 0 && supports(Feature.SQL_LEASES))
-      clock.commitBeforeExpiry(access.expireAtMillis(key));
+      clock.commitBeforeExpiry(access.outlastedMillis(key, value));
     writtenBytes += key.length + value.length;
     if (hasTime()) place.worker().memory().write(KeyState.sizeBytes(key, value));
   }

@@ -173,12 +173,16 @@ public final class UnitAccess {
     if (!unit.there() && value.length > 0 && Arrays.equals(key, unit.start)) unit.created = value;
   }
 
-  /** After {@link #write}: when the committed row under this key expires; 0: never, or it was not read. */
-  long expireAtMillis(byte[] key) {
+  /** After {@link #write}: the end of the committed row's TTL, if the new value outlasts it; otherwise 0, also if that row was not read. */
+  long outlastedMillis(byte[] key, byte[] value) {
     GatheredUnit unit = known.get(Bytes.of(units.startOf(key)));
     if (unit.reading == 0 || !unit.there()) return 0;
-    byte[] row = Arrays.equals(key, unit.start) ? unit.value : unit.rows == null ? null : unit.rows.rows().get(key);
-    return row == null ? 0 : units.expireAtMillis(unit.start, unit.value, key, row);
+    boolean isFirst = Arrays.equals(key, unit.start);
+    byte[] row = isFirst ? unit.value : unit.rows == null ? null : unit.rows.rows().get(key);
+    long before = row == null ? 0 : units.expireAtMillis(unit.start, unit.value, key, row);
+    if (before == 0) return 0;
+    long after = units.expireAtMillis(unit.start, isFirst ? value : unit.value, key, value);
+    return after == 0 || after > before ? before : 0;
   }
 
   /** A value that the last run has put under this first key of an absent unit; null: none. */
