@@ -1,6 +1,7 @@
 package io.vertikv.store.group;
 
 import io.vertikv.raft.log.AppendAck;
+import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.HardState;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.Envelope;
@@ -69,15 +70,20 @@ final class LogFeed {
       if (append.entries().isEmpty()) enqueue(new LogOperation.Truncate(group, append.truncateFrom()));
     }
     List<StoredEntry> entries = new ArrayList<>(append.entries().size());
+    HardState hard = append.hardState();
+    // Elections rest on terms, votes, memberships and each term's first entry. A peer that forgot them could help to elect a second leader of a
+    // term, or a leader that lacks a synced commit. So a sync mode may risk only commands.
+    boolean forcesSync = hard.term() != state.term() || hard.vote() != state.vote();
     for (LogEntry entry : append.entries()) {
       held.add(entry);
       entries.add(EntryCodec.stored(entry));
+      forcesSync |= entry.kind() != EntryKind.COMMAND;
     }
-    HardState hard = append.hardState();
     state = new StoredState(hard.term(), hard.vote(), hard.commit());
     promises.add(new Promise(append.ack(), append.sendAfterSync()));
     boolean joins = joint != null && !entries.isEmpty() && entries.getLast().index() >= jointIndex;
-    enqueue(new LogOperation.Append(group, Optional.of(state), entries, joins ? joint : null, log.cachesNext()));
+    enqueue(
+        new LogOperation.Append(group, Optional.of(state), entries, joins ? joint : null, log.cachesNext(), forcesSync));
     if (joins) joint = null;
   }
 

@@ -20,17 +20,21 @@ public sealed interface LogOperation {
     return null;
   }
 
+  /** True if it is synced before its acknowledgement, whatever the sync mode is. */
+  default boolean forcesSync() {
+    return false;
+  }
+
   /**
    * Appends entries with consecutive indexes and, when given, replaces the hard state. Entries at or after the first
    * new index are dropped, as Raft's conflict rule wants; there may be no entries at all.
    *
    * @param cached the entries will probably be read soon, so they stay in memory
    */
-  record Append(long group, Optional<StoredState> state, List<StoredEntry> entries, JointAppend joint, boolean cached)
-      implements
-        LogOperation {
+  record Append(long group, Optional<StoredState> state, List<StoredEntry> entries, JointAppend joint, boolean cached,
+      boolean forcesSync) implements LogOperation {
     public Append(long group, Optional<StoredState> state, List<StoredEntry> entries) {
-      this(group, state, entries, null, true);
+      this(group, state, entries, null, true, false);
     }
 
     @Override

@@ -72,15 +72,25 @@ final class GroupCluster {
 
   final HandLoop loop = new HandLoop();
   private final List<Store> stores = new ArrayList<>();
+  private final SyncMode mode;
 
-  GroupCluster() {
-    for (long id = 1; id <= 4; id++) stores.add(new Store(id));
+  GroupCluster() { this(SyncMode.ALWAYS); }
+
+  GroupCluster(SyncMode mode) {
+    this.mode = mode;
+    for (long id = 1; id <= 4; id++) stores.add(new Store(id, Logs.device()));
     store(1).group.campaign();
     until(() -> stores.subList(0, 3).stream().allMatch(store -> store.group.appliedIndex() > 0));
     assertTrue(store(1).group.leads());
   }
 
   Store store(long id) { return stores.get((int) id - 1); }
+
+  /** Starts all stores again, disconnected, with only the synced part of their logs and with empty engines. */
+  void cutPower() {
+    stores.replaceAll(old -> new Store(old.id, old.device.copy(new SplittableRandom(1))));
+    for (Store store : stores) store.connected = false;
+  }
 
   /** Store 1 commits and applies so many commands, each of which adds a row. */
   void write(int commands) {
@@ -119,7 +129,7 @@ final class GroupCluster {
   final class Store implements Transport, GroupListener, ApplyTarget, GroupSnapshots.Replica {
     final long id;
     final FailingEngine engine = new FailingEngine(new MemoryEngine());
-    final SimLogDevice device = Logs.device();
+    final SimLogDevice device;
     final MemorySnapshots disk = new MemorySnapshots(new PowerSwitch(), new SplittableRandom(1));
     final List<RuntimeException> fatal = new ArrayList<>();
     final List<RuntimeException> breakdowns = new ArrayList<>();
@@ -136,10 +146,11 @@ final class GroupCluster {
     /** Runs after the store has taken a request of a snapshot. */
     Runnable onRequest = () -> {};
 
-    private Store(long id) {
+    private Store(long id, SimLogDevice device) {
       this.id = id;
+      this.device = device;
       log = openLog();
-      LogWriter writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(SyncMode.ALWAYS), loop::nanoTime, _ -> {},
+      LogWriter writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(mode), loop::nanoTime, _ -> {},
           GroupCluster::fail);
       apply = new ApplyWorker(lanes, engine, WriteBehind.NONE, GroupCluster::fail);
       apply.start("apply");

@@ -49,7 +49,7 @@ class RecoveryTableTest {
     SegmentedLog log = SegmentedLog.open(device, ROOMY);
     JointAppend joint = new JointAppend(3);
     log.write(Stream.of(append(1, 1, 1, "a"), append(2, 1, 1, "b"), append(3, 1, 1, "c"))
-        .map(part -> new LogOperation.Append(part.group(), part.state(), part.entries(), joint, true)).toList());
+        .map(part -> new LogOperation.Append(part.group(), part.state(), part.entries(), joint, true, false)).toList());
     log.sync();
     List<int[]> records = records(1);
     int end = records.getLast()[1];

@@ -205,7 +205,7 @@ public final class LogWriter implements LogSink {
       return false;
     take();
     if (batch.isEmpty()) return queue.isEmpty();
-    if (!log.fits(operations)) return false;
+    if (!log.fits(operations) || batchNeedsSync()) return false;
     boolean wasSynced = !log.unsynced();
     try {
       writeBatch();
@@ -349,12 +349,18 @@ public final class LogWriter implements LogSink {
   }
 
   private long finishBatch() {
-    if (config.mode() instanceof SyncMode.Always) sync();
+    if (batchNeedsSync()) sync();
     acknowledgeBatch();
     if (config.mode() instanceof SyncMode.Interval && syncDelayNanos() <= 0) sync();
     if (log.reclaimable()) log.reclaim();
     reserve();
     return 0;
+  }
+
+  private boolean batchNeedsSync() {
+    if (config.mode() instanceof SyncMode.Always) return true;
+    for (int i = 0; i < operations.size(); i++) if (operations.get(i).forcesSync()) return true;
+    return false;
   }
 
   private void acknowledgeBatch() {

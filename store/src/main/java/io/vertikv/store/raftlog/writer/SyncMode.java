@@ -1,6 +1,9 @@
 package io.vertikv.store.raftlog.writer;
 
-/** When an append counts as done. Replication is the same in all modes; what differs is what a power cut may take. */
+/**
+ * When an append counts as done. Replication is the same in all modes; what differs is what a power cut may take. An operation may
+ * {@linkplain io.vertikv.store.raftlog.LogOperation#forcesSync force a sync} in any mode.
+ */
 public sealed interface SyncMode {
   SyncMode ALWAYS = new Always();
   SyncMode NEVER = new Never();

@@ -17,7 +17,7 @@ class JointPartsTest {
   private record Named(String name, LogOperation operation) {}
 
   private void offer(String name, long group, JointAppend joint) {
-    LogOperation operation = new LogOperation.Append(group, Optional.empty(), List.of(), joint, true);
+    LogOperation operation = new LogOperation.Append(group, Optional.empty(), List.of(), joint, true, false);
     if (parts.letsPass(operation)) passed.add(name);
     else parts.add(new Named(name, operation));
   }
