@@ -156,9 +156,10 @@ final class RocksReclaimer {
   boolean dropDead(RocksCall flush) throws RocksDBException {
     stepped = false;
     boolean dropped = false;
-    boolean quiet = db.getLongProperty("rocksdb.num-snapshots") == 0 && isAlone();
     Snapshot now = db.getSnapshot();
     try (ReadOptions then = new ReadOptions().setSnapshot(now).setTotalOrderSeek(true).setFillCache(false)) {
+      // Snapshots are counted after this one is taken, because any older one may read what is dead for it.
+      boolean quiet = db.getLongProperty("rocksdb.num-snapshots") == 1 && isAlone();
       flush.run();
       if (quiet) for (ColumnFamilyHandle family : families) dropped |= dropDead(family, then);
     } finally {

@@ -13,6 +13,7 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.ReclaimOutcome;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -20,6 +21,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
 
 /** What an engine gives back of deleted data in small steps, and that nothing else goes with it or comes back. */
 class RocksReclaimerTest {
@@ -116,6 +121,45 @@ class RocksReclaimerTest {
       for (int i = 0; i < 20; i++) engine.giveBack();
       assertTrue(bytes(engine) < before / 10, before + " bytes became " + bytes(engine));
       expectModel(engine);
+    }
+  }
+
+  /** Just before the reclaimer gets its snapshot, a reader takes one and another thread deletes the row. */
+  private static final class Overtaken extends RocksDB {
+    private final BareDatabase bare;
+    Snapshot reader;
+
+    Overtaken(BareDatabase bare) {
+      super(bare.parts.db.getNativeHandle());
+      disOwnNativeHandle();
+      this.bare = bare;
+    }
+
+    @Override
+    public Snapshot getSnapshot() {
+      reader = super.getSnapshot();
+      try {
+        delete(bare.parts.handle(Family.WRITE), bare.options.write(), RandomRows.key(1));
+      } catch (RocksDBException failure) {
+        throw new AssertionError(failure);
+      }
+      return super.getSnapshot();
+    }
+  }
+
+  @Test
+  void aSnapshotKeepsTheRowsThatAreDeletedWhileTheSearchForDeadTablesBegins() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, SMALL, false); ReadOptions reads = new ReadOptions()) {
+      bare.put(Family.WRITE, 1, VALUE_BYTES);
+      bare.parts.compact(Family.WRITE, KeyRange.ALL);
+      // A compaction counts as running for a moment after its end.
+      bare.parts.db.pauseBackgroundWork();
+      bare.parts.db.continueBackgroundWork();
+      Overtaken db = new Overtaken(bare);
+      new RocksReclaimer(db, bare.parts.families, List.of(), null, () -> 0, Map.of()).dropDead(bare.parts::flush);
+      byte[] row = db.get(bare.parts.handle(Family.WRITE), reads.setSnapshot(db.reader), RandomRows.key(1));
+      db.releaseSnapshot(db.reader);
+      assertArrayEquals(RandomRows.value(1, 0, VALUE_BYTES), row);
     }
   }
 
