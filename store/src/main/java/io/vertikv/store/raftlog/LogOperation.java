@@ -55,5 +55,11 @@ public sealed interface LogOperation {
   record Reset(long group, StoredState state, StoredMark mark) implements LogOperation {}
 
   /** The group is gone. Writing to it again starts it afresh. */
-  record Remove(long group) implements LogOperation {}
+  record Remove(long group) implements LogOperation {
+    /** The group's next replica is made durably in the engine, and could not be opened with this log. */
+    @Override
+    public boolean forcesSync() {
+      return true;
+    }
+  }
 }

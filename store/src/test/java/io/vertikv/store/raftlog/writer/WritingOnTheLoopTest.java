@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.store.group.HandLanes;
 import io.vertikv.store.group.HandLoop;
+import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.store.raftlog.Logs;
 import io.vertikv.store.raftlog.RaftLogConfig;
@@ -14,9 +15,12 @@ import io.vertikv.store.raftlog.SegmentedLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class WritingOnTheLoopTest {
+  private static final RaftLogConfig CONFIG = new RaftLogConfig(1 << 20, 4096, 0, 4, 1024);
+
   private final HandLoop loop = new HandLoop();
   private final HandLanes lanes = new HandLanes();
   private final List<Long> acknowledged = new ArrayList<>();
@@ -28,7 +32,7 @@ class WritingOnTheLoopTest {
   private long index;
 
   private void start(SyncMode mode) throws IOException {
-    SegmentedLog log = SegmentedLog.open(device, new RaftLogConfig(1 << 20, 4096, 0, 4, 1024));
+    SegmentedLog log = SegmentedLog.open(device, CONFIG);
     writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(mode), () -> nanos += stepNanos, took -> {},
         failure -> {
           throw new AssertionError(failure);
@@ -64,6 +68,20 @@ class WritingOnTheLoopTest {
     turn(100_000);
     assertEquals(3, acknowledged.size(), "a large one is left to the lane");
     assertEquals(1, lanes.wakes());
+  }
+
+  @Test
+  void aPowerCutBringsBackNoLogWhoseRemovalWasAcknowledged() throws IOException {
+    start(SyncMode.NEVER);
+    turn(10);
+    writer.whenSynced(loop, _ -> {});
+    lanes.run("log-writer");
+    writer.append(new LogOperation.Remove(2), loop, operation -> acknowledged.add(operation.group()));
+    loop.run();
+    lanes.run("log-writer");
+    loop.run();
+    assertEquals(List.of(1L, 2L, 3L, 2L), acknowledged);
+    assertEquals(Set.of(1L, 3L), Logs.reopened(device, CONFIG).recovery().groups());
   }
 
   @Test
