@@ -67,6 +67,8 @@ sealed interface PlacementEntry {
     return out.toByteArray();
   }
 
+  static boolean isNewId(byte[] bytes) { return bytes.length > 1 && bytes[0] == VERSION && bytes[1] == NEW_ID; }
+
   static PlacementEntry decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();

@@ -47,6 +47,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -219,6 +220,11 @@ public final class RaftGroup implements AckTarget {
   public void provisional(ProvisionalEntries entries) {
     provisional = entries;
     applyFeed.provisional(entries);
+  }
+
+  /** Before the start: these commands are synced before their acknowledgement, whatever the sync mode is. */
+  public void syncCommands(Predicate<LogEntry> which) {
+    logFeed.syncCommands(which);
   }
 
   /** Before the start: the state machine can keep the membership as it is for a while. */
