@@ -20,6 +20,14 @@ public interface Tx {
    */
   long DUE_MILLIS_MIN = 16;
 
+  /**
+   * The deadline to store for a TTL; 0: none. A replayed write stores deadlines that have passed, and one below {@link #DUE_MILLIS_MIN} would put
+   * its key on a list of tasks or of transaction records.
+   */
+  static long storedDeadline(long millis) {
+    return millis == 0 ? 0 : Math.max(millis, DUE_MILLIS_MIN);
+  }
+
   /** Sends the operation on to the region of the key, unless that is this region. For an operation that does not read the key. */
   static void requireInRegion(Tx tx, byte[] key) {
     // A read outside of the region is refused with the current routes.

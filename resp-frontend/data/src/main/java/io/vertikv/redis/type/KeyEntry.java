@@ -91,7 +91,9 @@ public final class KeyEntry {
     if (live == null) EventKind.NEW.tell(tx, "new", key);
     if (live == null) tx.execution().tally().usage().created(key.header());
     else tx.execution().tally().usage().modified(key.header());
-    Header filed = next.remindedAt(moveReminder(next.expireAtMillis()));
+    long deadlineMillis = Tx.storedDeadline(next.expireAtMillis());
+    Header dated = deadlineMillis == next.expireAtMillis() ? next : next.expiringAt(deadlineMillis);
+    Header filed = dated.remindedAt(moveReminder(deadlineMillis));
     account(stored, filed);
     tx.put(key.header(), filed.bytes());
     stored = filed;

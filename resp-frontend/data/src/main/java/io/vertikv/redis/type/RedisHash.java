@@ -127,8 +127,9 @@ public final class RedisHash {
     }
     byte[] key = elements.keyOf(field);
     byte[] before = tx.get(key);
-    elements.put(key, FieldRecord.of(value, expireAtMillis), before == null);
-    moveDeadline(key, FieldRecord.expireAtMillis(before), expireAtMillis);
+    long deadlineMillis = Tx.storedDeadline(expireAtMillis);
+    elements.put(key, FieldRecord.of(value, deadlineMillis), before == null);
+    moveDeadline(key, FieldRecord.expireAtMillis(before), deadlineMillis);
     return !isAlive(before);
   }
 

@@ -36,8 +36,9 @@ public final class RawEntry {
       remove();
       return;
     }
-    remind(value.expireAtMillis());
-    tx.put(place, value.encode());
+    long deadlineMillis = Tx.storedDeadline(value.expireAtMillis());
+    remind(deadlineMillis);
+    tx.put(place, new RawValue(value.array(), value.offset(), value.length(), deadlineMillis).encode());
   }
 
   /** False when there was nothing to remove, as far as the client can tell. */
