@@ -87,6 +87,9 @@ public interface DataType {
    */
   default boolean copy(Tx tx, KeyEntry source, KeyEntry target, LongConsumer weigh) { return false; }
 
+  /** Called after a copy row by row, at once or in steps. The copy has the rows that await collection in its source, but not their garbage tasks. */
+  default void leaveCopiedGarbage(Tx tx, KeyEntry target) {}
+
   /** Called after a copy in steps, for what this transaction has written for the source outside of its generation. */
   default void afterStagedCopy(Tx tx, KeyEntry source, KeyEntry target) {}
 

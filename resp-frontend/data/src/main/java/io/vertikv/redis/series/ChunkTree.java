@@ -4,6 +4,7 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * The chunks of a series, in a B+ tree by time. A change rewrites the path from its chunk to the root, so a subtree whose row a commit has not written
@@ -169,6 +170,28 @@ final class ChunkTree {
       rows.delete(root);
       root = child;
     }
+  }
+
+  /** Gives the background all runs of chunks that a removal may have left to it. Reads the nodes. */
+  void abandonRemoved() {
+    if (chunks() == nextChunk) return;
+    LongStream.Builder numbers = LongStream.builder().add(nextChunk);
+    if (root != null) addChunkNumbers(root, numbers);
+    long from = 0;
+    for (long number : numbers.build().sorted().toArray()) {
+      rows.abandonChunks(from, number);
+      from = number + 1;
+    }
+  }
+
+  private void addChunkNumbers(Subtree subtree, LongStream.Builder numbers) {
+    if (subtree.isChunk()) {
+      numbers.add(subtree.number());
+      return;
+    }
+    List<Subtree> children = rows.children(subtree);
+    if (subtree.level() > 1) rows.prefetch(children);
+    for (Subtree child : children) addChunkNumbers(child, numbers);
   }
 
   /** One removal. Chunks that were appended in order have consecutive numbers, and such a run is deleted as a whole. */

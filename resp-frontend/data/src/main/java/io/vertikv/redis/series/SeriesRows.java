@@ -114,11 +114,15 @@ final class SeriesRows {
 
   /** Deletes the chunks from one number to before another. No number is given twice, so the background may take its time. */
   void deleteChunks(long from, long until) {
-    if (until - from > DELETED_AT_ONCE_MAX) {
-      GarbageCollection.leave(tx, new KeyRange(row(CHUNK, from), row(CHUNK, until)));
-      return;
-    }
+    if (abandonChunks(from, until)) return;
     tx.execution().spend(until - from);
     for (long number = from; number < until; number++) tx.delete(row(CHUNK, number));
+  }
+
+  /** Leaves a run of chunks to the background. False: the run is too short for that. */
+  boolean abandonChunks(long from, long until) {
+    boolean isLong = until - from > DELETED_AT_ONCE_MAX;
+    if (isLong) GarbageCollection.leave(tx, new KeyRange(row(CHUNK, from), row(CHUNK, until)));
+    return isLong;
   }
 }

@@ -57,6 +57,11 @@ public final class SeriesType implements ModuleType {
   public long describedBytes(Header header) { return header.size() * SeriesChanges.SAMPLE_BYTES; }
 
   @Override
+  public void leaveCopiedGarbage(Tx tx, KeyEntry target) {
+    Series.find(tx, target).samples.tree().abandonRemoved();
+  }
+
+  @Override
   public Header unlinked(Header header) { return Series.unlinked(header); }
 
   @Override

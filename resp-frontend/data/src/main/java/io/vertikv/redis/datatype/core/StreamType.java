@@ -61,6 +61,9 @@ public final class StreamType extends CoreType {
   }
 
   @Override
+  public void leaveCopiedGarbage(Tx tx, KeyEntry target) { RedisStream.find(tx, target).abandonRemoved(); }
+
+  @Override
   public boolean owns(RdbValue value) { return value instanceof RdbValue.StreamOf; }
 
   @Override

@@ -68,6 +68,7 @@ public final class ValueCopy {
     }
     for (OverlayCursor.Entry row : ownWrites()) put(row.key(), row.value(), staged.id());
     target.write(header.under(staged.id()));
+    type.leaveCopiedGarbage(tx, target);
     type.afterStagedCopy(tx, source, target);
   }
 
@@ -121,6 +122,7 @@ public final class ValueCopy {
       }
     }
     target.write(header.under(generation));
+    type.leaveCopiedGarbage(tx, target);
   }
 
   /** @param value null: the row is deleted */

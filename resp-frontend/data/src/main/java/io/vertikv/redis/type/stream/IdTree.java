@@ -25,6 +25,8 @@ import java.util.function.Function;
  */
 final class IdTree {
   private static final int CHILDREN_MAX = 64;
+  /** A further level would take more blocks than there are numbers. */
+  private static final int LEVELS_MAX = 12;
   /** A longer cut leaves its blocks to the background. */
   private static final int DELETED_AT_ONCE_MAX = 1_000;
 
@@ -313,6 +315,13 @@ final class IdTree {
       for (int level = 0; level <= rootLevel; level++) nodes.abandon(level, before[level], after[level]);
     }
     plant(left == null ? List.of() : List.of(left));
+  }
+
+  /** Gives the background all that {@link #removeFirst} may have left to it, also on the levels that the tree has lost. */
+  void abandonRemoved() {
+    long[] first = firstNumbers(root);
+    for (int level = 0; level < LEVELS_MAX; level++)
+      nodes.abandon(level, 0, level <= rootLevel ? first[level] : nextNumber);
   }
 
   /** By level. @param top null: nothing is left */

@@ -2,6 +2,7 @@ package io.vertikv.redis.type.stream;
 
 import io.vertikv.redis.type.Encoding;
 import io.vertikv.redis.type.EventKind;
+import io.vertikv.redis.type.GarbageCollection;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * A stream: entries by rising ids, and the groups that read them. An empty one exists. Changes are complete with {@link #save}.
@@ -253,6 +255,24 @@ public final class RedisStream {
       }
     }
     return all;
+  }
+
+  /** Gives the background the rows of trimmed entries, destroyed groups and forgotten producers that may still be stored. */
+  public void abandonRemoved() {
+    entries.abandonRemoved();
+    if (groupCount == lastGroup) return;
+    LongStream.Builder numbers = LongStream.builder().add(producers().group()).add(lastGroup + 1);
+    KeyRange range = keys.groups();
+    try (Cursor cursor = tx.scan(range, Direction.FORWARD)) {
+      while (cursor.next())
+        numbers.add(new StreamGroup(tx, keys, StreamKeys.name(range, cursor.key()), cursor.value()).number());
+    }
+    long from = StreamKeys.ENTRIES + 1;
+    for (long number : numbers.build().sorted().toArray()) {
+      if (from < number)
+        GarbageCollection.leave(tx, new KeyRange(keys.ofGroup(from).start(), keys.ofGroup(number).start()));
+      from = number + 1;
+    }
   }
 
   /** There must be none of the name. */
