@@ -305,8 +305,8 @@ final class OrderedLine implements RemoteSender.Listener {
       boolean asPlaced = told.region() == route.region() && told.epoch().version() == route.epoch().version();
       if (!asPlaced) continue;
       // The operation was placed by its declared keys, and met an undeclared key (SORT BY) or a large value.
-      if (pending.reads() || pending.is(OperationTrait.MAY_NEED_OTHER_KEYS) || pending.lane() == null
-          || pending.lane().underWay() == 1)
+      boolean keepsOrder = pending.is(OperationTrait.MAY_NEED_OTHER_KEYS) ? pending.standsAlone : pending.reads();
+      if (keepsOrder || pending.lane() == null || pending.lane().underWay() == 1)
         return new RegionFailure.SeveralRegions();
       // The later operations of the lane were sent back, and must be placed again to wait for this operation.
       pending.spreads = true;

@@ -50,6 +50,8 @@ public final class PendingOperation extends ForwardingOperation implements Reque
   long settings;
   /** A region has said that it needs keys elsewhere. */
   boolean spreads;
+  /** Later operations of its lane wait for its outcome. Never so for an operation that went straight to the only region's channel. */
+  boolean standsAlone;
   /** The work of one region's leader: it is refused, and not coordinated, once its keys lie in several regions. */
   boolean ofOneLeader;
   /** It was sent, and what became of it was not learned. */

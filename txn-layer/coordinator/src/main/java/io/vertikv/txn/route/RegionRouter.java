@@ -354,6 +354,7 @@ public final class RegionRouter implements RegionGateway {
   /** Sends the operation to where {@link Placement#look} has just placed it. */
   private void dispatch(PendingOperation pending) {
     if (pending.lane() != null) pending.lane().goesBy(pending.settings);
+    pending.standsAlone = placement.alone;
     if (placement.several) {
       runOverSeveralRegions(pending);
     } else if (placement.owner == null) {

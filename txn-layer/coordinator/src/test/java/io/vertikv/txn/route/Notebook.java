@@ -77,7 +77,8 @@ final class Notebook {
     });
     // A client's that names no key needs all; the store's own looks after what is here.
     boolean needsOthers = operation.toString().endsWith("*") || !names[0] && operation.lane() != null;
-    return all[0] && (range.equals(KeyRange.ALL) || !needsOthers);
+    // A number sign marks what only a coordinator can run, such as the copy of a large value.
+    return all[0] && (range.equals(KeyRange.ALL) || !needsOthers) && !operation.toString().contains("#");
   }
 
   private RegionFailure elsewhere() {

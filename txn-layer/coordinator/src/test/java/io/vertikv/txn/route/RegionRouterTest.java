@@ -59,6 +59,20 @@ class RegionRouterTest {
     assertEquals(List.of("a.1", "a.2*", "a.3"), cluster.lines());
   }
 
+  /** With only one region, an operation that may need other keys does not stand alone, so later ones are under way when it comes back. */
+  @ParameterizedTest
+  @CsvSource({"WRITE, a.1#, 1", "WRITE, a.1#!, 1", "WRITE, a.1#!, 2", "READ, a.1#!, 1", "READ, a.1#!, 2"})
+  void nothingOvertakesOneThatTheOnlyRegionLeavesToACoordinator(Mode mode, String first, long leader) {
+    cluster.runWide();
+    cluster.lead(FIRST, leader);
+    Lane lane = new Lane();
+    Note[] notes = {Note.on(mode, first, lane, 1, false), Note.on(Mode.WRITE, "a.2", lane, 1, false)};
+    cluster.run(notes);
+    cluster.time.pass(1_000);
+    done(notes);
+    assertEquals(List.of(first, "a.2"), cluster.lines());
+  }
+
   @Test
   void oneTaskCarriesATurnToAllRegionsOfAnotherLoopAndOneBringsItBack() {
     List<String> starts = List.of("c", "f", "k", "p", "t");
