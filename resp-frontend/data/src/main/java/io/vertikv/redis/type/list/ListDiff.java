@@ -25,8 +25,12 @@ import java.util.TreeMap;
  * only for one in between, the blocks up to it are counted, as the command has done that made it.
  */
 public final class ListDiff {
-  /** Elements from an index of the old list on, and those that take their place. */
-  private record Splice(long index, List<Slice> removed, List<Slice> added) {
+  /**
+   * Elements from an index of the old list on, and those that take their place.
+   *
+   * @param firstBlock the key of its first block; null: it has all of the old list
+   */
+  private record Splice(long index, byte[] firstBlock, List<Slice> removed, List<Slice> added) {
     long end() { return index + removed.size(); }
   }
 
@@ -61,10 +65,10 @@ public final class ListDiff {
   private Splice ofWhole() {
     List<Slice> old = change.before() == null ? List.of() : Packed.of(change.before()).slices();
     size = old.size();
-    if (!change.after().encoding().hasParts()) return new Splice(0, old, Packed.of(change.after()).slices());
+    if (!change.after().encoding().hasParts()) return new Splice(0, null, old, Packed.of(change.after()).slices());
     List<Slice> all = new ArrayList<>();
     change.elements().forEach((key, block) -> all.addAll(elements(removals.visible(change.key(), key, block))));
-    return new Splice(0, old, all);
+    return new Splice(0, null, old, all);
   }
 
   private static List<Slice> elements(byte[] block) {
@@ -84,7 +88,7 @@ public final class ListDiff {
       long index = indexes.get(Bytes.of(block.getKey()));
       if (removed == null || splices.getLast().end() != index) {
         removed = new StoredElements(this::old);
-        splices.add(new Splice(index, removed, new ArrayList<>()));
+        splices.add(new Splice(index, block.getKey(), removed, new ArrayList<>()));
       }
       removed.addBlock(block.getKey());
       splices.getLast().added.addAll(elements(block.getValue()));
@@ -212,9 +216,20 @@ public final class ListDiff {
     } else if (prefix > 0) {
       replace(index - 1, 1, wide.added.subList(prefix - 1, prefix + added.size()));
     } else {
-      replace(index, 1, wide.added.subList(0, added.size() + 1));
+      List<Slice> withNext = new ArrayList<>(added);
+      withNext.add(suffix > 0 ? wide.added.get(added.size()) : firstOldFrom(wide.firstBlock));
+      replace(index, 1, withNext);
     }
     size += added.size() - removed;
+  }
+
+  /** For new blocks between two that the commit has not written. */
+  private Slice firstOldFrom(byte[] key) {
+    byte[] end = RedisKeys.elements(change.key(), change.after().generation()).end();
+    try (Cursor blocks = old(new KeyRange(key, end), Direction.FORWARD)) {
+      if (!blocks.next()) throw new IllegalStateException("list " + change.key() + " lacks a block");
+      return elements(blocks.value()).getFirst();
+    }
   }
 
   private static int same(List<Slice> one, List<Slice> other, int most) {

@@ -1,0 +1,80 @@
+package io.vertikv.redis.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.redis.datatype.all.DataTypes;
+import io.vertikv.redis.memory.DataTable;
+import io.vertikv.redis.memory.MemoryTx;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.Header;
+import io.vertikv.redis.type.Key;
+import io.vertikv.redis.type.KeyChange;
+import io.vertikv.redis.type.Slice;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.MapTx;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.change.CommittedWrite;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Unusual commits of lists and streams, whose commands in the change feed a copy must be able to run. */
+class DescribedCommitsTest {
+  private static final Key KEY = new Key(0, new byte[]{'k'});
+  /** With it, an element of a list has a block of its own. */
+  private static final String PADDING = "-".repeat(3_000);
+
+  private final MemoryTx source = new MemoryTx();
+  private final MemoryTx copy = new MemoryTx();
+
+  private static RespReply run(MemoryTx on, List<byte[]> words) {
+    Args args = Args.of(0, words.toArray(byte[][]::new));
+    on.commit();
+    return DataTable.COMMANDS.find(args).chosenBy(args).handler().run(on, args);
+  }
+
+  private static RespReply run(MemoryTx on, String command) {
+    return run(on, Arrays.stream(command.replace("~", PADDING).split(" ", -1))
+        .map(word -> word.getBytes(StandardCharsets.UTF_8)).toList());
+  }
+
+  private static String shown(RespReply reply) {
+    return switch (reply) {
+      case RespReply.Array(List<RespReply> items) -> items.stream().map(DescribedCommitsTest::shown).toList().toString();
+      case RespReply.Bulk bulk ->
+        new Slice(bulk.array(), bulk.offset(), bulk.length()).toString().replace(PADDING, "~");
+      default -> reply.toString();
+    };
+  }
+
+  /** Runs the commands as one commit, and gives its changes to the copy. */
+  private void commit(String... commands) {
+    MemoryTx was = new MemoryTx();
+    was.data().putAll(source.data());
+    NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+    source.observe((row, touch) -> {
+      if (touch == MapTx.Touch.WRITE) rows.put(row, null);
+    });
+    for (String command : commands) run(source, command);
+    source.commit();
+    source.observe((_, _) -> {});
+    rows.replaceAll((row, _) -> source.data().get(row));
+    CommittedWrite write = new CommittedWrite(1, source.nowMillis(), KeyRange.ALL, SharedSettings.NONE,
+        SharedSettings.NONE, List.of(), rows, null);
+    Header after = Header.decode(rows.get(KEY.header()));
+    DataTypes.of(after).describe(new KeyChange(KEY, 0, after, write, was, source, each -> run(copy, each.words())));
+  }
+
+  /** Of a list that has had a large removal, the feed leaves out the blocks that are written without a change. */
+  @Test
+  void aListGetsABlockBetweenTwoThatStayAsTheyAre() {
+    source.bytesAtOnceMax(4_000);
+    commit("RPUSH k 1~ 2~ 3~ 4~ a~ b~ c~ d~");
+    commit("LTRIM k 4 -1");
+    commit("LINSERT k AFTER b~ x~");
+    assertEquals("[a~, b~, x~, c~, d~]", shown(run(copy, "LRANGE k 0 -1")));
+  }
+}
