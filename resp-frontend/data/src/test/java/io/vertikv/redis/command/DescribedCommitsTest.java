@@ -77,4 +77,37 @@ class DescribedCommitsTest {
     commit("LINSERT k AFTER b~ x~");
     assertEquals("[a~, b~, x~, c~, d~]", shown(run(copy, "LRANGE k 0 -1")));
   }
+
+  @Test
+  void theLastIdOfAStreamGoesBackBeforeItsGreatestDeletedId() {
+    commit("XADD k 1 f v", "XADD k 5 f v", "XDEL k 5");
+    commit("XSETID k 5 MAXDELETEDID 2", "XSETID k 3");
+    assertCopyIsExact();
+  }
+
+  /** The copy gets an XDEL for the trimmed entry, so only there is its id the greatest deleted one. */
+  @Test
+  void theLastIdOfAStreamGoesBackBeforeAnEntryThatWasTrimmedBehindAPendingOne() {
+    commit("XADD k 1 f v", "XADD k 5 f v", "XGROUP CREATE k g 0", "XREADGROUP GROUP g c STREAMS k >", "XACK k g 5");
+    commit("XTRIM k MAXLEN 0 ACKED");
+    commit("XSETID k 3");
+    assertCopyIsExact();
+  }
+
+  @Test
+  void aStreamIsRenamedWithAPendingIdBeyondItsLastId() {
+    List.of("XADD other 5 f v", "XGROUP CREATE other g 0", "XREADGROUP GROUP g c STREAMS other >",
+        "XTRIM other MAXLEN 0", "XSETID other 2", "XADD other 3 f v").forEach(command -> run(source, command));
+    commit("RENAME other k");
+    commit("XADD k 4 f v");
+    assertCopyAnswersAlike("XRANGE k - +", "XPENDING k g - + 10");
+  }
+
+  private void assertCopyIsExact() {
+    assertEquals(shown(run(source, "DUMP k")), shown(run(copy, "DUMP k")));
+  }
+
+  private void assertCopyAnswersAlike(String... reads) {
+    for (String read : reads) assertEquals(shown(run(source, read)), shown(run(copy, read)), read);
+  }
 }

@@ -98,8 +98,7 @@ public final class StreamDiff {
   private void emit() {
     Touched entries = new Touched(before == null ? null : before.entries(), after.entries(), StreamKeys.ENTRIES);
     NavigableMap<StreamId, Slice> added = entries.put;
-    // XSETID has taken the last id back, and the same ids were given again.
-    if (before != null && !added.isEmpty() && !added.firstKey().isAfter(before.lastId())) {
+    if (before != null && hasGoneBack(added)) {
       change.remove();
       before = null;
       emit();
@@ -129,6 +128,11 @@ public final class StreamDiff {
         change.emit("XIDMPRECORD", name, add.producer(), add.idempotentId(), add.entry());
     emitRemovals(entries, gone);
     groups.forEach(this::emitPosition);
+  }
+
+  /** True if XSETID has taken the last id back. The copy would refuse the same ids again, and a last id before one that it has deleted. */
+  private boolean hasGoneBack(NavigableMap<StreamId, Slice> added) {
+    return before.lastId().isAfter(after.lastId()) || (!added.isEmpty() && !added.firstKey().isAfter(before.lastId()));
   }
 
   /** A new stream may be larger than memory, so its entries are not collected. */
@@ -259,6 +263,10 @@ public final class StreamDiff {
       for (StreamId id : placeholders) if (!after.firstId().isAfter(id)) gone.add(id);
     }
     gone.flush();
+    // A deleted placeholder beyond the last id would make the copy refuse that id. MAXDELETEDID 0-0 changes nothing.
+    if (after.size() > 0 && placeholders.stream().anyMatch(id -> id.isAfter(after.lastId())))
+      change.emit("XSETID", name, added.lastKey(), "MAXDELETEDID",
+          after.maxDeletedId().equals(StreamId.MIN) ? LEAST : after.maxDeletedId());
     boolean follows = before != null && gone.count() == 0 && after.maxDeletedId().equals(before.maxDeletedId())
         && after.entriesAdded() == before.entriesAdded() + added.size()
         && after.lastId().equals(added.isEmpty() ? before.lastId() : added.lastKey());
