@@ -373,20 +373,31 @@ public final class Applier implements Closeable {
         && (error.is(ErrorKind.UNKNOWN_TO_SOME) || error.is(ErrorKind.NOT_REPLAYABLE));
   }
 
-  /** In a block with the checkpoint, which tells after a failure whether it was done. */
+  /**
+   * In a block with the checkpoint, which tells after a failure whether it was done. A try without an answer may still be under way, so the block
+   * begins with a REPLAY that ends it if the checkpoint has moved.
+   */
   private void runAlone(WriteCommand command) throws IOException {
     String checkpoint = text(added);
-    List<WriteCommand> block = List.of(WriteCommand.of(command.db(), "MULTI"), command,
-        WriteCommand.of(command.db(), "REPLAY", name, committed, checkpoint), WriteCommand.of(command.db(), "EXEC"));
+    String inBlock = committed + "#";
+    List<WriteCommand> block = List.of(WriteCommand.of(command.db(), "MULTI"), replay(committed, inBlock, List.of()),
+        command, replay(inBlock, checkpoint, List.of()), WriteCommand.of(command.db(), "EXEC"));
     RespReply own = link.patiently(() -> {
-      String now = link.checkpoint(name);
-      if (now.equals(checkpoint)) return RespReply.OK;
-      if (!now.equals(committed))
-        throw new Refusal(ErrorKind.CHECKPOINT, "another client replays under the name " + name);
-      return ReplyParts.items(Refusal.unless(link.once(block).getLast())).getFirst();
+      if (hasMovedTo(checkpoint)) return RespReply.OK;
+      List<RespReply> replies = ReplyParts.items(Refusal.unless(link.once(block).getLast()));
+      return replies.getFirst().is(ErrorKind.CHECKPOINT) && hasMovedTo(checkpoint) ? RespReply.OK : replies.get(1);
     });
-    committed = checkpoint;
+    // Under the token of a restore or a standby, a failed command undoes its block. The next commit then moves the checkpoint.
+    if (!(own instanceof RespReply.Failure) || hasMovedTo(checkpoint)) committed = checkpoint;
     if (own instanceof RespReply.Failure(String text)) policy.failed(command, text);
+  }
+
+  /** False: the stored checkpoint is still {@link #committed}. */
+  private boolean hasMovedTo(String checkpoint) throws IOException {
+    String now = link.checkpoint(name);
+    if (!now.equals(checkpoint) && !now.equals(committed))
+      throw new Refusal(ErrorKind.CHECKPOINT, "another client replays under the name " + name);
+    return now.equals(checkpoint);
   }
 
   /** Commits what was added, and removes the checkpoint. */

@@ -138,7 +138,7 @@ class ApplierTest {
 
   @Test
   void aFailedScriptIsReported() throws IOException {
-    cluster.on("EXEC", List.of("-ERR in script", List.of()));
+    cluster.on("EXEC", List.of(List.of(), "-ERR in script", List.of()));
     apply("EVAL script 0");
     assertEquals(List.of("failed EVAL: ERR in script"), lost);
   }

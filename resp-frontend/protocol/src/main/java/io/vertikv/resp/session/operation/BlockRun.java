@@ -3,6 +3,7 @@ package io.vertikv.resp.session.operation;
 import io.vertikv.redis.command.CommandSpec.Trait;
 import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
@@ -163,8 +164,8 @@ final class BlockRun implements OperationRun {
     for (CommandRun command : commands) {
       long start = clock.nanoTime();
       command.run(tx, databases, events, room);
-      if (ofStandby && command.failed()) {
-        tx.execution().rollbackTo(savepoint);
+      if (command.failed() && (ofStandby || isRepeatedReplay(command))) {
+        if (ofStandby) tx.execution().rollbackTo(savepoint);
         commands.forEach(each -> each.says(command.reply()));
         return;
       }
@@ -174,6 +175,12 @@ final class BlockRun implements OperationRun {
           || command.route().kind == Kind.SCRIPT && tx.region().settings().number() != 0;
       if (mayHaveSwapped) databases = maps.reloadedAt(tx);
     }
+  }
+
+  /** A block that begins with a REPLAY runs only from that checkpoint, so that a second try of it does nothing. */
+  private boolean isRepeatedReplay(CommandRun failed) {
+    return failed == commands.getFirst() && failed.route().name.equals("replay")
+        && failed.reply().is(ErrorKind.CHECKPOINT);
   }
 
   /** After the outcome has come: the error with which a standby or a restore has refused all its writes, or null. */

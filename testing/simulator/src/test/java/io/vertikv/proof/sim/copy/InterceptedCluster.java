@@ -35,6 +35,8 @@ final class InterceptedCluster implements RespLink.Opener {
   private final RespLink.Opener cluster;
   /** By a regular expression for the start of a request's words, with spaces between them. */
   private final Map<String, Interception> interceptions = new TreeMap<>();
+  private List<byte[]> request;
+  private RespLink link;
 
   InterceptedCluster(SimThreads threads, RespLink.Opener cluster) {
     this.threads = threads;
@@ -51,6 +53,12 @@ final class InterceptedCluster implements RespLink.Opener {
   }
 
   void refuse(String request, String error) { on(request, () -> RespReply.error(error)); }
+
+  /** During an interception: the request. */
+  List<byte[]> request() { return request; }
+
+  /** During an interception: the request's connection to the cluster. */
+  RespLink link() { return link; }
 
   @Override
   public CopyRuntime runtime() { return cluster.runtime(); }
@@ -74,6 +82,8 @@ final class InterceptedCluster implements RespLink.Opener {
         .collect(Collectors.joining(" "));
     Optional<String> matched = interceptions.keySet().stream()
         .filter(each -> Pattern.compile(each).matcher(words).lookingAt()).findFirst();
+    this.request = request;
+    this.link = link;
     RespReply reply = matched.isPresent() ? interceptions.get(matched.get()).reply() : null;
     if (reply != null) return reply;
     link.send(List.of(request));
