@@ -83,8 +83,11 @@ public final class ParkedOperations {
     hold(parked.operation);
     if (tx.meter().missing().isEmpty() || ++parked.rounds > roundsMax || namesTooMany(parked.operation)) return false;
     loadsFor(parked.operation);
-    // One that goes on behind a miss may have found the row at a later try: no worker would bring that.
-    for (KeyState row : tx.meter().missing()) if (!row.known()) await(row, parked);
+    // An operation that goes on behind a miss may have found the row at a later try, or have evicted the row's object.
+    for (KeyState missed : tx.meter().missing()) {
+      KeyState row = tx.rows().row(missed.key);
+      if (!row.known()) await(row, parked);
+    }
     parked.operation.keys(key -> {
       // Running it again finds out.
       if (!tx.rows().mayHave(key)) return;

@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -454,6 +455,35 @@ class RegionExecutorTest {
       long watched = ((Version) watch.result).commitTs();
       assertEquals(watched, ((Version) same.result).commitTs());
       assertTrue(((Version) later.result).commitTs() > watched, "written again, with the same value");
+    }
+  }
+
+  /** The rows that it missed first are evicted to make room for the later ones, before any is loaded. */
+  @Test
+  void anOperationThatMissesManyRowsInAFullCacheGetsThemAllAndLeaksNoMemory() throws Exception {
+    List<String> keys = IntStream.range(0, 20).mapToObj(i -> "key " + i).toList();
+    try (TestStore store = open()) {
+      for (String key : keys) store.run(put(key, "v".repeat(2000)));
+    }
+    try (TestStore store = open(new RegionConfig(0, 1 << 20, 1 << 20, 64 << 20, 4096, 8, 5_000_000_000L, 0, 100))) {
+      TestOperation read = new TestOperation(Mode.READ, null, tx -> {
+        NotInMemory missed = null;
+        for (String key : keys) {
+          try {
+            tx.get(bytes(key));
+          } catch (NotInMemory cold) {
+            missed = cold;
+          }
+        }
+        if (missed != null) throw missed;
+        return "OK";
+      });
+      store.run(read);
+      OperationRunner runner = store.region.runner();
+      for (int pass = 0; pass < 2; pass++) runner.trim();
+      assertEquals(0, runner.stats().rows());
+      assertEquals(0, runner.stats().rowBytes());
+      assertEquals(2, read.runs);
     }
   }
 
