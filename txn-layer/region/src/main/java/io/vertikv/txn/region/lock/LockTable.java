@@ -282,7 +282,7 @@ public final class LockTable implements Participant {
     throw UnitLocked.INSTANCE;
   }
 
-  /** The first keys of units that may not be read, for an operation that leaves the loop. */
+  /** A copy of the first keys of units that may not be read, for an operation that leaves the loop. */
   public NavigableMap<byte[], LockableKey> unreadable() {
     return unreadableTo(actors);
   }
@@ -293,7 +293,6 @@ public final class LockTable implements Participant {
   }
 
   private NavigableMap<byte[], LockableKey> unreadableTo(LockHolder reader) {
-    if (alone.isEmpty()) return alone;
     NavigableMap<byte[], LockableKey> others = new TreeMap<>(alone);
     others.values().removeIf(row -> row.lock.inTheWay(reader, Use.READ) == null);
     return others;

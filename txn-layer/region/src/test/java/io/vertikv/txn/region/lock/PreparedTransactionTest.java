@@ -112,6 +112,20 @@ class PreparedTransactionTest {
         onWorker(tx -> tx.region().counter(0)));
   }
 
+  /** The loop changes its table of locks while the worker runs, so the worker must have a copy. */
+  @Test
+  void aWorkerSeesNoUnitThatWasPreparedAfterItsReadLeftTheLoop() {
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    List<TestOperation> reads = List.of(onWorker(tx -> tx.get(UNIT)), onWorker(tx -> scan(tx, "k")),
+        onWorker(tx -> tx.region().counter(0)));
+    leader.releaseWorkers();
+    prepareTheUnit();
+    jobs.forEach(Runnable::run);
+    replicas.loop.elapse(10);
+    for (TestOperation each : reads) assertTrue(each.isDone() && each.failure == null);
+  }
+
   @Test
   void aWorkersTaskRunsOnceAfterItsWait() {
     prepareTheUnit();
