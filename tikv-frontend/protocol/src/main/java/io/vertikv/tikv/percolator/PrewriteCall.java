@@ -110,7 +110,9 @@ final class PrewriteCall implements RegionCall {
     // A key that is checked and not locked was read.
     LeaderDuties.of(tx).noteRead(notedTs);
     Checked checked = new Checked();
-    for (int i = 0; i < mutations.size(); i++) check(tx, i, checked);
+    boolean hasPassed = hasPassedChecks(tx);
+    for (int i = 0; i < mutations.size(); i++)
+      if (!hasPassed || mutations.get(i).intent() != null) check(tx, i, checked);
     if (checked.failedAssertion != null) throw KeyErrors.end(checked.failedAssertion);
     if (checked.locked.length() > 0) return checked.locked;
     long commitTs = earlyCommitTs(tx, checked);
@@ -128,6 +130,21 @@ final class PrewriteCall implements RegionCall {
       else key.putLock(lock);
     }
     return new ProtoWriter().number(MIN_COMMIT_TS, asyncTs).number(ONE_PHASE_COMMIT_TS, commits ? commitTs : 0);
+  }
+
+  /**
+   * True if the request has keys that are only checked, and an earlier copy has prewritten all others. No lock protects the checked keys, and
+   * their later change must not fail a transaction that the earlier copy may have committed.
+   */
+  private boolean hasPassedChecks(Tx tx) {
+    if (mutations.stream().allMatch(each -> each.intent() != null)) return false;
+    List<KeyMutation> locking = mutations.stream().filter(each -> each.intent() != null).toList();
+    return !locking.isEmpty() && locking.stream().allMatch(each -> isPrewritten(TxnKey.of(tx, each.key().array())));
+  }
+
+  private boolean isPrewritten(TxnKey key) {
+    KeyLock own = key.lockOf(startTs);
+    return own == null ? key.outcomeOf(startTs) > TxnKey.ROLLED_BACK : !own.isPessimistic();
   }
 
   /** What one run has found. */

@@ -131,6 +131,30 @@ class PercolatorTest {
     assertHas("locked", region.get("c", 100));
   }
 
+  /** The first request has committed the transaction. After an error its client would report a failure, and roll back. */
+  @Test
+  void aRepeatedEarlyCommitDoesNotFailAtAKeyThatItOnlyChecks() {
+    String mutations = "mutations { op: CheckNotExists key: 'a' } mutations { key: '%s' value: 'v' } primary_lock: '%1$s' ";
+    Map<String, String> answers = Map.of(mutations.formatted("b") + "start_version: 10 try_one_pc: true",
+        "one_pc_commit_ts: 11", mutations.formatted("c") + "start_version: 9 use_async_commit: true min_commit_ts: 15",
+        "min_commit_ts: 15");
+    Runnable send = () -> answers.forEach((request, answer) -> assertEquals(answer, region.call("KvPrewrite", request)));
+    send.run();
+    assertEquals("", region.prewrite("a", "a", 20, ""));
+    send.run();
+    assertEquals("", region.commit("a", 20, 21));
+    send.run();
+  }
+
+  @Test
+  void aPrewriteWithAKeyLeftToLockChecksAllKeys() {
+    region.prewrite("b", "b", 10, "use_async_commit: true secondaries: 'c'");
+    region.write("Put", "a", 20);
+    for (String locked : List.of("", "mutations { key: 'b' } mutations { key: 'c' }"))
+      assertHas("conflict_commit_ts: 21", region.call("KvPrewrite", "mutations { op: CheckNotExists key: 'a' } " + locked
+          + " primary_lock: 'b' start_version: 10 use_async_commit: true"));
+  }
+
   @Test
   void aReadInTheFutureDoesNotHideLaterCommits() {
     region.get("a", region.now() + Timestamps.of(60_000, 0));
