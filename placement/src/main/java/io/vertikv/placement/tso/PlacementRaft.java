@@ -19,7 +19,7 @@ public final class PlacementRaft implements PlacementReplica {
     this.loop = loop;
     group.onTurn(this::publishLeader);
     // A power cut must not lead to a second grant of an id that a region on other stores has used.
-    group.syncCommands(entry -> PlacementEntry.isNewId(((EntryBytes) entry.payload()).bytes().array()));
+    group.syncCommands(entry -> PlacementEntry.grantsIds(((EntryBytes) entry.payload()).bytes().array()));
   }
 
   @Override
