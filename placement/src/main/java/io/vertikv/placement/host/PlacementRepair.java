@@ -13,6 +13,7 @@ import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.progress.ProgressState;
+import io.vertikv.raft.quorum.Majority;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
@@ -161,12 +162,17 @@ public final class PlacementRepair implements PlacementVoters {
         if (learners().stream().anyMatch(peer -> state(peer).takesMore())) return Optional.empty();
         return join(peerOn);
       }
+      if (lost.contains(status.soft().leader())) return handOver();
       if (!lost.isEmpty())
-        return lost.contains(status.soft().leader())
-            ? handOver()
-            : change(List.of(new PeerChange.Demote(lost.getFirst())));
+        return lost.stream().filter(this::leavesAMajority).findFirst()
+            .flatMap(peer -> change(List.of(new PeerChange.Demote(peer))));
       return learners().stream().filter(peer -> state(peer) == StoreState.REMOVED).findFirst()
           .flatMap(peer -> change(List.of(new PeerChange.Remove(peer))));
+    }
+
+    /** Whether most of the other voters answer. A demotion applies once it is logged, and only their majority could undo it. */
+    private boolean leavesAMajority(long voter) {
+      return new Majority(status.membership().voters().minus(voter)).committedIndex(peer -> answers(peer) ? 1 : 0) > 0;
     }
 
     /** Moves a vote into the zone, if it has none and all voters are well. A sole voter could not hand over. */

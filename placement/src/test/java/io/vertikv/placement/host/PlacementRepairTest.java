@@ -106,6 +106,27 @@ class PlacementRepairTest {
   }
 
   @Test
+  void ofTwoVotersThatLeaveTheDeadOneGoesFirst() {
+    config = config.with(PlacementSetting.REPLICAS, 1);
+    states.put(2L, StoreState.REMOVING);
+    states.put(3L, StoreState.REMOVING);
+    silent.add(13L);
+    change(new PeerChange.Demote(13));
+    change(new PeerChange.Demote(12));
+  }
+
+  @Test
+  void aVoterThatLeavesStaysWhileTheMajorityNeedsIt() {
+    config = config.with(PlacementSetting.REPLICAS, 2);
+    states.put(2L, StoreState.REMOVING);
+    states.put(3L, StoreState.DISCONNECTED);
+    silent.add(13L);
+    assertEquals(Optional.empty(), next());
+    silent.clear();
+    change(new PeerChange.Demote(12));
+  }
+
+  @Test
   void theZoneOfTheLeadersGetsTheVoteThatAddsLeastToTheSpread() {
     zones.putAll(Map.of(1L, "a", 2L, "b", 3L, "a", 4L, "b", 5L, "c"));
     leaderZone = Set.of(5L);
