@@ -11,6 +11,7 @@ import io.vertikv.placement.topology.StoreEntry;
 import io.vertikv.placement.topology.StoreState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -113,6 +114,8 @@ final class RegionFit {
       if (lost(peers.at(p))) found.addFirst(peers.at(p));
       else found.add(peers.at(p));
     }
+    // A voter on a store that is being removed may still answer, and the majority needs it until a dead voter has gone.
+    found.sort(Comparator.comparing(peer -> !lost(peer) || region.health().good(peer.id())));
     return found;
   }
 }

@@ -97,6 +97,18 @@ class ReplicaRepairTest {
   }
 
   @Test
+  void ofTwoVotersThatLeaveTheDeadOneGoesFirst() {
+    cluster.set(PlacementSetting.REPLICAS, 1);
+    cluster.apply(new ClusterCommand.ChangeLife(2, StoreLife.REMOVING));
+    cluster.apply(new ClusterCommand.ChangeLife(3, StoreLife.REMOVING));
+    RegionPeer[] three = peers(cluster.region(1, 1, 2, 3));
+    for (long dead = 2; dead <= 3; dead++) {
+      PeerHealth health = new PeerHealth(List.of(), List.of(100 + dead));
+      assertEquals(new OperatorGoal.RemoveReplica(dead), wish(cluster.report(1, LATER, 101, health, three)));
+    }
+  }
+
+  @Test
   void aVoterThatIsLostStaysUntilTheLearnerVotesThatStandsForIt() {
     RegionPeer[] halfway = {voter(101, 1), voter(102, 2), voter(103, 3), learner(104, 4)};
     cluster.pass(2_000_000, 3);
