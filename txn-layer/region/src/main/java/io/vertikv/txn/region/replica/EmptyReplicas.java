@@ -2,6 +2,7 @@ package io.vertikv.txn.region.replica;
 
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.group.NewPeers;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.CreatePeer;
@@ -138,16 +139,15 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
 
   /** On a worker. */
   private void make(CreatePeer request, Consumer<CreatePeerAnswer> answer) {
+    if (!recorded(request)) {
+      loop.execute(() -> finish(request, refused("the disk is full"), answer));
+      return;
+    }
     Region region = new Region(request.region(), request.record().range(), request.record().epoch(),
         Membership.UNINITIALISED);
     RaftGroup.Identity identity = new RaftGroup.Identity(region.id(), request.peer(), region.membership(),
         PeerAddresses.NONE);
     ReplicaFactory.Assignment assignment = replicaFactory.assign(region, identity);
-    ReplicaData.eraseLeftovers(shared.engine(), region.id(), region.range());
-    EngineBatch batch = new EngineBatch();
-    request.record().put(region.id(), batch);
-    ReplicaRecord.put(region.id(), request.peer(), batch);
-    shared.engine().writeDurably(batch);
     RegionHost.Hosted hosted = host.build(region, assignment, replicaFactory);
     hosted.loop().execute(() -> {
       LOG.info("region {} gets a replica here, peer {}: {}", region.id(), request.peer(), region.range());
@@ -156,6 +156,21 @@ public final class EmptyReplicas implements NewPeers.PeerFactory {
       CreatePeerAnswer standing = standing(hosted.group(), request.peer());
       loop.execute(() -> finish(request, standing, answer));
     });
+  }
+
+  /** False: the disk has no room, and the leader asks again. Blocks. */
+  private boolean recorded(CreatePeer request) {
+    EngineBatch batch = new EngineBatch();
+    request.record().put(request.region(), batch);
+    ReplicaRecord.put(request.region(), request.peer(), batch);
+    try {
+      ReplicaData.eraseLeftovers(shared.engine(), request.region(), request.record().range());
+      shared.engine().writeDurably(batch);
+      return true;
+    } catch (EngineFailure failure) {
+      if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;
+      return false;
+    }
   }
 
   /** On a worker: what the engine and the log say. */

@@ -15,6 +15,7 @@ import io.vertikv.raft.message.AppendAccepted;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.CreatePeer;
@@ -23,6 +24,7 @@ import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.txn.region.FaultyEngine;
 import io.vertikv.txn.region.apply.RowObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,6 +92,30 @@ class ReplicasComeAndGoTest {
       assertEquals(List.of(), fourth.keys(Family.TTL));
       assertTrue(RegionHost.found(fourth.engine).isEmpty());
     }
+  }
+
+  @Test
+  void aStoreWithAFullDiskRefusesAReplicaAndTakesItOnceThereIsRoom() throws IOException {
+    FaultyEngine engine = fourth.restartFaulty();
+    engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.DISK_FULL);
+    assertRefused("the disk is full", ask(fourth, wish(REGION, 50, KeyRange.ALL)));
+    engine.failing.clear();
+    stores.add(REGION, 50, NEW_STORE);
+    assertEquals("left", stores.readHere(REGION, NEW_STORE, "a"));
+  }
+
+  @Test
+  void aRemovedReplicaIsDeletedOnceTheDiskHasRoom() throws IOException {
+    stores.add(REGION, 50, NEW_STORE);
+    FaultyEngine engine = fourth.restartFaulty();
+    engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.DISK_FULL);
+    stores.remove(REGION, 50);
+    stores.loop.until(() -> !fourth.destroyer().isIdle());
+    stores.loop.elapse(3_000);
+    assertEquals(List.of("a", "z"), fourth.keys(Family.WRITE));
+    engine.failing.clear();
+    stores.awaitGone(REGION, NEW_STORE);
+    assertEquals(List.of(), fourth.keys(Family.WRITE));
   }
 
   @Test
