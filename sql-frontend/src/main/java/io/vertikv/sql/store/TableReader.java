@@ -152,18 +152,49 @@ public final class TableReader {
   public Supplier<Object[]> newest(IndexLayout index, List<List<Object>> keys, Predicate<Object[]> wanted,
       RowLock.Strength strength) {
     Supplier<List<KeyValue>> pages = pages(index, keys, false);
-    Supplier<Buffer> rowKeys = flat(() -> transaction.checked(pages) instanceof List<KeyValue> page
-        ? page.stream().filter(entry -> !hasRows(index) || wanted.test(layout.decode(entry.value())))
-            .map(entry -> hasRows(index) ? entry.key() : entry.value()).toList()
+    Supplier<KeyValue> entries = flat(() -> transaction.checked(pages) instanceof List<KeyValue> page
+        ? page.stream().filter(entry -> !hasRows(index) || wanted.test(layout.decode(entry.value()))).toList()
         : null);
     return flat(() -> {
-      List<Buffer> some = take(rowKeys, transaction.batchKeys());
+      List<KeyValue> some = take(entries, transaction.batchKeys());
       if (some.isEmpty()) return null;
-      Supplier<List<Buffer>> locking = () -> transaction.lockForWrite(some, strength);
+      List<Buffer> rowKeys = some.stream().map(entry -> hasRows(index) ? entry.key() : entry.value()).toList();
+      Supplier<List<Buffer>> locking = () -> transaction.lockForWrite(rowKeys, strength);
       // The weakest lock would give older values otherwise.
       List<Buffer> rows = strength == RowLock.Strength.KEY_SHARE ? transaction.checked(locking) : locking.get();
+      requireLeftEntriesGone(index, some, rows);
       return decode(present(rows)).stream().filter(wanted).toList();
     });
+  }
+
+  /**
+   * A row may have left its entry before it was locked. The commit's check of the range allows that entry's key, so the key must be absent
+   * until then. A unique entry keeps its key when its row gets another primary key.
+   *
+   * @param rows the locked rows of the entries, with null where a row is gone
+   */
+  private void requireLeftEntriesGone(IndexLayout index, List<KeyValue> entries, List<Buffer> rows) {
+    List<Buffer> left = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i++) {
+      KeyValue entry = entries.get(i);
+      if (rows.get(i) == null || !index.key(layout.decode(rows.get(i)), entry.value()).equals(entry.key()))
+        left.add(entry.key());
+    }
+    if (!left.isEmpty() && !present(transaction.checked(() -> transaction.getAll(left))).isEmpty())
+      throw transaction.changed();
+  }
+
+  /**
+   * Before {@link #newest} scans all rows for values of this index's columns. The commit checks only the keys of those rows, so it needs the
+   * index to notice an update of the columns. A serializable commit checks the rows' values itself.
+   */
+  public void forbidNewEntries(IndexLayout index) {
+    StoreTransaction.Isolation level = transaction.isolation();
+    if (hasRows(index) || layout.isTemporary()
+        || (level != StoreTransaction.Isolation.READ_COMMITTED && level != StoreTransaction.Isolation.REPEATABLE_READ))
+      return;
+    Supplier<List<KeyValue>> pages = pages(index, List.of(List.of()), false);
+    while (transaction.checked(pages) != null) transaction.waits().check();
   }
 
   /** A snapshot reads a small index into the cache. In another transaction that would add conflicts. */
@@ -255,9 +286,9 @@ public final class TableReader {
     return present;
   }
 
-  private static List<Buffer> take(Supplier<Buffer> source, int count) {
-    List<Buffer> some = new ArrayList<>();
-    for (Buffer next; some.size() < count && (next = source.get()) != null;) some.add(next);
+  private static <T> List<T> take(Supplier<T> source, int count) {
+    List<T> some = new ArrayList<>();
+    for (T next; some.size() < count && (next = source.get()) != null;) some.add(next);
     return some;
   }
 

@@ -115,8 +115,11 @@ final class KeyLink {
     if (keys.isEmpty()) return () -> null;
     Set<List<Object>> wanted = new TreeSet<>(KEY_ORDER);
     wanted.addAll(keys);
-    IndexDefinition index = hasEqualFields() ? child.table.indexBeginningWith(child.columns) : null;
-    return TableRows.of(scope, child.table).reader().newest(
+    TableReader reader = TableRows.of(scope, child.table).reader();
+    IndexDefinition ofColumns = child.table.indexBeginningWith(child.columns);
+    IndexDefinition index = hasEqualFields() ? ofColumns : null;
+    if (index == null && ofColumns != null) reader.forbidNewEntries(ofColumns.layout());
+    return reader.newest(
         index == null ? child.table.layout().rows() : index.layout(),
         index == null ? List.of(List.of()) : keys.stream().map(key -> child.inIndex(index, key)).toList(),
         row -> wanted.contains(asParent(child.keyOf(row))), strength);

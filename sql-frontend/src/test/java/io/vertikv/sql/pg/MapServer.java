@@ -35,14 +35,23 @@ public final class MapServer implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final Queue<WeakReference<Storage>> clients = new ConcurrentLinkedQueue<>();
+  private final MapStorage storage;
   private final SqlServer server;
 
   public MapServer(boolean readCommitted) {
+    this(readCommitted, null);
+  }
+
+  /** @param first the server whose storage this one shares; null: it has its own */
+  public MapServer(boolean readCommitted, MapServer first) {
+    storage = first == null ? new MapStorage(vertx) : first.storage;
     server = new SqlServer(new SqlOptions("127.0.0.1", 0, 20, 60_000, 1 << 28, null, false, true, readCommitted),
-        new MapAccess(new MapStorage(vertx), new AtomicInteger(), clients), new NoMonitor(), new Random(1),
+        new MapAccess(storage, new AtomicInteger(), clients), new NoMonitor(), new Random(first == null ? 1 : 2),
         _ -> SqlAdmission.NONE);
     vertx.deployVerticle(server).await();
   }
+
+  public MapStorage storage() { return storage; }
 
   /** @param options of the URL, each after an ampersand */
   public Connection connect(String options) throws SQLException {

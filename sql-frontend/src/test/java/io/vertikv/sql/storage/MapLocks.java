@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -28,6 +29,7 @@ final class MapLocks {
   private final NamedLocks<Runnable> ofCluster = NamedLocks.ofCluster();
   private final NamedLocks<Runnable> ofRows = NamedLocks.ofRows(new LockQuota());
   private final RandomGenerator random = new SplittableRandom(1);
+  private final CompletableFuture<Void> firstRowWait = new CompletableFuture<>();
   private boolean ticks;
 
   MapLocks(Context loop) {
@@ -47,6 +49,10 @@ final class MapLocks {
       runWoken();
     });
     return reply.future();
+  }
+
+  CompletableFuture<Void> firstRowWait() {
+    return firstRowWait;
   }
 
   /** The caller holds the monitor of the storage, so a session that gets the lock later also reads later. */
@@ -75,6 +81,7 @@ final class MapLocks {
     NamedLockRequest.Response response = respond(table, request);
     if (response == null) {
       table.park(() -> answer(table, request, reply));
+      if (table == ofRows) firstRowWait.complete(null);
       return;
     }
     List<Long> details = request.verb() == NamedLockRequest.Verb.LEASE

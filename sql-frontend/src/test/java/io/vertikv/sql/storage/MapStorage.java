@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,6 +33,11 @@ public final class MapStorage extends MapReader implements Storage {
   synchronized <T> T read(Function<NavigableMap<Buffer, Buffer>, T> read) { return read.apply(stored); }
 
   MapLocks locks() { return locks; }
+
+  /** Blocks until a session has had to wait for a lock on a row. */
+  public void awaitFirstRowWait() throws InterruptedException, ExecutionException {
+    locks.firstRowWait().get();
+  }
 
   synchronized NavigableMap<Buffer, Buffer> snapshot() { return stored; }
 
