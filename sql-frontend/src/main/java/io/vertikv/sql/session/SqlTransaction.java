@@ -89,6 +89,9 @@ final class SqlTransaction {
         return result;
       } catch (Restart restart) {
         if (!restartsStatements) throw restart;
+        // The deferred checks of a single statement can wait only once its whole transaction has begun again as a block.
+        if (restart.why() == Restart.Cause.MUST_WAIT && store.isolation() == StoreTransaction.Isolation.ONE_STATEMENT)
+          throw restart;
         context.memory().current().resize(heldBytes);
         if (restart.why() != Restart.Cause.CATALOG_CHANGED) context.waits().retried();
         store.undo(before);

@@ -73,4 +73,20 @@ class ConcurrentForeignKeysTest {
       assertEquals("0", answer(deleter, ORPHANS));
     }
   }
+
+  @Test
+  void theDeferredCheckOfASingleSerializableStatementWaitsForItsParentOnlyUntilTheLockTimeout() throws SQLException {
+    try (MapServer server = new MapServer(true);
+        Connection holder = server.connect("");
+        Connection inserter = server.connect("")) {
+      run(holder, "create table parent (id int primary key)",
+          "create table child (id int primary key, parent int references parent initially deferred)",
+          "insert into parent values (1)", "begin", "select * from parent for update");
+      run(inserter, "set default_transaction_isolation = serializable", "set lock_timeout = 50",
+          "set statement_timeout = 10000");
+      assertEquals("ERROR 55P03", answer(inserter, "insert into child values (1, 1)"));
+      run(holder, "commit");
+      run(inserter, "insert into child values (1, 1)");
+    }
+  }
 }
