@@ -73,6 +73,8 @@ public abstract sealed class StoreTransaction
   private final List<KeyValue> firstRows = new ArrayList<>(0);
   private DeferredChecks deferred = DeferredChecks.NONE;
   private Buffer seenVersion;
+  /** The catalog that {@link #requireCounter} has loaded last; may be null. */
+  private StoredCatalog newerCatalog;
   private TemporaryRows temporaryRows;
   private long keysRead;
   private long bytesRead;
@@ -141,6 +143,20 @@ public abstract sealed class StoreTransaction
   /** True the first time for each counter. */
   boolean beginsToUse(StoredCounters.Counter counter) {
     return usedCounters.add(counter.id());
+  }
+
+  /**
+   * After a sequence's stored counter was advanced or set. A change of the schema may have replaced that counter since the transaction
+   * confirmed its catalog, and the new counter would give the same numbers. A later replacement sees the advanced counter.
+   *
+   * @throws SqlError if the stored catalog has changed, and lacks the counter
+   */
+  public void requireCounter(StoredCounters.Counter counter) {
+    Buffer version = waits.await(versions.newest(catalog));
+    if (Objects.equals(version, catalog.version())) return;
+    if (newerCatalog == null || !Objects.equals(version, newerCatalog.version()))
+      newerCatalog = StoredCatalog.load(raw, waits);
+    if (!newerCatalog.ids().contains(counter.id())) throw schemaChanged();
   }
 
   public DeferredChecks deferred() { return deferred; }

@@ -89,11 +89,16 @@ public final class StoredCounters {
 
     public long rowId(TableLayout table, StoreTransaction transaction) {
       return next(new Counter(table.rows().id(), "row ids", 1, 1, 1, Long.MAX_VALUE, false, ROW_ID_BLOCK), ROW_ID_BLOCK,
-          transaction);
+          transaction, false);
     }
 
     /** @param wanted the size of a new block @param transaction that takes the number; a later restore makes it fail */
     public long next(Counter counter, long wanted, StoreTransaction transaction) {
+      return next(counter, wanted, transaction, true);
+    }
+
+    /** @param isSequence else the counter belongs to a table, with whose keys the transaction's writes fail if it is replaced */
+    private long next(Counter counter, long wanted, StoreTransaction transaction, boolean isSequence) {
       // A second try would leave a gap, also among row ids, which a primary key that is added later may take over.
       transaction.stopGuessing();
       if (counter.isTemporary()) return temporary.next(counter);
@@ -107,6 +112,7 @@ public final class StoredCounters {
       synchronized (block) {
         if (block.left == 0) {
           Block reserved = reserve(counter, wanted);
+          if (isSequence) transaction.requireCounter(counter);
           block.next = reserved.next;
           block.left = reserved.left;
           block.mark = reserved.mark;

@@ -83,6 +83,7 @@ public final class Sequences {
     StoredCounters.Access counters = writable(call.scope(), sequence, "setval()");
     if (!sequence.isTemporary()) call.scope().transaction().tables().endLeases(false);
     counters.set(counter, value, used);
+    if (!sequence.isTemporary()) call.scope().transaction().requireCounter(counter);
     LinkedHashMap<Long, Long> current = call.scope().context().currentValues();
     // lastval stays with the sequence of the last nextval.
     if (used && current.replace(counter.id(), value) == null) current.putFirst(counter.id(), value);
