@@ -88,7 +88,11 @@ public final class IndexBuild {
   }
 
   private void runInSteps() {
-    upkeep.transact(this::announce);
+    upkeep.transact((transaction, catalog) -> {
+      // A try of unknown outcome may have announced the index. If it was dropped since, writers have not kept up its entries.
+      if (transaction.get(SqlKeys.garbage(index.id())) != null) throw tableChanged();
+      announce(transaction, catalog);
+    });
     // Rows that this scan misses were written later, with their entries. So it needs no transaction.
     for (Scan rest = Scan.of(SqlKeys.entries(tableId)).keysOnly().pageSize(BATCH_MAX); rest != null;) {
       Scan.Page page = upkeep.page(rest);
@@ -98,12 +102,16 @@ public final class IndexBuild {
     }
   }
 
+  private static SqlError tableChanged() {
+    return SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("the table was changed while its index was built");
+  }
+
   /** Returns how many of the rows are done. Each conflict quarters the batch, and a single row is locked. */
   private int fill(List<Buffer> keys) {
     int[] done = {0};
     upkeep.transact((transaction, catalog) -> {
-      TableLayout table = catalog.layouts().filter(each -> each.building().contains(index)).findAny().orElseThrow(
-          () -> SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE.error("the table was changed while its index was built"));
+      TableLayout table = catalog.layouts().filter(each -> each.building().contains(index)).findAny()
+          .orElseThrow(IndexBuild::tableChanged);
       // An open writer that has found no entry for its row would fail if it came now.
       if (index.kind() != IndexLayout.Kind.PLAIN) transaction.tables.lockIfLevelsCount(table, LockClaim.Mode.SHARE);
       if (done[0] > 0) batch = Math.max(1, done[0] / 4);

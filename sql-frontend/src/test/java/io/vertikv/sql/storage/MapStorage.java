@@ -4,6 +4,7 @@ import io.vertikv.client.KeyValue;
 import io.vertikv.client.RawMode;
 import io.vertikv.client.RawRange;
 import io.vertikv.client.Reply;
+import io.vertikv.client.VertikvException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -26,6 +27,8 @@ public final class MapStorage extends MapReader implements Storage {
   private final MapLocks locks;
   private volatile NavigableMap<Buffer, Buffer> stored = new TreeMap<>(ORDER);
   private volatile NavigableMap<Buffer, Buffer> previous = stored;
+  private volatile Predicate<List<Buffer>> losesAnswer = _ -> false;
+  private volatile boolean refusesRangeDeletions;
 
   public MapStorage(Vertx vertx) { locks = new MapLocks(vertx.getOrCreateContext()); }
 
@@ -38,6 +41,13 @@ public final class MapStorage extends MapReader implements Storage {
   public void awaitFirstRowWait() throws InterruptedException, ExecutionException {
     locks.firstRowWait().get();
   }
+
+  /** The test gets the written keys of each transaction that has committed, on its thread. If it holds, the outcome is UNKNOWN. */
+  public void loseAnswers(Predicate<List<Buffer>> test) { losesAnswer = test; }
+
+  boolean losesAnswer(List<Buffer> writtenKeys) { return losesAnswer.test(writtenKeys); }
+
+  public void refuseRangeDeletions(boolean refuses) { refusesRangeDeletions = refuses; }
 
   synchronized NavigableMap<Buffer, Buffer> snapshot() { return stored; }
 
@@ -79,7 +89,11 @@ public final class MapStorage extends MapReader implements Storage {
   public Future<Void> deleteAll(List<Buffer> keys) { return write(next -> keys.forEach(next::remove)); }
 
   @Override
-  public Future<Void> deleteRange(RawRange range) { return write(next -> within(next, range).clear()); }
+  public Future<Void> deleteRange(RawRange range) {
+    return refusesRangeDeletions
+        ? Future.failedFuture(VertikvException.of("TRYAGAIN The region has no leader."))
+        : write(next -> within(next, range).clear());
+  }
 
   @Override
   public Future<Boolean> compareAndSet(Buffer key, Buffer expected, Buffer value) {

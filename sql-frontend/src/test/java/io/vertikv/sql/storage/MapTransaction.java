@@ -143,6 +143,8 @@ final class MapTransaction extends MapReader implements StorageTransaction {
       return true;
     });
     rollback();
+    if (committed && storage.losesAnswer(writes.stream().map(Write::key).toList()))
+      return Future.failedFuture(VertikvException.of("UNKNOWN No answer came."));
     return committed
         ? Future.succeededFuture()
         : Future.failedFuture(VertikvException.of("CONFLICT What the transaction has read was changed."));
