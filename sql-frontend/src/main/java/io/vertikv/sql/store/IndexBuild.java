@@ -74,10 +74,14 @@ public final class IndexBuild {
       load.finish();
       return true;
     } catch (SqlError failure) {
-      // Two rows may have had a value at different moments. The commit fails then, and the failure does not count.
-      if (failure.state() == SqlState.UNIQUE_VIOLATION) transaction.commit();
-      throw failure;
+      throw confirmed(failure, transaction);
     }
+  }
+
+  /** Two rows may have had a value at different moments. The commit fails then, and the failure does not count. */
+  private static SqlError confirmed(SqlError failure, StoreTransaction transaction) {
+    if (failure.state() == SqlState.UNIQUE_VIOLATION) transaction.commit();
+    return failure;
   }
 
   private void announce(NodeTransaction transaction, StoredCatalog catalog) {
@@ -120,8 +124,12 @@ public final class IndexBuild {
           ? Collections.singletonList(transaction.lock(keys.getFirst()))
           : read(transaction, keys.subList(0, done[0]));
       done[0] = rows.size();
-      new TableWriter(transaction, table, duplicate).fill(index,
-          rows.stream().filter(Objects::nonNull).map(table::decode).toList());
+      try {
+        new TableWriter(transaction, table, duplicate).fill(index,
+            rows.stream().filter(Objects::nonNull).map(table::decode).toList());
+      } catch (SqlError failure) {
+        throw confirmed(failure, transaction);
+      }
       transaction.renewLease(index.id());
     });
     batch = Math.min(BATCH_MAX, 2 * batch);

@@ -28,6 +28,7 @@ public final class MapStorage extends MapReader implements Storage {
   private volatile NavigableMap<Buffer, Buffer> stored = new TreeMap<>(ORDER);
   private volatile NavigableMap<Buffer, Buffer> previous = stored;
   private volatile Predicate<List<Buffer>> losesAnswer = _ -> false;
+  private volatile Consumer<List<Buffer>> beforeRead = _ -> {};
   private volatile boolean refusesRangeDeletions;
 
   public MapStorage(Vertx vertx) { locks = new MapLocks(vertx.getOrCreateContext()); }
@@ -46,6 +47,11 @@ public final class MapStorage extends MapReader implements Storage {
   public void loseAnswers(Predicate<List<Buffer>> test) { losesAnswer = test; }
 
   boolean losesAnswer(List<Buffer> writtenKeys) { return losesAnswer.test(writtenKeys); }
+
+  /** The action gets the keys that a transaction is about to read together, on its thread. */
+  public void beforeEachRead(Consumer<List<Buffer>> action) { beforeRead = action; }
+
+  void beforeRead(List<Buffer> keys) { beforeRead.accept(keys); }
 
   public void refuseRangeDeletions(boolean refuses) { refusesRangeDeletions = refuses; }
 

@@ -76,6 +76,12 @@ final class MapTransaction extends MapReader implements StorageTransaction {
   }
 
   @Override
+  public Future<List<Buffer>> getAll(List<Buffer> keys) {
+    storage.beforeRead(keys);
+    return super.getAll(keys);
+  }
+
+  @Override
   public Future<List<Buffer>> lockAll(List<Buffer> keys) { return step(true, () -> {}).compose(_ -> getAll(keys)); }
 
   @Override

@@ -3,11 +3,13 @@ package io.vertikv.sql.store;
 import static io.vertikv.sql.pg.SqlCalls.answer;
 import static io.vertikv.sql.pg.SqlCalls.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.client.tuple.Tuple;
 import io.vertikv.sql.pg.MapServer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +51,29 @@ class IndexBuildTest {
       String outcome = answer(builder, "create index on t (n)");
       assertEquals("1", answer(builder, "select id from t where n = 1"));
       assertEquals("ERROR 55000", outcome);
+    }
+  }
+
+  @Test
+  void aValueThatPassesToAnotherRowDuringAStepIsNoDuplicate() throws SQLException {
+    try (MapServer server = new MapServer(false);
+        Connection builder = server.connect("");
+        Connection other = server.connect("")) {
+      run(builder, "create table t (id int primary key, n int)", "insert into t values (1, 100), (2, 200)");
+      AtomicBoolean isDue = new AtomicBoolean();
+      AtomicBoolean hasPassed = new AtomicBoolean();
+      loseTwoAnnouncements(server, () -> isDue.set(true));
+      server.storage().beforeEachRead(keys -> {
+        boolean readsEntry = keys.stream().map(Tuple::unpack)
+            .anyMatch(key -> key.size() == 3 && key.get(2).equals(100L));
+        if (!readsEntry || !isDue.getAndSet(false)) return;
+        run(other, "update t set n = 300 where id = 1", "update t set n = 100 where id = 2");
+        hasPassed.set(true);
+      });
+      assertEquals("OK", answer(builder, "create unique index on t (n)"));
+      assertTrue(hasPassed.get());
+      assertEquals("2", answer(builder, "select id from t where n = 100"));
+      assertEquals("ERROR 23505", answer(builder, "insert into t values (3, 300)"));
     }
   }
 }
