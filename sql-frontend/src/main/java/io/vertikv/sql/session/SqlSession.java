@@ -209,7 +209,8 @@ public final class SqlSession {
         return work.apply(current);
       } catch (Restart restart) {
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
-        else if (restart.why() == Restart.Cause.MUST_WAIT) isolation = isolation(false);
+        else if (restart.why() == Restart.Cause.MUST_WAIT || restart.why() == Restart.Cause.UNCHECKED_READS)
+          isolation = isolation(false);
         else if (restart.why() == Restart.Cause.NEEDS_LOCKS) isolation = isolation(true);
         else isolation = StoreTransaction.Isolation.SNAPSHOT;
         closeTransaction();

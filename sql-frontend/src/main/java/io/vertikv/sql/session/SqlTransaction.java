@@ -89,8 +89,9 @@ final class SqlTransaction {
         return result;
       } catch (Restart restart) {
         if (!restartsStatements) throw restart;
-        // The deferred checks of a single statement can wait only once its whole transaction has begun again as a block.
-        if (restart.why() == Restart.Cause.MUST_WAIT && store.isolation() == StoreTransaction.Isolation.ONE_STATEMENT)
+        // The deferred checks of a single statement need a block, for which the whole transaction begins again.
+        if (restart.why() != Restart.Cause.CATALOG_CHANGED
+            && store.isolation() == StoreTransaction.Isolation.ONE_STATEMENT)
           throw restart;
         context.memory().current().resize(heldBytes);
         if (restart.why() != Restart.Cause.CATALOG_CHANGED) context.waits().retried();
@@ -115,6 +116,7 @@ final class SqlTransaction {
       result = work.apply(scope);
     } catch (SqlError failure) {
       if (failure.state() != SqlState.CONNECTION_FAILURE) {
+        if (failure.state().restsOnRows()) store.doubtReads();
         store.stopGuessing();
         store.confirm();
       }

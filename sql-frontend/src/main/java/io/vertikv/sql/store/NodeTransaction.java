@@ -19,6 +19,9 @@ import java.util.function.Supplier;
  * Its commit checks all reads, so locks only prevent conflicts.
  */
 final class NodeTransaction extends StoreTransaction {
+  /** A statement that has written more reports its error without a second run. */
+  private static final long REPEATED_BYTES_MAX = 1 << 20;
+
 
   private final ReadCache cache = new ReadCache();
   /** Changed without a lock. The commit waits for the transactions that have locked them. */
@@ -39,6 +42,9 @@ final class NodeTransaction extends StoreTransaction {
   /** The version is among its reads, so it cannot follow a later catalog. */
   private boolean bound;
   private volatile Buffer lastLocked;
+  private int readRequests;
+  /** The statement has drawn a number or called a volatile function. */
+  private boolean hasSideEffects;
 
   NodeTransaction(SessionLocks locks, StoredCatalog catalog, Isolation isolation) {
     super(locks, catalog);
@@ -83,6 +89,17 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   public void beginQuery() { runsQuery = true; }
+
+  @Override
+  public void stopGuessing() { hasSideEffects = true; }
+
+  /** Only a commit would check a single statement's reads, so a block repeats them in a snapshot. A block keeps its writes in memory. */
+  @Override
+  public void doubtReads() {
+    if (isolation == Isolation.ONE_STATEMENT && readRequests > 1 && !defines && !hasSideEffects
+        && writtenBytes <= REPEATED_BYTES_MAX)
+      throw new Restart(Restart.Cause.UNCHECKED_READS);
+  }
 
   /** At the levels with one snapshot, a statement must take that snapshot before it waits. Only a block does. */
   @Override
@@ -161,6 +178,7 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   List<Buffer> read(List<Buffer> keys) {
+    readRequests++;
     // It saves the commit a round trip.
     if (writtenBytes > 0 && !bound && !followsCatalog() && !isLeased()) {
       List<Buffer> values = await(open.getAll(CatalogVersion.appended(keys, SqlKeys.VERSION)));
@@ -177,12 +195,16 @@ final class NodeTransaction extends StoreTransaction {
 
   @Override
   Supplier<Scan.Page> page(Scan scan) {
+    readRequests++;
     Future<Scan.Page> page = opened().page(scan);
     return () -> await(page);
   }
 
   @Override
-  long count(RawRange range) { return await(opened().count(range)); }
+  long count(RawRange range) {
+    readRequests++;
+    return await(opened().count(range));
+  }
 
   /** Reads the key, and makes the commits of its other writers wait at its region. */
   Buffer lock(Buffer key) {

@@ -4,7 +4,7 @@ package io.vertikv.sql.store;
 public final class Restart extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  public enum Cause { CATALOG_CHANGED, NEEDS_SNAPSHOT, ROW_CHANGED, MUST_WAIT, NEEDS_LOCKS }
+  public enum Cause { CATALOG_CHANGED, NEEDS_SNAPSHOT, ROW_CHANGED, MUST_WAIT, NEEDS_LOCKS, UNCHECKED_READS }
 
   private final Cause why;
 

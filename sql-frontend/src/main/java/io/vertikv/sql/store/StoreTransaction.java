@@ -195,6 +195,9 @@ public abstract sealed class StoreTransaction
    */
   public void stopGuessing() {}
 
+  /** Before an error is reported that rests on what the statement has read. @throws Restart if those reads may be of several moments */
+  public void doubtReads() {}
+
   /** The statement will need more than one read. */
   public abstract void open();
 
