@@ -197,6 +197,8 @@ public final class FlowControl {
   /** There was no room when it was last looked for. */
   boolean isFull() { return full; }
 
+  boolean isDraining() { return draining; }
+
   /** Takes the whole commands that were read, and nothing after them. */
   void drain() {
     draining = true;

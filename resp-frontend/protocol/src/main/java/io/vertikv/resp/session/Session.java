@@ -294,10 +294,12 @@ public final class Session implements ReplicaConnection.Link {
 
   public boolean isPaused() { return pausedArgs != null; }
 
-  /** No further command is taken until {@link #unblocked}. */
+  /** No further command is taken until {@link #unblocked}. After a {@link #drain}, the command is released within this call. */
   public void blocks(BlockedCommand by) {
     blocking = by;
     intake.hold();
+    // The socket is not read any more, so nothing else would end the wait.
+    if (intake.isDraining()) by.release(BlockedCommand.Release.CLOSE);
   }
 
   public void unblocked() {

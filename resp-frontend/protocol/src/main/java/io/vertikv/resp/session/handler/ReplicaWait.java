@@ -92,8 +92,9 @@ public final class ReplicaWait implements BlockedCommand {
   }
 
   private void begin(long timeoutMillis) {
-    session.blocks(this);
     session.frontEnd().clients().blocked(1);
+    session.blocks(this);
+    if (over) return;
     untilNanos = session.loop().nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(timeoutMillis, TIMEOUT_MILLIS_MAX));
     if (timeoutMillis > 0) tick();
     session.whenAnswered(this::ask);
