@@ -46,9 +46,10 @@ public final class Confirmations {
   boolean hasDeferred() { return deferred != null; }
 
   private void resume() {
-    Args args = deferred;
-    deferred = null;
-    if (!session.isClosing() && !session.isClosed()) session.frontLoop().dispatcher().dispatch(session, args);
-    session.intake().release();
+    session.intake().releaseWith(() -> {
+      Args args = deferred;
+      deferred = null;
+      session.frontLoop().dispatcher().dispatch(session, args);
+    });
   }
 }

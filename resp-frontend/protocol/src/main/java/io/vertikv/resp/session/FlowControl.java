@@ -44,6 +44,8 @@ public final class FlowControl {
   private Args delayed;
   /** What that command keeps in memory if it waits for admission; otherwise 0. */
   private long unadmittedBytes;
+  /** Dispatches a command that was taken and has had to wait; null: there is none. */
+  private Runnable deferred;
   private int holds;
   private boolean full;
   private boolean reading = true;
@@ -107,6 +109,7 @@ public final class FlowControl {
     if (proceeding) return;
     proceeding = true;
     try {
+      if (deferred != null && holds == 0) dispatchDeferred();
       while (holds == 0 && !session.isClosing() && !session.isClosed() && (awaitsAdmission() || hasRoom())) {
         Throttle throttle = delayed == null ? session.login().throttle() : null;
         Args args = delayed != null ? delayed : decoder.next(session.db());
@@ -181,6 +184,21 @@ public final class FlowControl {
   public void release() {
     holds--;
     if (holds == 0 && !session.isClosed()) proceed();
+  }
+
+  /**
+   * Releases the hold of a command that was taken and not dispatched. The task runs before the next command, when no other hold is left: earlier reads
+   * may have to run again, and must not see the command's writes.
+   */
+  void releaseWith(Runnable dispatch) {
+    deferred = dispatch;
+    release();
+  }
+
+  private void dispatchDeferred() {
+    Runnable dispatch = deferred;
+    deferred = null;
+    if (!session.isClosing() && !session.isClosed()) dispatch.run();
   }
 
   /** Ends the hold of the {@link Throttle} or the {@link SessionAdmission}; the caller proceeds. */

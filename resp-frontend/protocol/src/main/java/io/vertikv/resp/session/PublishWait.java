@@ -66,9 +66,10 @@ final class PublishWait {
   boolean isWaiting() { return waiting; }
 
   private void resume(Args args, long received) {
-    waiting = false;
     passedBytes = received;
-    if (!session.isClosing() && !session.isClosed()) session.frontLoop().dispatcher().dispatch(session, args);
-    session.intake().release();
+    session.intake().releaseWith(() -> {
+      waiting = false;
+      session.frontLoop().dispatcher().dispatch(session, args);
+    });
   }
 }

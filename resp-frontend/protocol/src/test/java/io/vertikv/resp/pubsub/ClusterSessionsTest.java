@@ -20,6 +20,7 @@ import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.resp.server.MemoryGateway;
 import io.vertikv.resp.server.TestFacts;
+import io.vertikv.resp.server.Wire;
 import io.vertikv.resp.session.FrontEnd;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.resp.session.Session;
@@ -73,6 +74,7 @@ class ClusterSessionsTest {
     private final boolean clusterClient;
     private final Session session;
     private final StringBuilder received = new StringBuilder();
+    private boolean isSlow;
 
     Client(int node, boolean clusterClient) {
       this.clusterClient = clusterClient;
@@ -110,7 +112,7 @@ class ClusterSessionsTest {
     public void reading(boolean wanted) {}
 
     @Override
-    public long unsentBytes() { return 0; }
+    public long unsentBytes() { return isSlow ? 2 << 20 : 0; }
 
     @Override
     public void closeAfterSending() {}
@@ -169,6 +171,23 @@ class ClusterSessionsTest {
     stores.resume();
     assertEquals(":1", plain(2).ask("EXISTS k"));
     assertTrue(subscriber.session.isClosed());
+  }
+
+  @Test
+  void readsThatRunAgainDoNotSeeAWriteThatHasWaitedForTheConfirmation() {
+    Client subscriber = plain(1);
+    String old = "o".repeat(1 << 20);
+    subscriber.session.received(Unpooled.wrappedBuffer(Wire.encoded("SET", "k", old)));
+    subscriber.ask("HELLO 3");
+    stores.paused.add(3L);
+    subscriber.session
+        .received(Unpooled.copiedBuffer("GET k\r\n".repeat(12) + "SUBSCRIBE a\r\nSET k new\r\n", StandardCharsets.UTF_8));
+    subscriber.isSlow = true;
+    stores.run();
+    stores.resume();
+    subscriber.isSlow = false;
+    subscriber.session.sent();
+    assertEquals("old ".repeat(12) + "subscribe a :1 +OK", subscriber.heard().replace(old, "old"));
   }
 
   @Test

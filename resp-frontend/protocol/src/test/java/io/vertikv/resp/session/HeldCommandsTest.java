@@ -178,5 +178,24 @@ class HeldCommandsTest {
     assertEquals(0, frontEnd.clients().blocked());
   }
 
+  @Test
+  void aReadThatRunsAgainDoesNotSeeALaterScriptThatHasWaitedToPublish() {
+    String old = "o".repeat(1 << 20);
+    send("SET k " + old);
+    finish();
+    List<Runnable> barrier = new ArrayList<>();
+    frontLoop.barrier().acceptWith(barrier::add);
+    int reads = 12;
+    send(Stream.concat(Stream.generate(() -> "GET k").limit(reads),
+        Stream.of("EVAL redis.call('set','k','new')--publish 0")).toArray(String[]::new));
+    assertEquals(reads, region.inbox.size());
+
+    // After two long replies the other reads are postponed.
+    for (int i = 0; i < 2; i++) region.runNext().completed();
+    barrier.getFirst().run();
+
+    assertEquals("old ".repeat(reads) + "$-1\r\n", finish().replace("$" + old.length() + "\r\n" + old + "\r\n", "old "));
+  }
+
   private static byte[] header(String name) { return new Key(0, name.getBytes(StandardCharsets.US_ASCII)).header(); }
 }
