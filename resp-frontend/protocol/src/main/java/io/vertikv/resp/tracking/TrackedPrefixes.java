@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -81,7 +82,8 @@ final class TrackedPrefixes {
       Origin his = each.getValue().own(tracker);
       // Redis attributes a script's writes to the script's own client, so with BCAST, NOLOOP does not cover them.
       if (his != null && tracker.knowsOwn() && !his.hasScript()) continue;
-      if (his != null) own = his;
+      // An own change is told after its reply. Keys of other operations must not be: a later reply may still carry their old values.
+      own = keys.isEmpty() || Objects.equals(own, his) ? his : null;
       keys.add(each.getKey());
     }
     if (!keys.isEmpty()) tracker.stale(keys, own);

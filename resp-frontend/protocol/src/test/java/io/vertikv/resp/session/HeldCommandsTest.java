@@ -197,5 +197,29 @@ class HeldCommandsTest {
     assertEquals("old ".repeat(reads) + "$-1\r\n", finish().replace("$" + old.length() + "\r\n" + old + "\r\n", "old "));
   }
 
+  /** The replies wait behind a slow read, while the node hears of two writes in one turn. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBroadcastInvalidatesAnOldValueAfterItsReply(boolean isOwnWrite) {
+    send("HELLO 3", "CLIENT TRACKING ON BCAST", "SET k old");
+    finish();
+    send("GET slow", "SET z 1", "GET k");
+    if (isOwnWrite) send("SET k new");
+    RegionOperation slow = region.runNext();
+    RegionOperation write = region.runNext();
+    write.completed();
+    region.runNext().completed();
+    RegionOperation second = isOwnWrite ? region.runNext() : null;
+    if (isOwnWrite) second.completed();
+
+    changes.listener().changed(write.context().origin(), List.of(header("z")), List.of());
+    changes.listener().changed(isOwnWrite ? second.context().origin() : null, List.of(header("k")), List.of());
+    loop.runAll();
+    slow.completed();
+
+    String heard = finish();
+    assertTrue(heard.substring(heard.indexOf("$3\r\nold\r\n")).contains("$1\r\nk\r\n"), heard);
+  }
+
   private static byte[] header(String name) { return new Key(0, name.getBytes(StandardCharsets.US_ASCII)).header(); }
 }
