@@ -40,7 +40,7 @@ public final class SessionTracking implements Tracker {
   /** CLIENT CACHING counts for the command behind this one; negative: for none. */
   private long cachingAt = -1;
   private boolean cachingForBlock;
-  /** Operations that may write and have no reply that has left. */
+  /** Operations that may write, do not block, and have no reply that has left. */
   private int writing;
   /** What this connection has changed at another node, while the reply to that may yet come. */
   private List<List<Bytes>> heldBack = new ArrayList<>();

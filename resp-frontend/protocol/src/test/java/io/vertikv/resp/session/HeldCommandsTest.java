@@ -221,5 +221,17 @@ class HeldCommandsTest {
     assertTrue(heard.substring(heard.indexOf("$3\r\nold\r\n")).contains("$1\r\nk\r\n"), heard);
   }
 
+  /** A leader on another node reports the change after the write's reply. */
+  @Test
+  void anOwnChangeIsNotHeldBackWhileItsClientIsBlocked() {
+    send("HELLO 3", "CLIENT TRACKING ON", "GET k", "SET k new", "BLPOP queue 0");
+    finish();
+    assertTrue(session.isBlocked());
+
+    changes.listener().changed(new Origin(0, session.id(), null), List.of(header("k")), List.of());
+
+    assertEquals(">2\r\n$10\r\ninvalidate\r\n*1\r\n$1\r\nk\r\n", finish());
+  }
+
   private static byte[] header(String name) { return new Key(0, name.getBytes(StandardCharsets.US_ASCII)).header(); }
 }

@@ -7,6 +7,7 @@ import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionClock;
 import io.vertikv.resp.session.SessionTracking;
 import io.vertikv.resp.session.output.ReplyMemory;
+import io.vertikv.resp.session.client.BlockedCommand;
 import io.vertikv.resp.session.stats.Stage;
 import io.vertikv.resp.session.stats.StageTimes;
 import io.vertikv.resp.table.BoundCommand;
@@ -64,7 +65,8 @@ public abstract class DataReply extends PendingReply implements PortableOperatio
 
   @Override
   protected final void follow(SessionTracking tracking) {
-    tracked = tracking.follows(reads(tracking), mode() != Mode.READ);
+    // A blocked command may never have a reply, so no invalidation is held back for it.
+    tracked = tracking.follows(reads(tracking), mode() != Mode.READ && !(this instanceof BlockedCommand));
     if (tracked.reads().ofScripts()) trackScripts();
   }
 
