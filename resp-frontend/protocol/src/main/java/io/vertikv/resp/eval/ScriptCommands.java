@@ -12,12 +12,15 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.SessionCommand;
+import io.vertikv.resp.session.output.ReplyPromise;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /** EVAL, EVALSHA, their reading twins, and SCRIPT. */
 final class ScriptCommands {
@@ -117,7 +120,7 @@ final class ScriptCommands {
   static Map<String, SessionCommand> code(Scripts scripts) {
     return Map.of(
         "SCRIPT|DEBUG", (session, args) -> debug(args),
-        "SCRIPT|EXISTS", (session, args) -> exist(scripts, args),
+        "SCRIPT|EXISTS", (session, args) -> inTurn(session, _ -> exist(scripts, args)),
         "SCRIPT|FLUSH", (session, args) -> flush(scripts, session, args),
         "SCRIPT|HELP", HELP,
         "SCRIPT|KILL", (session, args) -> scripts.kill(session, false),
@@ -138,6 +141,15 @@ final class ScriptCommands {
 
   private static RespReply flush(Scripts scripts, Session session, Args args) {
     if (args.count() > 3 || args.count() == 3 && !args.is(2, "SYNC") && !args.is(2, "ASYNC")) throw FLUSH_HOW;
-    return scripts.flush(session);
+    return inTurn(session, later -> scripts.flush(session, later));
+  }
+
+  /** Runs the command after the connection's earlier ones, because EVAL and EVALSHA use the cache only when they run or leave for another node. */
+  private static RespReply inTurn(Session session, Function<Supplier<ReplyPromise>, RespReply> command) {
+    if (!session.hasUnanswered()) return command.apply(session::later);
+    return session.workLater(answer -> {
+      RespReply reply = command.apply(() -> answer);
+      if (reply != SessionCommand.LATER) answer.reply(reply);
+    });
   }
 }

@@ -162,9 +162,9 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
   }
 
   /** SCRIPT FLUSH */
-  RespReply flush(Session session) {
+  RespReply flush(Session session, Supplier<ReplyPromise> later) {
     texts.flush(session.loop().wallMillis());
-    return whenTold(session, session::later, null, true, RespReply.OK);
+    return whenTold(session, later, null, true, RespReply.OK);
   }
 
   /** SCRIPT KILL, FUNCTION KILL: wherever in the cluster it runs. */

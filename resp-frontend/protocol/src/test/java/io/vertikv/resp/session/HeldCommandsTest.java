@@ -197,6 +197,15 @@ class HeldCommandsTest {
     assertEquals("old ".repeat(reads) + "$-1\r\n", finish().replace("$" + old.length() + "\r\n" + old + "\r\n", "old "));
   }
 
+  @Test
+  void scriptExistsAndFlushKeepTheirPlacesInAPipeline() {
+    send("EVAL " + SCRIPT + " 0", "SCRIPT EXISTS " + HASH);
+    assertEquals(":1\r\n*1\r\n:1\r\n", finish());
+
+    send("EVALSHA " + HASH + " 0", "SCRIPT FLUSH", "SCRIPT EXISTS " + HASH);
+    assertEquals(":1\r\n+OK\r\n*1\r\n:0\r\n", finish());
+  }
+
   /** The replies wait behind a slow read, while the node hears of two writes in one turn. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
