@@ -118,7 +118,9 @@ public enum SqlState {
   public String code() { return code; }
 
   /** Whether the values of rows can cause the error: the classes of cardinality, data and integrity. */
-  public boolean restsOnRows() { return code.startsWith("21") || code.startsWith("22") || code.startsWith("23"); }
+  public boolean restsOnRows() {
+    return code.startsWith("21") || code.startsWith("22") || code.startsWith("23");
+  }
 
   public SqlError error(String message) { return new SqlError(this, message, null); }
 }

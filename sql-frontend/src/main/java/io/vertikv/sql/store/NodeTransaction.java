@@ -22,7 +22,6 @@ final class NodeTransaction extends StoreTransaction {
   /** A statement that has written more reports its error without a second run. */
   private static final long REPEATED_BYTES_MAX = 1 << 20;
 
-
   private final ReadCache cache = new ReadCache();
   /** Changed without a lock. The commit waits for the transactions that have locked them. */
   private final List<Buffer> unlocked = new ArrayList<>();

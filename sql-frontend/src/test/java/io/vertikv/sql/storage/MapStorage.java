@@ -44,12 +44,16 @@ public final class MapStorage extends MapReader implements Storage {
   }
 
   /** The test gets the written keys of each transaction that has committed, on its thread. If it holds, the outcome is UNKNOWN. */
-  public void loseAnswers(Predicate<List<Buffer>> test) { losesAnswer = test; }
+  public void loseAnswers(Predicate<List<Buffer>> test) {
+    losesAnswer = test;
+  }
 
   boolean losesAnswer(List<Buffer> writtenKeys) { return losesAnswer.test(writtenKeys); }
 
   /** The action gets the keys that a transaction is about to read together, on its thread. */
-  public void beforeEachRead(Consumer<List<Buffer>> action) { beforeRead = action; }
+  public void beforeEachRead(Consumer<List<Buffer>> action) {
+    beforeRead = action;
+  }
 
   void beforeRead(List<Buffer> keys) { beforeRead.accept(keys); }
 

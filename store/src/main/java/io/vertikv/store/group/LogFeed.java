@@ -87,7 +87,8 @@ final class LogFeed {
     promises.add(new Promise(append.ack(), append.sendAfterSync()));
     boolean joins = joint != null && !entries.isEmpty() && entries.getLast().index() >= jointIndex;
     enqueue(
-        new LogOperation.Append(group, Optional.of(state), entries, joins ? joint : null, log.cachesNext(), forcesSync));
+        new LogOperation.Append(group, Optional.of(state), entries, joins ? joint : null, log.cachesNext(),
+            forcesSync));
     if (joins) joint = null;
   }
 

@@ -83,7 +83,8 @@ class UnsyncedLogTest {
     cluster.runSeconds(1);
     connectOnly(1, 2, 3);
     cluster.runSeconds(5);
-    for (long id = 1; id <= 3; id++) assertEquals(List.of(Bytes.utf8("of the second leader")), cluster.store(id).rows());
+    for (long id = 1; id <= 3; id++)
+      assertEquals(List.of(Bytes.utf8("of the second leader")), cluster.store(id).rows());
     assertTrue(second.group.term() > firstTerm);
   }
 

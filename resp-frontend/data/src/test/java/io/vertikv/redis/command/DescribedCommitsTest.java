@@ -43,7 +43,8 @@ class DescribedCommitsTest {
 
   private static String shown(RespReply reply) {
     return switch (reply) {
-      case RespReply.Array(List<RespReply> items) -> items.stream().map(DescribedCommitsTest::shown).toList().toString();
+      case RespReply.Array(List<RespReply> items) ->
+        items.stream().map(DescribedCommitsTest::shown).toList().toString();
       case RespReply.Bulk bulk ->
         new Slice(bulk.array(), bulk.offset(), bulk.length()).toString().replace(PADDING, "~");
       default -> reply.toString();

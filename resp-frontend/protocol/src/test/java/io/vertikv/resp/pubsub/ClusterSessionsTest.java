@@ -181,7 +181,8 @@ class ClusterSessionsTest {
     subscriber.ask("HELLO 3");
     stores.paused.add(3L);
     subscriber.session
-        .received(Unpooled.copiedBuffer("GET k\r\n".repeat(12) + "SUBSCRIBE a\r\nSET k new\r\n", StandardCharsets.UTF_8));
+        .received(
+            Unpooled.copiedBuffer("GET k\r\n".repeat(12) + "SUBSCRIBE a\r\nSET k new\r\n", StandardCharsets.UTF_8));
     subscriber.isSlow = true;
     stores.run();
     stores.resume();

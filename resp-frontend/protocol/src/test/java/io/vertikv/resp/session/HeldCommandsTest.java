@@ -194,7 +194,8 @@ class HeldCommandsTest {
     for (int i = 0; i < 2; i++) region.runNext().completed();
     barrier.getFirst().run();
 
-    assertEquals("old ".repeat(reads) + "$-1\r\n", finish().replace("$" + old.length() + "\r\n" + old + "\r\n", "old "));
+    assertEquals("old ".repeat(reads) + "$-1\r\n",
+        finish().replace("$" + old.length() + "\r\n" + old + "\r\n", "old "));
   }
 
   @Test

@@ -138,7 +138,8 @@ class PercolatorTest {
     Map<String, String> answers = Map.of(mutations.formatted("b") + "start_version: 10 try_one_pc: true",
         "one_pc_commit_ts: 11", mutations.formatted("c") + "start_version: 9 use_async_commit: true min_commit_ts: 15",
         "min_commit_ts: 15");
-    Runnable send = () -> answers.forEach((request, answer) -> assertEquals(answer, region.call("KvPrewrite", request)));
+    Runnable send = () -> answers
+        .forEach((request, answer) -> assertEquals(answer, region.call("KvPrewrite", request)));
     send.run();
     assertEquals("", region.prewrite("a", "a", 20, ""));
     send.run();
@@ -151,8 +152,9 @@ class PercolatorTest {
     region.prewrite("b", "b", 10, "use_async_commit: true secondaries: 'c'");
     region.write("Put", "a", 20);
     for (String locked : List.of("", "mutations { key: 'b' } mutations { key: 'c' }"))
-      assertHas("conflict_commit_ts: 21", region.call("KvPrewrite", "mutations { op: CheckNotExists key: 'a' } " + locked
-          + " primary_lock: 'b' start_version: 10 use_async_commit: true"));
+      assertHas("conflict_commit_ts: 21",
+          region.call("KvPrewrite", "mutations { op: CheckNotExists key: 'a' } " + locked
+              + " primary_lock: 'b' start_version: 10 use_async_commit: true"));
   }
 
   @Test
