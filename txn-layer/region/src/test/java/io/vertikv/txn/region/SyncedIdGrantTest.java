@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The placement group of a store with {@code sync = never}. */
-class UnsyncedIdsTest {
+class SyncedIdGrantTest {
   @TempDir
   Path folder;
 
