@@ -154,8 +154,8 @@ class ExpiredHashTest {
   void theSummaryIsPinned() throws IOException {
     tx.clock(1);
     run("HSETEX a PXAT 300 FIELDS 2 x 1 y 1");
-    run("HSETEX a PXAT 5 FIELDS 1 z 1");
-    assertEquals("03" + "ac02" + "02" + "02025d", ownPart());
+    run("HSETEX a PXAT 20 FIELDS 1 z 1");
+    assertEquals("03" + "ac02" + "02" + "02026c", ownPart());
     run("HPERSIST a FIELDS 3 x y z");
     assertEquals("", ownPart());
   }
