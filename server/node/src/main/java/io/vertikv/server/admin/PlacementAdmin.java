@@ -211,7 +211,7 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
   private void pinAndSplit(PlacementQuestion question, ClusterState record, Consumer<PlacementQuestion.Answer> reply) {
     // The splits of TiKV's clients must not use up the operator's pins.
     List<Bytes> cuts = host.canMerge() && question.parameter("rows").isEmpty()
-        ? SplitRequest.cuts(question)
+        ? SplitRequest.allowedCuts(question)
         : List.of();
     pin(cuts, true, record, reply, () -> host.overview().ifPresentOrElse(
         overview -> split(SplitRequest.of(question, overview), reply),

@@ -4,6 +4,7 @@ import io.vertikv.placement.driver.PlacementQueries;
 import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.SplitBy;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
@@ -40,7 +41,15 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
       OperatorGoal.SplitRegion wish = new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), pieces);
       return new SplitRequest(Map.of(question.number("id"), wish), true);
     }
-    return at(cuts(question), overview);
+    return at(allowedCuts(question), overview);
+  }
+
+  /** As {@link #cuts}, for a split. @throws IllegalArgumentException if the first region would have no place for a key */
+  static List<Bytes> allowedCuts(PlacementQuestion question) {
+    List<Bytes> cuts = cuts(question);
+    if (!cuts.stream().allMatch(cut -> KeySpaces.mayBeginRegion(cut.array())))
+      throw new IllegalArgumentException("no key can lie before this one, so no region can begin there");
+    return cuts;
   }
 
   /** The stored keys at which regions are to begin; none for {@code id=R}. */

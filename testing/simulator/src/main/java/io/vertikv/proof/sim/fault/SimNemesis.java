@@ -18,6 +18,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.ProposeOutcome;
+import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.store.bytes.Bytes;
@@ -192,6 +193,8 @@ public final class SimNemesis {
     if (more <= 0) return;
     SortedSet<Bytes> cuts = new TreeSet<>();
     for (int i = 1 + random.nextInt(Math.min(more, CHILDREN_MAX)); i > 0; i--) cuts.add(Bytes.of(cut()));
+    // An operator's split is refused there, and a leader cuts only behind some data.
+    if (profile.front()) cuts.removeIf(cut -> !KeySpaces.mayBeginRegion(cut.array()));
     split(cluster, leader, cuts);
   }
 
