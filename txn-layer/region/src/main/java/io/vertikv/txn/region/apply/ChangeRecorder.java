@@ -88,10 +88,13 @@ final class ChangeRecorder {
         .of(mayPostpone ? describedBytesMax + (long) DESCRIBED_PER_ENTRY_BYTE * entry.length : Long.MAX_VALUE);
     int sizeBytes = out.sizeBytes();
     int count = out.count();
+    long lastChangeTs = state.lastChangeTs;
     Throwable failure = failureOf(() -> describeInto(out, effects, region, budget));
     if (!budget.isExhausted()) return outcome(failure, failure instanceof EngineFailure || history.finish());
     history.finish();
     if (out.count() > count) out.cutBack(sizeBytes, count);
+    // The state is stored as that of the entry before, and must be the same on replicas that have stopped elsewhere.
+    state.lastChangeTs = lastChangeTs;
     postponed = new LongDescription(entry, region, state.index);
     return Outcome.POSTPONED;
   }

@@ -85,6 +85,7 @@ class LongDescriptionTest {
     assertEquals(1, AppliedState.read(engine, 2, ReadTier.DISK).index);
     assertNull(engine.get(Family.WRITE, NEW_ROW, ReadTier.DISK));
     assertEquals(0, loggedRecords());
+    assertEquals(0, AppliedState.read(engine, 2, ReadTier.DISK).lastChangeTs);
     return postponement.preparation();
   }
 
