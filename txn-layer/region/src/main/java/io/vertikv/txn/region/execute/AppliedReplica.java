@@ -66,7 +66,7 @@ public final class AppliedReplica {
    * @param done runs on the loop when that is over, whether it came to the end or not
    */
   public void scanForGarbage(Runnable done) {
-    garbage.scan(bounds.range(), done);
+    garbage.scan(bounds::range, done);
   }
 
   public VersionCollector garbage() { return garbage; }

@@ -45,8 +45,8 @@ public final class VersionCollector {
     tellIfQuiet();
   }
 
-  /** Of those that it has forgotten. */
-  void scan(KeyRange range, Runnable done) {
+  /** Of those that it has forgotten. @param range the region's, which a split may change meanwhile */
+  void scan(Supplier<KeyRange> range, Runnable done) {
     collecting++;
     new Scan(range, done).step();
   }
@@ -98,18 +98,20 @@ public final class VersionCollector {
   private final class Scan implements ApplyTarget {
     private final long safePoint = safePointTs();
     private final HistoryCollector collector;
+    private final Supplier<KeyRange> present;
     private final KeyRange range;
     private final Runnable done;
     private EngineBatch found;
 
-    Scan(KeyRange range, Runnable done) {
+    Scan(Supplier<KeyRange> present, Runnable done) {
+      this.present = present;
+      this.range = present.get();
       this.collector = new HistoryCollector(parts.engine(), range);
-      this.range = range;
       this.done = done;
     }
 
     void step() {
-      if (collector.done() || suspended) {
+      if (collector.done() || isInterrupted()) {
         end();
         return;
       }
@@ -140,9 +142,14 @@ public final class VersionCollector {
     @Override
     public void applied(List<LogEntry> none) { step(); }
 
+    /** After a change of the range, the applier deletes nothing of what this pass finds. */
+    private boolean isInterrupted() {
+      return suspended || !range.equals(present.get());
+    }
+
     private void end() {
       // Maybe before its end: another one is to go through the rest.
-      if (suspended) forgottenBefore = forgottenBefore + 1;
+      if (isInterrupted()) forgottenBefore = forgottenBefore + 1;
       collected();
       done.run();
     }

@@ -7,6 +7,7 @@ import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.remind;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -172,6 +174,22 @@ class SplitTest {
     assertEquals(30L, leader.host.regionOf(bytes("q")).id());
     assertEquals(20L, leader.host.regionOf(bytes("g")).id());
     assertEquals(2, leader.host.overlapping(new KeyRange(bytes("h"), bytes("q"))).size());
+  }
+
+  @Test
+  void aPassOverReplacedVersionsThatASplitHasOvertakenAsksForAnother() {
+    long forgotten = leader.region.applied().garbage().forgotten();
+    List<Runnable> pass = new ArrayList<>();
+    AtomicBoolean done = new AtomicBoolean();
+    leader.holdWorkers(pass);
+    leader.region.applied().scanForGarbage(() -> done.set(true));
+    leader.releaseWorkers();
+    split();
+    assertFalse(done.get());
+
+    pass.forEach(Runnable::run);
+    replicas.loop.until(done::get);
+    assertEquals(forgotten + 1, leader.region.applied().garbage().forgotten());
   }
 
   @Test
