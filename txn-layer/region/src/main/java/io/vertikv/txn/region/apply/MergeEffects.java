@@ -41,13 +41,15 @@ final class MergeEffects {
     for (int i = 0; i < right.counters.length; i++) if (right.counters[i] != 0) left.count(i, right.counters[i]);
   }
 
-  /** A region without raw keys keeps nothing for snapshots of raw keys, so its floor must not end them. A change of settings does. */
+  /** A region without raw keys keeps nothing for snapshots of raw keys, so its floor must not end them, unless it has newer settings. */
   private static void joinFloors(AppliedState left, KeyRange leftRange, AppliedState right, KeyRange rightRange) {
     boolean inLeft = HistoryScope.RAW.within(leftRange) != HistoryScope.NONE;
     boolean inRight = HistoryScope.RAW.within(rightRange) != HistoryScope.NONE;
-    long ofRawKeys = inLeft ? left.rawHistoryFloor : right.rawHistoryFloor;
+    AppliedState withRawKeys = inLeft ? left : right;
+    long ofRawKeys = withRawKeys.rawHistoryFloor;
+    long newestSettings = Math.max(left.settings.number(), right.settings.number());
     left.raiseFloors(right);
-    if (inLeft != inRight && left.settings.number() == right.settings.number()) left.rawHistoryFloor = ofRawKeys;
+    if (inLeft != inRight && withRawKeys.settings.number() == newestSettings) left.rawHistoryFloor = ofRawKeys;
   }
 
   /** @param state of the merged region */
