@@ -23,6 +23,9 @@ class AimedRunTest {
       resigns while it decides the merge of, MERGES LEADER_TRANSFERS
       needs a snapshot from after a split, REGIONS CRASHES PARTITIONS LEADER_TRANSFERS
       completes an interrupted snapshot of, SNAPSHOT_FILES REPLICA_MOVES POWER_CUTS DIRECT_REQUESTS
+      asks CANCEL of a merge and hears Unknown, MERGES PARTITIONS
+      restores a snapshot with a joint membership in region, DEMOTIONS PARTITIONS REPLICA_MOVES
+      finds no room to start, FULL_LOGS CRASHES
       is cut off with a lease of, PARTITIONS FALSE_SUSPICIONS
       is asked about held ranges, RANGES REGIONS LEADER_TRANSFERS REORDERING
       is going to lose power in a joint append, SINGLE_NODE BANK POWER_CUTS

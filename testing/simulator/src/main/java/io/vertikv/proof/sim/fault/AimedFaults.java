@@ -32,6 +32,7 @@ public final class AimedFaults {
   private static final int INGESTION_STEPS_PER_CRASH = 4;
   private static final int MERGES_PER_RESIGNATION = 3;
   private static final long LEASE_CUT_INTERVAL_NANOS_MAX = 400 * SimScheduler.MILLI;
+  private static final long FULL_LOG_CRASH_INTERVAL_NANOS_MAX = 400 * SimScheduler.MILLI;
   /** The sender gives up after a round. */
   private static final long REQUEST_DELAY_NANOS_MAX = FaultProfile.ROUND_NANOS * 4 / 5;
 
@@ -42,7 +43,9 @@ public final class AimedFaults {
   private final JointCommitFaults jointCommits;
   private final List<Runnable> aims = new ArrayList<>();
   private final Set<MergeState.Frozen> seenFreezes = new HashSet<>();
+  private final Set<MergeState.Frozen> unconfirmedFreezes = new HashSet<>();
   private long nextLeaseCutNanos;
+  private long nextFullLogCrashNanos;
   /** The store that is to crash after this step, and the part of a snapshot that it is in; null: none is. */
   private Map.Entry<SimStore, String> snapshotVictim;
   private boolean gone;
@@ -60,6 +63,10 @@ public final class AimedFaults {
       aims.add(new MissedMerge(cluster, isolation)::look);
     if (has(SimFeature.REGIONS, SimFeature.CRASHES, SimFeature.PARTITIONS, SimFeature.LEADER_TRANSFERS))
       aims.add(new ForgottenSplit(cluster, isolation)::look);
+    if (has(SimFeature.PARTITIONS) && cluster.profile().change > 0)
+      aims.add(new JointMembershipSnapshot(cluster, isolation)::look);
+    if (has(SimFeature.MERGES, SimFeature.PARTITIONS)) aims.add(this::isolateLeftLeader);
+    if (has(SimFeature.FULL_LOGS, SimFeature.CRASHES)) aims.add(this::restartWithFullLog);
     if (has(SimFeature.MERGES, SimFeature.LEADER_TRANSFERS)) aims.add(this::deposeDecidingLeaders);
     if (has(SimFeature.RANGES, SimFeature.LEADER_TRANSFERS, SimFeature.REORDERING))
       aims.add(new HeldRangesTransfer(cluster, heldRanges)::look);
@@ -105,6 +112,36 @@ public final class AimedFaults {
     }
   }
 
+  /** A replica then fails to confirm the freeze, and the right region gets no answer when it asks to cancel the merge. */
+  private void isolateLeftLeader() {
+    for (SimReplica right : cluster.scope().touched()) {
+      MergeState.Frozen frozen = right.executor().merges().mergeState().frozen();
+      if (frozen == null || !right.group().leads() || right.group().allHave(frozen.entry().index())) continue;
+      SimReplica left = Leaders.of(cluster, frozen.left()).orElse(null);
+      if (left == null || left.store() == right.store() || !unconfirmedFreezes.add(frozen)) continue;
+      if (random.nextBoolean()) continue;
+      left.store().trace("is cut off before it decides the merge of", right.region(), 0);
+      isolation.begin(left.store().id(), () -> !right.executor().merges().mergeState().isFrozen());
+      right.store().disconnected(left.store().id());
+      return;
+    }
+  }
+
+  /** The start then finds the last segment used up, and no room for another one. */
+  private void restartWithFullLog() {
+    if (cluster.time().nowNanos() < nextFullLogCrashNanos) return;
+    for (SimReplica each : cluster.scope().touched()) {
+      SimNode node = cluster.node(each.store().id());
+      if (!each.group().diskFull() || cluster.store(node.id()) != each.store()) continue;
+      nextFullLogCrashNanos = cluster.time().nowNanos() + random.nextLong(FULL_LOG_CRASH_INTERVAL_NANOS_MAX);
+      each.store().trace("crashes with a full log", 0, 0);
+      cluster.acts(SimFeature.AIMED_FAULTS);
+      cluster.crash(node, false);
+      if (!node.refuses() && !node.lost()) cluster.restart(node);
+      return;
+    }
+  }
+
   /** The other stores notice the cut at once, so only their promises keep them from electing a leader during the lease. */
   private void isolateLeaseHolder() {
     if (cluster.time().nowNanos() < nextLeaseCutNanos) return;
@@ -125,6 +162,7 @@ public final class AimedFaults {
   /** Half of the requests are late, so that a whole write can overtake a subscription, or one store's part of a read. */
   private long drawRequestDelayNanos() {
     if (gone || random.nextBoolean()) return 0;
+    cluster.acts(SimFeature.AIMED_FAULTS);
     cluster.trace().note(0, "delays a request to a key directory or for quiet regions", 0, 0);
     return random.nextLong(REQUEST_DELAY_NANOS_MAX);
   }

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.fault;
 
+import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import java.util.function.BooleanSupplier;
@@ -12,6 +13,8 @@ final class StoreIsolation {
 
   private final SimCluster cluster;
   private long store;
+  /** The one store that it still reaches; 0: none. */
+  private long companion;
   /** Null: no store is cut off. */
   private BooleanSupplier work;
   private long deadlineNanos;
@@ -23,7 +26,14 @@ final class StoreIsolation {
 
   /** @param meanwhile takes the next step at the other stores, and returns true when the store may return */
   void begin(long isolated, BooleanSupplier meanwhile) {
+    beginWith(isolated, 0, meanwhile);
+  }
+
+  /** The same, but the link to one other store stays. */
+  void beginWith(long isolated, long reached, BooleanSupplier meanwhile) {
+    cluster.acts(SimFeature.AIMED_FAULTS);
     store = isolated;
+    companion = reached;
     work = meanwhile;
     nextWorkNanos = cluster.time().nowNanos();
     deadlineNanos = nextWorkNanos + NANOS_MAX;
@@ -44,7 +54,7 @@ final class StoreIsolation {
 
   private void cut() {
     for (SimNode other : cluster.nodes()) {
-      if (other.id() == store) continue;
+      if (other.id() == store || other.id() == companion) continue;
       cluster.network().cut(store, other.id());
       cluster.network().cut(other.id(), store);
     }

@@ -182,8 +182,8 @@ public enum SimFeature {
   LOST_STORE(Kind.FAULT, 33, PLACEMENT),
   /** One store leads all regions and commits jointly, and the run's other faults strike single regions of those commits. */
   JOINT_COMMITS(Kind.CLUSTER, 60, REGIONS, FRONT_END, LEADER_TRANSFERS),
-  /** The run's other faults also strike between the steps of splits, merges, commits and subscriptions. Only when it is asked for. */
-  AIMED_FAULTS(Kind.FAULT, 0);
+  /** The run's other faults also strike between the steps of splits, merges, commits and subscriptions. */
+  AIMED_FAULTS(Kind.FAULT, 25);
 
   /** The share of a search's seeds in which a feature should act. */
   public static final int ACTING_PERCENT_MIN = 10;
@@ -202,7 +202,7 @@ public enum SimFeature {
 
   /** A run that looks for one thing, or is asked for any feature, has these only if they are named. */
   static final List<SimFeature> OF_FREE_RUNS = List.of(SECOND_COPY, SNAPSHOT_FILES, PACED_WRITES, FINITE_HARDWARE,
-      TIGHT_ADMISSION, TRIED_LOCKS, FIELD_COUNTERS, BUSY_LOOPS);
+      TIGHT_ADMISSION, TRIED_LOCKS, FIELD_COUNTERS, BUSY_LOOPS, AIMED_FAULTS);
 
   /** What relies on three copies, or three clocks, from the first moment. */
   public static final List<SimFeature> NEED_FOUNDERS = List.of(UPGRADE, GATEWAY, REPLICA_LOWERING, BIT_FLIPS,
