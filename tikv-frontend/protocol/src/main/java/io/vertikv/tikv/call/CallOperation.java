@@ -44,11 +44,13 @@ public sealed class CallOperation implements PortableOperation {
   private final int room;
   private final ProtoMessage request;
   private final RegionCall call;
+  /** Why the disk has no room for the writes of an {@linkplain RegionCall#commitsEarly early commit}; else null. */
+  private final String lackingForCommit;
   private final BiConsumer<CallResult, RegionFailure> end;
   /** Null: the bounds are not in one region. */
   private CallResult result;
 
-  private CallOperation(int method, KeyRange bounds, int room, ProtoMessage request, RegionCall call,
+  private CallOperation(int method, KeyRange bounds, int room, ProtoMessage request, RegionCall call, DiskSpace disk,
       BiConsumer<CallResult, RegionFailure> end) {
     this.method = method;
     this.bounds = bounds;
@@ -56,27 +58,28 @@ public sealed class CallOperation implements PortableOperation {
     this.request = request;
     this.call = call;
     this.end = end;
+    lackingForCommit = call.commitsEarly() ? lacking(disk) : null;
   }
 
   /** @param end gets a result or a failure, or neither if the bounds are not in one region */
-  static CallOperation of(TikvMethod method, KeyRange bounds, int room, ProtoMessage request,
+  static CallOperation of(TikvMethod method, KeyRange bounds, int room, ProtoMessage request, DiskSpace disk,
       BiConsumer<CallResult, RegionFailure> end) {
     RegionCall call = method.decoder().apply(request);
     return call.waiter() == null
-        ? new CallOperation(method.code(), bounds, room, request, call, end)
-        : new WaitingCall(method.code(), bounds, room, request, call, end);
+        ? new CallOperation(method.code(), bounds, room, request, call, disk, end)
+        : new WaitingCall(method.code(), bounds, room, request, call, disk, end);
   }
 
   public static boolean isNext(ByteReader in) { return in.remaining() > 0 && in.peek() == MARK; }
 
   /** One that another node has sent, and completes. */
-  public static CallOperation read(ByteReader in, IntFunction<TikvMethod> methods) {
+  public static CallOperation read(ByteReader in, IntFunction<TikvMethod> methods, DiskSpace disk) {
     in.u8();
     long code = in.varint();
     TikvMethod method = methods.apply((int) code);
     if (method == null) throw new MalformedBytes("a TiKV call of unknown method " + code);
     try {
-      return of(method, new KeyRange(in.sized(), in.sized()), (int) in.varint(), ProtoMessage.ofOwn(in.rest()),
+      return of(method, new KeyRange(in.sized(), in.sized()), (int) in.varint(), ProtoMessage.ofOwn(in.rest()), disk,
           (_, _) -> {
             throw new IllegalStateException("a call of another node has no end here");
           });
@@ -87,8 +90,13 @@ public sealed class CallOperation implements PortableOperation {
 
   public RegionCall call() { return call; }
 
-  /** Why the disk has no room for this call; null: it has. As in TiKV, AllowedOnAlreadyFull allows no more than AllowedOnAlmostFull. */
+  /** Why the disk has no room for this call; null: the call may run. */
   public String roomLacking(DiskSpace disk) {
+    return call.commitsEarly() ? null : lacking(disk);
+  }
+
+  /** As in TiKV, AllowedOnAlreadyFull allows no more than AllowedOnAlmostFull. */
+  private String lacking(DiskSpace disk) {
     if (!call.addsData()) return null;
     long option = request.message(CONTEXT).number(DISK_FULL_OPTION);
     return disk.lacking(option == ALLOWED_ON_ALMOST_FULL || option == ALLOWED_ON_ALREADY_FULL);
@@ -121,7 +129,7 @@ public sealed class CallOperation implements PortableOperation {
       requireCompleteCopy(tx);
       result = new CallResult.Answered(
           ScopedValue.where(CallLimits.ROOM, room).call(() -> call.run(tx, bounds)).toByteArray());
-      if (call.mode() != Mode.READ && tx.execution().savepoint() != before) requirePrimary(tx);
+      if (call.mode() != Mode.READ && tx.execution().savepoint() != before) requireWritable(tx);
     } catch (CallEnded ended) {
       tx.execution().rollbackTo(before);
       result = ended.result();
@@ -135,10 +143,17 @@ public sealed class CallOperation implements PortableOperation {
   }
 
   /** The rows of etcd's API are each cluster's own. */
-  private void requirePrimary(Tx tx) {
+  private void requireWritable(Tx tx) {
+    if (lackingForCommit != null) throw new CallEnded(diskFull(call, lackingForCommit));
     if (WriteFence.admits(tx, WriteFence.CLIENTS) || EtcdUnit.ROWS.contains(bounds.start())) return;
-    String reason = "this cluster is a standby, and takes no writes";
-    throw call.decidesLocks() ? new CallEnded(RegionMessages.busy(reason)) : CallEnded.refused(reason);
+    throw new CallEnded(refusal(call, "this cluster is a standby, and takes no writes"));
+  }
+
+  static CallResult diskFull(RegionCall call, String reason) { return refusal(call, "the disk is full: " + reason); }
+
+  /** A client takes any answer to its repeated commit for the outcome, so such a call gets a region error. */
+  static CallResult refusal(RegionCall call, String reason) {
+    return call.decidesLocks() ? RegionMessages.busy(reason) : new CallResult.Refused(reason);
   }
 
   @Override
@@ -186,9 +201,9 @@ public sealed class CallOperation implements PortableOperation {
   public String toString() { return "TiKV call " + method; }
 
   private static final class WaitingCall extends CallOperation implements WaitingOperation {
-    WaitingCall(int method, KeyRange bounds, int room, ProtoMessage request, RegionCall call,
+    WaitingCall(int method, KeyRange bounds, int room, ProtoMessage request, RegionCall call, DiskSpace disk,
         BiConsumer<CallResult, RegionFailure> end) {
-      super(method, bounds, room, request, call, end);
+      super(method, bounds, room, request, call, disk, end);
     }
 
     @Override

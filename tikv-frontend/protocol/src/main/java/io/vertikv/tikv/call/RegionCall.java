@@ -22,6 +22,11 @@ public interface RegionCall {
   /** True if it is refused while the disk is nearly full. */
   default boolean addsData() { return false; }
 
+  /** True if it can commit a transaction. A full disk then refuses it only if it writes, so that a repeat gets the first answer. */
+  default boolean commitsEarly() {
+    return false;
+  }
+
   /** True if it limits its own work, and must never be refused for good: locks end by such calls. */
   default boolean isBounded() {
     return false;

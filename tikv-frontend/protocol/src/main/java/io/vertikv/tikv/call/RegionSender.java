@@ -98,7 +98,7 @@ public final class RegionSender {
   public WaitHandle await(AddressedCall call, Runnable ended) {
     WaitHandle handle = environment.regions
         .await((WaitingOperation) CallOperation.of(call.method(), call.bounds(), call.room(), call.request(),
-            (_, _) -> environment.loop.execute(ended)));
+            environment.disk, (_, _) -> environment.loop.execute(ended)));
     flushSoon();
     return handle;
   }
@@ -110,7 +110,7 @@ public final class RegionSender {
 
   private CallOperation admit(AddressedCall call, Consumer<CallResult> done) {
     CallOperation operation = CallOperation.of(call.method(), call.bounds(), call.room(), call.request(),
-        (result, failure) -> done
+        environment.disk, (result, failure) -> done
             .accept(failure != null ? resultOf(call, failure) : result != null ? result : stale(call)));
     operation.keys(row -> {
       if (!call.bounds().contains(row))
@@ -153,19 +153,12 @@ public final class RegionSender {
       case RegionFailure.OtherSettings _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
           RegionFailure.Conflict _, RegionFailure.IdleTimeout _, RegionFailure.TooOld _ ->
         RegionMessages.busy("a transaction of a Redis client holds the keys");
-      case RegionFailure.DiskFull(String reason) -> refusal(call, "the disk is full: " + reason);
-      case RegionFailure.Defect(String message) -> refusal(call, "internal error: " + message);
+      case RegionFailure.DiskFull(String reason) -> CallOperation.diskFull(decoded(call), reason);
+      case RegionFailure.Defect(String message) -> CallOperation.refusal(decoded(call), "internal error: " + message);
       case RegionFailure.TooLarge(long bytes, long max) ->
         new CallResult.Refused(
             "the call needs " + bytes + " bytes, and the limit is " + max + ": " + decoded(call).sizeAdvice());
     };
-  }
-
-  /** A client takes any answer to its repeated commit for the outcome, so such a call gets a region error. */
-  private static CallResult refusal(AddressedCall call, String reason) {
-    return decoded(call).decidesLocks()
-        ? RegionMessages.busy(reason)
-        : new CallResult.Refused(reason);
   }
 
   private static RegionCall decoded(AddressedCall call) { return call.method().decoder().apply(call.request()); }

@@ -106,6 +106,13 @@ final class PrewriteCall implements RegionCall {
   public boolean addsData() { return mutations.stream().anyMatch(each -> each.intent() == KeyLock.Intent.PUT); }
 
   @Override
+  public boolean commitsEarly() { return async || onePhase; }
+
+  /** An earlier copy of the request may still commit, at a leader that has room. */
+  @Override
+  public boolean decidesLocks() { return isRetry && commitsEarly(); }
+
+  @Override
   public ProtoWriter run(Tx tx, KeyRange bounds) {
     // A key that is checked and not locked was read.
     LeaderDuties.of(tx).noteRead(notedTs);
@@ -210,7 +217,7 @@ final class PrewriteCall implements RegionCall {
 
   private void requireKept(Tx tx) {
     if (startTs >= LeaderDuties.of(tx).safePoint()) return;
-    throw isRetry && (async || onePhase) ? LockRelease.forgotten(startTs) : ClientTimestamps.tooOld(tx, startTs);
+    throw isRetry && commitsEarly() ? LockRelease.forgotten(startTs) : ClientTimestamps.tooOld(tx, startTs);
   }
 
   /** A lock that was lost does not matter if the key has not been touched since the transaction began. */
@@ -236,7 +243,7 @@ final class PrewriteCall implements RegionCall {
 
   /** The timestamp of an async or one-phase commit; 0: two phases are needed. */
   private long earlyCommitTs(Tx tx, Checked checked) {
-    if (!(async || onePhase) || checked.hasFallenBack) return 0;
+    if (!commitsEarly() || checked.hasFallenBack) return 0;
     long leastTs = Math.max(checked.commitTs, Math.max(minCommitTs, startTs + 1));
     // A reader computes the commit timestamp from the locks, so the answer must not exceed them.
     if (checked.toLock.isEmpty()) return checked.isRepeated ? checked.commitTs : leastTs;

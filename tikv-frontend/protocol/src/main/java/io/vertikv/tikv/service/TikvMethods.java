@@ -56,7 +56,7 @@ public final class TikvMethods {
     return new OperationReader() {
       @Override
       public RegionOperation read(ByteReader in) {
-        return CallOperation.isNext(in) ? CallOperation.read(in, byCode::get) : others.read(in);
+        return CallOperation.isNext(in) ? CallOperation.read(in, byCode::get, disk) : others.read(in);
       }
 
       @Override

@@ -9,6 +9,7 @@ import io.vertikv.tikv.mvcc.TxnRows;
 import io.vertikv.txn.MapTx;
 import io.vertikv.txn.region.RegionFailure;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -258,6 +259,35 @@ class PercolatorTest {
     region.leaderDisk = _ -> "full";
     assertHas("the disk is full: full", region.call("KvPrewrite", prewrite.formatted("AllowedOnAlreadyFull")));
     assertEquals("", region.commit("a", 10, 11));
+  }
+
+  /** Not every client marks its retries. */
+  @Test
+  void aRepeatedEarlyCommitGetsItsFirstAnswerOnAFullDisk() {
+    for (int run = 0; run < 2; run++) {
+      assertEquals("one_pc_commit_ts: 11", region.prewrite("a", "a", 10, "try_one_pc: true"));
+      assertEquals("min_commit_ts: 21", region.prewrite("b", "b", 20, "use_async_commit: true"));
+      region.leaderDisk = _ -> "full";
+    }
+    assertEquals("", region.commit("b", 20, 21));
+    assertEquals("min_commit_ts: 21", region.prewrite("b", "b", 20, "use_async_commit: true"));
+    for (String early : List.of("try_one_pc: true", "use_async_commit: true"))
+      assertHas("abort: 'the disk is full: full'", region.prewrite("c", "c", 30, early));
+    assertEquals(ABSENT, region.get("c", region.now()));
+  }
+
+  /** Its first try may still be on its way, to a leader that has room. */
+  @Test
+  void aRetryOfAnEarlyCommitIsNeverRefusedForGood() {
+    String retry = "context { is_retry_request: true } mutations { key: 'a' } primary_lock: 'a' start_version: 10 ";
+    region.leaderDisk = _ -> "full";
+    for (RegionFailure failure : Arrays.asList(null, new RegionFailure.DiskFull("no space"),
+        new RegionFailure.Defect("a bug"))) {
+      region.failures = () -> failure;
+      assertHas("server_is_busy", region.call("KvPrewrite", retry + "try_one_pc: true"));
+      assertHas("server_is_busy", region.call("KvPrewrite", retry + "use_async_commit: true"));
+      assertHas("abort", region.call("KvPrewrite", retry));
+    }
   }
 
   @Test
