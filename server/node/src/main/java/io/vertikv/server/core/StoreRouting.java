@@ -47,6 +47,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -70,6 +71,7 @@ public final class StoreRouting {
   private final NearStores near;
   private final JointCommits jointCommits;
   private final TikvMethods tikv;
+  private final AtomicLong newestTikvTs = new AtomicLong();
   private final StoreReplicas replicas;
   /** By loop. */
   private final List<OfLoop> ofLoops = new ArrayList<>();
@@ -151,7 +153,7 @@ public final class StoreRouting {
   public TikvCalls tikvCalls(Loop at, LongPredicate servesClients) {
     return new TikvCalls(tikv, new RegionSender(new RegionSender.Environment(at, router(at), routes,
         new RouteLookup(at, ports.links().transport(at), this::others), told -> timestamp(at, told), ports.version(),
-        this::lackingForTikv)), other -> other != ports.store() && servesClients.test(other));
+        this::lackingForTikv), newestTikvTs), other -> other != ports.store() && servesClients.test(other));
   }
 
   /** Creates the source of the resolved timestamp for TiKV's clients on the sender's loop. */

@@ -14,6 +14,7 @@ import io.vertikv.txn.region.WaitingOperation;
 import io.vertikv.txn.route.cache.RouteCache;
 import io.vertikv.txn.route.cache.RouteSource;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -31,13 +32,17 @@ public final class RegionSender {
       Consumer<LongConsumer> timestamps, ClusterVersion version, DiskSpace disk) {}
 
   private final Environment environment;
+  private final AtomicLong newestTs;
   private Consumer<String> missingSetup = _ -> {};
   private boolean flushScheduled;
-  private long newestTs;
   private long nextLookupNanos;
 
-  public RegionSender(Environment environment) {
+  public RegionSender(Environment environment) { this(environment, new AtomicLong()); }
+
+  /** @param newestTs shared by a node's senders, because a client may get its timestamps through another loop than it sends its calls to */
+  public RegionSender(Environment environment, AtomicLong newestTs) {
     this.environment = environment;
+    this.newestTs = newestTs;
     nextLookupNanos = environment.loop.nanoTime();
   }
 
@@ -82,13 +87,18 @@ public final class RegionSender {
     });
     environment.timestamps.accept(ts -> {
       deadline.cancel();
-      newestTs = Math.max(newestTs, ts);
+      noteIssued(ts);
       if (!told.getAndSet(true)) then.accept(ts);
     });
   }
 
-  /** The last that {@link #timestamp} has fetched. */
-  public long newestTs() { return newestTs; }
+  /** The timestamp comes from the oracle. */
+  public void noteIssued(long ts) {
+    newestTs.accumulateAndGet(ts, Math::max);
+  }
+
+  /** The greatest timestamp that is known to be issued. */
+  public long newestTs() { return newestTs.get(); }
 
   public static CallResult damaged(TikvMethod method, MalformedBytes cause) {
     return new CallResult.Refused("a damaged request of " + method.name() + ": " + cause.getMessage());

@@ -144,10 +144,14 @@ public final class PdService {
     String location = request.text(3);
     if (!location.isEmpty() && !location.equals("global"))
       throw CallEnded.unsupported("local timestamps (dc_location)");
-    timestamps.ask(count, last -> done.accept(last == 0
-        ? noOracle()
-        : CallResult.of(headers.response().number(2, count).message(3,
-            new ProtoWriter().number(1, Timestamps.millis(last)).number(2, Timestamps.logical(last))))));
+    timestamps.ask(count, last -> {
+      // So that the calls with these timestamps need not ask the oracle again.
+      sender.noteIssued(last);
+      done.accept(last == 0
+          ? noOracle()
+          : CallResult.of(headers.response().number(2, count).message(3,
+              new ProtoWriter().number(1, Timestamps.millis(last)).number(2, Timestamps.logical(last)))));
+    });
   }
 
   private Rpc ofStore(String name, BiConsumer<ProtoMessage, Consumer<CallResult>> body) {

@@ -1,6 +1,5 @@
 package io.vertikv.tikv.percolator;
 
-import io.vertikv.placement.time.Timestamps;
 import io.vertikv.store.proto.ProtoMessage;
 import io.vertikv.tikv.call.CallEnded;
 import io.vertikv.tikv.call.NodeFields;
@@ -8,10 +7,12 @@ import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvMethod;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
+import java.util.function.ToLongFunction;
 
 /**
  * The timestamps in requests. A one-phase or async commit gets a timestamp above all reads of its region, so one read in the future
- * would hide other clients' commits. The client's node therefore marks such a read, and the leader does not note it.
+ * would hide other clients' commits. The client's node therefore marks such a read, and the leader does not note it. A write that
+ * would itself commit in the future is marked too, and refused.
  */
 public final class ClientTimestamps {
   /** A field that only nodes know. */
@@ -47,6 +48,11 @@ public final class ClientTimestamps {
     return isInFuture(request, field) ? 0 : request.number(field);
   }
 
+  static CallEnded notIssued() {
+    return CallEnded
+        .refused("the request has a timestamp that the cluster has not issued yet: take timestamps from PD");
+  }
+
   static CallEnded tooOld(Tx tx, long ts) {
     return CallEnded.refused("the timestamp " + ts + " is before the GC safe point " + LeaderDuties.of(tx).safePoint()
         + ": begin a new transaction, or raise tikv.gc-life-time (with TiDB: tidb_gc_life_time)");
@@ -56,13 +62,28 @@ public final class ClientTimestamps {
 
   public static TikvMethod.Flow checking(int field) { return checking(field, RegionSender::send); }
 
-  /** Asks the oracle only about a timestamp that is ahead of the clock. @param next must not throw */
+  /** @param next must not throw */
   public static TikvMethod.Flow checking(int field, TikvMethod.Flow next) {
+    return checking(request -> ofRead(request, field), next);
+  }
+
+  /** The greatest timestamp asks for the newest version, and so needs no check. */
+  static long ofRead(ProtoMessage request, int field) {
+    long ts = capped(request, field);
+    return ts == Long.MAX_VALUE ? 0 : ts;
+  }
+
+  /**
+   * Asks the oracle about a timestamp that is later than all that the node has had from it. The node's clock proves nothing, because it may
+   * be ahead of the oracle's.
+   *
+   * @param latest the greatest timestamp of a request that must have been issued
+   * @param next   must not throw
+   */
+  public static TikvMethod.Flow checking(ToLongFunction<ProtoMessage> latest, TikvMethod.Flow next) {
     return (sender, call, done) -> {
-      long ts = capped(call.request(), field);
-      if (ts == Long.MAX_VALUE || ts <= sender.newestTs()
-          || Timestamps.millis(ts) <= sender.environment().loop().wallMillis())
-        next.begin(sender, call, done);
+      long ts = latest.applyAsLong(call.request());
+      if (ts <= sender.newestTs()) next.begin(sender, call, done);
       else sender.timestamp(done, fresh -> next.begin(sender, ts <= fresh ? call : call.plus(IN_FUTURE, 1), done));
     };
   }

@@ -21,10 +21,11 @@ import java.util.function.Consumer;
 
 /** KvPessimisticLock without the wait: locks all keys or none. The locks are replicated like any row, so a failover loses none. */
 public final class PessimisticLockCall implements RegionCall {
-  public static final int FOR_UPDATE_TS = 6;
   /** A field that only nodes know: the key for which the call has waited. */
   public static final int AWAITED_KEY = NodeFields.FIRST + 2;
+  private static final int FOR_UPDATE_TS = 6;
   private static final int FORCE = 9;
+  private static final int MIN_COMMIT_TS = 11;
   private static final int VALUES = 5;
   private static final int NOT_FOUNDS = 6;
   private static final int RESULTS = 8;
@@ -43,7 +44,7 @@ public final class PessimisticLockCall implements RegionCall {
   private final long startTs;
   private final long ttlMillis;
   private final long forUpdateTs;
-  private final long notedTs;
+  private final boolean isInFuture;
   private final boolean isFirstLock;
   private final long waitTimeout;
   private final boolean returnsValues;
@@ -63,11 +64,11 @@ public final class PessimisticLockCall implements RegionCall {
     startTs = ClientTimestamps.start(request, 4);
     ttlMillis = ClientTimestamps.capped(request, 5);
     forUpdateTs = ClientTimestamps.after(0, request.number(FOR_UPDATE_TS), "for-update");
-    notedTs = ClientTimestamps.toNote(request, FOR_UPDATE_TS);
+    isInFuture = ClientTimestamps.isInFuture(request, FOR_UPDATE_TS);
     isFirstLock = request.flag(7);
     waitTimeout = request.number(8);
     returnsValues = request.flag(10);
-    minCommitTs = ClientTimestamps.capped(request, 11);
+    minCommitTs = ClientTimestamps.capped(request, MIN_COMMIT_TS);
     checksExistence = request.flag(12);
     onlyIfExists = request.flag(13);
     locksWithConflict = request.flag(14);
@@ -76,6 +77,12 @@ public final class PessimisticLockCall implements RegionCall {
     if (locksWithConflict && mutations.size() > 1) throw CallEnded.refused("WakeUpModeForceLock takes only one key");
     if (mutations.stream().anyMatch(each -> each.intent() != KeyLock.Intent.PESSIMISTIC))
       throw CallEnded.refused("the mutations of a pessimistic lock must be of the kind PessimisticLock");
+  }
+
+  /** For {@link ClientTimestamps#checking}. Clients ask for a commit at one more than an issued timestamp. */
+  public static long latestTs(ProtoMessage request) {
+    return Math.max(ClientTimestamps.capped(request, FOR_UPDATE_TS),
+        ClientTimestamps.capped(request, MIN_COMMIT_TS) - 1);
   }
 
   public long startTs() { return startTs; }
@@ -110,7 +117,9 @@ public final class PessimisticLockCall implements RegionCall {
 
   @Override
   public ProtoWriter run(Tx tx, KeyRange bounds) {
-    LeaderDuties.of(tx).noteRead(notedTs);
+    // An early commit would take over the lock's timestamps.
+    if (isInFuture) throw ClientTimestamps.notIssued();
+    LeaderDuties.of(tx).noteRead(forUpdateTs);
     ClientTimestamps.requireKept(tx, startTs);
     ProtoWriter response = new ProtoWriter();
     for (KeyMutation mutation : mutations) {

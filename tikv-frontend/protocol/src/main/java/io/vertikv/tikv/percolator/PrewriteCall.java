@@ -31,8 +31,11 @@ import java.util.function.Function;
  * record this bound, and so a late prewrite of an old transaction stops no read at a resolved timestamp.
  */
 final class PrewriteCall implements RegionCall {
-  static final int START_VERSION = 4;
   static final int FOR_UPDATE_TS = 9;
+  private static final int START_VERSION = 4;
+  private static final int REQUESTED_MIN_COMMIT_TS = 10;
+  private static final int USE_ASYNC_COMMIT = 11;
+  private static final int TRY_ONE_PHASE = 13;
   private static final int DO_PESSIMISTIC_CHECK = 1;
   private static final int DO_CONSTRAINT_CHECK = 2;
   private static final int STRICT_ASSERTIONS = 2;
@@ -45,6 +48,7 @@ final class PrewriteCall implements RegionCall {
   private final Bytes primary;
   private final long startTs;
   private final long notedTs;
+  private final boolean isInFuture;
   private final long ttlMillis;
   private final boolean skipsConstraints;
   private final long[] actions;
@@ -66,20 +70,29 @@ final class PrewriteCall implements RegionCall {
     primary = Bytes.of(CallLimits.key(request.bytes(3)));
     startTs = ClientTimestamps.start(request, START_VERSION);
     notedTs = ClientTimestamps.toNote(request, START_VERSION);
+    isInFuture = ClientTimestamps.isInFuture(request, START_VERSION);
     ttlMillis = ClientTimestamps.capped(request, 5);
     skipsConstraints = request.flag(6);
     actions = request.numbers(7);
     txnSize = request.number(8);
     forUpdateTs = ClientTimestamps.capped(request, FOR_UPDATE_TS);
-    minCommitTs = ClientTimestamps.capped(request, 10);
-    async = request.flag(11);
+    minCommitTs = ClientTimestamps.capped(request, REQUESTED_MIN_COMMIT_TS);
+    async = request.flag(USE_ASYNC_COMMIT);
     secondaries = request.byteStrings(12);
-    onePhase = request.flag(13);
+    onePhase = request.flag(TRY_ONE_PHASE);
     maxCommitTs = ClientTimestamps.capped(request, 14);
     assertionLevel = request.number(15);
     for (ProtoMessage each : request.messages(16, Function.identity()))
       expectedLocks.put(each.number(1), each.number(2));
     validate();
+  }
+
+  /** For {@link ClientTimestamps#checking}. Clients ask for a commit at one more than an issued timestamp. */
+  static long latestTs(ProtoMessage request) {
+    long startTs = ClientTimestamps.capped(request, START_VERSION);
+    if (!request.flag(USE_ASYNC_COMMIT) && !request.flag(TRY_ONE_PHASE)) return startTs;
+    return Math.max(Math.max(startTs, ClientTimestamps.capped(request, FOR_UPDATE_TS)),
+        ClientTimestamps.capped(request, REQUESTED_MIN_COMMIT_TS) - 1);
   }
 
   private void validate() {
@@ -247,6 +260,8 @@ final class PrewriteCall implements RegionCall {
     long leastTs = Math.max(checked.commitTs, Math.max(minCommitTs, startTs + 1));
     // A reader computes the commit timestamp from the locks, so the answer must not exceed them.
     if (checked.toLock.isEmpty()) return checked.isRepeated ? checked.commitTs : leastTs;
+    // No reader would see the commit until the oracle has caught up.
+    if (isInFuture) throw ClientTimestamps.notIssued();
     long readTs = Math.max(LeaderDuties.of(tx).readTs(), forUpdateTs);
     if (Math.max(readTs, leastTs) >= Long.MAX_VALUE - 1) {
       if (maxCommitTs != 0) return 0;

@@ -58,6 +58,11 @@ final class StatusCheck implements RegionCall {
     verifiesPrimary = request.flag(VERIFY_IS_PRIMARY);
   }
 
+  /** For {@link ClientTimestamps#checking}. Either timestamp may become the lock's least commit timestamp. */
+  static long latestTs(ProtoMessage request) {
+    return Math.max(ClientTimestamps.ofRead(request, CALLER_START_TS), ClientTimestamps.ofRead(request, CURRENT_TS));
+  }
+
   @Override
   public Mode mode() { return Mode.WRITE; }
 

@@ -1,6 +1,7 @@
 package io.vertikv.tikv.percolator;
 
 import io.vertikv.store.proto.ProtoMessage;
+import io.vertikv.tikv.call.RegionSender;
 import io.vertikv.tikv.call.TikvMethod;
 import java.util.List;
 
@@ -9,7 +10,7 @@ public final class TxnMethods {
   private static final TikvMethod.ErrorField ERROR = TikvMethod.ErrorField.KEY_ERROR;
 
   static final TikvMethod CHECK_STATUS = new TikvMethod("KvCheckTxnStatus", 25, ERROR, StatusCheck::new,
-      ClientTimestamps.checking(StatusCheck.CALLER_START_TS));
+      ClientTimestamps.checking(StatusCheck::latestTs, RegionSender::send));
   /** The Go client does not read this response's error, and would take it for a rollback. */
   static final TikvMethod CHECK_SECONDARIES = new TikvMethod("KvCheckSecondaryLocks", 33, TikvMethod.ErrorField.NONE,
       SecondariesCheck::of);
@@ -24,7 +25,8 @@ public final class TxnMethods {
           SnapshotReads::batchGet, ClientTimestamps.checking(SnapshotReads.GET_VERSION)).returningMany(),
       new TikvMethod("KvScan", 2, new TikvMethod.ErrorField(SnapshotReads.SCAN_ERROR, true, true), SnapshotReads::scan,
           ClientTimestamps.checking(SnapshotReads.SCAN_VERSION)).returningMany(),
-      new TikvMethod("KvPrewrite", 3, ERROR, PrewriteCall::new, ClientTimestamps.checking(PrewriteCall.START_VERSION)),
+      new TikvMethod("KvPrewrite", 3, ERROR, PrewriteCall::new,
+          ClientTimestamps.checking(PrewriteCall::latestTs, RegionSender::send)),
       new TikvMethod("KvCommit", 4, ERROR, LockRelease::commit, ReleaseFlows::commit),
       new TikvMethod("KvCleanup", 6, ERROR, PrimaryCalls::cleanup, PrimaryCalls::cleanUpAsync),
       new TikvMethod("KvBatchRollback", 8, ERROR, LockRelease::rollback, ReleaseFlows::inParts),

@@ -51,7 +51,7 @@ public final class LockWaits {
 
   public TikvMethod lockMethod() {
     return new TikvMethod(METHOD_NAME, 23, TikvMethod.ErrorField.KEY_ERROR, PessimisticLockCall::new,
-        ClientTimestamps.checking(PessimisticLockCall.FOR_UPDATE_TS,
+        ClientTimestamps.checking(PessimisticLockCall::latestTs,
             (sender, call, done) -> new Locking(sender, call, done).attempt(call)));
   }
 

@@ -48,9 +48,9 @@ class PdServiceTest implements PdCluster {
   private final VirtualRegionLoop loop = new VirtualRegionLoop();
   private final RouteCache routes = new RouteCache();
   private final Queue<Fetch> fetches = new ArrayDeque<>();
-  private final PdService service = new PdService(TikvApi.TXN, this,
-      new RegionSender(new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null)),
-      null);
+  private final RegionSender sender = new RegionSender(
+      new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null));
+  private final PdService service = new PdService(TikvApi.TXN, this, sender, null);
   private final List<Rpc> rpcs = service.rpcs();
   private final List<Integer> splitSizes = new ArrayList<>();
   private boolean cutOff;
@@ -230,6 +230,13 @@ class PdServiceTest implements PdCluster {
     assertEquals(List.of(count), fetches.stream().map(Fetch::count).toList());
     fetches.remove().first.accept(first);
     loop.elapse(1);
+  }
+
+  @Test
+  void theNodeKnowsTheTimestampsThatItHasHandedOut() {
+    tso(3);
+    give(3, 100);
+    assertEquals(102, sender.newestTs());
   }
 
   private static long last(List<CallResult> results) throws IOException {

@@ -53,6 +53,8 @@ final class MemoryRegion implements RegionGateway {
   int operations;
   /** The region's time stands still until the clock has reached this. */
   long leastMillis;
+  /** How far the node's clock is ahead of the oracle's. */
+  long clockAheadMillis;
   int longOperations;
   private final OperationReader reader;
   private final List<Runnable> waiting = new ArrayList<>();
@@ -68,7 +70,7 @@ final class MemoryRegion implements RegionGateway {
   }
 
   long now() {
-    lastTs = Math.max(lastTs + 1, Timestamps.of(loop.wallMillis(), 0));
+    lastTs = Math.max(lastTs + 1, Timestamps.of(loop.wallMillis() - clockAheadMillis, 0));
     return lastTs;
   }
 

@@ -167,6 +167,44 @@ class PercolatorTest {
   }
 
   @Test
+  void aClockThatIsAheadDoesNotVouchForATimestamp() {
+    region.clockAheadMillis = 400;
+    region.get("a", region.now() + Timestamps.of(300, 0));
+    long startTs = region.now();
+    region.prewrite("a", "a", startTs, "try_one_pc: true");
+    assertEquals("value: '" + startTs + "'", region.get("a", region.now()));
+  }
+
+  @Test
+  void anEarlyCommitInTheFutureIsRefused() {
+    long startTs = region.now();
+    long futureTs = startTs + Timestamps.of(60_000, 0);
+    for (String early : List.of("try_one_pc: true ", "use_async_commit: true ")) {
+      assertHas("has not issued", region.prewrite("a", "a", futureTs, early));
+      assertHas("has not issued", region.prewrite("a", "a", startTs, early + "min_commit_ts: " + futureTs));
+      assertHas("has not issued",
+          region.prewrite("a", "a", startTs, early + "is_pessimistic_lock: false for_update_ts: " + futureTs));
+    }
+    assertEquals("", region.locks());
+    long nextTs = region.now() + 1;
+    assertEquals("one_pc_commit_ts: " + nextTs,
+        region.prewrite("a", "a", startTs, "try_one_pc: true min_commit_ts: " + nextTs));
+  }
+
+  /** An early commit takes over the least commit timestamp of its pessimistic locks. */
+  @Test
+  void noCallMovesAPessimisticLocksCommitIntoTheFuture() {
+    long startTs = region.now();
+    long futureTs = startTs + Timestamps.of(60_000, 0);
+    assertHas("has not issued", region.lock("a", startTs, "min_commit_ts: " + futureTs));
+    assertHas("has not issued", region.lock("a", futureTs, ""));
+    assertEquals("", region.lock("a", startTs, "lock_ttl: 90000 min_commit_ts: " + (startTs + 1)));
+    status(startTs, "caller_start_ts: " + region.now() + " current_ts: " + futureTs);
+    region.prewrite("a", "a", startTs, "try_one_pc: true is_pessimistic_lock: true for_update_ts: " + startTs);
+    assertEquals("value: '" + startTs + "'", region.get("a", region.now()));
+  }
+
+  @Test
   void anOldClientsCleanupKeepsAnAcknowledgedAsyncCommit() {
     region.prewrite("a", "a", 10, "use_async_commit: true secondaries: 'b'");
     region.prewrite("b", "a", 10, "use_async_commit: true min_commit_ts: 30");

@@ -65,6 +65,8 @@ class TxnCollectorTest {
 
   @Test
   void locksOfDeadClientsFollowTheirPrimariesBeforeThoseAreCollected() {
+    // The oracle passes the timestamps below.
+    region.loop.elapse(1);
     region.prewrite("committed", "primary", base, "");
     region.write("Put", "primary", base);
     region.write("Del", "primary", base + 2);
