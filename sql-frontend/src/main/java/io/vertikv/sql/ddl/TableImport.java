@@ -151,7 +151,8 @@ public final class TableImport {
     if (present == null) {
       sequence = copy(old, change.newOid(), new QualifiedName(name.schema(), free(nameOfPart(old.name()))));
       create(sequence, old.oid());
-    } else if (isBehind(present, old)) sequence = copy(old, present.oid(), QualifiedName.of(present));
+    } else if (isBehind(present, old) && staysBehind(present, old))
+      sequence = copy(old, present.oid(), QualifiedName.of(present));
     else {
       // After a restart of the sequence, the numbers that processes have reserved may be those of restored rows.
       change.scope().context().counters().revoke(present.counter());
@@ -170,8 +171,17 @@ public final class TableImport {
   }
 
   private boolean isBehind(SequenceDefinition present, SequenceDefinition old) {
+    return isBehind(change.scope().context().counters().state(present.counter()), old);
+  }
+
+  /** Others can draw numbers while the rows are copied, and the import must then begin again. A sequence that is kept needs no such check. */
+  private boolean staysBehind(SequenceDefinition present, SequenceDefinition old) {
+    return isBehind(change.scope().context().counters().finalState(present.counter(), change.scope().transaction()),
+        old);
+  }
+
+  private boolean isBehind(StoredCounters.CounterState now, SequenceDefinition old) {
     StoredCounters.CounterState then = source.context().counters().state(old.counter());
-    StoredCounters.CounterState now = change.scope().context().counters().state(present.counter());
     if (now.lastValue() == then.lastValue()) return then.called() && !now.called();
     return old.counter().step() > 0 ? now.lastValue() < then.lastValue() : now.lastValue() > then.lastValue();
   }

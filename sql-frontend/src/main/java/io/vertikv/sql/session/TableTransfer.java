@@ -1,6 +1,5 @@
 package io.vertikv.sql.session;
 
-import io.vertikv.client.RawClient;
 import io.vertikv.sql.ddl.QualifiedName;
 import io.vertikv.sql.ddl.TableImport;
 import io.vertikv.sql.error.SqlError;
@@ -9,7 +8,6 @@ import io.vertikv.sql.memory.RunningWork;
 import io.vertikv.sql.memory.SqlMemory;
 import io.vertikv.sql.runtime.StatementScope;
 import io.vertikv.sql.schema.TableDefinition;
-import io.vertikv.sql.storage.ClientStorage;
 import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.store.ProcessTransactions;
 import io.vertikv.sql.store.ThreadScheduler;
@@ -45,15 +43,15 @@ public final class TableTransfer implements AutoCloseable {
   private final long timer;
 
   /** @param nanos a monotonic clock @param random an unpredictable one */
-  public TableTransfer(Vertx vertx, RawClient from, RawClient to, InstantSource clock, LongSupplier nanos,
+  public TableTransfer(Vertx vertx, Storage from, Storage to, InstantSource clock, LongSupplier nanos,
       RandomGenerator random, Consumer<String> warnings) {
     this.vertx = vertx;
     SqlMemory shared = new SqlMemory(Runtime.getRuntime().maxMemory() / HEAP_PARTS);
     memory = new ConnectionMemory(shared, shared.limit());
     Function<Storage, SqlSession> open = raw -> EmbeddedSessions.open(raw, new Waits(ThreadScheduler.of(vertx)),
         new ProcessTransactions(true, shared, nanos), memory, "serializable", clock, random, warnings);
-    source = open.apply(new ClientStorage(from));
-    target = open.apply(new ClientStorage(to));
+    source = open.apply(from);
+    target = open.apply(to);
     timer = vertx.setPeriodic(KEEP_ALIVE_MILLIS, _ -> target.keepAlive());
   }
 

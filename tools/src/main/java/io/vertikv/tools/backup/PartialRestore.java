@@ -8,6 +8,7 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.schema.SchemaDefinition;
 import io.vertikv.sql.session.TableTransfer;
+import io.vertikv.sql.storage.ClientStorage;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.tools.folder.Folders;
 import io.vertikv.tools.load.ClusterOptions;
@@ -97,8 +98,9 @@ record PartialRestore(PartOptions part, BackupMoment moment, ClusterOptions opti
     QualifiedName from = QualifiedName.parse(part.table, SchemaDefinition.PUBLIC.name());
     QualifiedName to = part.toTable == null ? from : QualifiedName.parse(part.toTable, from.schema());
     Vertx vertx = Vertx.vertx();
-    try (TableTransfer transfer = new TableTransfer(vertx, scratch.client(vertx).await().raw(),
-        options.client(vertx).await().raw(), InstantSource.system(), System::nanoTime, new SecureRandom(),
+    try (TableTransfer transfer = new TableTransfer(vertx, new ClientStorage(scratch.client(vertx).await().raw()),
+        new ClientStorage(options.client(vertx).await().raw()), InstantSource.system(), System::nanoTime,
+        new SecureRandom(),
         report::warn)) {
       if (!part.overwrites && transfer.targetHas(to))
         throw new IOException(to + " exists. Nothing was done; see --to-table and --overwrite");
