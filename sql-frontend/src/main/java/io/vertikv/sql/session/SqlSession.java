@@ -197,6 +197,7 @@ public final class SqlSession {
     RetryPauses pauses = new RetryPauses(context.waits(), context.random());
     long heldBytes = context.memory().current().held();
     int channelSteps = context.channels().mark();
+    long liveSets = context.counters().liveSets();
     for (SqlCatalog outdated = null;; locks.retry()) {
       context.channels().returnTo(channelSteps);
       context.memory().current().resize(heldBytes);
@@ -218,6 +219,8 @@ public final class SqlSession {
       } catch (SqlError failure) {
         // The locks of the session would close the cycle again.
         if (!repeats || (failure.state() == SqlState.DEADLOCK_DETECTED && locks.usesAdvisory())) throw failure;
+        // A second setval would set its sequence back behind the numbers that others have drawn since the first.
+        if (context.counters().liveSets() != liveSets) throw failure;
         closeTransaction();
         pauses.after(failure);
       }

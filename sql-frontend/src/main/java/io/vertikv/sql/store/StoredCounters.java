@@ -7,6 +7,7 @@ import io.vertikv.sql.error.SqlError;
 import io.vertikv.sql.error.SqlState;
 import io.vertikv.sql.storage.Storage;
 import io.vertikv.sql.storage.StorageTransaction;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.math.BigInteger;
 import java.util.List;
@@ -74,6 +75,7 @@ public final class StoredCounters {
     private final Storage raw;
     private final Waits waits;
     private final TemporaryCounters temporary = new TemporaryCounters();
+    private long liveSets;
 
     private Access(Storage raw, Waits waits) {
       this.raw = raw;
@@ -177,20 +179,45 @@ public final class StoredCounters {
       }
     }
 
-    /** Transactions that have taken a number go on with their block. @param used the next number is the one after the value */
+    /** For a counter that others cannot use yet. @param used the next number is the one after the value */
     public void set(Counter counter, long value, boolean used) {
+      waits.await(store(counter, value, used));
+      if (!counter.isTemporary()) revoke(counter);
+    }
+
+    /**
+     * As {@link #set}, for a counter that others may draw from. It must not be repeated once it may have taken effect, because that would
+     * give their numbers again. Transactions that have taken a number go on with their block.
+     */
+    public void setLive(Counter counter, long value, boolean used) {
+      waits.awaitToTheEnd(store(counter, value, used));
+      if (counter.isTemporary()) return;
+      liveSets++;
+      for (RetryPauses pauses = new RetryPauses(waits, random);;) {
+        try {
+          revoke(counter);
+          return;
+        } catch (SqlError failure) {
+          pauses.after(failure);
+        }
+      }
+    }
+
+    /** How often {@link #setLive} has changed a stored counter. */
+    public long liveSets() { return liveSets; }
+
+    private Future<Void> store(Counter counter, long value, boolean used) {
       if (value < counter.min || value > counter.max)
         throw SqlState.NUMERIC_VALUE_OUT_OF_RANGE
             .error("setval: value " + value + " is out of bounds for sequence \"" + counter.name + "\"");
       if (counter.isTemporary()) {
         temporary.set(counter, new CounterState(value, used));
-        return;
+        return Future.succeededFuture();
       }
       BigInteger next = BigInteger.valueOf(value).add(BigInteger.valueOf(used ? counter.step : 0));
       // A leading zero says that the number before it was not given.
       String text = used ? next.toString() : (value < 0 ? "-0" : "0") + next.abs();
-      waits.await(raw.put(SqlKeys.counter(counter.id), Buffer.buffer(text)));
-      revoke(counter);
+      return raw.put(SqlKeys.counter(counter.id), Buffer.buffer(text));
     }
 
     /** Makes all processes give up the numbers that they have reserved. */

@@ -82,7 +82,7 @@ public final class Sequences {
     long value = call.integer(1);
     StoredCounters.Access counters = writable(call.scope(), sequence, "setval()");
     if (!sequence.isTemporary()) call.scope().transaction().tables().endLeases(false);
-    counters.set(counter, value, used);
+    counters.setLive(counter, value, used);
     if (!sequence.isTemporary()) call.scope().transaction().requireCounter(counter);
     LinkedHashMap<Long, Long> current = call.scope().context().currentValues();
     // lastval stays with the sequence of the last nextval.

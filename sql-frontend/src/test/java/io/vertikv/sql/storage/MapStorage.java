@@ -28,6 +28,7 @@ public final class MapStorage extends MapReader implements Storage {
   private volatile NavigableMap<Buffer, Buffer> stored = new TreeMap<>(ORDER);
   private volatile NavigableMap<Buffer, Buffer> previous = stored;
   private volatile Predicate<List<Buffer>> losesAnswer = _ -> false;
+  private volatile Predicate<List<Buffer>> losesAnswerOfWrite = _ -> false;
   private volatile Consumer<List<Buffer>> beforeRead = _ -> {};
   private volatile boolean refusesRangeDeletions;
 
@@ -46,6 +47,17 @@ public final class MapStorage extends MapReader implements Storage {
   /** The test gets the written keys of each transaction that has committed, on its thread. If it holds, the outcome is UNKNOWN. */
   public void loseAnswers(Predicate<List<Buffer>> test) {
     losesAnswer = test;
+  }
+
+  /** As {@link #loseAnswers}, for the puts and deletions of keys outside of transactions. */
+  public void loseAnswersOfWrites(Predicate<List<Buffer>> test) {
+    losesAnswerOfWrite = test;
+  }
+
+  private Future<Void> answerOfWrite(List<Buffer> keys) {
+    return losesAnswerOfWrite.test(keys)
+        ? Future.failedFuture(VertikvException.of("UNKNOWN No answer came."))
+        : Future.succeededFuture();
   }
 
   boolean losesAnswer(List<Buffer> writtenKeys) { return losesAnswer.test(writtenKeys); }
@@ -92,11 +104,14 @@ public final class MapStorage extends MapReader implements Storage {
 
   @Override
   public Future<Void> putAll(List<KeyValue> entries) {
-    return write(next -> entries.forEach(entry -> next.put(entry.key().copy(), entry.value().copy())));
+    return write(next -> entries.forEach(entry -> next.put(entry.key().copy(), entry.value().copy())))
+        .compose(_ -> answerOfWrite(entries.stream().map(KeyValue::key).toList()));
   }
 
   @Override
-  public Future<Void> deleteAll(List<Buffer> keys) { return write(next -> keys.forEach(next::remove)); }
+  public Future<Void> deleteAll(List<Buffer> keys) {
+    return write(next -> keys.forEach(next::remove)).compose(_ -> answerOfWrite(keys));
+  }
 
   @Override
   public Future<Void> deleteRange(RawRange range) {
