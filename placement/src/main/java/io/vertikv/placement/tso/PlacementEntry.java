@@ -67,12 +67,6 @@ sealed interface PlacementEntry {
     return out.toByteArray();
   }
 
-  /** Whether the entry grants one id to a store, or a block of ids to the leader's operators. */
-  static boolean grantsIds(byte[] bytes) {
-    if (bytes.length < 2 || bytes[0] != VERSION) return false;
-    return bytes[1] == NEW_ID || (bytes[1] == CLUSTER && decode(bytes) instanceof Cluster(ClusterCommand.ReserveIds _));
-  }
-
   static PlacementEntry decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
     int version = in.u8();

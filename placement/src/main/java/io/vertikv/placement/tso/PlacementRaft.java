@@ -4,7 +4,6 @@ import io.vertikv.raft.log.Payload;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.group.GroupRead;
 import io.vertikv.store.group.RaftGroup;
-import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.loop.Loop;
 
 /** The oracle's replica in its Raft group; on the group's loop, except where {@link PlacementReplica} says otherwise. */
@@ -18,8 +17,8 @@ public final class PlacementRaft implements PlacementReplica {
     this.group = group;
     this.loop = loop;
     group.onTurn(this::publishLeader);
-    // A power cut must not lead to a second grant of an id that a region on other stores has used.
-    group.syncCommands(entry -> PlacementEntry.grantsIds(((EntryBytes) entry.payload()).bytes().array()));
+    // Regions on other stores keep the timestamps, ids and decisions of this group, so a power cut must not take them back. Its entries are few.
+    group.syncCommands();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.vertikv.placement.TestTransport;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.CommandResult;
+import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.ids.IdOutcome;
 import io.vertikv.placement.ids.RequestKey;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
@@ -35,6 +36,7 @@ import io.vertikv.store.raftlog.writer.SyncMode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,24 @@ class UnsyncedIdsTest {
     Store store = new Store(new SimLogDevice(new SplittableRandom(1)));
     long first = store.allocate(new RequestKey(0, 1));
     assertEquals(first + 1, store.afterPowerCut().allocate(new RequestKey(0, 2)));
+  }
+
+  /** The clock of each start begins at the same time. */
+  @Test
+  void timestampsRiseAfterAPowerCutThatSetsTheClockBack() throws IOException {
+    Store store = new Store(new SimLogDevice(new SplittableRandom(1)));
+    store.loop.wall += 60_000;
+    store.until(() -> store.placement.next() != 0);
+    long last = store.placement.next();
+    assertTrue(store.afterPowerCut().placement.next() > last);
+  }
+
+  @Test
+  void aChangeOfTheClustersRecordOutlastsAPowerCut() throws IOException {
+    Store store = new Store(new SimLogDevice(new SplittableRandom(1)));
+    store.decide(new ClusterCommand.Configure(0, Map.of(PlacementSetting.REPLICAS, 5L)));
+    assertEquals(5, store.placement.cluster().config().get(PlacementSetting.REPLICAS));
+    assertEquals(5, store.afterPowerCut().placement.cluster().config().get(PlacementSetting.REPLICAS));
   }
 
   /** The only voter of the group. Its engine never flushes. */
@@ -105,12 +125,15 @@ class UnsyncedIdsTest {
       }
     }
 
-    long reserve(int count) {
+    CommandResult decide(ClusterCommand command) {
       List<CommandOutcome> said = new ArrayList<>();
-      placement.commands().propose(new ClusterCommand.ReserveIds(count), said::add);
+      placement.commands().propose(command, said::add);
       until(() -> !said.isEmpty());
-      CommandResult result = assertInstanceOf(CommandOutcome.Decided.class, said.getFirst()).result();
-      return assertInstanceOf(CommandResult.Ids.class, result).first();
+      return assertInstanceOf(CommandOutcome.Decided.class, said.getFirst()).result();
+    }
+
+    long reserve(int count) {
+      return assertInstanceOf(CommandResult.Ids.class, decide(new ClusterCommand.ReserveIds(count))).first();
     }
 
     long allocate(RequestKey key) {

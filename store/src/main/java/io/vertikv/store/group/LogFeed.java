@@ -19,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Passes a group's operations to the store's log, in order, and remembers what has to happen when each is durable. What
@@ -38,7 +37,7 @@ final class LogFeed {
   private final ArrayDeque<LogOperation> refused = new ArrayDeque<>();
   /** As of the newest append, durable or not. */
   private StoredState state;
-  private Predicate<LogEntry> syncedCommands = _ -> false;
+  private boolean syncsCommands;
   private boolean diskFull;
   private boolean awaitsRoom;
   /** Of the entry at {@link #jointIndex}; null: that was appended. */
@@ -56,7 +55,7 @@ final class LogFeed {
     this.target = target;
   }
 
-  void syncCommands(Predicate<LogEntry> which) { syncedCommands = which; }
+  void syncCommands() { syncsCommands = true; }
 
   boolean diskFull() { return diskFull; }
 
@@ -81,7 +80,7 @@ final class LogFeed {
     for (LogEntry entry : append.entries()) {
       held.add(entry);
       entries.add(EntryCodec.stored(entry));
-      forcesSync |= entry.kind() != EntryKind.COMMAND || syncedCommands.test(entry);
+      forcesSync |= syncsCommands || entry.kind() != EntryKind.COMMAND;
     }
     state = new StoredState(hard.term(), hard.vote(), hard.commit());
     promises.add(new Promise(append.ack(), append.sendAfterSync()));

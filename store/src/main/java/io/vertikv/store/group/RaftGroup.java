@@ -47,7 +47,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -222,9 +221,9 @@ public final class RaftGroup implements AckTarget {
     applyFeed.provisional(entries);
   }
 
-  /** Before the start: these commands are synced before their acknowledgement, whatever the sync mode is. */
-  public void syncCommands(Predicate<LogEntry> which) {
-    logFeed.syncCommands(which);
+  /** Before the start: the group's commands are synced before their acknowledgement, whatever the sync mode is. */
+  public void syncCommands() {
+    logFeed.syncCommands();
   }
 
   /** Before the start: the state machine can keep the membership as it is for a while. */
