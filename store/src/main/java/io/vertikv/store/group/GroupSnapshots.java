@@ -60,7 +60,7 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
 
     /**
      * On a worker, when the new state is in place: reads what is kept in memory of it. What comes back runs on the loop,
-     * before the state machine is told of its new state.
+     * before the state machine is told of its new state. It is called again if it fails on a full disk.
      */
     Runnable reread();
 
@@ -331,14 +331,14 @@ public final class GroupSnapshots implements SnapshotHost, RequestDispatcher.Req
 
     private void ended(SnapshotId id, RestoreOutcome outcome, RestoreListener done) {
       switch (outcome) {
-        case RestoreOutcome.Restored restored -> place.workers().execute(() -> {
+        case RestoreOutcome.Restored restored -> FullDiskRetry.run(place.workers(), place.loop(), () -> {
           Runnable install = replica.reread();
-          place.loop().execute(() -> {
+          return () -> {
             install.run();
             LOG.info("{} is installed", id);
             count(id.region(), INSTALLED);
             done.restored(true);
-          });
+          };
         });
         case RestoreOutcome.Unchanged(String reason) -> {
           LOG.warn("{} was not installed: {}", id, reason);

@@ -13,6 +13,7 @@ import io.vertikv.placement.tso.TimestampClient;
 import io.vertikv.placement.tso.TimestampServer;
 import io.vertikv.placement.tso.TimestampSource;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.FullDiskRetry;
 import io.vertikv.store.group.GroupClock;
 import io.vertikv.store.group.GroupHost;
 import io.vertikv.store.group.GroupMembers;
@@ -123,14 +124,16 @@ public final class PlacementPeer {
     store.tombstones().put(new Tombstone(ID, group.peer()), storage.workers(), loop, () -> {
       buried.run();
       groups.remove(ID);
-      replica.retire(() -> storage.workers().execute(this::destroy));
+      replica.retire(this::destroy);
     });
   }
 
-  /** Blocks. After a crash, the next start finds the tombstone and deletes the rest. */
+  /** After a crash, the next start finds the tombstone and deletes the rest. */
   private void destroy() {
-    store.groups().erasePlacement();
-    storage.writer().append(new LogOperation.Remove(ID), loop, removed -> storage.forget(group));
+    FullDiskRetry.run(storage.workers(), loop, () -> {
+      store.groups().erasePlacement();
+      return () -> storage.writer().append(new LogOperation.Remove(ID), loop, removed -> storage.forget(group));
+    });
   }
 
   void stop() { clock.stop(); }

@@ -9,6 +9,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
@@ -52,6 +53,7 @@ public final class SimEngine implements Engine {
   private final ChangedRow changedRow;
   private final ForgottenRecords forgotten;
   private boolean skipsFlush;
+  private boolean full;
   private long pacedRate;
   private boolean countsSnapshots;
   private int countedSnapshots;
@@ -170,8 +172,12 @@ public final class SimEngine implements Engine {
     return pacedRate == 0 || swarm.isHealed() ? 0 : (double) PACED_BYTES_PER_SECOND_MIN / pacedRate;
   }
 
+  /** Whether flushes fail for want of room. */
+  void full(boolean isFull) { full = isFull; }
+
   @Override
   public void flush() {
+    if (full) throw new EngineFailure(EngineFailure.Kind.DISK_FULL, "no room for a flush", null);
     if (!skipsFlush) engine.flush();
     skipsFlush = false;
   }

@@ -1,7 +1,7 @@
 package io.vertikv.txn.region.replica;
 
 import io.vertikv.store.engine.Engine;
-import io.vertikv.store.engine.EngineFailure;
+import io.vertikv.store.group.FullDiskRetry;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.Tombstone;
 import io.vertikv.store.group.member.Tombstones;
@@ -46,7 +46,6 @@ public final class ReplicaDestroyer {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaDestroyer.class);
   private static final long RETRY_MILLIS = 20;
-  private static final long FULL_DISK_RETRY_MILLIS = 1_000;
 
   private final RegionHost.Shared shared;
   private final RegionHost host;
@@ -156,24 +155,13 @@ public final class ReplicaDestroyer {
 
   /** What a replica has that nobody uses any more, and whose peer has its tombstone. */
   void destroy(long region, boolean damaged, Loop loop, Runnable gone) {
-    shared.longWorkers().execute(() -> {
-      if (erased(region, damaged)) loop.execute(() -> removeLog(region, loop, gone));
-      else loop.execute(() -> loop.schedule(FULL_DISK_RETRY_MILLIS, () -> destroy(region, damaged, loop, gone)));
-    });
-  }
-
-  /** False: the disk has no room, which is one reason why replicas leave a store. Blocks. */
-  private boolean erased(long region, boolean damaged) {
-    try {
+    FullDiskRetry.run(shared.longWorkers(), loop, () -> {
       RegionRecord.read(shared.engine(), region).ifPresent(record -> {
         if (damaged) ReplicaData.dropTables(shared.engine(), region, record.range());
         ReplicaData.erase(shared.engine(), region, record.range());
       });
-      return true;
-    } catch (EngineFailure failure) {
-      if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;
-      return false;
-    }
+      return () -> removeLog(region, loop, gone);
+    });
   }
 
   void removeLog(long region, Loop loop, Runnable gone) {

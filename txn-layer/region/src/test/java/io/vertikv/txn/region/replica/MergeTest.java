@@ -17,6 +17,7 @@ import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.rpc.RequestKind;
@@ -34,6 +35,7 @@ import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.mvcc.HistoryRanges;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.CommittedChanges;
+import io.vertikv.txn.region.FaultyEngine;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -515,6 +517,24 @@ class MergeTest {
     split(20, "t");
     forgetTheLog();
     stores.store(3).start();
+    awaitMerged(RIGHT, HOLDERS);
+    stores.awaitSettled(20, 23, 3);
+    assertBothKeysEverywhere(20);
+  }
+
+  @Test
+  void aSnapshotRemovesTheReplicaThatItCoversOnceTheDiskHasRoom() throws IOException {
+    mergeWithoutStore3();
+    split(20, "t");
+    forgetTheLog();
+    PeerStore third = stores.store(3);
+    third.start();
+    FaultyEngine engine = third.restartFaulty();
+    engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.DISK_FULL);
+    stores.loop.until(() -> third.replica(RIGHT) == null);
+    stores.loop.elapse(3_000);
+    assertTrue(third.replica(LEFT).group().restoring());
+    engine.failing.clear();
     awaitMerged(RIGHT, HOLDERS);
     stores.awaitSettled(20, 23, 3);
     assertBothKeysEverywhere(20);

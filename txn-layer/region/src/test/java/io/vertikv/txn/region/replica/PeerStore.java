@@ -351,7 +351,8 @@ final class PeerStore {
     public Assignment assign(Region region, RaftGroup.Identity identity) {
       RegionSnapshotSource source = new RegionSnapshotSource(region, identity.addresses());
       return new Assignment(new RegionHost.Environment(identity, this, wire,
-          snapshots.port(source, new ReplicaRestore(engine, host, absorber, region.id())), all.clock),
+          snapshots.port(source, new ReplicaRestore(faulty == null ? engine : faulty, host, absorber, region.id())),
+          all.clock),
           RegionTimings.NONE, new SplittableRandom(31 * id + identity.group()));
     }
 
