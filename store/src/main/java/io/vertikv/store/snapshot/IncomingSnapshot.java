@@ -43,6 +43,8 @@ final class IncomingSnapshot {
   private long heardNanos;
   /** Used by one worker at a time; null until the restoration begins. */
   private RegionRestore restore;
+  private boolean oldStateDeleted;
+  private boolean lackedRoom;
 
   IncomingSnapshot(SnapshotReceiver owner, Offer offer, SnapshotArrival arrival) {
     this.owner = owner;
@@ -106,15 +108,15 @@ final class IncomingSnapshot {
   void restore(boolean isNew, Consumer<RestoreOutcome> done) {
     state = State.RESTORING;
     working = true;
-    restoreWith(() -> beginRestore(isNew), done);
+    restoreWith(() -> beginRestore(isNew), isNew, done);
   }
 
-  /** No worker is held while the engine's compactions catch up. If the store stops meanwhile, its next start does the rest. */
-  private void restoreWith(OffLoop.Job<Optional<RestoreOutcome>> step, Consumer<RestoreOutcome> done) {
+  /** No worker is held while the engine's compactions catch up, or the disk is full. If the store stops meanwhile, its next start does the rest. */
+  private void restoreWith(OffLoop.Job<Optional<RestoreOutcome>> step, boolean isNew, Consumer<RestoreOutcome> done) {
     owner.offLoop.run(step, outcome -> {
       if (outcome.isEmpty()) {
         owner.place.loop().schedule(owner.config.retryMillis(), () -> {
-          if (!owner.isStopped()) restoreWith(this::advanceRestore, done);
+          if (!owner.isStopped()) restoreWith(() -> advanceRestore(isNew), isNew, done);
         });
         return;
       }
@@ -201,13 +203,21 @@ final class IncomingSnapshot {
       deleteFiles();
       return Optional.of(new RestoreOutcome.Unchanged(e.toString()));
     }
-    restore.begin(isNew);
-    return advanceRestore();
+    return advanceRestore(isNew);
   }
 
   /** Empty: the restoration has not ended. */
-  private Optional<RestoreOutcome> advanceRestore() {
-    if (!restore.advance()) return Optional.empty();
+  private Optional<RestoreOutcome> advanceRestore(boolean isNew) {
+    try {
+      if (!oldStateDeleted) restore.begin(isNew);
+      oldStateDeleted = true;
+      if (!restore.advance()) return Optional.empty();
+    } catch (EngineFailure failure) {
+      if (failure.kind() != EngineFailure.Kind.DISK_FULL) throw failure;
+      if (!lackedRoom) LOG.warn("{} waits for room on the disk: {}", transfer.snapshot(), failure.getMessage());
+      lackedRoom = true;
+      return Optional.empty();
+    }
     deleteFiles();
     return Optional.of(new RestoreOutcome.Restored(restore.manifest()));
   }

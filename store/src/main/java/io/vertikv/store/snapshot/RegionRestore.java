@@ -36,7 +36,8 @@ import java.util.Optional;
  * after its range was last in use.
  *
  * <p>While this runs nobody may write or read the region: its entries that were committed before have been applied, its
- * exports are cancelled. Blocks. After an {@link EngineFailure} from step 2 on the marker may be there, and the store must stop.
+ * exports are cancelled. Blocks. After an {@link EngineFailure} from step 2 on the marker may be there, and the store must stop,
+ * unless the disk is full: then the same call may be made again.
  */
 final class RegionRestore {
   private final Engine engine;
@@ -44,6 +45,8 @@ final class RegionRestore {
   private final SnapshotManifest manifest;
   /** How many tables of each family are in the engine. */
   private final Map<Family, Integer> ingested = new EnumMap<>(Family.class);
+  /** The batch of step 2 is written, and needs a flush to be durable. */
+  private boolean awaitsFlush;
 
   private RegionRestore(Engine engine, SnapshotFolder folder, SnapshotManifest manifest) {
     this.engine = engine;
@@ -76,15 +79,18 @@ final class RegionRestore {
 
   /** Step 2. @param isNew the replica has never had a state, and no other replica has had keys of the snapshot's range since it was made */
   void begin(boolean isNew) {
+    if (!awaitsFlush) deleteOldState(isNew);
+    if (awaitsFlush) engine.flush();
+    awaitsFlush = false;
+  }
+
+  private void deleteOldState(boolean isNew) {
     boolean flushes = !isNew || !RegionErasure.isEmpty(engine, SnapshotManifest.inFiles(manifest.point()));
     EngineBatch batch = RegionErasure.deletion(engine, manifest.point().owned());
     batch.put(Family.META, RestoreMarker.key(manifest.point().region()), RestoreMarker.value(manifest.point().last()));
-    if (flushes) {
-      engine.write(batch);
-      engine.flush();
-    } else {
-      engine.writeDurably(batch);
-    }
+    if (flushes) engine.write(batch);
+    else engine.writeDurably(batch);
+    awaitsFlush = flushes;
   }
 
   /** Steps 3 and 4. False: the engine takes no more files at the moment, so call again later. */

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Store 3 has missed entries that the leader's log no longer holds. */
@@ -94,6 +95,19 @@ class GroupSnapshotsTest {
     behind.engine.recover();
     assertEquals(1, SnapshotRecovery.run(behind.engine, new SnapshotStore(behind.disk)).restored().size());
     assertEquals(leader.rows(), behind.rows());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WRITE", "FLUSH", "INGEST"})
+  void anInstallationWaitsWhileTheDiskIsFull(FailingEngine.Call call) {
+    behind.engine.fail(call, EngineFailure.Kind.DISK_FULL);
+    cluster.until(() -> behind.suspended);
+    cluster.runSeconds(3);
+    assertEquals(List.of(), behind.fatal);
+    assertTrue(behind.suspended && behind.group.restoring(), "half a state must not be read");
+    behind.engine.recover();
+    assertCatchesUp();
+    assertEquals(new Tally(0, 0, 1), behind.snapshots.tally(GROUP));
   }
 
   @Test
