@@ -78,11 +78,6 @@ public final class KeySpaces {
     return ofCommand(name) instanceof OrderedKeySpace space && name.equals(space.command(verb)) ? space : null;
   }
 
-  /** False if no key can lie before this place. The first region answers for the shared settings, so their changes must not leave it out. */
-  public static boolean mayBeginRegion(byte[] place) {
-    return !UNITS.isLeftOutOfSettings(new KeyRange(KeyRange.ALL.start(), place));
-  }
-
   /** Whether the transaction runs in one region, and that region {@linkplain KeyUnits#isLeftOutOfSettings has no place for keys}. */
   public static boolean isLeftOutOfSettings(Tx tx) {
     return !tx.region().spansRegions() && UNITS.isLeftOutOfSettings(tx.region().range());

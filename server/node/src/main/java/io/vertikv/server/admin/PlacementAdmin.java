@@ -209,12 +209,11 @@ public final class PlacementAdmin implements PlacementHandler.Questions {
 
   /** Before the cluster can merge, nothing is pinned: its scheduler merge then stays paused. */
   private void pinAndSplit(PlacementQuestion question, ClusterState record, Consumer<PlacementQuestion.Answer> reply) {
+    List<Bytes> cuts = SplitRequest.allowedCuts(question);
     // The splits of TiKV's clients must not use up the operator's pins.
-    List<Bytes> cuts = host.canMerge() && question.parameter("rows").isEmpty()
-        ? SplitRequest.allowedCuts(question)
-        : List.of();
-    pin(cuts, true, record, reply, () -> host.overview().ifPresentOrElse(
-        overview -> split(SplitRequest.of(question, overview), reply),
+    boolean pins = host.canMerge() && question.parameter("rows").isEmpty();
+    pin(pins ? cuts : List.of(), true, record, reply, () -> host.overview().ifPresentOrElse(
+        overview -> split(SplitRequest.of(question, cuts, overview), reply),
         () -> reply.accept(error(UNAVAILABLE, "the leader has changed: ask again"))));
   }
 

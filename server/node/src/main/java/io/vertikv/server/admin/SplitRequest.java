@@ -32,8 +32,11 @@ import java.util.stream.Stream;
 record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) {
   private static final int EVEN_MAX = KeyHash.SLOTS;
 
-  /** @throws IllegalArgumentException when it is not understood */
-  static SplitRequest of(PlacementQuestion question, PlacementQueries overview) {
+  /**
+   * @param cuts the question's {@link #allowedCuts}
+   * @throws IllegalArgumentException when it is not understood
+   */
+  static SplitRequest of(PlacementQuestion question, List<Bytes> cuts, PlacementQueries overview) {
     if (question.parameter("id").isPresent()) {
       int pieces = question.parameter("pieces").isPresent()
           ? question.number("pieces", 2, OperatorGoal.SplitRegion.PIECES_MAX)
@@ -41,13 +44,13 @@ record SplitRequest(Map<Long, OperatorGoal.SplitRegion> regions, boolean known) 
       OperatorGoal.SplitRegion wish = new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), pieces);
       return new SplitRequest(Map.of(question.number("id"), wish), true);
     }
-    return at(allowedCuts(question), overview);
+    return at(cuts, overview);
   }
 
   /** As {@link #cuts}, for a split. @throws IllegalArgumentException if the first region would have no place for a key */
   static List<Bytes> allowedCuts(PlacementQuestion question) {
     List<Bytes> cuts = cuts(question);
-    if (!cuts.stream().allMatch(cut -> KeySpaces.mayBeginRegion(cut.array())))
+    if (!cuts.stream().allMatch(cut -> KeySpaces.UNITS.mayBeginRegion(cut.array())))
       throw new IllegalArgumentException("no key can lie before this one, so no region can begin there");
     return cuts;
   }

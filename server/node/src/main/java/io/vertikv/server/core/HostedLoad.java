@@ -71,7 +71,8 @@ final class HostedLoad implements RegionLoad {
     int load = 0;
     for (var each : byUnit.entrySet()) {
       byte[] border = border(before, each.getKey(), units);
-      if (load >= enough
+      // Commands without keys are routed to a place before the least key.
+      if (load >= enough && units.mayBeginRegion(border)
           && samples.stream().filter(sample -> sample.spans(border)).count() * SPANNING_PART <= sampled) {
         buckets.add(new LoadBucket(Bytes.of(start), load));
         load = 0;

@@ -151,10 +151,15 @@ public final class SplitRunner {
 
   /** The region may have changed since the order came: then it is refused. */
   private void cut(RegionHost.Hosted region, Wanted wanted, List<byte[]> keys) {
+    SplitLogger told = new SplitLogger(region.id(), Math.min(keys.size(), wanted.order.parts().size()));
+    if (!keys.stream().allMatch(units::mayBeginRegion)) {
+      told.notSplit("the first region would have no place for a key");
+      return;
+    }
     Step.Split order = wanted.order;
     RegionPeers parents = wanted.parents;
     List<SplitChild> children = new ArrayList<>();
-    for (int i = 0; i < Math.min(keys.size(), order.parts().size()); i++) {
+    for (int i = 0; i < told.children; i++) {
       Step.Part part = order.parts().get(i);
       Map<Long, Long> peers = new HashMap<>();
       for (int p = 0; p < Math.min(parents.size(), part.peers().size()); p++)
@@ -162,8 +167,7 @@ public final class SplitRunner {
       children.add(new SplitChild(part.region(), keys.get(i), peers));
     }
     region.guard()
-        .run(() -> region.executor().reconfiguration().split(wanted.epoch, children,
-            new SplitLogger(region.id(), children.size())));
+        .run(() -> region.executor().reconfiguration().split(wanted.epoch, children, told));
   }
 
   private record SplitLogger(long region, int children) implements SplitListener {

@@ -73,6 +73,13 @@ class HostedLoadTest {
     assertEquals(List.of(new LoadBucket(Bytes.of(raw), 1)), buckets);
   }
 
+  /** Commands without keys are routed to a place before all keys. The key 06S has slot 0. */
+  @Test
+  void noBucketBeginsBeforeTheLeastKey() {
+    assertEquals(List.of(new LoadBucket(Bytes.of(RedisKeys.first()), 2)),
+        buckets(List.of(RedisKeys.first(), key("06S"))));
+  }
+
   @Test
   void oneHotKeyIsOneBucketAndWhatIsElsewhereIsLeftOut() {
     List<byte[]> keys = new ArrayList<>();

@@ -26,6 +26,11 @@ public interface KeyUnits extends UnitLayout {
     return possibleIn(region) == null;
   }
 
+  /** False if no key can lie before this place. The first region answers for the shared settings, so their changes must not leave it out. */
+  default boolean mayBeginRegion(byte[] place) {
+    return !isLeftOutOfSettings(new KeyRange(KeyRange.ALL.start(), place));
+  }
+
   /** Empty: the counters do not belong to rows, so a split leaves them with the parent. */
   default Optional<KeyCounting> counting() {
     return Optional.empty();

@@ -193,8 +193,8 @@ public final class SimNemesis {
     if (more <= 0) return;
     SortedSet<Bytes> cuts = new TreeSet<>();
     for (int i = 1 + random.nextInt(Math.min(more, CHILDREN_MAX)); i > 0; i--) cuts.add(Bytes.of(cut()));
-    // An operator's split is refused there, and a leader cuts only behind some data.
-    if (profile.front()) cuts.removeIf(cut -> !KeySpaces.mayBeginRegion(cut.array()));
+    // A leader refuses placement's order to split there.
+    if (profile.front()) cuts.removeIf(cut -> !KeySpaces.UNITS.mayBeginRegion(cut.array()));
     split(cluster, leader, cuts);
   }
 

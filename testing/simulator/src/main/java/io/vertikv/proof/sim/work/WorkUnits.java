@@ -42,6 +42,9 @@ public record WorkUnits() implements KeyUnits {
   @Override
   public byte[] possibleIn(KeyRange region) { throw noTransactions(); }
 
+  @Override
+  public boolean mayBeginRegion(byte[] place) { return true; }
+
   private static UnsupportedOperationException noTransactions() {
     return new UnsupportedOperationException("nobody begins a transaction over several regions here");
   }
