@@ -1,5 +1,6 @@
 package io.vertikv.store.engine.rocks;
 
+import java.io.File;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.TableFolder;
 import java.io.IOException;
@@ -118,7 +119,12 @@ final class RocksIngestion {
         return Files.copy(table, link);
       }
     } catch (IOException e) {
-      throw new EngineFailure(EngineFailure.Kind.IO, "ingest of " + table.getFileName() + ": " + e.getMessage(), e);
+      // Java does not tell a full disk from other failures, and the message is in the system's language.
+      File file = table.toFile();
+      EngineFailure.Kind kind = file.getUsableSpace() < file.length()
+          ? EngineFailure.Kind.DISK_FULL
+          : EngineFailure.Kind.IO;
+      throw new EngineFailure(kind, "ingest of " + table.getFileName() + ": " + e.getMessage(), e);
     }
   }
 }

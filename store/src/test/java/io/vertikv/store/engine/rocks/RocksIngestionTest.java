@@ -106,6 +106,20 @@ class RocksIngestionTest {
     assertTrue(ManifestMark.of(manifest).orElseThrow() > before);
   }
 
+  /** A folder in the place of the table's link makes the link fail, and a sparse table exceeds the free space. */
+  @Test
+  void aFailedLinkCountsAsAFullDiskOnlyIfTheTableDoesNotFit() throws IOException {
+    Exported region = export(0, 0, MIB);
+    Path table = region.folder.path(region.tables.getFirst());
+    Files.createDirectories(table.resolveSibling(table.getFileName() + ".link").resolve("content"));
+    assertEquals(EngineFailure.Kind.IO, assertThrows(EngineFailure.class, () -> ingest(region)).kind());
+
+    try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
+      file.setLength(Files.getFileStore(table).getTotalSpace() + 1);
+    }
+    assertEquals(EngineFailure.Kind.DISK_FULL, assertThrows(EngineFailure.class, () -> ingest(region)).kind());
+  }
+
   /** The regions come in no order, and clients overwrite rows in all that have come. */
   @Test
   void aNewStoreWritesLittleBesidesWhatItReceives() throws IOException {
