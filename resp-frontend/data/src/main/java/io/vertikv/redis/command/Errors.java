@@ -25,6 +25,7 @@ public final class Errors {
   public static final CommandError UNKNOWN_TO_SOME = new CommandError(ErrorKind.UNKNOWN_TO_SOME);
   public static final CommandError ONLY_MONITORS = new CommandError("ERR Replica can't interact with the keyspace");
   public static final CommandError IN_BLOCK = new CommandError(ErrorKind.IN_BLOCK);
+  public static final CommandError NO_SCRIPT = new CommandError("NOSCRIPT No matching script. Please use EVAL.");
   public static final CommandError EXEC_ABORTED = new CommandError(
       "EXECABORT Transaction discarded because of previous errors.");
   public static final CommandError BLOCK_TOO_LARGE = new CommandError(

@@ -2,6 +2,7 @@ package io.vertikv.resp.eval;
 
 import io.vertikv.redis.command.Args;
 import io.vertikv.redis.command.CommandSpec;
+import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.FrontEnd;
@@ -31,7 +32,6 @@ import org.slf4j.LoggerFactory;
 /** The scripts and functions of a node. Any thread may run one. */
 public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
   private static final Logger LOG = LoggerFactory.getLogger(Scripts.class);
-  private static final CommandError NOT_KNOWN = new CommandError("NOSCRIPT No matching script. Please use EVAL.");
   private static final CommandError NEGATIVE_KEYS = new CommandError("ERR Number of keys can't be negative");
   private static final CommandError TOO_MANY_KEYS = new CommandError(
       "ERR Number of keys can't be greater than number of args");
@@ -204,10 +204,10 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
   }
 
   RespReply evalByHash(Tx tx, Args args, boolean readOnly) {
-    if (args.length(1) != HASH_LENGTH) throw NOT_KNOWN;
+    if (args.length(1) != HASH_LENGTH) throw Errors.NO_SCRIPT;
     requireKeys(args, args.integer(2));
     Script script = known(args);
-    if (script == null) throw NOT_KNOWN;
+    if (script == null) throw Errors.NO_SCRIPT;
     return run(tx, args, script, readOnly, false);
   }
 

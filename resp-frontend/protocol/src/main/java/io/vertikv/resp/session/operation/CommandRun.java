@@ -349,11 +349,14 @@ final class CommandRun implements OperationRun, ReplyMeter {
   boolean failed() { return reply instanceof RespReply.Failure; }
 
   /** The loop of the session learns what has run. */
-  void count(Session session) {
+  void count(Session session) { countAs(session, route, args); }
+
+  /** The same, if it has run in place of the command that the client has sent. */
+  void countAs(Session session, BoundCommand sent, Args sentArgs) {
     session.frontLoop().statistics().looked(hits, misses, expiredKeys);
     if (changed) session.frontLoop().statistics().changes++;
-    if (trail != null) trail.count(session, route, args, nanos, failed() ? reply : null);
-    else session.frontLoop().executed(session, route, args, nanos, failed() ? reply : null);
+    if (trail != null) trail.count(session, sent, sentArgs, nanos, failed() ? reply : null);
+    else session.frontLoop().executed(session, sent, sentArgs, nanos, failed() ? reply : null);
   }
 
   /** For a read that has succeeded without a session, and that neither MONITOR nor the slow log wants. */

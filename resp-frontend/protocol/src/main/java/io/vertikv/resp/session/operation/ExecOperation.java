@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
 /**
  * EXEC: the whole block as one operation. Its data commands run together ({@link BlockRun}). Session commands of the block run
  * when the operation has completed, in their order, on the session's loop; none of them depends on data, and of all of them
- * only SELECT matters to the data commands, so it is looked up beforehand which database each command will find selected.
+ * only SELECT and SCRIPT matter to the data commands, so it is looked up beforehand which database each command will find selected,
+ * and which scripts ({@link BlockScripts}).
  * PUBLISH runs with the data commands, so that its message leaves in the order of the commits. A query of an index is a session
  * command that does look at the data; see {@link LateCommands} for what may stand behind it.
  */
@@ -43,6 +44,8 @@ public final class ExecOperation extends DataReply {
   /** The positions of the {@link LateCommands}, which are not among those. */
   private final BitSet late;
   private final boolean publishesWithData;
+  /** Null: no command changes the cache of scripts. */
+  private final BlockScripts scripts;
   private final BlockRun run;
   /** Null: the audit log records none of its commands on data. */
   private CommandAudit audit;
@@ -62,7 +65,12 @@ public final class ExecOperation extends DataReply {
     late = LateCommands.positionsIn(commands);
     publishesWithData = block.publishesWithData() && session.frontEnd().supports(Feature.PUBLISHING_BLOCKS);
     onData = IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(commands::get).toList();
-    run = new BlockRun(session.frontEnd().replyMemory(), session.loop(), watched, onData);
+    scripts = BlockScripts.of(commands, outcomes, session.frontEnd().routes(),
+        session.frontEnd().config().limits().blockBytesMax());
+    run = new BlockRun(session.frontEnd().replyMemory(), session.loop(), watched,
+        scripts == null
+            ? onData
+            : IntStream.range(0, outcomes.length).filter(this::isOnData).mapToObj(this::toRun).toList());
     // The check of a watched key sees linked writes too.
     boolean alone = !watched.isEmpty() && session.state().linkOrder().hasWrites();
     for (Queued each : onData) alone |= session.state().linkOrder().admit(each.route());
@@ -93,6 +101,8 @@ public final class ExecOperation extends DataReply {
     }
     return placed;
   }
+
+  private Queued toRun(int at) { return scripts == null ? commands.get(at) : scripts.toRun(at); }
 
   private boolean isOnData(int at) {
     BoundCommand queued = commands.get(at).route();
@@ -170,10 +180,10 @@ public final class ExecOperation extends DataReply {
     }
     int at = 0;
     for (CommandRun command : run.commands()) {
-      command.count(session);
+      while (!isOnData(at)) at++;
+      command.countAs(session, commands.get(at).route(), commands.get(at).args());
       if (audit != null) command.showTo(audit);
       command.reportReads(tracked);
-      while (!isOnData(at)) at++;
       outcomes[at++] = command.reply();
       if (hasSession()) replyBytesLeft = BlockRun.left(replyBytesLeft, lengthOf(command.reply()));
     }
@@ -200,6 +210,7 @@ public final class ExecOperation extends DataReply {
         return;
       }
     }
+    if (scripts != null) scripts.hideUnloaded(outcomes);
     replies(run.replyBytes() + sessionReplyBytes);
     end(RespReply.array(Arrays.asList(outcomes)));
   }
@@ -207,14 +218,15 @@ public final class ExecOperation extends DataReply {
   private void runLate(int from) {
     int[] positions = IntStream.range(from, late.nextClearBit(from)).filter(at -> outcomes[at] == null).toArray();
     BlockRun later = new BlockRun(session.frontEnd().replyMemory(), session.loop(), List.of(),
-        IntStream.of(positions).mapToObj(commands::get).toList());
+        IntStream.of(positions).mapToObj(this::toRun).toList());
     configure(later);
     if (tracked != null && tracked.reads().ofScripts()) later.commands().forEach(CommandRun::track);
     long bytesMax = Math.min(replyBytesLeft, replyBytesMax());
     session.frontLoop().submit(new LateCommands(this, session, later, bytesMax, () -> {
       for (int i = 0; i < positions.length; i++) {
         CommandRun command = later.commands().get(i);
-        command.count(session);
+        Queued sent = commands.get(positions[i]);
+        command.countAs(session, sent.route(), sent.args());
         command.reportReads(tracked);
         outcomes[positions[i]] = fitting(command.reply());
       }
