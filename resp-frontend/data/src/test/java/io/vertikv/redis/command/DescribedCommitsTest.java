@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unusual commits of lists and streams, whose commands in the change feed a copy must be able to run. */
 class DescribedCommitsTest {
@@ -45,6 +47,7 @@ class DescribedCommitsTest {
     return switch (reply) {
       case RespReply.Array(List<RespReply> items) ->
         items.stream().map(DescribedCommitsTest::shown).toList().toString();
+      case RespReply.MapOf(List<RespReply> flat) -> shown(RespReply.array(flat));
       case RespReply.Bulk bulk ->
         new Slice(bulk.array(), bulk.offset(), bulk.length()).toString().replace(PADDING, "~");
       default -> reply.toString();
@@ -86,7 +89,39 @@ class DescribedCommitsTest {
     assertCopyIsExact();
   }
 
-  /** The copy gets an XDEL for the trimmed entry, so only there is its id the greatest deleted one. */
+  /** Entry 1 is pending, 2 to 4 are acknowledged, and 5 is unread. */
+  private void acknowledgeBehindAPendingEntry() {
+    commit("XADD k 1 f v", "XADD k 2 f v", "XADD k 3 f v", "XADD k 4 f v", "XADD k 5 f v", "XGROUP CREATE k g 0",
+        "XREADGROUP GROUP g c COUNT 4 STREAMS k >", "XACK k g 2 3 4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"XTRIM k MAXLEN 0 ACKED", "XTRIM k MAXLEN 3 ACKED", "XTRIM k MINID 3 ACKED",
+      "XADD k ACKED MAXLEN 1 6 f v", "XADD k DELREF MAXLEN 3 6 f v", "XDELEX k ACKED IDS 2 1 3",
+      "XCLAIM k g c 0 3 FORCE; XACKDEL k g ACKED IDS 1 3", "XDEL k 2; XTRIM k MAXLEN 0 ACKED",
+      "XTRIM k MAXLEN 3 ACKED; XACK k g 1",
+      "XTRIM k MAXLEN 3 ACKED; XGROUP DESTROY k g", "XTRIM k MAXLEN 3 ACKED; XGROUP CREATE k late 0",
+      "XTRIM k MAXLEN 3 ACKED; XGROUP CREATE k vertikv:trim 1; XACK k g 1",
+      "XTRIM k MAXLEN 3 ACKED; XGROUP SETID k g 0",
+      "XREADGROUP GROUP g c NOACK STREAMS k >; XTRIM k MAXLEN 0 ACKED",
+      "XGROUP SETID k g 5; XTRIM k MAXLEN 0 ACKED; XGROUP SETID k g 4 ENTRIESREAD 4"})
+  void aCopyRemembersOnlyTheDeletedIdsThatItsSourceDoes(String commands) {
+    acknowledgeBehindAPendingEntry();
+    commit(commands.split("; "));
+    assertCopyAnswersAlike("XINFO STREAM k", "XINFO GROUPS k", "XRANGE k - +");
+  }
+
+  @Test
+  void aStreamIsRenamedWithTheIdempotentIdOfATrimmedEntry() {
+    String now = source.nowMillis() + "-";
+    List.of("XADD other #1 f v", "XADD other #2 f v", "XADD other #3 f v", "XIDMPRECORD other p i #2",
+        "XGROUP CREATE other g 0", "XREADGROUP GROUP g c STREAMS other >", "XACK other g #2",
+        "XTRIM other MAXLEN 0 ACKED", "XACK other g #1").forEach(command -> run(source, command.replace("#", now)));
+    commit("RENAME other k");
+    assertCopyAnswersAlike("XINFO STREAM k", "XINFO GROUPS k", "XRANGE k - +");
+  }
+
+  /** On a copy that lacks ACKED, the id of the trimmed entry is the greatest deleted one. */
   @Test
   void theLastIdOfAStreamGoesBackBeforeAnEntryThatWasTrimmedBehindAPendingOne() {
     commit("XADD k 1 f v", "XADD k 5 f v", "XGROUP CREATE k g 0", "XREADGROUP GROUP g c STREAMS k >", "XACK k g 5");

@@ -81,6 +81,7 @@ final class FeedEncoder {
       String name = command.name();
       if (!toVertikv) indexes.follow(command);
       if (!toVertikv && CatalogCommands.WRITES.contains(name)) continue;
+      if (!dialect.hasFormatsOfRedis88() && StreamDiff.isAcknowledgedTrim(command)) continue;
       if (dialect == RdbDialect.REDIS72 && name.equals("HPEXPIREAT")) dropped.of(command.db(), command.words().get(1));
       else if (!dialect.hasFormatsOfRedis88() && OF_REDIS_88.contains(name)) forOlderReplica(command, known);
       else if (!toVertikv && name.equals("COPY")) known.add(asScript(command));

@@ -66,6 +66,16 @@ class FeedEncoderTest {
   }
 
   @Test
+  void aReplicaThatMayLackAckedGetsOnlyTheDeletionOfTrimmedEntries() throws IOException {
+    String[] commit = {"0 XTRIM s MINID 2-1 ACKED", "0 XDEL s 2-0"};
+    FeedEncoder older = new FeedEncoder(RdbDialect.REDIS74, FeedEncoder.Receiver.REDIS_8, RdbExport.REFUSE_DROPPED_TTLS,
+        omissions::add, Set.of());
+    assertEquals("| SELECT 0 | XDEL s 2-0", sent(older, false, commit));
+    assertEquals("| MULTI | SELECT 0 | XTRIM s MINID 2-1 ACKED | XDEL s 2-0 | EXEC",
+        sent(encoder(FeedEncoder.Receiver.VERTIKV), false, commit));
+  }
+
+  @Test
   void redis8GetsTheNamesThatItsOwnMastersSend() throws IOException {
     assertEquals("| SELECT 0 | _" + CREATE, sent(encoder(FeedEncoder.Receiver.REDIS_8), false, "0 " + CREATE));
   }

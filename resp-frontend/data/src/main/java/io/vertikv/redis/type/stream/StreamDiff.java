@@ -6,11 +6,16 @@ import io.vertikv.redis.type.Slice;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Direction;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -22,6 +27,9 @@ public final class StreamDiff {
   /** Stands for an entry that is gone before the copy hears of it. */
   private static final Slice PLACEHOLDER = Slice.of(Packed.of(new byte[0], new byte[0]).toByteArray());
   private static final StreamId LEAST = new StreamId(0, 1);
+  private static final byte[] ACKED = "ACKED".getBytes(StandardCharsets.US_ASCII);
+  /** Names a group that the copy has only within a commit. */
+  private static final String HOLDER = "vertikv:trim";
 
   /** What an id takes in a map, beside its value. */
   private static final int ITEM_BYTES = 96;
@@ -50,23 +58,23 @@ public final class StreamDiff {
         if (!item.value().equals(was.get(item.id()))) keep(put, item.id(), item.value());
     }
 
-    /** Adds the ids from this one on that the tree has lost. */
-    void addRemoved(StreamId from, KeyChange.Pieces ids) {
+    /** Shows the ids from this one on that the tree has lost. */
+    void eachRemoved(StreamId from, Consumer<StreamId> ids) {
       if (old == null) return;
       for (byte[] key : blocks.keySet()) {
         byte[] block = change.was().get(key);
-        if (block != null) addRemoved(IdNodes.decode(block), from, ids);
+        if (block != null) eachRemoved(IdNodes.decode(block), from, ids);
       }
-      addRemoved(old.tail(), from, ids);
+      eachRemoved(old.tail(), from, ids);
     }
 
-    private void addRemoved(IdBlock block, StreamId from, KeyChange.Pieces ids) {
+    private void eachRemoved(IdBlock block, StreamId from, Consumer<StreamId> ids) {
       IdTree.Lookup was = old.lookup();
       IdTree.Lookup is = tree.lookup();
       IdBlock.Reader item = block.reader();
       // Blocks that were trimmed long ago are deleted in the background, so the old tree may lack their items too.
       for (boolean more = item.seek(from); more; more = item.next())
-        if (is.get(item.id()) == null && was.get(item.id()) != null) ids.add(item.id());
+        if (is.get(item.id()) == null && was.get(item.id()) != null) ids.accept(item.id());
     }
   }
 
@@ -79,6 +87,8 @@ public final class StreamDiff {
   private final KeyChange change;
   private final byte[] name;
   private final RedisStream after;
+  /** The numbers of the groups whose position was moved for a trim. */
+  private final Set<Long> movedGroups = new HashSet<>();
   /** Null: the copy has none. */
   private RedisStream before;
 
@@ -126,7 +136,7 @@ public final class StreamDiff {
     for (IdempotentAdd add : remembered)
       if (before == null || added.containsKey(add.entry()) || before.get(add.entry()) != null)
         change.emit("XIDMPRECORD", name, add.producer(), add.idempotentId(), add.entry());
-    emitRemovals(entries, gone);
+    emitRemovals(entries, gone, groups);
     groups.forEach(this::emitPosition);
   }
 
@@ -232,7 +242,7 @@ public final class StreamDiff {
     if (group.before == null) eachPending(group.after, put);
     released.stream().sorted(PendingEntry.BY_TURN).forEach(entry -> emitPending(of, entry));
     KeyChange.Pieces acknowledged = change.inPieces("XACK", of);
-    group.pending.addRemoved(StreamId.MIN, acknowledged);
+    group.pending.eachRemoved(StreamId.MIN, acknowledged::add);
     acknowledged.flush();
     for (byte[] consumer : left) change.emit("XGROUP", "DELCONSUMER", name, of, consumer);
   }
@@ -252,15 +262,19 @@ public final class StreamDiff {
         "JUSTID");
   }
 
-  private void emitRemovals(Touched entries, List<StreamId> placeholders) {
+  private void emitRemovals(Touched entries, List<StreamId> placeholders, List<GroupChange> groups) {
     NavigableMap<StreamId, Slice> added = entries.put;
     StreamId least = before != null && before.size() > 0 ? before.firstId() : added.isEmpty() ? null : added.firstKey();
     if (least != null && after.size() == 0) change.emit("XTRIM", name, "MAXLEN", 0);
     else if (least != null && after.firstId().isAfter(least)) change.emit("XTRIM", name, "MINID", after.firstId());
     KeyChange.Pieces gone = change.inPieces("XDEL");
-    if (after.size() > 0) {
-      entries.addRemoved(after.firstId(), gone);
-      for (StreamId id : placeholders) if (!after.firstId().isAfter(id)) gone.add(id);
+    StreamId[] last = {null};
+    eachGap(entries, placeholders, id -> {
+      if (last[0] == null || id.isAfter(last[0])) last[0] = id;
+    });
+    if (last[0] != null) {
+      if (after.maxDeletedId().equals(StreamId.MIN)) emitAcknowledgedTrim(last[0], groups);
+      eachGap(entries, placeholders, gone::add);
     }
     gone.flush();
     // A deleted placeholder beyond the last id would make the copy refuse that id. MAXDELETEDID 0-0 changes nothing.
@@ -275,9 +289,53 @@ public final class StreamDiff {
           after.maxDeletedId());
   }
 
+  /** Shows the ids behind the first entry that the copy has and must lose. */
+  private void eachGap(Touched entries, List<StreamId> placeholders, Consumer<StreamId> ids) {
+    if (after.size() == 0) return;
+    entries.eachRemoved(after.firstId(), ids);
+    for (StreamId id : placeholders) if (!after.firstId().isAfter(id)) ids.accept(id);
+  }
+
+  /**
+   * Only ACKED removes inner entries without remembering their ids, and XSETID cannot take the greatest deleted id back to 0-0. The XDEL that follows
+   * finds nothing, unless the copy lacks ACKED.
+   *
+   * @param groups those that the commit has not changed had read up to {@code last} when the source trimmed
+   */
+  private void emitAcknowledgedTrim(StreamId last, List<GroupChange> groups) {
+    for (GroupChange group : groups) {
+      if (group.before != null && !last.isAfter(group.before.lastId())) continue;
+      change.emit("XGROUP", "SETID", name, group.after.name(), last);
+      movedGroups.add(group.after.number());
+    }
+    // The same commit may have acknowledged entries after the trim. They stay, so a group holds them meanwhile.
+    String holder = HOLDER;
+    while (after.group(holder.getBytes(StandardCharsets.US_ASCII)) != null) holder += "+";
+    boolean isHeld = emitHolder(holder, last);
+    change.emit("XTRIM", name, "MINID", Objects.requireNonNullElse(last.next(), last), ACKED);
+    if (isHeld) change.emit("XGROUP", "DESTROY", name, holder);
+  }
+
+  /** False: all entries up to the id are pending, and no group was made. */
+  private boolean emitHolder(String holder, StreamId last) {
+    boolean[] exists = {false};
+    new StreamTrim(after, after.groups()).eachNotPending(last, id -> {
+      if (!exists[0]) change.emit("XGROUP", "CREATE", name, holder, last);
+      exists[0] = true;
+      change.emit("XCLAIM", name, holder, holder, 0, id, "FORCE", "JUSTID");
+      return true;
+    });
+    return exists[0];
+  }
+
+  /** True for an XTRIM of {@link #describe} that needs Redis 8.2. Without it, a copy gets the same entries but another greatest deleted id. */
+  public static boolean isAcknowledgedTrim(WriteCommand command) {
+    return command.name().equals("XTRIM") && Arrays.equals(command.words().getLast(), ACKED);
+  }
+
   private void emitPosition(GroupChange group) {
     StreamGroup is = group.after;
-    if (group.before != null && group.before.lastId().equals(is.lastId())
+    if (group.before != null && !movedGroups.contains(is.number()) && group.before.lastId().equals(is.lastId())
         && group.before.entriesRead() == is.entriesRead())
       return;
     change.emit("XGROUP", "SETID", name, is.name(), is.lastId(), "ENTRIESREAD", is.entriesRead());

@@ -2,6 +2,7 @@ package io.vertikv.redis.type.stream;
 
 import io.vertikv.txn.Direction;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Trimming that looks at the groups' pending entries. Its work follows what it removes, not what stays. */
 public final class StreamTrim {
@@ -45,11 +46,16 @@ public final class StreamTrim {
       if (dangling < pending.size()) leading = Math.min(leading, stream.rank(pending.idAt(dangling)));
     }
     stream.removeFirst(leading);
-    for (StreamId from = StreamId.MIN; from != null && stream.size() > kept;) from = removeBetween(from, to, kept);
+    if (stream.size() > kept) eachNotPending(to, id -> stream.remove(id) && stream.size() > kept);
+  }
+
+  /** Shows the entries up to the id that are pending in no group, until the visitor says false. It may remove what it is shown. */
+  void eachNotPending(StreamId to, Predicate<StreamId> visitor) {
+    for (StreamId from = StreamId.MIN; from != null;) from = visitBetween(from, to, visitor);
   }
 
   /** Stops in a long run of pending entries and returns the id behind it; null: there is nothing more to do. */
-  private StreamId removeBetween(StreamId from, StreamId to, long kept) {
+  private StreamId visitBetween(StreamId from, StreamId to, Predicate<StreamId> visitor) {
     List<IdTree.Lookup> pending = groups.stream().map(group -> group.pendingTree().lookup()).toList();
     StreamId[] next = {null};
     int[] run = {0};
@@ -58,8 +64,7 @@ public final class StreamTrim {
       while (holder < pending.size() && pending.get(holder).get(id) == null) holder++;
       if (holder == pending.size()) {
         run[0] = 0;
-        stream.remove(id);
-        return stream.size() > kept;
+        return visitor.test(id);
       }
       if (++run[0] < RUN_READ_MAX || stream.maxDeletedId().isAfter(id)) return true;
       next[0] = endOfRun(groups.get(holder).pendingTree(), id).next();
