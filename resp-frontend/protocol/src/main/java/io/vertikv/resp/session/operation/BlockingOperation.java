@@ -20,6 +20,8 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.store.version.Feature;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -76,7 +78,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
   private boolean signalled;
   /** Names its turns; null until it first waits in several regions. */
   private TransactionId ticket;
-  /** What the present look runs, if the client has a turn; null otherwise. */
+  /** What the present look runs, if the client has a turn or {@linkplain #inquire inquires}; null otherwise. */
   private WaitRun inTurn;
   /** Of a relative wait, as its first run has found them; see {@link Wait#lastWords}. */
   private List<byte[]> lastWords = List.of();
@@ -165,6 +167,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
 
   @Override
   public void completed() {
+    boolean inquired = doubted != null && inTurn != null;
     doubted = null;
     boolean hadTurn = inTurn != null;
     if (hadTurn) KeyRequests.copyOutcome(inTurn.command(), run);
@@ -175,6 +178,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     boolean otherType = waits && !signalled && !wait.endsWithKey() && run.reply().is(ErrorKind.WRONG_TYPE);
     if (over) return;
     if (!run.foundNothing() && !otherType) finish(run);
+    else if (inquired) lookAgain();
     else if (release != null) let();
     else if (hadTurn) look();
     else stay();
@@ -215,6 +219,20 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     run = newRun();
     if (doubted == null) session.frontLoop().submit(this);
     else session.frontLoop().submitAgain(this, doubted);
+  }
+
+  /**
+   * Asks whether a wait without an answer was served. The command itself would take an element if it was not, perhaps seconds after its client has
+   * left. So a step without any effect is sent under the wait's name: it ends a turn that nobody has.
+   */
+  private void inquire(RequestId name) {
+    doubted = name;
+    if (session.frontEnd().supports(Feature.RESERVED_TURNS)) {
+      List<Integer> keys = new ArrayList<>();
+      wait.keys().each(args, keys::add);
+      inTurn = new WaitRun(newRun(), keys.getFirst(), waitedNanos(), WaitRun.Step.PASS_TURN, WaitRun.NO_TICKET);
+    }
+    look();
   }
 
   private CommandRun newRun() { return new CommandRun(route, args, session.frontEnd().replyMemory()); }
@@ -315,8 +333,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
     } else if (why instanceof RegionFailure.Unknown && route.mode == Mode.READ) {
       lookAgain();
     } else if (why instanceof RegionFailure.Unknown && done.sent().name() != null) {
-      doubted = done.sent().name();
-      look();
+      inquire(done.sent().name());
     } else if (why instanceof RegionFailure.Busy) {
       refuse(why);
     } else if (WaitOperation.neverRan(why)) {

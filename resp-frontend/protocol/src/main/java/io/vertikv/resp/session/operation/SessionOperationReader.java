@@ -33,9 +33,6 @@ import java.util.function.Consumer;
 
 /** Makes what sessions on other nodes ask for runnable here, with this node's handlers. */
 public final class SessionOperationReader implements OperationReader {
-  /** No client has this ticket. */
-  private static final TransactionId NO_TICKET = new TransactionId(0, 0);
-
   private final FrontEnd frontEnd;
   private final Loop loop;
 
@@ -108,7 +105,7 @@ public final class SessionOperationReader implements OperationReader {
       case OperationCodec.PAGE -> PageRun.readFrom(in, frontEnd.routes());
       case OperationCodec.TIMED_PAGE -> PageRun.readTimed(in, frontEnd.routes());
       case OperationCodec.WAIT, OperationCodec.OLD_WAIT_FOR_TURN -> wait(in, WaitRun.Step.WAIT, null);
-      case OperationCodec.OLD_PASS_TURN -> wait(in, WaitRun.Step.PASS_TURN, NO_TICKET);
+      case OperationCodec.OLD_PASS_TURN -> wait(in, WaitRun.Step.PASS_TURN, WaitRun.NO_TICKET);
       case OperationCodec.WAIT_FOR_TURN -> wait(in, WaitRun.Step.WAIT_FOR_TURN, TransactionId.read(in));
       case OperationCodec.PROBE_FOR_TURN -> wait(in, WaitRun.Step.PROBE, TransactionId.read(in));
       case OperationCodec.USE_TURN -> wait(in, WaitRun.Step.USE_TURN, TransactionId.read(in));

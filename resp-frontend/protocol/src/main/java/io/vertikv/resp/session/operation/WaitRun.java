@@ -26,6 +26,8 @@ import java.util.function.Consumer;
  */
 final class WaitRun implements OperationRun {
   static final int WHOLE = 0;
+  /** No client has this ticket. */
+  static final TransactionId NO_TICKET = new TransactionId(0, 0);
 
   enum Step {
     /** Runs the command when a key is ready. For one key, it only replies OK then. */

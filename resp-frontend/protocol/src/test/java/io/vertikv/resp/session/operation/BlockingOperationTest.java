@@ -36,7 +36,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import io.vertikv.redis.command.Args;
+import io.vertikv.txn.route.wire.PortableOperation;
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BlockingOperationTest {
   /** Two milliseconds pass with every look at the clock. */
@@ -96,6 +102,9 @@ class BlockingOperationTest {
     public void submit(RegionOperation operation) { submitted.add(operation); }
 
     @Override
+    public void submitAgain(RegionOperation operation, RequestId name) { submitted.add(operation); }
+
+    @Override
     public WaitHandle await(WaitingOperation operation) {
       awaited.add((WaitOperation) operation);
       return this;
@@ -108,7 +117,7 @@ class BlockingOperationTest {
     public void withdraw() {}
 
     @Override
-    public RequestId name() { return null; }
+    public RequestId name() { return new RequestId(1, 1, false); }
   }
 
   private static final class Client implements Connection {
@@ -190,6 +199,79 @@ class BlockingOperationTest {
       assertEquals(pauseMillis, loop.lastDelayMillis);
       loop.timers.getLast().run();
     }
+  }
+
+  /** A BLPOP whose leader was lost without an answer. The next leader has an element. */
+  private static final class LostWait {
+    final ScriptedRegions regions = new ScriptedRegions();
+    final Client client = new Client();
+    final MemoryTx tx = new MemoryTx();
+    final SlowLoop loop = new SlowLoop();
+    final FrontEnd frontEnd = frontEnd();
+    final Session session = new FrontLoop(frontEnd, loop, regions, RegionFacts.one()).open(client);
+
+    LostWait(String timeout) {
+      call("RPUSH", "l", "a");
+      session.received(Unpooled.copiedBuffer(Wire.encoded("BLPOP", "l", timeout)));
+    }
+
+    RespReply call(String... words) {
+      Args args = Args.of(0,
+          Stream.of(words).map(word -> word.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new));
+      return frontEnd.routes().find(args).handler.run(tx, args);
+    }
+
+    void loseLeader() { regions.awaited.remove().failed(new RegionFailure.Unknown("the leader is gone")); }
+
+    /** Runs what is submitted as another node does. */
+    void serve() {
+      for (RegionOperation each = regions.submitted.poll(); each != null; each = regions.submitted.poll()) {
+        ByteWriter form = new ByteWriter();
+        ((PortableOperation) each).writeTo(form);
+        RegionOperation received = new SessionOperationReader(frontEnd, loop).read(new ByteReader(form.toByteArray()));
+        received.run(tx);
+        each.codec().recall(received.codec().outcome());
+        each.completed();
+      }
+      loop.runAll();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nothingIsPoppedAfterAFailoverForAClientThatHasClosed(boolean closesFirst) {
+    LostWait lost = new LostWait("0");
+    if (closesFirst) lost.session.inputEnded();
+    lost.loseLeader();
+    if (!closesFirst) lost.session.inputEnded();
+    lost.serve();
+    assertEquals(RespReply.integer(1), lost.call("LLEN", "l"));
+    assertEquals("", lost.client.heard.toString());
+    assertEquals(0, lost.frontEnd.clients().blocked());
+  }
+
+  @Test
+  void aClientThatHasHalfClosedGetsWhatTheLostLeaderHasPoppedForIt() {
+    LostWait lost = new LostWait("0");
+    WaitOperation served = lost.regions.awaited.element();
+    served.run(lost.tx);
+    lost.session.inputEnded();
+    lost.loseLeader();
+    RegionOperation repeated = lost.regions.submitted.remove();
+    repeated.codec().recall(served.outcome());
+    repeated.completed();
+    lost.loop.runAll();
+    assertEquals("*2\r\n$1\r\nl\r\n$1\r\na\r\n", lost.client.heard.toString());
+  }
+
+  @Test
+  void aClientThatHasNeverLookedDoesSoAfterAFailoverAlthoughItsTimeIsOver() {
+    LostWait lost = new LostWait("0.1");
+    lost.loop.nanos += 1_000_000_000;
+    List.copyOf(lost.loop.timers).forEach(Runnable::run);
+    lost.loseLeader();
+    lost.serve();
+    assertEquals("*2\r\n$1\r\nl\r\n$1\r\na\r\n", lost.client.heard.toString());
   }
 
   /** Found on a busy machine: it was sent to wait when its time was over, and nobody ever withdrew it. */
