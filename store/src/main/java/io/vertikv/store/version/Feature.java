@@ -144,7 +144,9 @@ public enum Feature {
   /** The answer to a probe has the store's monotonic clock, on which the deadlines of commits under SQL's lease lie. */
   MONOTONIC_DEADLINES(37),
   /** A leader that names the stores with a region's commits also tells which of them are voters, and of how many. */
-  VOTER_COPIES(38);
+  VOTER_COPIES(38),
+  /** The prewrite of a batch may have a deadline, which is the end of a TTL on which the batch rests. */
+  BATCH_DEADLINES(39);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 final class BatchRetries {
   static final RegionFailure CHANGED = new RegionFailure.Unavailable("its keys keep changing");
   static final RegionFailure CONTENDED = new RegionFailure.Unavailable("other clients keep changing the same keys");
+  static final RegionFailure EXPIRING = new RegionFailure.Unavailable("its keys keep expiring before the commit");
   static final RegionFailure REFUSED = new RegionFailure.Unavailable(
       "its regions have not accepted the commit in time");
   private static final int PAUSE_MILLIS_MAX = 64;
@@ -98,7 +99,8 @@ final class BatchRetries {
     batch.endBeforeRetry();
     List<MemberPipeline> left = members.fail(member -> {
       // The conflicts of shared batches fail a member only after an attempt alone and with all its locks, however long those batches took.
-      boolean goesOn = (reason == CONTENDED || reason == CHANGED) && member.place == Member.Place.SHARED
+      boolean goesOn = (reason == CONTENDED || reason == CHANGED || reason == EXPIRING)
+          && member.place == Member.Place.SHARED
           && !(size == 1 && member.locksAll());
       if (member.isLate(nowNanos) && !goesOn) return reason;
       member.losses++;

@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.store.version.Feature;
 import io.vertikv.store.loop.Backoff;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
@@ -58,6 +59,7 @@ final class InteractiveCommit implements PrewritePhase.Listener {
 
   private void write() {
     tx.clock().advance(home.loop());
+    if (home.supports(Feature.SQL_LEASES)) tx.commitBeforeExpiry();
     List<Prewrite> plan = PrewritePhase.plan(home, tx, id, home.random().nextLong(), _ -> null);
     regionReports = plan.stream().anyMatch(Prewrite::commitsAtOnce);
     PrewritePhase.of(home, tx, plan, false, this);

@@ -70,7 +70,7 @@ final class LoneRun {
 
   private void beginRun() {
     tx.begin();
-    member.footprint = tx.beginMember(member.seed);
+    member.beginRun(tx);
   }
 
   void runOnLoop() {
@@ -127,7 +127,9 @@ final class LoneRun {
     List<Prewrite> plan = new ArrayList<>();
     new OffLoopRun(home, tx, member.operation, this::fetch).start(() -> {
       tx.endMember();
-      if (batch.needsPrewrite()) plan.addAll(PrewritePhase.plan(home, tx, batch.id, unique, _ -> null));
+      if (!batch.needsPrewrite()) return;
+      batch.commitBeforeExpiry();
+      plan.addAll(PrewritePhase.plan(home, tx, batch.id, unique, _ -> null));
     }, failure -> {
       if (stages.hasWanted()) batch.retries.retryAtOnce();
       else if (failure == OffLoopRun.IMPOSSIBLE) batch.retries.failed(failure);

@@ -2,6 +2,7 @@ package io.vertikv.txn.coordinate;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.gather.RunFootprint;
 import io.vertikv.txn.region.Origin;
@@ -97,6 +98,15 @@ final class Member {
   /** Whether it opens its regions when another is slow to close. Later attempts do not, or busy queues would starve it; nor do expensive ones. */
   boolean mayGiveWay() {
     return place != Place.WORKER && losses < LOSSES_MAX;
+  }
+
+  /** Begins a run, and returns its footprint. */
+  RunFootprint beginRun(GatheredTx tx) {
+    footprint = tx.beginMember(seed);
+    // Delegated commands run without expiry, also those that stay at the coordinator.
+    if (operation.is(OperationTrait.ONLY_OVERWRITES) || operation.is(OperationTrait.DELEGATES))
+      tx.access().ignoreTtls();
+    return footprint;
   }
 
   boolean hasTurn() { return operation.is(OperationTrait.HAS_TURN); }

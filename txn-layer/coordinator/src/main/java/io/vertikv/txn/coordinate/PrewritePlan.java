@@ -219,7 +219,7 @@ final class PrewritePlan {
           : new Prewrite(locker, part.closedSince, part.key,
               part.closedSince == 0 ? record : record.restingOnAll(), expected);
       if (!part.delegated.isEmpty()) prewrite.running(part.delegated, home.units());
-      prewrites.add(prewrite.after(predecessors));
+      prewrites.add(prewrite.after(predecessors).until(tx.clock().deadlineMillis()));
     }
     return prewrites;
   }

@@ -80,8 +80,7 @@ final class RunPhase {
 
   private boolean staysAfterRun(int at) {
     Member member = members.get(at);
-    RunFootprint footprint = tx.beginMember(member.seed);
-    member.footprint = footprint;
+    RunFootprint footprint = member.beginRun(tx);
     tx.place().runOnLoop(home.mayLeaveLoop(member.operation), 0, tx.spentRows());
     tx.place().allowWaiting(member.provisionalWait.isAllowed(home.loop()));
     try {

@@ -486,7 +486,13 @@ final class TransactionBatch {
     return requests;
   }
 
+  /** Before the prewrites are planned, on the thread that has the transaction. */
+  void commitBeforeExpiry() {
+    if (home.supports(Feature.BATCH_DEADLINES)) tx.commitBeforeExpiry();
+  }
+
   private List<Prewrite> plan(Map<Bytes, List<Participant.Request>> requests) {
+    commitBeforeExpiry();
     List<Prewrite> plan = PrewritePhase.plan(home, tx, id, home.random().nextLong(), this::holderOf);
     if (requests.isEmpty()) return plan;
     for (Prewrite part : plan) {
@@ -529,6 +535,7 @@ final class TransactionBatch {
     /** The batch's claim after the commit, through which later batches take its units; null: none does. */
     private Claim committedClaim;
     private int refusals;
+    private boolean missedDeadline;
 
     PrewriteListener(List<Prewrite> plan) { this.plan = plan; }
 
@@ -593,6 +600,7 @@ final class TransactionBatch {
 
     @Override
     public void notPrepared(Prewrite part, RegionFailure failure) {
+      missedDeadline |= failure == null && part.verdict() == Prewrite.Verdict.LATE;
       if (closures.areMany() && refusals++ == 0)
         Coordinator.LOG.info("a transaction over {} regions has lost an attempt in region {}: {}", closures.count(),
             home.regionOf(part.key()), failure == null ? part.verdict() : failure);
@@ -614,7 +622,8 @@ final class TransactionBatch {
         home.scheduler().window().lost(members.size());
         if (tried == null && home.triesLocks(members.size())) home.readOnlyUnits().learnFrom(tx.known().touched());
       }
-      retries.retryAfterBackoff(conflict ? BatchRetries.CONTENDED : BatchRetries.REFUSED);
+      if (conflict) retries.retryAfterBackoff(BatchRetries.CONTENDED);
+      else retries.retryAfterBackoff(missedDeadline ? BatchRetries.EXPIRING : BatchRetries.REFUSED);
     }
 
     @Override

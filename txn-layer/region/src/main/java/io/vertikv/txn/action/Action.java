@@ -56,6 +56,8 @@ public abstract sealed class Action
   static final int PREWRITE_IF = 22;
   /** A reading that announces its transaction's prewrite. The kind of the reading follows. */
   static final int READ_BEFORE_PREWRITE = 23;
+  /** The deadline of a batch's prewrite. The kind of the prewrite follows. */
+  static final int PREWRITE_UNTIL = 24;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -103,6 +105,7 @@ public abstract sealed class Action
       case PREWRITE_OPEN -> Prewrite.readOpenFrom(in, List.of(), 0);
       case PREWRITE_BEFORE -> Prewrite.readOpenFrom(in, List.of(), in.u64());
       case PREWRITE_IF -> Prewrite.readOpenFrom(in, ActionCodec.list(in, UnitCondition::readFrom), in.u64());
+      case PREWRITE_UNTIL -> Prewrite.readUntilFrom(in, units);
       case READ_RANGE -> ReadRange.readFrom(in, units);
       case CHECK_RANGES -> CheckRanges.readFrom(in);
       case DECISION -> Decision.readFrom(in);

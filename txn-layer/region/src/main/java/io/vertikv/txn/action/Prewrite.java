@@ -44,6 +44,7 @@ import java.util.function.Consumer;
  * of an open transaction, before the body: [count varint | condition*] | [deadline u64] | at once u8 | snapshot u64 | count varint | watched range*
  * with a share, before the body: the share
  * with predecessors or requests, before the kind: kind u8 | count varint | record key sized* | requests, as in the record
+ * of a batch with a deadline, before all that: kind u8 | deadline u64
  * there:   0 absent, 1 present; only in a blind prewrite, or with conditions: 2 not read; 3 as written by the predecessor whose index stands for commit_ts
  * outcome: verdict u8 | [timestamp u64, if the verdict has the bit 0x80]
  * </pre>
@@ -62,7 +63,9 @@ public final class Prewrite extends Action {
      */
     MUST_READ,
     /** A unit of an open transaction has changed, or its deadline has passed, so another attempt is of no use; it is rolled back here. */
-    CHANGED
+    CHANGED,
+    /** The deadline of a batch has passed; it is rolled back here. */
+    LATE
   }
 
   /**
@@ -115,6 +118,8 @@ public final class Prewrite extends Action {
   /** Null: the coordinator has run all commands. */
   private CommandShare share;
   private List<byte[]> predecessors = List.of();
+  /** Of a batch; 0: it has none. */
+  private long deadlineMillis;
   private Verdict verdict;
   /** The {@link #completed} record, after {@link #checkOnly}. */
   private TransactionRecord checked;
@@ -159,6 +164,16 @@ public final class Prewrite extends Action {
   /** Before it is sent. @param records of its predecessors in this region */
   public Prewrite after(List<byte[]> records) {
     predecessors = records;
+    return this;
+  }
+
+  /**
+   * Before it is sent. Needs {@link Feature#BATCH_DEADLINES}, and a prewrite that is not open.
+   *
+   * @param millis the region refuses the prewrite from this time on; 0: never
+   */
+  public Prewrite until(long millis) {
+    deadlineMillis = millis;
     return this;
   }
 
@@ -342,6 +357,7 @@ public final class Prewrite extends Action {
 
   private Verdict check(Tx tx, Participant region) {
     if (open != null && mayBeLate(tx, region)) return Verdict.CHANGED;
+    if (deadlineMillis != 0 && tx.nowMillis() >= deadlineMillis) return Verdict.LATE;
     if (!isClosed(region) || !region.isFree(record.held()) || !region.isFree(delegated())) return Verdict.CONFLICT;
     if (!areNew(tx, record.effects().requests())) return Verdict.CONFLICT;
     if (!isAsExpected(tx)) return open == null ? Verdict.CONFLICT : Verdict.CHANGED;
@@ -426,6 +442,7 @@ public final class Prewrite extends Action {
 
   @Override
   public void writeTo(ByteWriter out) {
+    if (deadlineMillis != 0) out.u8(PREWRITE_UNTIL).u64(deadlineMillis);
     if (!predecessors.isEmpty() || !record.effects().requests().isEmpty()) {
       ActionCodec.keys(predecessors, out.u8(PREWRITE_AFTER));
       ActionCodec.requests(record.effects().requests(), out);
@@ -465,6 +482,19 @@ public final class Prewrite extends Action {
     Prewrite prewrite = readFrom(in, false);
     prewrite.share = share;
     return prewrite;
+  }
+
+  static Prewrite readUntilFrom(ByteReader in, KeyUnits units) {
+    long deadlineMillis = in.u64();
+    int kind = in.u8();
+    Prewrite prewrite = switch (kind) {
+      case PREWRITE, PREWRITE_CLEARING -> readFrom(in, kind == PREWRITE_CLEARING);
+      case PREWRITE_BLIND -> readBlindFrom(in, units);
+      case PREWRITE_AFTER -> readAfterFrom(in, units);
+      case PREWRITE_SHARE -> readWithShareFrom(in, units);
+      default -> throw new MalformedBytes("a deadline for a step of kind " + kind);
+    };
+    return prewrite.until(deadlineMillis);
   }
 
   static Prewrite readOpenFrom(ByteReader in, List<UnitCondition> conditions, long deadlineMillis) {

@@ -96,6 +96,24 @@ class ActionCodecTest {
   }
 
   @Test
+  void theDeadlineOfABatchComesBeforeAllElse() {
+    byte[] key = new ByteWriter().u8('k').raw(ID.toByteArray()).toByteArray();
+    List<Prewrite.Expected> expected = List.of(new Prewrite.Expected(true, 5));
+    for (Prewrite prewrite : List.of(new Prewrite(ID, key, PREPARED, expected),
+        new Prewrite(ID, key, PREPARED, expected).after(List.of(key)),
+        Prewrite.blind(ID, key, PREPARED, List.of(Prewrite.Expected.NOT_READ), new SingleKeys()))) {
+      byte[] bytes = hex("18 0000000000000009" + HexFormat.of().formatHex(written(prewrite)));
+      assertArrayEquals(bytes, written(prewrite.until(9)));
+      assertArrayEquals(bytes, written(read(bytes)));
+    }
+    assertThrows(MalformedBytes.class, () -> read(hex("18 0000000000000009 18 0000000000000009")));
+
+    Prewrite late = new Prewrite(ID, key, PREPARED, expected);
+    late.readOutcome(new ByteReader(hex("05")));
+    assertEquals(Prewrite.Verdict.LATE, late.verdict());
+  }
+
+  @Test
   void theOutcomeOfAPrewriteMayHaveItsTimestamp() {
     Prewrite prewrite = new Prewrite(ID, new byte[]{'k'}, PREPARED, List.of());
     prewrite.readOutcome(new ByteReader(hex("80 0000000000000009")));

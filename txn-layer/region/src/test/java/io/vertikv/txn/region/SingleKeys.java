@@ -59,6 +59,13 @@ public record SingleKeys() implements KeyUnits {
   @Override
   public boolean isUnexpired(byte[] start, byte[] value, long nowMillis) { return isPlain(start, value); }
 
+  /** The value "!@5" is alive until the millisecond 5. */
+  @Override
+  public long expireAtMillis(byte[] start, byte[] first, byte[] key, byte[] value) {
+    boolean isDated = value.length > 2 && value[0] == '!' && value[1] == '@';
+    return isDated ? Long.parseLong(TestOperation.text(value).substring(2)) : 0;
+  }
+
   @Override
   public String nameOf(byte[] start) { return TestOperation.text(start); }
 }

@@ -11,7 +11,7 @@ public final class GatheredClock {
   /** Regions count their ids from their timestamps, which stay below this for five centuries. */
   private static final long GENERATIONS_MIN = 1L << 62;
   /** No time reaches this one, and the next is not yet a reading of a monotonic clock. */
-  private static final long NEVER = 1L << 61;
+  static final long NEVER = 1L << 61;
 
   /**
    * Random, because a region reserves no ids for a transaction. A key that was read as absent may be created and deleted before the commit, and the
@@ -26,7 +26,7 @@ public final class GatheredClock {
   private long asOf;
   /** 0: the transaction may commit at any time. */
   private long deadlineMillis;
-  /** The last moment at which all the live rows whose TTLs it has removed or extended are still alive. */
+  /** The last moment at which all rows are alive on whose TTLs the commit rests. */
   private long aliveUntilMillis = NEVER;
   private boolean frozen;
   /** What {@link #nowMillis} was when the run off the loop started: it must not change within a run. */
@@ -57,15 +57,9 @@ public final class GatheredClock {
     return deadlineMillis != 0 || aliveUntilMillis == NEVER ? deadlineMillis : aliveUntilMillis + 1;
   }
 
-  /**
-   * Notes a TTL that the transaction removes or extends. Expiry changes no version until the sweep comes, and the sweep passes over locked keys. So a later
-   * commit would bring back a value that other clients have found expired.
-   *
-   * @param expireAtMillis 0: never
-   */
-  void commitBeforeExpiry(long expireAtMillis) {
-    if (expireAtMillis != 0 && expireAtMillis >= nowMillis())
-      aliveUntilMillis = Math.min(aliveUntilMillis, expireAtMillis);
+  /** @param millis {@link #NEVER}: the commit rests on no TTL */
+  void commitWhileAlive(long millis) {
+    aliveUntilMillis = millis;
   }
 
   /** See {@link io.vertikv.txn.region.OpenTransaction#commitBefore}. */

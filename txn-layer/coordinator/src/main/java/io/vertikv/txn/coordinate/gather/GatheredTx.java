@@ -180,6 +180,16 @@ public final class GatheredTx extends BufferedTx {
     return regions().isEmpty() && staged.isEmpty() && bytes() <= KEPT_BYTES_MAX;
   }
 
+  /**
+   * Before the prewrites are planned: gives them a deadline. Expiry changes no version until the sweep comes, and the sweep passes over locked keys. So a
+   * later commit that removes or extends a TTL would bring back a value that other clients have found expired.
+   */
+  public void commitBeforeExpiry() {
+    long millis = GatheredClock.NEVER;
+    for (GatheredUnit unit : known.all()) if (unit.written) millis = Math.min(millis, unit.outlastedMillis);
+    clock.commitWhileAlive(millis);
+  }
+
   /** After the outcome. */
   public void forgetWrites() {
     clear();
@@ -359,9 +369,6 @@ public final class GatheredTx extends BufferedTx {
   @Override
   protected void writes(byte[] key, byte[] value) {
     access.write(key, value);
-    // Only the prewrite of an open transaction has a deadline. A deletion brings nothing back, and MIGRATE must not fail over one.
-    if (ranges != null && value.length > 0 && supports(Feature.SQL_LEASES))
-      clock.commitBeforeExpiry(access.outlastedMillis(key, value));
     writtenBytes += key.length + value.length;
     if (hasTime()) place.worker().memory().write(KeyState.sizeBytes(key, value));
   }

@@ -44,6 +44,8 @@ public final class GatheredUnit {
   /** How many members of the batch have touched it, and have written it. */
   public int touchers;
   int writers;
+  /** The earliest end of a running TTL that the writes have removed or extended. */
+  long outlastedMillis = GatheredClock.NEVER;
   RunFootprint lastToucher;
   RunFootprint lastWriter;
   private long commitTs;
@@ -59,6 +61,12 @@ public final class GatheredUnit {
   void setValue(byte[] now) {
     value = now;
     valueBytes = now == null ? -1 : now.length;
+  }
+
+  /** No run that has written it counts any more. */
+  void forgetWrites() {
+    created = null;
+    outlastedMillis = GatheredClock.NEVER;
   }
 
   /** Takes a committed write of one of its keys. @param now null: deleted */

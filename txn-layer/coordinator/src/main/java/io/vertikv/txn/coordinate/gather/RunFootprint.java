@@ -60,7 +60,7 @@ public final class RunFootprint {
     for (GatheredUnit unit : touched) unit.touched = --unit.touchers > 0;
     for (GatheredUnit unit : written) {
       unit.written = --unit.writers > 0;
-      if (!unit.written) unit.created = null;
+      if (!unit.written) unit.forgetWrites();
     }
   }
 }

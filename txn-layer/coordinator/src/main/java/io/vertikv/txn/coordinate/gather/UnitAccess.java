@@ -30,6 +30,7 @@ public final class UnitAccess {
   /** By unit. */
   private final Map<Bytes, ReadUnits.Wanted> wanted = new LinkedHashMap<>();
   private boolean blind;
+  private boolean ignoresTtls;
   /** Of the member that runs; null in an open transaction. */
   private RunFootprint footprint;
 
@@ -144,7 +145,10 @@ public final class UnitAccess {
 
   RunFootprint footprint() { return footprint; }
 
-  void beginMember(RunFootprint run) { footprint = run; }
+  void beginMember(RunFootprint run) {
+    footprint = run;
+    ignoresTtls = false;
+  }
 
   GatheredUnit touch(byte[] start) {
     GatheredUnit unit = known.getOrCarry(Bytes.of(start));
@@ -171,18 +175,28 @@ public final class UnitAccess {
     unit.written = true;
     if (footprint != null) footprint.write(unit);
     if (!unit.there() && value.length > 0 && Arrays.equals(key, unit.start)) unit.created = value;
+    // A deletion brings nothing back, and MIGRATE must not fail over one.
+    if (value.length > 0 && notesTtls(unit)) noteOutlasted(unit, key, value);
   }
 
-  /** After {@link #write}: the end of the committed row's TTL, if the new value outlasts it; otherwise 0, also if that row was not read. */
-  long outlastedMillis(byte[] key, byte[] value) {
-    GatheredUnit unit = known.get(Bytes.of(units.startOf(key)));
-    if (unit.reading == 0 || !unit.there()) return 0;
+  /** Until the next member begins, the outcome does not depend on which rows have expired. */
+  public void ignoreTtls() {
+    ignoresTtls = true;
+  }
+
+  /** The value of a condition is not a stored one. */
+  private boolean notesTtls(GatheredUnit unit) {
+    return !ignoresTtls && unit.value != null && (unit.condition == null || unit.reading != 0);
+  }
+
+  /** Notes the running TTL of the committed row, if that row was read and the new value outlasts it. */
+  private void noteOutlasted(GatheredUnit unit, byte[] key, byte[] value) {
     boolean isFirst = Arrays.equals(key, unit.start);
     byte[] row = isFirst ? unit.value : unit.rows == null ? null : unit.rows.rows().get(key);
     long before = row == null ? 0 : units.expireAtMillis(unit.start, unit.value, key, row);
-    if (before == 0) return 0;
+    if (before == 0 || before < clock.nowMillis()) return;
     long after = units.expireAtMillis(unit.start, isFirst ? value : unit.value, key, value);
-    return after == 0 || after > before ? before : 0;
+    if (after == 0 || after > before) unit.outlastedMillis = Math.min(unit.outlastedMillis, before);
   }
 
   /** A value that the last run has put under this first key of an absent unit; null: none. */

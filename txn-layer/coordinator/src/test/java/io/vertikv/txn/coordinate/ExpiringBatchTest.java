@@ -1,0 +1,220 @@
+package io.vertikv.txn.coordinate;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.put;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.Tx;
+import io.vertikv.txn.coordinate.joint.JointCommits;
+import io.vertikv.txn.region.DividedRegion;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SingleKeys;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.region.execute.tx.WorkBudget;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A TTL ends between an operation's run and its commit. No sweep runs, so the key keeps its version. Keys from "m" on lie in the second region. */
+class ExpiringBatchTest {
+  private static final int TTL_MILLIS = 500;
+  private static final int SLOW_MILLIS = 1_000;
+  /** More than a slow script has attempts. */
+  private static final int STAGGERED_KEYS = 40;
+
+  @TempDir
+  Path folder;
+  private DividedRegion regions;
+  private VirtualRegionLoop loop;
+  private LockstepWorkers workers;
+
+  private void begin(TestReplicas replicas) {
+    regions = new DividedRegion(replicas);
+    loop = replicas.loop;
+    workers = new LockstepWorkers(loop);
+    regions.coordinator.runLongOperationsOn(workers, new WorkBudget(4 << 20));
+    regions.splitKnown("m");
+    putExpiring("a", TTL_MILLIS);
+  }
+
+  private void putExpiring(String key, long ttlMillis) { at(key, put(key, "!@" + (loop.wallMillis() + ttlMillis))); }
+
+  private TestOperation start(Mode mode, Set<OperationTrait> traits, Function<Tx, Object> body, String... declared) {
+    TestOperation operation = new TestOperation(mode, null, body) {
+      @Override
+      public void keys(Consumer<byte[]> each) { for (String key : declared) each.accept(bytes(key)); }
+
+      @Override
+      public boolean is(OperationTrait trait) { return traits.contains(trait); }
+    };
+    regions.coordinator.run(operation, failure -> {
+      if (failure == null) operation.completed();
+      else operation.failed(failure);
+    });
+    return operation;
+  }
+
+  private TestOperation block(Function<Tx, Object> body) { return start(Mode.WRITE, Set.of(), body, "a", "z"); }
+
+  private TestOperation script(Mode mode, Function<Tx, Object> body) {
+    return start(mode, Set.of(OperationTrait.MAY_RUN_LONG), tx -> {
+      if (!tx.execution().hasTime()) tx.execution().takeTime();
+      return body.apply(tx);
+    });
+  }
+
+  /** A script that computes for longer than the TTL after its body. */
+  private TestOperation slow(Function<Tx, Object> body) {
+    return script(Mode.WRITE, tx -> {
+      Object result = body.apply(tx);
+      workers.compute(SLOW_MILLIS);
+      return result;
+    });
+  }
+
+  private Object result(TestOperation operation) {
+    loop.until(operation::isDone);
+    assertNull(operation.failure);
+    return operation.result;
+  }
+
+  private Object at(String key, TestOperation operation) {
+    regions.submitTo(bytes(key), operation);
+    return result(operation);
+  }
+
+  private static boolean isAlive(Tx tx, String key) {
+    byte[] value = tx.get(bytes(key));
+    if (value == null) return false;
+    long expireAtMillis = new SingleKeys().expireAtMillis(bytes(key), value, bytes(key), value);
+    return expireAtMillis == 0 || expireAtMillis >= tx.nowMillis();
+  }
+
+  private Object findsAlive(String key) { return at(key, new TestOperation(Mode.READ, null, tx -> isAlive(tx, key))); }
+
+  /** Also writes to the second region. */
+  private static boolean persist(Tx tx, String key) {
+    boolean alive = isAlive(tx, key);
+    if (alive) tx.put(bytes(key), bytes("for ever"));
+    tx.put(bytes("z"), bytes("written"));
+    return alive;
+  }
+
+  /** Lets the TTL end while the next prewrites are under way. */
+  private void expireBeforePrewrite() {
+    regions.delay("Prewrite");
+    loop.elapse(SLOW_MILLIS);
+    assertEquals(false, findsAlive("a"));
+    regions.deliverDelayed();
+  }
+
+  /** Returns keys of which at least one expires during each slow attempt. */
+  private List<String> staggeredKeys() {
+    List<String> keys = IntStream.range(0, STAGGERED_KEYS).mapToObj(i -> "b" + i).toList();
+    for (int i = 0; i < keys.size(); i++) putExpiring(keys.get(i), (i + 1L) * SLOW_MILLIS * 3 / 4);
+    return keys;
+  }
+
+  @Test
+  void aBlockDoesNotBringBackAKeyThatAnotherClientHasFoundExpired() throws IOException {
+    begin(new TestReplicas(folder));
+    TestOperation block = block(tx -> persist(tx, "a"));
+    expireBeforePrewrite();
+    assertEquals(false, result(block));
+    assertEquals(false, findsAlive("a"));
+  }
+
+  @Test
+  void nothingComesBackThatWasGuessedRightly() throws IOException {
+    begin(new TestReplicas(folder));
+    result(start(Mode.WRITE, Set.of(), tx -> isAlive(tx, "a") && persist(tx, "y"), "y", "z"));
+    loop.elapse(50);
+    TestOperation guessing = start(Mode.WRITE, Set.of(), tx -> persist(tx, "a"), "z");
+    regions.delay("Prewrite");
+    assertEquals(1, guessing.runs);
+    expireBeforePrewrite();
+    assertEquals(false, result(guessing));
+  }
+
+  @Test
+  void aSlowScriptDoesNotBringBackAKey() throws IOException {
+    begin(new TestReplicas(folder));
+    TestOperation script = slow(tx -> persist(tx, "a"));
+    loop.elapse(TTL_MILLIS + 100);
+    assertEquals(false, findsAlive("a"));
+    assertEquals(false, result(script));
+    assertEquals(false, findsAlive("a"));
+  }
+
+  @Test
+  void aJointCommitDoesNotBringBackAKey() throws IOException {
+    begin(TestReplicas.single(folder));
+    regions.coordinator.commitThrough(JointCommits.ofSingleNode(key -> new JointCommits.Replica(loop,
+        key[0] < 'm' ? regions.leader.region : regions.replicas.serving(DividedRegion.CHILD))));
+    assertEquals(false, result(slow(tx -> persist(tx, "a"))));
+    assertEquals(1, regions.counters.joint.sum());
+  }
+
+  @Test
+  void aScriptFailsIfEachAttemptWouldBringBackAnotherKey() throws IOException {
+    begin(new TestReplicas(folder));
+    List<String> keys = staggeredKeys();
+    TestOperation script = slow(tx -> keys.stream().filter(key -> persist(tx, key)).count());
+    loop.until(script::isDone);
+    assertInstanceOf(RegionFailure.Unavailable.class, script.failure);
+    assertEquals(false, findsAlive(keys.getFirst()));
+  }
+
+  @Test
+  void aTtlThatOutlastsTheCommitOrHasEndedBeforeTheRunCostsNoAttempt() throws IOException {
+    begin(new TestReplicas(folder));
+    putExpiring("b", 10 * SLOW_MILLIS);
+    loop.elapse(SLOW_MILLIS);
+    TestOperation block = start(Mode.WRITE, Set.of(), tx -> {
+      tx.put(bytes("a"), bytes("was alive: " + isAlive(tx, "a")));
+      return persist(tx, "b");
+    }, "a", "b", "z");
+    expireBeforePrewrite();
+    assertEquals(true, result(block));
+    assertEquals(1, block.runs);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ONLY_OVERWRITES", "DELEGATES"})
+  void anOperationThatDoesNotDependOnExpiryCostsNoAttempt(OperationTrait trait) throws IOException {
+    begin(new TestReplicas(folder));
+    TestOperation block = start(Mode.WRITE, Set.of(trait), tx -> {
+      for (String key : List.of("a", "z")) tx.put(bytes(key), bytes("new"));
+      return "OK";
+    }, "a", "z");
+    expireBeforePrewrite();
+    result(block);
+    assertEquals(0, regions.counters.rolledBack.sum());
+  }
+
+  @Test
+  void olderNodesGetNoDeadline() throws IOException {
+    JointCluster cluster = new JointCluster(JointCluster.atVersion(folder, Feature.BATCH_DEADLINES.since() - 1));
+    cluster.result(cluster.submit(JointCluster.FIRST, put("a", "!@" + (cluster.loop.wallMillis() + TTL_MILLIS))));
+    TestOperation block = cluster.start(List.of("a", "z"), tx -> {
+      cluster.loop.step(SLOW_MILLIS);
+      return persist(tx, "a");
+    });
+    assertEquals(true, cluster.result(block));
+  }
+}
