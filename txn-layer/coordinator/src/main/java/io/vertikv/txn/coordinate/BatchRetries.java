@@ -104,6 +104,7 @@ final class BatchRetries {
           && !(size == 1 && member.locksAll());
       if (member.isLate(nowNanos) && !goesOn) return reason;
       member.losses++;
+      if (reason == EXPIRING && size == 1) member.expiredAttempts++;
       if (size > 1) member.batchMax = member.onlyReads() && member.locksAll() ? 1 : size / 2;
       return null;
     });

@@ -50,16 +50,24 @@ final class InteractiveCommit implements PrewritePhase.Listener {
     } else if (tx.known().hasConditions()) {
       // Only a prewrite checks conditions, and a client that may only read must not cause one.
       told.accept(new RegionFailure.Conflict());
+    } else if (tx.hasOutlivedRead(this::mayExpire)) {
+      // Its reads would count as of the last one.
+      told.accept(home.conflict());
     } else {
       proveReads();
     }
+  }
+
+  /** The reads of a snapshot are not checked. Locks let a long transaction get through, which it might never do if each of many TTLs could fail it. */
+  private boolean mayExpire(byte[] unit) {
+    return tx.writesOnSnapshot() || locks.has(unit);
   }
 
   private boolean isPatient() { return home.loop().nanoTime() - sinceNanos < home.patienceNanos(); }
 
   private void write() {
     tx.clock().advance(home.loop());
-    if (home.supports(Feature.SQL_LEASES)) tx.commitBeforeExpiry();
+    if (home.supports(Feature.SQL_LEASES)) tx.commitBeforeExpiry(this::mayExpire);
     List<Prewrite> plan = PrewritePhase.plan(home, tx, id, home.random().nextLong(), _ -> null);
     regionReports = plan.stream().anyMatch(Prewrite::commitsAtOnce);
     PrewritePhase.of(home, tx, plan, false, this);

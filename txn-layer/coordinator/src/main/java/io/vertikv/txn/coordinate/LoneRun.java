@@ -135,6 +135,8 @@ final class LoneRun {
       else if (failure == OffLoopRun.IMPOSSIBLE) batch.retries.failed(failure);
       else if (failure != null) batch.retries.refused(failure);
       else if (!plan.isEmpty()) batch.prewrite(plan, batch.closures.isEmpty());
+      // Its time has stood still, so a later read may have found what was written after an expiry.
+      else if (tx.hasOutlivedRead(_ -> batch.mayOutliveReads())) batch.retries.retryAfterBackoff(BatchRetries.EXPIRING);
       else new ProofPhase(batch).start();
     });
   }

@@ -35,6 +35,8 @@ final class Member {
   private static final int SHARED_LOCK_WAITS_MAX = 3;
   /** After leaving so many batches for busy units, a member waits for its locks alone, so that other nodes cannot starve it. */
   static final int POSTPONEMENTS_MAX = 5;
+  /** After so many, it may outlive the keys that it has read, so that a long operation on many TTLs does not starve. */
+  private static final int EXPIRED_ATTEMPTS_MAX = 2;
   private static final int BREAKABLE_LOSSES_MAX = 8;
   /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
   private static final int SLOW_ATTEMPTS_MIN = 16;
@@ -66,6 +68,8 @@ final class Member {
   /** It joins no larger batch. */
   int batchMax = Integer.MAX_VALUE;
   int losses;
+  /** The attempts without other members that it has lost because a TTL ended. */
+  int expiredAttempts;
   /** How often the member has waited with others for a late lock, and has then begun again. */
   int sharedLockWaits;
   /** Its units have not fitted into one reading. */
@@ -137,6 +141,8 @@ final class Member {
   }
 
   boolean locksAll() { return losses >= LOSSES_MAX; }
+
+  boolean mayOutliveReads() { return expiredAttempts >= EXPIRED_ATTEMPTS_MAX; }
 
   /** The member leaves its batch, because another transaction has one of its units. */
   void noteBusyUnit() {

@@ -207,6 +207,66 @@ class ExpiringBatchTest {
     assertEquals(0, regions.counters.rolledBack.sum());
   }
 
+  /** The key that was read is prepared in time, and stays readable. So the written key's region needs the deadline too. */
+  @Test
+  void aBlockDoesNotActOnAKeyAfterAnotherClientHasFoundItExpiredAndTheBlockWithoutEffect() throws IOException {
+    begin(new TestReplicas(folder));
+    TestOperation block = block(tx -> {
+      if (!isAlive(tx, "a")) return false;
+      tx.put(bytes("z"), bytes("written"));
+      return true;
+    });
+    regions.delayOne("Prewrite");
+    loop.elapse(SLOW_MILLIS);
+    assertEquals(List.of(false, false), List.of(findsAlive("a"), findsAlive("z")));
+    regions.deliverDelayed();
+    assertEquals(false, result(block));
+    assertEquals(false, findsAlive("z"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ", "WRITE"})
+  void aSlowScriptDoesNotSeeAKeyTogetherWithAWriteAfterItsExpiry(Mode mode) throws IOException {
+    begin(new TestReplicas(folder));
+    TestOperation script = script(mode, tx -> {
+      boolean first = isAlive(tx, "a");
+      workers.compute(SLOW_MILLIS);
+      return List.of(first, isAlive(tx, "z"));
+    });
+    loop.elapse(TTL_MILLIS + 100);
+    assertEquals(false, findsAlive("a"));
+    at("z", put("z", "after the expiry"));
+    assertEquals(List.of(false, true), result(script));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ", "WRITE"})
+  void aScriptDoesNotStarveOverKeysThatItOnlyReads(Mode mode) throws IOException {
+    begin(new TestReplicas(folder));
+    List<String> keys = staggeredKeys();
+    int[] attempts = {0};
+    result(script(mode, tx -> {
+      attempts[0]++;
+      long alive = keys.stream().filter(key -> isAlive(tx, key)).count();
+      if (mode == Mode.WRITE) tx.put(bytes("z"), bytes(String.valueOf(alive)));
+      workers.compute(SLOW_MILLIS);
+      return alive;
+    }));
+    assertEquals(3, attempts[0]);
+  }
+
+  @Test
+  void aTtlThatTheBlockHasSetItselfCostsNoAttempt() throws IOException {
+    begin(new TestReplicas(folder));
+    TestOperation block = start(Mode.WRITE, Set.of(), tx -> {
+      tx.put(bytes("b"), bytes("!@" + (tx.nowMillis() + 1)));
+      return persist(tx, "b");
+    }, "b", "z");
+    expireBeforePrewrite();
+    assertEquals(true, result(block));
+    assertEquals(1, block.runs);
+  }
+
   @Test
   void olderNodesGetNoDeadline() throws IOException {
     JointCluster cluster = new JointCluster(JointCluster.atVersion(folder, Feature.BATCH_DEADLINES.since() - 1));

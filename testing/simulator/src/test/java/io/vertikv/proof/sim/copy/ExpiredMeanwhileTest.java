@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An open transaction writes a value whose TTL ends before the commit. The sweep passes over a locked key, so the key's version stays. */
+/** An open transaction reads or writes a value whose TTL ends before the commit. The sweep passes over a locked key, so the key's version stays. */
 class ExpiredMeanwhileTest extends SitesFixture {
   /** Longer than the TTLs of these tests. */
   private static final int EXPIRING_MILLIS = 1_500;
@@ -44,6 +44,59 @@ class ExpiredMeanwhileTest extends SitesFixture {
 
     assertRefused("CONFLICT", () -> send("COMMIT"));
     assertInstanceOf(RespReply.Nil.class, call(site, read));
+  }
+
+  /** A lease on expired keys stops the sweep, and so stands for the time until the sweep comes. */
+  private void expireUnswept() throws IOException {
+    call(site, "RETENTION CREATE unswept 60 EXPIRED");
+    world.pass(EXPIRING_MILLIS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SET k v PX 1000, GET k, GET k", "SET k 1 PX 1000, INCR k, GET k", "SET k v PX 1000, DEL k, GET k",
+      "HSETEX k PX 1000 FIELDS 1 f v, HGET k f, HGET k f", "HSETEX k PX 1000 FIELDS 1 f v, HGETALL k, HGET k f",
+      "RAW.SET k v PX 1000, RAW.GET k, RAW.GET k", "RAW.SET k v PX 1000, RAW.SCAN a z, RAW.GET k"})
+  void aTransactionThatHasFoundAValueAliveDoesNotTakeEffectAfterItsExpiry(String create, String use, String read)
+      throws IOException {
+    send(create, "BEGIN", use, "SET other v");
+    expireUnswept();
+    assertInstanceOf(RespReply.Nil.class, call(site, read));
+    assertInstanceOf(RespReply.Nil.class, call(site, "GET other"));
+
+    assertRefused("CONFLICT", () -> send("COMMIT"));
+  }
+
+  @Test
+  void aReaderDoesNotSeeAValueTogetherWithAWriteAfterItsExpiry() throws IOException {
+    send("SET k v PX 1000", "BEGIN", "GET k");
+    expireUnswept();
+    call(site, "SET other v");
+    send("GET other");
+    assertRefused("CONFLICT", () -> send("COMMIT"));
+  }
+
+  @Test
+  void aReaderWhoseLastReadPrecedesTheExpiryCausesNoConflict() throws IOException {
+    send("SET k v PX 1000", "BEGIN", "GET k", "GET other");
+    expireUnswept();
+    send("COMMIT");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PESSIMISTIC, LOCK k", "SNAPSHOT, GET other"})
+  void aReadUnderALockOrOfASnapshotCausesNoConflict(String mode, String first) throws IOException {
+    send("SET k v PX 1000", "BEGIN " + mode, first, "GET k", "SET other v");
+    expireUnswept();
+    send("COMMIT");
+    assertEquals("v", text(site, "GET other"));
+  }
+
+  @Test
+  void aValueThatWasReadUnderALockIsNotWrittenBackAfterItsExpiry() throws IOException {
+    send("SET k v PX 1000", "BEGIN", "LOCK k", "GET k");
+    world.pass(EXPIRING_MILLIS);
+    send("GET other", "SET k v");
+    assertRefused("CONFLICT", () -> send("COMMIT"));
   }
 
   /** The last two would be a reading of a monotonic clock, and an overflow. */

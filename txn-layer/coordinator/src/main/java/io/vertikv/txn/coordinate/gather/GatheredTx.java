@@ -182,12 +182,19 @@ public final class GatheredTx extends BufferedTx {
 
   /**
    * Before the prewrites are planned: gives them a deadline. Expiry changes no version until the sweep comes, and the sweep passes over locked keys. So a
-   * later commit that removes or extends a TTL would bring back a value that other clients have found expired.
+   * later commit would act on a value that other clients have found expired, or even bring it back.
+   *
+   * @param excused units whose TTLs count only if the transaction removes or extends them
    */
-  public void commitBeforeExpiry() {
-    long millis = GatheredClock.NEVER;
+  public void commitBeforeExpiry(Predicate<byte[]> excused) {
+    long millis = access.aliveUntilMillis(excused);
     for (GatheredUnit unit : known.all()) if (unit.written) millis = Math.min(millis, unit.outlastedMillis);
     clock.commitWhileAlive(millis);
+  }
+
+  /** True if a row that it has read alive has expired by the latest time that it knows. @param excused units that do not count */
+  public boolean hasOutlivedRead(Predicate<byte[]> excused) {
+    return access.aliveUntilMillis(excused) < clock.nowMillis();
   }
 
   /** After the outcome. */
@@ -359,7 +366,10 @@ public final class GatheredTx extends BufferedTx {
   @Override
   protected Cursor storedIn(KeyRange range, Direction direction) {
     if (range.isEmpty()) return NOTHING;
-    if (ranges != null && units.ordered().contains(range)) return ranges.cursor(range, direction);
+    if (ranges != null && units.ordered().contains(range)) {
+      Cursor rows = ranges.cursor(range, direction);
+      return clock.asOf() == 0 ? access.notingTtls(rows) : rows;
+    }
     byte[] start = units.startOf(range.start());
     if (new KeyRange(start, units.endOf(start)).contains(range)) return access.scan(start, range, direction);
     if (direction == Direction.BACKWARD || overview == null || !range().contains(range)) throw SpansUnits.INSTANCE;

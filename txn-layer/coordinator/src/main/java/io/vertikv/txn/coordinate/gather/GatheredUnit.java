@@ -44,6 +44,8 @@ public final class GatheredUnit {
   /** How many members of the batch have touched it, and have written it. */
   public int touchers;
   int writers;
+  /** The earliest end of a TTL that was running when its row was read. */
+  long aliveUntilMillis = GatheredClock.NEVER;
   /** The earliest end of a running TTL that the writes have removed or extended. */
   long outlastedMillis = GatheredClock.NEVER;
   RunFootprint lastToucher;

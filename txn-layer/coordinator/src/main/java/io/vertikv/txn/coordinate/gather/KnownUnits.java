@@ -295,6 +295,7 @@ public final class KnownUnits {
       unit.written = false;
       unit.touchers = 0;
       unit.writers = 0;
+      unit.aliveUntilMillis = GatheredClock.NEVER;
       unit.forgetWrites();
     }
   }

@@ -57,7 +57,10 @@ public final class RunFootprint {
 
   /** The batch does not rest on this run any more. */
   public void withdraw() {
-    for (GatheredUnit unit : touched) unit.touched = --unit.touchers > 0;
+    for (GatheredUnit unit : touched) {
+      unit.touched = --unit.touchers > 0;
+      if (!unit.touched) unit.aliveUntilMillis = GatheredClock.NEVER;
+    }
     for (GatheredUnit unit : written) {
       unit.written = --unit.writers > 0;
       if (!unit.written) unit.forgetWrites();

@@ -13,7 +13,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Serves the reads of a {@link GatheredTx} from the {@link KnownUnits}: it marks the units that a run touches, and collects what the run misses. */
 public final class UnitAccess {
@@ -31,6 +33,8 @@ public final class UnitAccess {
   private final Map<Bytes, ReadUnits.Wanted> wanted = new LinkedHashMap<>();
   private boolean blind;
   private boolean ignoresTtls;
+  /** As {@link GatheredUnit#aliveUntilMillis}, for the rows of range reads. */
+  private long rangesAliveUntilMillis = GatheredClock.NEVER;
   /** Of the member that runs; null in an open transaction. */
   private RunFootprint footprint;
 
@@ -189,12 +193,12 @@ public final class UnitAccess {
     return !ignoresTtls && unit.value != null && (unit.condition == null || unit.reading != 0);
   }
 
-  /** Notes the running TTL of the committed row, if that row was read and the new value outlasts it. */
+  /** Notes the TTL of the committed row, if that row is alive or was when it was read, and the new value outlasts it. */
   private void noteOutlasted(GatheredUnit unit, byte[] key, byte[] value) {
     boolean isFirst = Arrays.equals(key, unit.start);
     byte[] row = isFirst ? unit.value : unit.rows == null ? null : unit.rows.rows().get(key);
     long before = row == null ? 0 : units.expireAtMillis(unit.start, unit.value, key, row);
-    if (before == 0 || before < clock.nowMillis()) return;
+    if (before == 0 || before < Math.min(clock.nowMillis(), unit.aliveUntilMillis)) return;
     long after = units.expireAtMillis(unit.start, isFirst ? value : unit.value, key, value);
     if (after == 0 || after > before) unit.outlastedMillis = Math.min(unit.outlastedMillis, before);
   }
@@ -207,7 +211,42 @@ public final class UnitAccess {
 
   byte[] stored(byte[] key) {
     byte[] start = units.startOf(key);
-    return Arrays.equals(start, key) ? touch(start).value : rowsAt(start, key, false).rows().get(key);
+    if (Arrays.equals(start, key)) {
+      GatheredUnit unit = touch(start);
+      if (notesTtls(unit)) noteRead(unit, unit.value, key, unit.value);
+      return unit.value;
+    }
+    byte[] row = rowsAt(start, key, false).rows().get(key);
+    GatheredUnit unit = known.get(Bytes.of(start));
+    if (row != null && notesTtls(unit)) noteRead(unit, unit.value, key, row);
+    return row;
+  }
+
+  /** @param first the value under the unit's first key */
+  private void noteRead(GatheredUnit unit, byte[] first, byte[] key, byte[] row) {
+    unit.aliveUntilMillis = earlierIfRunning(unit.aliveUntilMillis, units.expireAtMillis(unit.start, first, key, row));
+  }
+
+  private long earlierIfRunning(long soFarMillis, long expireAtMillis) {
+    return expireAtMillis != 0 && expireAtMillis >= clock.nowMillis()
+        ? Math.min(soFarMillis, expireAtMillis)
+        : soFarMillis;
+  }
+
+  /** Returns a cursor over the same rows of a range read that notes their TTLs. */
+  Cursor notingTtls(Cursor ofRange) {
+    return new NotingCursor(ofRange, (key, row) -> {
+      if (Arrays.equals(units.startOf(key), key))
+        rangesAliveUntilMillis = earlierIfRunning(rangesAliveUntilMillis, units.expireAtMillis(key, row, key, row));
+    });
+  }
+
+  /** The last moment at which all rows are alive that were alive when they were read. @param excused units that do not count */
+  long aliveUntilMillis(Predicate<byte[]> excused) {
+    long millis = rangesAliveUntilMillis;
+    for (GatheredUnit unit : known.all())
+      if (unit.aliveUntilMillis < millis && !excused.test(unit.start)) millis = unit.aliveUntilMillis;
+    return millis;
   }
 
   /** The unit's rows, of which this key is known: whether there is one, and what it holds. */
@@ -245,13 +284,41 @@ public final class UnitAccess {
 
   /** Of a range that is not empty and lies in the unit with this first key. */
   Cursor scan(byte[] start, KeyRange range, Direction direction) {
+    Cursor rows = scanRows(start, range, direction);
+    GatheredUnit unit = known.get(Bytes.of(start));
+    // The unit's value may be evicted during the scan.
+    byte[] first = unit.value;
+    if (!notesTtls(unit) || clock.isUnexpired(units, unit)) return rows;
+    return new NotingCursor(rows, (key, row) -> noteRead(unit, first, key, row));
+  }
+
+  private Cursor scanRows(byte[] start, KeyRange range, Direction direction) {
     UnitRows rows = rowsAt(start, range.start(), true);
     KeyRange read = range.intersect(new KeyRange(range.start(), rows.knownUntil(range.start())));
     if (read.equals(range)) return rows.cursor(range, direction);
     if (direction == Direction.FORWARD) return new PageByPage(start, rows.cursor(read, direction), read.end(), range);
     KeyRange rest = new KeyRange(read.end(), range.end());
     return new ChainedCursor(List.of(rest, read),
-        piece -> piece == read ? rows.cursor(read, direction) : scan(start, rest, direction));
+        piece -> piece == read ? rows.cursor(read, direction) : scanRows(start, rest, direction));
+  }
+
+  /** Shows each row that it passes to a listener. */
+  private record NotingCursor(Cursor rows, BiConsumer<byte[], byte[]> listener) implements Cursor {
+    @Override
+    public boolean next() {
+      if (!rows.next()) return false;
+      listener.accept(rows.key(), rows.value());
+      return true;
+    }
+
+    @Override
+    public byte[] key() { return rows.key(); }
+
+    @Override
+    public byte[] value() { return rows.value(); }
+
+    @Override
+    public void close() { rows.close(); }
   }
 
   /** A forward scan within a unit that misses the next page when it gets there. It keeps no earlier page from eviction. */
