@@ -42,6 +42,9 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   public void seesExpiry() {}
 
   @Override
+  public void ignoreTtls(boolean on) {}
+
+  @Override
   public boolean isCancelled() { return false; }
 
   @Override

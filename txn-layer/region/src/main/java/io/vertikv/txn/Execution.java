@@ -50,6 +50,12 @@ public interface Execution {
    */
   void seesExpiry();
 
+  /**
+   * While this is on, the outcome does not depend on whether the rows that are read have expired, so the commit need not precede the end of their TTLs.
+   * Turn it off in a {@code finally} block.
+   */
+  void ignoreTtls(boolean on);
+
   /** True if the outcome will be discarded, so that a long operation may stop. */
   boolean isCancelled();
 

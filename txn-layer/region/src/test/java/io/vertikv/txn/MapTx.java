@@ -614,6 +614,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public void seesExpiry() { work.sawExpiry = true; }
 
   @Override
+  public void ignoreTtls(boolean on) {}
+
+  @Override
   public boolean isCancelled() { return false; }
 
   @Override

@@ -1,5 +1,6 @@
 package io.vertikv.redis.type;
 
+import io.vertikv.txn.Execution;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.txn.Tx;
 
@@ -26,6 +27,17 @@ public final class KeyEntry {
     KeyEntry entry = inspect(tx, key);
     if (entry.live != null) tx.execution().tally().used(key.header());
     return entry;
+  }
+
+  /** As {@link #of}, for a command that does the same whether the key has expired or not. */
+  public static KeyEntry toOverwrite(Tx tx, Key key) {
+    Execution execution = tx.execution();
+    execution.ignoreTtls(true);
+    try {
+      return of(tx, key);
+    } finally {
+      execution.ignoreTtls(false);
+    }
   }
 
   /** As {@link #of}, but for eviction it does not count as a use of the key. */

@@ -108,8 +108,7 @@ final class Member {
   RunFootprint beginRun(GatheredTx tx) {
     footprint = tx.beginMember(seed);
     // Delegated commands run without expiry, also those that stay at the coordinator.
-    if (operation.is(OperationTrait.ONLY_OVERWRITES) || operation.is(OperationTrait.DELEGATES))
-      tx.access().ignoreTtls();
+    if (operation.is(OperationTrait.DELEGATES)) tx.access().ignoreTtlsOfMember();
     return footprint;
   }
 

@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -195,10 +196,13 @@ class ExpiringBatchTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ONLY_OVERWRITES", "DELEGATES"})
-  void anOperationThatDoesNotDependOnExpiryCostsNoAttempt(OperationTrait trait) throws IOException {
+  @ValueSource(booleans = {false, true})
+  void anOperationThatDoesNotDependOnExpiryCostsNoAttempt(boolean delegates) throws IOException {
     begin(new TestReplicas(folder));
-    TestOperation block = start(Mode.WRITE, Set.of(trait), tx -> {
+    TestOperation block = start(Mode.WRITE, delegates ? Set.of(OperationTrait.DELEGATES) : Set.of(), tx -> {
+      tx.execution().ignoreTtls(!delegates);
+      tx.get(bytes("a"));
+      tx.execution().ignoreTtls(false);
       for (String key : List.of("a", "z")) tx.put(bytes(key), bytes("new"));
       return "OK";
     }, "a", "z");

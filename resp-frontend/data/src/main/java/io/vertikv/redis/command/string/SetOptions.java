@@ -62,6 +62,8 @@ final class SetOptions {
     return i + 1;
   }
 
+  boolean usesOldValue() { return onlyIfAbsent || onlyIfPresent || keepTtl || get || condition != null; }
+
   /** By NX and XX. */
   boolean allows(KeyEntry entry) { return entry.exists() ? !onlyIfAbsent : !onlyIfPresent; }
 

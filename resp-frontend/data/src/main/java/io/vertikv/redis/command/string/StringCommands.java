@@ -83,12 +83,12 @@ public final class StringCommands {
   }
 
   private static RespReply set(Tx tx, Args args) {
-    KeyEntry entry = KeyEntry.of(tx, args.key(1));
     if (args.count() == 3) {
-      put(tx, entry, args, 2, 0);
+      put(tx, KeyEntry.toOverwrite(tx, args.key(1)), args, 2, 0);
       return RespReply.OK;
     }
     SetOptions options = SetOptions.of(args, 3);
+    KeyEntry entry = options.usesOldValue() ? KeyEntry.of(tx, args.key(1)) : KeyEntry.toOverwrite(tx, args.key(1));
     long expireAt = options.expireAtMillis(tx, args, "set");
     RespReply old = null;
     if (options.get()) {
@@ -114,7 +114,7 @@ public final class StringCommands {
 
   private static RespReply setExpiring(Tx tx, Args args, ExpireTime time, String command) {
     long expireAt = time.positive(tx, args, 2, command);
-    KeyEntry entry = KeyEntry.of(tx, args.key(1));
+    KeyEntry entry = KeyEntry.toOverwrite(tx, args.key(1));
     put(tx, entry, args, 3, expireAt);
     tellExpiry(tx, entry);
     return RespReply.OK;
@@ -171,7 +171,7 @@ public final class StringCommands {
 
   private static RespReply setMany(Tx tx, Args args) {
     expectPairs(args);
-    for (int i = 1; i < args.count(); i += 2) put(tx, KeyEntry.of(tx, args.key(i)), args, i + 1, 0);
+    for (int i = 1; i < args.count(); i += 2) put(tx, KeyEntry.toOverwrite(tx, args.key(i)), args, i + 1, 0);
     return RespReply.OK;
   }
 

@@ -131,6 +131,23 @@ class ExpiredMeanwhileTest extends SitesFixture {
     assertInstanceOf(RespReply.Nil.class, call(site, "GET k"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"SET k w", "SET k w EX 100", "SETEX k 100 w", "PSETEX k 100000 w", "MSET k w other v"})
+  void aWriteThatUsesNoOldValueCausesNoConflict(String write) throws IOException {
+    send("SET k v PX 1000", "BEGIN PESSIMISTIC", write);
+    world.pass(EXPIRING_MILLIS);
+    send("COMMIT");
+    assertEquals("w", text(site, "GET k"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SET k w XX", "SET k w GET", "SET k w IFEQ v", "GETSET k w"})
+  void aWriteThatUsesTheOldValueDoesNotCommitAfterItsExpiry(String write) throws IOException {
+    send("SET k v PX 1000", "BEGIN PESSIMISTIC", write);
+    world.pass(EXPIRING_MILLIS);
+    assertRefused("CONFLICT", () -> send("COMMIT"));
+  }
+
   @Test
   void aDeletionCausesNoConflict() throws IOException {
     send("SET k v PX 1000", "BEGIN PESSIMISTIC", "DEL k", "SET other v");

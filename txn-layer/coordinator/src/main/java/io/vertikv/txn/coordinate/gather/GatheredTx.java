@@ -197,6 +197,9 @@ public final class GatheredTx extends BufferedTx {
     return access.aliveUntilMillis(excused) < clock.nowMillis();
   }
 
+  @Override
+  public void ignoreTtls(boolean on) { access.ignoreTtls(on); }
+
   /** After the outcome. */
   public void forgetWrites() {
     clear();

@@ -33,6 +33,7 @@ public final class UnitAccess {
   private final Map<Bytes, ReadUnits.Wanted> wanted = new LinkedHashMap<>();
   private boolean blind;
   private boolean ignoresTtls;
+  private boolean memberIgnoresTtls;
   /** As {@link GatheredUnit#aliveUntilMillis}, for the rows of range reads. */
   private long rangesAliveUntilMillis = GatheredClock.NEVER;
   /** Of the member that runs; null in an open transaction. */
@@ -151,7 +152,7 @@ public final class UnitAccess {
 
   void beginMember(RunFootprint run) {
     footprint = run;
-    ignoresTtls = false;
+    memberIgnoresTtls = false;
   }
 
   GatheredUnit touch(byte[] start) {
@@ -179,18 +180,21 @@ public final class UnitAccess {
     unit.written = true;
     if (footprint != null) footprint.write(unit);
     if (!unit.there() && value.length > 0 && Arrays.equals(key, unit.start)) unit.created = value;
-    // A deletion brings nothing back, and MIGRATE must not fail over one.
-    if (value.length > 0 && notesTtls(unit)) noteOutlasted(unit, key, value);
+    // A deletion brings nothing back, and MIGRATE must not fail over one. Nor does a write that has not relied on a running TTL.
+    if (value.length > 0 && unit.aliveUntilMillis != GatheredClock.NEVER && notesTtls(unit))
+      noteOutlasted(unit, key, value);
   }
 
   /** Until the next member begins, the outcome does not depend on which rows have expired. */
-  public void ignoreTtls() {
-    ignoresTtls = true;
+  public void ignoreTtlsOfMember() {
+    memberIgnoresTtls = true;
   }
+
+  void ignoreTtls(boolean on) { ignoresTtls = on; }
 
   /** The value of a condition is not a stored one. */
   private boolean notesTtls(GatheredUnit unit) {
-    return !ignoresTtls && unit.value != null && (unit.condition == null || unit.reading != 0);
+    return !ignoresTtls && !memberIgnoresTtls && unit.value != null && (unit.condition == null || unit.reading != 0);
   }
 
   /** Notes the TTL of the committed row, if that row is alive or was when it was read, and the new value outlasts it. */
