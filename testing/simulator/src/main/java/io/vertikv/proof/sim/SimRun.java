@@ -64,6 +64,8 @@ public final class SimRun {
   private static final long PACED_BACKLOG_NANOS = 30_000 * SimScheduler.MILLI;
   /** A rule has two boundaries, and a region with many inherited request ids waits before each split. */
   private static final long RULE_SPLITS_NANOS = 2 * RequestLimits.DEFAULT.keptMillis() * SimScheduler.MILLI;
+  /** Runs without a front end are cheap, and a search meets most of the rare states of Raft and of merges in them. */
+  private static final int LENGTHS_WITHOUT_FRONT_END = 5;
   /** To find out whether the cluster is at rest costs more than a step. */
   private static final int STEPS_PER_LOOK = 64;
 
@@ -171,7 +173,8 @@ public final class SimRun {
   }
 
   private void runWithDrawnFaults() {
-    while (time.steps() < plan.steps()) step();
+    boolean isCheap = cluster.profile().swarm().isFree() && !cluster.has(SimFeature.FRONT_END);
+    while (time.steps() < plan.steps() * (isCheap ? LENGTHS_WITHOUT_FRONT_END : 1)) step();
     endDrawnFaults();
     settle();
     runLastTrials();

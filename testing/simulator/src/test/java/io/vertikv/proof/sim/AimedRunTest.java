@@ -25,6 +25,9 @@ class AimedRunTest {
       completes an interrupted snapshot of, SNAPSHOT_FILES REPLICA_MOVES POWER_CUTS DIRECT_REQUESTS
       asks CANCEL of a merge and hears Unknown, MERGES PARTITIONS
       restores a snapshot with a joint membership in region, DEMOTIONS PARTITIONS REPLICA_MOVES
+      restores a snapshot from during the merge of region, MERGES PARTITIONS
+      gets a snapshot from after a merge, MERGES PARTITIONS
+      crashes with a joint membership in region, CRASHES DEMOTIONS REPLICA_MOVES
       finds no room to start, FULL_LOGS CRASHES
       is cut off with a lease of, PARTITIONS FALSE_SUSPICIONS
       is asked about held ranges, RANGES REGIONS LEADER_TRANSFERS REORDERING

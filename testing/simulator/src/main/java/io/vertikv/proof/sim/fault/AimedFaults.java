@@ -1,5 +1,8 @@
 package io.vertikv.proof.sim.fault;
 
+import io.vertikv.store.group.RaftGroup;
+import io.vertikv.raft.membership.Membership;
+import java.util.HashMap;
 import io.vertikv.proof.sim.invariant.HeldRangesStay;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.FaultPoints;
@@ -43,7 +46,7 @@ public final class AimedFaults {
   private final JointCommitFaults jointCommits;
   private final List<Runnable> aims = new ArrayList<>();
   private final Set<MergeState.Frozen> seenFreezes = new HashSet<>();
-  private final Set<MergeState.Frozen> unconfirmedFreezes = new HashSet<>();
+  private final Map<SimReplica, Membership> seenChanges = new HashMap<>();
   private long nextLeaseCutNanos;
   private long nextFullLogCrashNanos;
   /** The store that is to crash after this step, and the part of a snapshot that it is in; null: none is. */
@@ -58,6 +61,8 @@ public final class AimedFaults {
     if (cluster.profile().aimsAtHandovers() || jointCommits != null && !has(SimFeature.PLACEMENT))
       aims.add(new LeaderGathering(cluster)::look);
     if (!cluster.has(SimFeature.AIMED_FAULTS)) return;
+    if (has(SimFeature.MERGES, SimFeature.PARTITIONS))
+      aims.add(new MergeIsolations(cluster, isolation, random)::look);
     // Placement would undo the moves.
     if (has(SimFeature.MERGES, SimFeature.PARTITIONS) && !has(SimFeature.PLACEMENT))
       aims.add(new MissedMerge(cluster, isolation)::look);
@@ -65,7 +70,7 @@ public final class AimedFaults {
       aims.add(new ForgottenSplit(cluster, isolation)::look);
     if (has(SimFeature.PARTITIONS) && cluster.profile().change > 0)
       aims.add(new JointMembershipSnapshot(cluster, isolation)::look);
-    if (has(SimFeature.MERGES, SimFeature.PARTITIONS)) aims.add(this::isolateLeftLeader);
+    if (has(SimFeature.CRASHES)) aims.add(this::crashInMembershipChange);
     if (has(SimFeature.FULL_LOGS, SimFeature.CRASHES)) aims.add(this::restartWithFullLog);
     if (has(SimFeature.MERGES, SimFeature.LEADER_TRANSFERS)) aims.add(this::deposeDecidingLeaders);
     if (has(SimFeature.RANGES, SimFeature.LEADER_TRANSFERS, SimFeature.REORDERING))
@@ -112,18 +117,21 @@ public final class AimedFaults {
     }
   }
 
-  /** A replica then fails to confirm the freeze, and the right region gets no answer when it asks to cancel the merge. */
-  private void isolateLeftLeader() {
-    for (SimReplica right : cluster.scope().touched()) {
-      MergeState.Frozen frozen = right.executor().merges().mergeState().frozen();
-      if (frozen == null || !right.group().leads() || right.group().allHave(frozen.entry().index())) continue;
-      SimReplica left = Leaders.of(cluster, frozen.left()).orElse(null);
-      if (left == null || left.store() == right.store() || !unconfirmedFreezes.add(frozen)) continue;
+  /** The next leader then finds a joint membership, or a leader that has lost its vote is gone before it has handed over. */
+  private void crashInMembershipChange() {
+    for (SimReplica each : cluster.scope().touched()) {
+      RaftGroup group = each.group();
+      if (!group.leads() || cluster.store(each.store().id()) != each.store()) continue;
+      Membership members = group.membership();
+      if (!members.isJoint() && members.isVoter(group.peer()) || members.equals(seenChanges.put(each, members)))
+        continue;
       if (random.nextBoolean()) continue;
-      left.store().trace("is cut off before it decides the merge of", right.region(), 0);
-      isolation.begin(left.store().id(), () -> !right.executor().merges().mergeState().isFrozen());
-      right.store().disconnected(left.store().id());
-      return;
+      cluster.acts(SimFeature.AIMED_FAULTS);
+      // By then some followers may have the entry.
+      SimStore store = each.store();
+      cluster.time().after(random.nextLong(cluster.profile().delayMicros() * SimScheduler.MICRO), () -> {
+        if (!gone && cluster.store(store.id()) == store) cluster.crash(cluster.node(store.id()), false);
+      });
     }
   }
 

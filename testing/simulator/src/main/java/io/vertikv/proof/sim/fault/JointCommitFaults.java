@@ -14,6 +14,8 @@ import java.util.random.RandomGenerator;
  */
 final class JointCommitFaults {
   private static final int PARTS_PER_FAULT = 12;
+  /** Beside many workloads, a run has only a few joint commits before its faults end. */
+  private static final int PARTS_PER_FAULT_OF_FREE_RUN = 3;
   /** Longer than a part waits for the entries that close and forget it. */
   private static final long LATE_NANOS_MAX = 400 * SimScheduler.MILLI;
   /** A few round trips of a fast network. */
@@ -38,7 +40,8 @@ final class JointCommitFaults {
 
   /** Before the leader proposes its part. */
   private void strike(SimReplica leader) {
-    if (gone || random.nextInt(PARTS_PER_FAULT) != 0) return;
+    int parts = cluster.profile().swarm().isFree() ? PARTS_PER_FAULT_OF_FREE_RUN : PARTS_PER_FAULT;
+    if (gone || random.nextInt(parts) != 0) return;
     long delayNanos = random.nextLong(random.nextBoolean() ? SOON_NANOS_MAX : LATE_NANOS_MAX);
     switch (random.nextInt(4)) {
       case 0 -> silence(leader);

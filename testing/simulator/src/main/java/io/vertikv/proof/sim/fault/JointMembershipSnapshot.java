@@ -38,7 +38,9 @@ final class JointMembershipSnapshot {
     for (SimReplica each : cluster.scope().touched()) {
       RaftGroup group = each.group();
       Membership now = group.membership();
-      if (!leads(each) || now.isJoint() || now.learners().isEmpty() || now.voters().size() < VOTERS_MIN) continue;
+      if (!Leaders.leads(cluster, each) || now.isJoint() || now.learners().isEmpty()
+          || now.voters().size() < VOTERS_MIN)
+        continue;
       long demoted = now.voters().at(now.voters().at(0) == group.peer() ? 1 : 0);
       List<PeerChange> swap = List.of(new PeerChange.Promote(now.learners().at(0)), new PeerChange.Demote(demoted));
       if (!(group.proposeMembership(swap, group.addresses()) instanceof ProposeOutcome.Proposed(long index, _)))
@@ -46,7 +48,7 @@ final class JointMembershipSnapshot {
       leader = each;
       victim = group.addresses().storeOf(demoted);
       cluster.trace().note(victim, "misses a joint membership of region", each.region(), 0);
-      isolation.begin(victim, () -> !leads(each) || group.appliedIndex() >= index);
+      isolation.begin(victim, () -> !Leaders.leads(cluster, each) || group.appliedIndex() >= index);
       return;
     }
   }
@@ -66,12 +68,8 @@ final class JointMembershipSnapshot {
     return false;
   }
 
-  private boolean leads(SimReplica replica) {
-    return cluster.replica(replica.store().id(), replica.region()) == replica && replica.group().leads();
-  }
-
   private boolean leadsWithAppliedJoint(SimReplica replica) {
-    if (!leads(replica)) return false;
+    if (!Leaders.leads(cluster, replica)) return false;
     Membership applied = cluster.ledger().of(replica.region()).membershipAt(replica.group().appliedIndex());
     return applied != null && applied.isJoint();
   }

@@ -16,6 +16,11 @@ final class Leaders {
         .max(Comparator.comparingLong(each -> each.group().term()));
   }
 
+  /** False also for a replica that was closed, or whose store has crashed. */
+  static boolean leads(SimCluster cluster, SimReplica replica) {
+    return cluster.replica(replica.store().id(), replica.region()) == replica && replica.group().leads();
+  }
+
   /** Transfers leadership to any voter that is not on the avoided store. Returns false if no transfer has begun. */
   static boolean transfer(SimReplica leader, long avoidedStore) {
     RaftGroup group = leader.group();

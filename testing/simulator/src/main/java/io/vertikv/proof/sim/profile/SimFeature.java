@@ -183,7 +183,7 @@ public enum SimFeature {
   /** One store leads all regions and commits jointly, and the run's other faults strike single regions of those commits. */
   JOINT_COMMITS(Kind.CLUSTER, 60, REGIONS, FRONT_END, LEADER_TRANSFERS),
   /** The run's other faults also strike between the steps of splits, merges, commits and subscriptions. */
-  AIMED_FAULTS(Kind.FAULT, 25);
+  AIMED_FAULTS(Kind.FAULT, 50);
 
   /** The share of a search's seeds in which a feature should act. */
   public static final int ACTING_PERCENT_MIN = 10;

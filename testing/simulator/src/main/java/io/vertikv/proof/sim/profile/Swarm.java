@@ -117,6 +117,8 @@ public final class Swarm {
     return focused;
   }
 
+  public boolean isFree() { return isFree; }
+
   /** Whether the run is set up so that an operator can raise and lower the number of replicas. */
   boolean lowersReplicas() {
     return isFree && has(SimFeature.REPLICA_LOWERING);
