@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 
 /**
  * Keeps a {@link ClusterClock} at the time of the majority. The time moves forward only as far as the machine clocks of a majority of all stores
@@ -21,6 +22,8 @@ import java.util.function.ToLongFunction;
  */
 public final class ClockComparison {
   private static final int ROUNDS_TO_WAIT = 3;
+  /** The time of expiry does not follow a step back of up to this size, so such a step revives no key. */
+  private static final long SMALL_STEP_MILLIS_MAX = 5_000;
 
   private final ClusterClock clock;
   private final PeerProbes probes;
@@ -99,12 +102,22 @@ public final class ClockComparison {
     }
   }
 
-  /** An even number of clocks may have two medians, far apart. Stores that have settled on different times between them take the latest. */
+  /**
+   * An even number of clocks may have two medians, far apart, and so may the clocks that answer. Stores that have settled on different times
+   * between them take the latest. While a store is silent, only a small step is taken: that is enough against drift, whereas a large one
+   * would delete keys by a time that the missing clock may refute.
+   */
   private long latestOfPeers(long offset, Collection<Answer> answers) {
-    if (answers.size() + 1 < probes.stores()) return offset;
-    long latest = answers.stream().filter(each -> each.status().clocks().confirmed())
-        .mapToLong(each -> offsetOf(each.status().clocks().clusterMillis(), each).least()).reduce(offset, Math::max);
-    return latest - offset > TOLERANCE_MILLIS ? latest : offset;
+    if (answers.size() + 1 < majority()) return offset;
+    long leadMax = answers.size() + 1 < probes.stores() ? SMALL_STEP_MILLIS_MAX : Long.MAX_VALUE;
+    return offset
+        + leadsOfPeers(offset, answers).filter(lead -> lead > TOLERANCE_MILLIS && lead <= leadMax).max().orElse(0);
+  }
+
+  /** By how much at least each confirmed peer's time is later than that of this offset. */
+  private static LongStream leadsOfPeers(long offset, Collection<Answer> answers) {
+    return answers.stream().filter(each -> each.status().clocks().confirmed())
+        .mapToLong(each -> offsetOf(each.status().clocks().clusterMillis(), each).least() - offset);
   }
 
   private void choose(Collection<Answer> answers) {

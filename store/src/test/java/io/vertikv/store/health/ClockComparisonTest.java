@@ -118,6 +118,43 @@ class ClockComparisonTest {
     assertErrors(HOUR / 2, HOUR / 2, HOUR / 2, HOUR / 2);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {100, -100})
+  void twoOfThreeStoresKeepOneTimeWhileTheirClocksDriftApart(long millisPerRound) {
+    start(0, 0, 0);
+    stores.get(2).cutOff = true;
+    for (int round = 0; round < 1_800; round++) {
+      stores.get(1).driftMillis += millisPerRound;
+      rounds(1);
+      assertEquals((double) stores.get(0).clock.millis(), (double) stores.get(1).clock.millis(), 1_000);
+    }
+
+    stores.get(2).cutOff = false;
+    rounds(2);
+    assertErrors(0, 0, 0);
+  }
+
+  @Test
+  void noStoreJumpsToAMuchLaterTimeThatTheSilentStoreMayRefute() {
+    splitTheTime();
+    assertErrors(0, HOUR, HOUR);
+
+    shift(0, 2);
+    stores.get(2).cutOff = false;
+    rounds(2);
+    assertErrors(0, 0, 0);
+  }
+
+  @Test
+  void aMinorityDoesNotFollowALaterStore() {
+    start(0, 0, 0, 0, 0);
+    for (Store each : stores.subList(2, 5)) each.cutOff = true;
+    rounds(4);
+    stores.get(1).driftMillis = 2_000;
+    rounds(3);
+    assertErrors(0, 2_000, 0, 0, 0);
+  }
+
   @Test
   void ofTwoStoresBothMustStep() {
     start(0, 0);
@@ -200,6 +237,18 @@ class ClockComparisonTest {
     deliver();
   }
 
+  /** The first store misses a step of the other two, and returns when the third is lost. */
+  private void splitTheTime() {
+    start(0, 0, 0);
+    stores.getFirst().cutOff = true;
+    shift(HOUR, 1, 2);
+    rounds(4);
+    stores.getLast().cutOff = true;
+    rounds(4);
+    stores.getFirst().cutOff = false;
+    rounds(4);
+  }
+
   private void shift(long millis, int... indexes) {
     for (int index : indexes) stores.get(index).shiftMillis = millis;
   }
@@ -236,6 +285,8 @@ class ClockComparisonTest {
     PeerProbes probes;
     ClockComparison comparison;
     long shiftMillis;
+    /** Of both of its clocks. */
+    long driftMillis;
     boolean cutOff;
     int monotonicReadings;
 
@@ -256,11 +307,11 @@ class ClockComparisonTest {
     @Override
     public long nanoTime() {
       monotonicReadings++;
-      return (passedMillis - 77_777 * id) * 1_000_000;
+      return (passedMillis + driftMillis - 77_777 * id) * 1_000_000;
     }
 
     @Override
-    public long wallMillis() { return START_MILLIS + passedMillis + shiftMillis; }
+    public long wallMillis() { return START_MILLIS + passedMillis + driftMillis + shiftMillis; }
 
     @Override
     public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
