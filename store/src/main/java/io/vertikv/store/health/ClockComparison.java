@@ -61,14 +61,14 @@ public final class ClockComparison {
 
   /** A node that has heard no other clock waits again, since it may be elected as soon as it has a link. */
   public void connected() {
-    if (clock.trust() == TimeTrust.CONFIRMED || !clock.hasOffset() || !probes.answers().isEmpty()) return;
+    if (clock.wasConfirmed() || !clock.hasOffset() || !probes.answers().isEmpty()) return;
     roundsWaited = 0;
     clock.setTrust(TimeTrust.UNKNOWN);
   }
 
   /** A clock that agrees with the confirmed time can begin no step, so its answer waits for the comparison of the next round. */
   private void answered(Answer answer) {
-    boolean settled = clock.trust() == TimeTrust.CONFIRMED && clock.hasOffset() && stepSeenNanos.isEmpty();
+    boolean settled = clock.wasConfirmed() && clock.hasOffset() && stepSeenNanos.isEmpty();
     if (!settled || !agrees(offsetOf(answer.status().clocks().systemMillis(), answer))) compare();
   }
 
@@ -77,12 +77,20 @@ public final class ClockComparison {
   }
 
   private void compare() {
-    boolean alone = clock.trust() == TimeTrust.CONFIRMED && !clock.hasOffset();
+    boolean alone = clock.wasConfirmed() && !clock.hasOffset();
     if (alone) return;
     if (!clock.hasOffset()) clock.setOffset(clock.machineOffset().least());
-    if (clock.trust() == TimeTrust.CONFIRMED) follow(probes.answers().values());
+    if (clock.wasConfirmed()) follow(probes.answers().values());
     else choose(probes.answers().values());
+    checkForDispute(probes.answers().values());
     conditions.set(StoreCondition.CLOCK_OFFSET, describeOffset());
+  }
+
+  /** Only the answers of a majority end a dispute, so that a broken link does not. */
+  private void checkForDispute(Collection<Answer> answers) {
+    if (!clock.wasConfirmed() || answers.size() + 1 < majority()) return;
+    clock.setDisputed(leadsOfPeers(clock.offsetMillis(), answers).anyMatch(lead -> lead > SMALL_STEP_MILLIS_MAX)
+        && !hasMedian(machines(answers)));
   }
 
   /** A step counts only if later probes show it too: an old answer and a new one may be of clocks that were never wrong together. */

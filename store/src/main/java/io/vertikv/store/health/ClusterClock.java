@@ -20,6 +20,8 @@ public final class ClusterClock implements WallClock {
   private final LongSupplier nanoTime;
   private volatile long offsetMillis = NONE;
   private volatile TimeTrust trust = TimeTrust.UNCONFIRMED;
+  /** Another store has confirmed a much later time, and no majority decides. To fall back from that time would revive keys. */
+  private volatile boolean disputed;
   /** The last reading of the machine's clock, if it was within the tolerance. So the monotonic clock is read once a millisecond. */
   private volatile long checkedMillis = NONE;
 
@@ -45,13 +47,15 @@ public final class ClusterClock implements WallClock {
   }
 
   @Override
-  public TimeTrust trust() { return trust; }
+  public TimeTrust trust() { return disputed ? TimeTrust.UNCONFIRMED : trust; }
 
   /** For the answer to a probe. */
   public ProbedStatus.Clocks readings() {
-    boolean confirmed = trust == TimeTrust.CONFIRMED;
-    return new ProbedStatus.Clocks(systemMillis.getAsLong(), millis(), confirmed);
+    return new ProbedStatus.Clocks(systemMillis.getAsLong(), millis(), wasConfirmed());
   }
+
+  /** Also while the time is disputed. */
+  boolean wasConfirmed() { return trust == TimeTrust.CONFIRMED; }
 
   long nanoTime() { return nanoTime.getAsLong(); }
 
@@ -70,6 +74,8 @@ public final class ClusterClock implements WallClock {
   }
 
   void setTrust(TimeTrust reached) { trust = reached; }
+
+  void setDisputed(boolean present) { disputed = present; }
 
   static long toMillis(long nanos) { return Math.floorDiv(nanos, NANOS_PER_MILLI); }
 }

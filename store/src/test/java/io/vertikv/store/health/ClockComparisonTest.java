@@ -145,6 +145,38 @@ class ClockComparisonTest {
     assertErrors(0, 0, 0);
   }
 
+  /** A region's time of expiry falls only to a confirmed time. */
+  @Test
+  void theEarlierOfTwoTimesIsUnconfirmedUntilAMajorityDecides() {
+    splitTheTime();
+    ClusterClock earlier = stores.getFirst().clock;
+    assertEquals(TimeTrust.UNCONFIRMED, earlier.trust());
+    assertEquals(TimeTrust.CONFIRMED, stores.get(1).clock.trust());
+
+    stores.get(1).cutOff = true;
+    rounds(5);
+    assertEquals(TimeTrust.UNCONFIRMED, earlier.trust());
+
+    stores.get(1).cutOff = false;
+    shift(0, 1);
+    rounds(2);
+    assertErrors(0, 0, HOUR);
+    assertEquals(TimeTrust.CONFIRMED, earlier.trust());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void ofTwoTimesARestartedStoreTakesTheOthers(int restarted) {
+    splitTheTime();
+    stores.set(restarted, new Store(restarted, stores.get(restarted).shiftMillis).open());
+    stores.get(restarted).comparison.start();
+    deliver();
+    rounds(2);
+    long kept = restarted == 0 ? HOUR : 0;
+    assertErrors(kept, kept, HOUR);
+    for (Store each : stores) assertEquals(TimeTrust.CONFIRMED, each.clock.trust());
+  }
+
   @Test
   void aMinorityDoesNotFollowALaterStore() {
     start(0, 0, 0, 0, 0);
