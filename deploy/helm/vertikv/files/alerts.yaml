@@ -145,6 +145,13 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.instance }} differs from the cluster's time, or did so in the last ten minutes."
           action: Repair the time synchronization of its machine. The console shows the difference.
+      - alert: VertikvTimeUndecided
+        expr: vertikv_store_condition{condition="time-undecided"} == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot tell which clock is right, so keys may expire early or late."
+          action: Compare the clocks of all machines with a time server, and correct the wrong ones.
       - alert: VertikvLinkDown
         expr: vertikv_store_condition{condition="link-down"} == 1
         for: 5m

@@ -653,6 +653,15 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="time-undecided"}', values: 1+0x3}
+      - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="time-undecided"}', values: 1+0x0 0 0 0}
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 3m
+        exp_samples: [{labels: '{alertname="VertikvTimeUndecided",vertikv_cluster="sick"}', value: 1}]
+
+  - interval: 1m
+    input_series:
       - {series: 'vertikv_store_condition{vertikv_cluster="sick",condition="link-down"}', values: 1+0x7}
       - {series: 'vertikv_store_condition{vertikv_cluster="well",condition="link-down"}', values: 1+0x4 0 0 0}
     promql_expr_test:

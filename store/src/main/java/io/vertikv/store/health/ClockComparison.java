@@ -7,6 +7,7 @@ import io.vertikv.store.loop.TimeTrust;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
@@ -84,6 +85,7 @@ public final class ClockComparison {
     else choose(probes.answers().values());
     checkForDispute(probes.answers().values());
     conditions.set(StoreCondition.CLOCK_OFFSET, describeOffset());
+    conditions.set(StoreCondition.TIME_UNDECIDED, describeDisagreement());
   }
 
   /** Only the answers of a majority end a dispute, so that a broken link does not. */
@@ -177,7 +179,28 @@ public final class ClockComparison {
   private Optional<String> describeOffset() {
     long aheadMillis = clock.machineOffset().nearest(clock.offsetMillis()) - clock.offsetMillis();
     if (Math.abs(aheadMillis) <= TOLERANCE_MILLIS) return Optional.empty();
-    return Optional.of("the machine's clock is " + Math.abs(aheadMillis) + " ms "
-        + (aheadMillis > 0 ? "ahead of" : "behind") + " the cluster's time, and is not used");
+    return Optional.of("the machine's clock is " + aheadOrBehind(aheadMillis) + " the cluster's time, and is not used");
+  }
+
+  private Optional<String> describeDisagreement() {
+    if (clock.trust() == TimeTrust.UNKNOWN || hasMedian(machines(probes.answers().values()))) return Optional.empty();
+    long own = clock.machineOffset().nearest(clock.offsetMillis());
+    for (Map.Entry<Long, Answer> each : probes.answers().entrySet()) {
+      ProbedStatus.Clocks clocks = each.getValue().status().clocks();
+      long machineAhead = offsetOf(clocks.systemMillis(), each.getValue()).nearest(own) - own;
+      if (Math.abs(machineAhead) <= TOLERANCE_MILLIS) continue;
+      String detail = "the clock of store " + each.getKey() + " is " + aheadOrBehind(machineAhead)
+          + " this machine's, and no majority of the clocks agrees";
+      long timeAhead = offsetOf(clocks.clusterMillis(), each.getValue()).nearest(clock.offsetMillis())
+          - clock.offsetMillis();
+      return Optional.of(Math.abs(timeAhead) <= SMALL_STEP_MILLIS_MAX
+          ? detail
+          : detail + "; that store's time is " + aheadOrBehind(timeAhead) + " this store's");
+    }
+    return Optional.empty();
+  }
+
+  private static String aheadOrBehind(long aheadMillis) {
+    return Math.abs(aheadMillis) + " ms " + (aheadMillis > 0 ? "ahead of" : "behind");
   }
 }

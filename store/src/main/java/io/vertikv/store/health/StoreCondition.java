@@ -14,6 +14,8 @@ public enum StoreCondition {
   SLOW,
   /** The machine's wall clock differs from the cluster's time, and is not used. */
   CLOCK_OFFSET,
+  /** The clocks that answer differ, and no majority of all clocks agrees. The cluster's time may be wrong, or differ between stores. */
+  TIME_UNDECIDED,
   /** A store that others reach cannot be reached directly, so requests to it are relayed. */
   LINK_DOWN,
   /** The round trip to the placement leader is long. */

@@ -1,6 +1,7 @@
 package io.vertikv.store.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.loop.Loop;
@@ -178,6 +179,45 @@ class ClockComparisonTest {
   }
 
   @Test
+  void twoTimesAreReportedThoughEachAgreesWithItsMachine() {
+    splitTheTime();
+    assertReported(false, false, false);
+    assertEquals("the clock of store 1 is 3600000 ms ahead of this machine's, and no majority of the clocks agrees; "
+        + "that store's time is 3600000 ms ahead of this store's", undecided(0));
+    assertEquals("the clock of store 0 is 3600000 ms behind this machine's, and no majority of the clocks agrees; "
+        + "that store's time is 3600000 ms behind this store's", undecided(1));
+
+    stores.get(2).cutOff = false;
+    rounds(2);
+    for (int store = 0; store < 3; store++) assertNull(undecided(store));
+  }
+
+  @Test
+  void aGuessBetweenTwoClocksIsReportedUntilOneIsCorrected() {
+    open(0, -HOUR, 0);
+    stores.get(2).cutOff = true;
+    rounds(2);
+    assertNull(undecided(0));
+    rounds(2);
+    assertErrors(-HOUR, -HOUR, 0);
+    assertEquals("the clock of store 1 is 3600000 ms behind this machine's, and no majority of the clocks agrees",
+        undecided(0));
+
+    shift(0, 1);
+    rounds(2);
+    assertErrors(0, 0, 0);
+    assertNull(undecided(0));
+  }
+
+  @Test
+  void theTimeIsDecidedWhileAMajorityAgrees() {
+    start(0, 0, 0, HOUR, 0);
+    stores.getLast().cutOff = true;
+    rounds(5);
+    for (int store = 0; store < 5; store++) assertNull(undecided(store));
+  }
+
+  @Test
   void aMinorityDoesNotFollowALaterStore() {
     start(0, 0, 0, 0, 0);
     for (Store each : stores.subList(2, 5)) each.cutOff = true;
@@ -308,6 +348,10 @@ class ClockComparisonTest {
   private void assertReported(Boolean... reported) {
     assertEquals(List.of(reported),
         stores.stream().map(each -> each.conditions.present().containsKey(StoreCondition.CLOCK_OFFSET)).toList());
+  }
+
+  private String undecided(int store) {
+    return stores.get(store).conditions.present().get(StoreCondition.TIME_UNDECIDED);
   }
 
   private final class Store implements Loop, Transport {

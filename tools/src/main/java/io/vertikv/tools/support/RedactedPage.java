@@ -18,7 +18,8 @@ final class RedactedPage {
       "hot-key", "lease-large", "link-down", "loop-busy", "loop-stalled", "mixed-versions", "no-backup", "no-quorum",
       "no-timestamps", "placement-unavailable", "regions-degraded", "regions-leaderless", "regions-pending",
       "replicas-broken", "replicas-missing", "scheduler-paused", "single-store", "slow", "slow-script", "store-drained",
-      "store-removing", "store-unreachable", "write-stall", "writes-late", "writes-stuck", "writers-slowed",
+      "store-removing", "store-unreachable", "time-undecided", "write-stall", "writes-late", "writes-stuck",
+      "writers-slowed",
       "compaction-debt", "index-misses", "few-open-files", "blob-garbage", "reads-wait");
 
   private RedactedPage() {}

@@ -34,6 +34,9 @@ record ConditionAdvice(Diagnosis.Severity severity, String predicate, String act
               + "Its leaders return when it has recovered.");
       case CLOCK_OFFSET -> new ConditionAdvice(WARNING, "has a clock that differs from the cluster's time",
           "Repair the time synchronization of its machine. Meanwhile the node uses the cluster's time.");
+      case TIME_UNDECIDED -> new ConditionAdvice(WARNING, "cannot tell which clock is right",
+          "Compare the clocks of all machines with a time server, and correct the wrong ones. "
+              + "Meanwhile keys may expire early or late.");
       case LINK_DOWN -> new ConditionAdvice(WARNING, "cannot reach another store directly",
           "Check the routes and firewalls between the two nodes. Meanwhile a third node relays their requests.");
       case FAR_FROM_PLACEMENT -> new ConditionAdvice(WARNING, "is far from the placement leader",
