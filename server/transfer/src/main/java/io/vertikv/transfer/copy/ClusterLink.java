@@ -5,6 +5,7 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.loop.Backoff;
+import io.vertikv.txn.fence.WriteFence;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,7 +19,7 @@ import java.util.Set;
 
 /**
  * A connection to a cluster that outlasts failovers: what is refused for the moment, or meets a broken connection, is sent again. So it is only for
- * what may be done twice. For one thread; an interrupt ends its patience.
+ * what may be done twice. The first try may even run after later commands, unless the opener has a {@link WriterToken}. For one thread; an interrupt ends its patience.
  */
 public final class ClusterLink implements Closeable {
   /** One try. */
@@ -27,17 +28,21 @@ public final class ClusterLink implements Closeable {
     T run() throws IOException;
   }
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  public static final Duration PATIENCE = Duration.ofMinutes(2);
   /** The lock may be that of our own first try, which is still copying a large value. */
   private static final int LOCK_PATIENCE_FACTOR = 30;
   private static final long PAUSE_MILLIS_MIN = 20;
   private static final long PAUSE_MILLIS_MAX = 1_000;
+  private static final RespReply TOKEN_CHANGED = RespReply
+      .error(ErrorKind.TRY_AGAIN.text("the token of the write fence has changed"));
 
   private final RespLink.Opener opener;
   private final Duration patience;
   private final Set<Integer> databases = new HashSet<>(Set.of(WriteCommand.NO_DATABASE, 0));
   private RespLink link;
   private int db;
+  /** The token that the connection has presented last. */
+  private long writer = WriteFence.CLIENTS;
 
   public ClusterLink(RespLink.Opener opener) { this(opener, PATIENCE); }
 
@@ -166,18 +171,56 @@ public final class ClusterLink implements Closeable {
   public List<RespReply> pipeline(List<WriteCommand> commands) throws IOException {
     List<RespReply> replies = new ArrayList<>(commands.size());
     return patiently(() -> {
-      for (RespReply reply : once(commands.subList(replies.size(), commands.size())))
+      for (RespReply reply : onceOrFenced(commands.subList(replies.size(), commands.size())))
         replies.add(Refusal.isPassing(reply) ? Refusal.unless(reply) : reply);
       return replies;
     });
   }
 
+  /** As {@link #once}, but an unknown outcome spends the token. */
+  private List<RespReply> onceOrFenced(List<WriteCommand> commands) throws IOException {
+    WriterToken token = opener.token();
+    if (token == null) return once(commands);
+    connect();
+    List<RespReply> replies;
+    try {
+      replies = exchange(commands);
+    } catch (IOException broken) {
+      token.spend(writer);
+      throw broken;
+    }
+    if (hasUnknown(replies)) token.spend(writer);
+    if (!token.isSpent(writer)) return replies;
+    // Another connection may have renewed the token meanwhile, so that the fence has refused these commands.
+    return replies.stream()
+        .map(reply -> reply.is(ErrorKind.INCOMPLETE_COPY) || reply.is(ErrorKind.READ_ONLY) ? TOKEN_CHANGED : reply)
+        .toList();
+  }
+
+  private static boolean hasUnknown(List<RespReply> replies) {
+    return replies.stream().anyMatch(reply -> reply.is(ErrorKind.UNKNOWN));
+  }
+
   /** Sends them once, whatever comes of them. */
   public List<RespReply> once(List<WriteCommand> commands) throws IOException {
+    connect();
+    return exchange(commands);
+  }
+
+  private void connect() throws IOException {
+    long current = opener.token() == null ? WriteFence.CLIENTS : opener.token().current();
     if (link == null) {
       link = opener.open();
       db = 0;
+      writer = WriteFence.CLIENTS;
     }
+    if (writer == current) return;
+    Refusal
+        .unless(exchange(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "STANDBY", "WRITER", current))).getFirst());
+    writer = current;
+  }
+
+  private List<RespReply> exchange(List<WriteCommand> commands) throws IOException {
     List<List<byte[]>> sent = new ArrayList<>(commands.size());
     BitSet selects = new BitSet();
     for (WriteCommand command : commands) {
@@ -211,7 +254,7 @@ public final class ClusterLink implements Closeable {
         return attempt.run();
       } catch (IOException failure) {
         boolean stays = failure instanceof Refusal refusal && !refusal.isPassing()
-            || failure instanceof ProtocolException;
+            || failure instanceof ProtocolException || failure instanceof WriterToken.Lost;
         if (failure instanceof Refusal refusal && refusal.is(ErrorKind.LOCK_TIMEOUT)
             && runtime().nanoTime() - lockDeadlineNanos < 0)
           deadlineNanos = runtime().nanoTime() + patience.toNanos();

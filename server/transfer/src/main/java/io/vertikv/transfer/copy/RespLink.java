@@ -25,16 +25,19 @@ public final class RespLink implements Closeable {
       return CopyRuntime.SYSTEM;
     }
 
+    /** Under which a {@link ClusterLink} writes on these connections; null: none. An opener that wraps another one must pass this on. */
+    default WriterToken token() {
+      return null;
+    }
+
     /** Opens the same connections, for code in the given runtime. */
     default Opener in(CopyRuntime runtime) {
-      Opener plain = this;
-      return new Opener() {
-        @Override
-        public RespLink open() throws IOException { return plain.open(); }
+      return new Wrapped(this, runtime, token());
+    }
 
-        @Override
-        public CopyRuntime runtime() { return runtime; }
-      };
+    /** Opens the same connections, for links that write under the given token. */
+    default Opener under(WriterToken token) {
+      return new Wrapped(this, runtime(), token);
     }
 
     /** Its connections begin with this command. They work without it, unless {@code fatal} holds for the refusal. */
@@ -50,13 +53,18 @@ public final class RespLink implements Closeable {
         }
         return link;
       };
-      return prepared.in(runtime());
+      return new Wrapped(prepared, runtime(), token());
     }
 
     /** Its connections write above {@code maxmemory}, unless the node is too old or the user lacks the right. */
     default Opener allowingOom() {
       return beginningWith(refusal -> !refusal.isUnknownCommand() && !refusal.is(ErrorKind.NO_PERMISSION), "ALLOW-OOM");
     }
+  }
+
+  private record Wrapped(Opener plain, CopyRuntime runtime, WriterToken token) implements Opener {
+    @Override
+    public RespLink open() throws IOException { return plain.open(); }
   }
 
   private final RespInput in;

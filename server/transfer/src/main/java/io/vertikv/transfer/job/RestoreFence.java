@@ -3,6 +3,7 @@ package io.vertikv.transfer.job;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.copy.WriterToken;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.fence.RestoreMark;
 import io.vertikv.txn.fence.WriteFence;
@@ -21,6 +22,11 @@ final class RestoreFence {
       String role = CopyState.roleIn(CopyState.settings(link));
       link.call("STANDBY", "SET", role, token, RestoreMark.addedTo(role));
     }
+  }
+
+  /** The connections that write the data. */
+  static RespLink.Opener writer(RespLink.Opener cluster, long token) {
+    return CopyState.restoringUnder(cluster, WriterToken.ofJob(cluster.runtime(), token));
   }
 
   /** True if a coordinator of the present job has taken the fence, since each job releases it before it ends. */

@@ -120,7 +120,7 @@ final class RestoreProgram implements JobProgram, RestoreWork {
     term.log().doing(goal.replaces() ? "shutting out clients, and deleting the old data" : "shutting out clients");
     if (!goal.replaces() && milestone(FENCING).isEmpty()) term.journal().append(new JournalEntry.Milestone(FENCING, 0));
     RestoreFence.take(term.cluster(), term.token());
-    return CopyState.restoringAs(term.cluster(), term.token());
+    return RestoreFence.writer(term.cluster(), term.token());
   }
 
   /** {@link #cleanUp} does that, also after the loss of this coordinator. */

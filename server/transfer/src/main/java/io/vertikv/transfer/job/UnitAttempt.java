@@ -12,7 +12,6 @@ import io.vertikv.transfer.backup.PartFile;
 import io.vertikv.transfer.backup.SnapshotPoint;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.ClusterLink;
-import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.TimelinePosition;
@@ -175,7 +174,7 @@ final class UnitAttempt {
 
   private void load(MomentFiles files, int from, int to) throws IOException {
     int bufferBytes = Math.max(BulkLoader.SMALL_BUFFER_BYTES, BulkLoader.largeBufferBytes() / 2);
-    try (BulkLoader loader = new BulkLoader(CopyState.restoringAs(job.node().cluster(), request.token()),
+    try (BulkLoader loader = new BulkLoader(RestoreFence.writer(job.node().cluster(), request.token()),
         LOADER_CONNECTIONS, bufferBytes, this::lost)) {
       keys = files.load(from, to, pace, loader);
       loader.finish();

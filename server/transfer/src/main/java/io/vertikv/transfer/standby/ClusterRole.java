@@ -10,6 +10,7 @@ import io.vertikv.txn.fence.WriteFence;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /**
  * Whether a cluster is a primary or a standby, and of which other cluster. It is stored as JSON in the {@link WriteFence}.
@@ -47,7 +48,11 @@ final class ClusterRole {
 
   /** @throws Refusal CHECKPOINT, if the stored role is no longer this one */
   ClusterRole replaceBy(ClusterRole next, StandbyNode node) throws IOException {
-    try (ClusterLink own = new ClusterLink(node.writingAs(NO_WRITER), StandbyNode.PATIENCE)) {
+    return replaceBy(next, node, StandbyNode.PATIENCE);
+  }
+
+  ClusterRole replaceBy(ClusterRole next, StandbyNode node, Duration patience) throws IOException {
+    try (ClusterLink own = new ClusterLink(node.writingAs(NO_WRITER), patience)) {
       own.call("STANDBY", "SET", text, next.writer(), next.text);
       node.role(own);
     }

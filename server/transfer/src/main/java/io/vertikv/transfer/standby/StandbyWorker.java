@@ -13,6 +13,7 @@ import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.TimelinePosition;
+import io.vertikv.transfer.copy.WriterToken;
 import io.vertikv.transfer.standby.ClusterRole.Phase;
 import io.vertx.core.json.JsonObject;
 import java.io.EOFException;
@@ -39,6 +40,10 @@ final class StandbyWorker {
 
   private final StandbyNode node;
   private final long token;
+  /** Begins as {@link #token}. If the first copy has spent that, the worker ends with the copy, and the next one draws its own. */
+  private final WriterToken ofCopy;
+  /** The latest token of the copy and the one before it, either of which the watch may have read. */
+  private volatile List<Long> served;
   private final PeerCluster peer;
   private final ClusterLink own;
   private final ClusterLink other;
@@ -66,6 +71,8 @@ final class StandbyWorker {
     workedNanos = runtime.nanoTime();
     role = claimed;
     token = claimed.writer();
+    ofCopy = new WriterToken(runtime, token, this::renewToken);
+    served = List.of(token);
     peer = PeerCluster.of(node, () -> role);
     own = new ClusterLink(node.writingAs(token), StandbyNode.PATIENCE);
     other = new ClusterLink(peer, Duration.ZERO);
@@ -80,7 +87,7 @@ final class StandbyWorker {
     thread.interrupt();
   }
 
-  boolean serves(ClusterRole stored) { return stored.writer() == token && thread.isAlive(); }
+  boolean serves(ClusterRole stored) { return served.contains(stored.writer()) && thread.isAlive(); }
 
   /** The latest failure, until a step succeeds; empty: none. */
   String problem() { return problem; }
@@ -91,7 +98,7 @@ final class StandbyWorker {
     try (own; other; applied; lookout; StandbyReporter started = new StandbyReporter(node, peer, () -> role)) {
       reporter = started;
       try {
-        while (!Thread.currentThread().isInterrupted() && role.writer() == token) tryStep();
+        while (!Thread.currentThread().isInterrupted() && role.writer() == token && !ofCopy.isSpent(token)) tryStep();
       } finally {
         if (feed != null) feed.close();
       }
@@ -178,10 +185,18 @@ final class StandbyWorker {
     learnAddresses();
     reporter.reached(0);
     LOG.info("the copy of {} begins", role.addresses());
-    new FirstCopy(node, node.writingAs(token), peer, bytes -> copiedBytes = bytes).run();
-    // With a new token, so that no repeated request of the copy arrives after a later commit.
+    new FirstCopy(node, node.cluster().under(ofCopy), peer, bytes -> copiedBytes = bytes).run();
+    // With a new token, so that no repeated REPLAY of the copy arrives after a later commit.
     become(role.following().ownedBy(node));
     LOG.info("the copy of {} is complete, {} bytes", role.addresses(), copiedBytes);
+  }
+
+  /** On any thread of the copy. A failure makes the copy begin again, so this is as patient as the copy's writes. */
+  private long renewToken() throws IOException {
+    ClusterRole next = role.ownedBy(node);
+    served = List.of(role.writer(), next.writer());
+    role = role.replaceBy(next, node, ClusterLink.PATIENCE);
+    return next.writer();
   }
 
   private void learnAddresses() throws IOException {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +32,48 @@ class ClusterLinkTest {
     assertEquals(List.of(RespReply.error("ERR stays"), RespReply.integer(2), RespReply.integer(3)),
         link.pipeline(Stream.of("A", "B", "C").map(name -> WriteCommand.of(0, name)).toList()));
     assertEquals(List.of("A", "B", "C", "B", "C"), node.heard(""));
+  }
+
+  private ClusterLink linkUnder(WriterToken token) { return new ClusterLink(node.under(token)); }
+
+  private WriterToken risingToken() {
+    AtomicLong tokens = new AtomicLong(1);
+    node.on("STANDBY WRITER", "+OK");
+    return new WriterToken(node.runtime(), tokens.get(), tokens::incrementAndGet);
+  }
+
+  @Test
+  void onlyAnUnknownOutcomeSpendsTheToken() throws IOException {
+    node.on("A", "-TRYAGAIN later", "-UNKNOWN perhaps", CannedServer.HANG_UP, 1);
+    linkUnder(risingToken()).call("A");
+    assertEquals(List.of("STANDBY WRITER 1", "A", "A", "STANDBY WRITER 2", "A", "STANDBY WRITER 3", "A"),
+        node.heard(""));
+  }
+
+  @Test
+  void anUnknownOutcomeCountsBehindAnotherPassingError() throws IOException {
+    node.on("A", "-BUSY now", 1).on("B", "-UNKNOWN perhaps", 2);
+    linkUnder(risingToken()).pipeline(List.of(WriteCommand.of(0, "A"), WriteCommand.of(0, "B")));
+    assertEquals(List.of("STANDBY WRITER 1", "A", "B", "STANDBY WRITER 2", "A", "B"), node.heard(""));
+  }
+
+  @Test
+  void theFenceIsPassedOverOnlyIfAnotherLinkHasSpentTheToken() throws IOException {
+    WriterToken token = risingToken();
+    node.answering("A", _ -> {
+      token.spend(1);
+      return "-READONLY fenced";
+    });
+    assertFails("READONLY", () -> linkUnder(token).call("A"));
+    assertEquals(List.of("STANDBY WRITER 1", "A", "STANDBY WRITER 2", "A"), node.heard(""));
+  }
+
+  @Test
+  void nothingIsSentOnceTheTokenCannotBeRenewed() {
+    node.on("STANDBY WRITER", "+OK").on("A", "-UNKNOWN perhaps", 1);
+    WriterToken token = WriterToken.ofJob(node.runtime(), 1);
+    for (int i = 0; i < 2; i++) assertFails("was not shut out", () -> linkUnder(token).call("A"));
+    assertEquals(List.of("STANDBY WRITER 1", "A"), node.heard(""));
   }
 
   @Test

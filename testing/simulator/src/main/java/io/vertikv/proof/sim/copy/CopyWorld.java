@@ -8,11 +8,13 @@ import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.Swarm;
 import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
 /** What the sites and processes of a run share: time, threads, the features, and the link between the data centres. */
 public final class CopyWorld {
@@ -28,6 +30,7 @@ public final class CopyWorld {
   private final Map<String, Site> sites = new TreeMap<>();
   private final Map<String, LongFunction<BackupStorage>> storages = new TreeMap<>();
   private boolean linkCut;
+  private UnaryOperator<RespLink.Opener> aroundSessions = UnaryOperator.identity();
 
   public CopyWorld(SimRandom random, SimScheduler time, SimThreads threads, SimTrace trace, Swarm swarm,
       Mutation mutation) {
@@ -55,6 +58,13 @@ public final class CopyWorld {
     if (linkCut) throw new IOException(address + " cannot be reached: the link is cut");
     return sites.get(address.host()).node(address.port());
   }
+
+  /** Puts a test between the nodes that start from here on and their own sessions. */
+  void interpose(UnaryOperator<RespLink.Opener> around) {
+    aroundSessions = around;
+  }
+
+  RespLink.Opener interposed(RespLink.Opener sessions) { return aroundSessions.apply(sessions); }
 
   boolean isLinkCut() { return linkCut; }
 

@@ -92,7 +92,7 @@ final class SimProcess implements CopyRuntime {
   /** Sessions of this process's own node. */
   RespLink.Opener inside(SiteNode node) {
     RespLink.Opener sessions = () -> open(node, new SimLink(world.threads, true, SimThreads.FOREVER, () -> false));
-    return sessions.in(this);
+    return world.interposed(sessions.in(this));
   }
 
   /** A client's connections, each to any node of the site. */

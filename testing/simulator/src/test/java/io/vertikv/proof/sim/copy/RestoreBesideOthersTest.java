@@ -293,6 +293,20 @@ class RestoreBesideOthersTest {
     finish(next);
   }
 
+  @Test
+  void aRestoreThatWasTakenForDeadGetsNoNewToken() throws IOException {
+    InterceptedCluster cluster = new InterceptedCluster(threads, tool.to(site));
+    cluster.once("RESTORE-KEYS", () -> {
+      dropLeases();
+      restore(false, true, () -> {});
+      write("SET n 42");
+      return RespReply.error("UNKNOWN perhaps");
+    });
+    String said = assertThrows(IOException.class, () -> restoreThrough(cluster, true)).getMessage();
+    assertTrue(said.contains(TAKEN_OVER), said);
+    assertEquals("42", ReplyParts.text(client.call("GET", "n")));
+  }
+
   private RespLink.Opener userWith(String rules) {
     write("ACL SETUSER ann reset on nopass " + rules);
     return tool.to(site).beginningWith(_ -> true, "AUTH", "ann", "any");
