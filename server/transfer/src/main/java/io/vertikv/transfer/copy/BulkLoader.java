@@ -45,6 +45,10 @@ public final class BulkLoader implements Closeable {
   /** The shares of the previous buffer. One that has failed stays here, so that every later call fails. */
   private final List<CopyJob> sending = new ArrayList<>();
   private final Set<Key> refused = ConcurrentHashMap.newKeySet();
+  /** Without a token, a first part that has later ones is sent by {@link GuardedWrites}. */
+  private final boolean guards;
+  /** A first part, until the next command shows whether it is the only one; null: none. */
+  private WriteCommand held;
   private SortBuffer buffer;
   /** Null: buffers are sent as they are filled. */
   private SortFile sortFile;
@@ -61,6 +65,7 @@ public final class BulkLoader implements Closeable {
       throws IOException {
     this.link = new ClusterLink(LoadLimits.lifted(cluster));
     this.lost = lost;
+    guards = cluster.token() == null;
     this.bufferBytesMax = bufferBytesMax;
     limits = LoadLimits.of(link);
     long batchBytesMax = Math.min(limits.wordBytesMax(), limits.commandBytesMax());
@@ -99,17 +104,32 @@ public final class BulkLoader implements Closeable {
   }
 
   public void add(WriteCommand command) throws IOException {
+    KeyPart part = guards ? KeyPart.of(command) : null;
+    addHeld(part != null && !part.isFirst());
+    if (part != null && part.isFirst()) held = command;
+    else add(command, false);
+  }
+
+  private void addHeld(boolean hasLaterParts) throws IOException {
+    WriteCommand first = held;
+    held = null;
+    if (first != null) add(first, hasLaterParts);
+  }
+
+  private void add(WriteCommand command, boolean guarded) throws IOException {
     String objection = objection(command, link, limits);
     if (objection != null) {
       refuse(command, objection);
       return;
     }
     if (!buffer.takes(command.db(), command.bytes())) makeRoom();
-    buffer.add(command);
+    if (guarded) buffer.addGuarded(command);
+    else buffer.add(command);
   }
 
   /** The same as adding the string's {@link KeyPart}, with less work. @param expireAtMillis 0: never */
   public void addString(int db, byte[] key, byte[] value, long expireAtMillis) throws IOException {
+    addHeld(false);
     BatchedKey string = new BatchedKey(key, expireAtMillis, false, value);
     long bytes = (long) key.length + value.length + SortBuffer.OVERHEAD_BYTES;
     if (bytes > Math.min(limits.wordBytesMax(), limits.commandBytesMax()) || !link.hasDatabase(db)) {
@@ -206,6 +226,7 @@ public final class BulkLoader implements Closeable {
 
   /** Returns when all is committed. Nothing can be added after it. */
   public void finish() throws IOException {
+    addHeld(false);
     if (sortFile != null && !sortFile.isEmpty()) {
       makeRoom();
       sendSaved();
@@ -215,6 +236,11 @@ public final class BulkLoader implements Closeable {
     for (Key key : refused)
       if (link.hasDatabase(key.db()) && key.name().length <= limits.wordBytesMax())
         link.pipeline(List.of(WriteCommand.of(key.db(), "DEL", key.name())));
+  }
+
+  /** After {@link #finish}: true if a try of unknown outcome may still store its keys again, over later writes. */
+  public boolean mayRunLate() {
+    return senders.stream().anyMatch(ShareSender::mayRunLate);
   }
 
   @Override

@@ -41,6 +41,7 @@ public final class ClusterLink implements Closeable {
   private final Set<Integer> databases = new HashSet<>(Set.of(WriteCommand.NO_DATABASE, 0));
   private RespLink link;
   private int db;
+  private boolean mayRunLate;
   /** The token that the connection has presented last. */
   private long writer = WriteFence.CLIENTS;
 
@@ -179,25 +180,33 @@ public final class ClusterLink implements Closeable {
 
   /** As {@link #once}, but an unknown outcome spends the token. */
   private List<RespReply> onceOrFenced(List<WriteCommand> commands) throws IOException {
-    WriterToken token = opener.token();
-    if (token == null) return once(commands);
     connect();
     List<RespReply> replies;
     try {
       replies = exchange(commands);
     } catch (IOException broken) {
-      token.spend(writer);
+      noteUnknownOutcome();
       throw broken;
     }
-    if (hasUnknown(replies)) token.spend(writer);
-    if (!token.isSpent(writer)) return replies;
+    if (hasUnknown(replies)) noteUnknownOutcome();
+    if (opener.token() == null || !opener.token().isSpent(writer)) return replies;
     // Another connection may have renewed the token meanwhile, so that the fence has refused these commands.
     return replies.stream()
         .map(reply -> reply.is(ErrorKind.INCOMPLETE_COPY) || reply.is(ErrorKind.READ_ONLY) ? TOKEN_CHANGED : reply)
         .toList();
   }
 
-  private static boolean hasUnknown(List<RespReply> replies) {
+  private void noteUnknownOutcome() {
+    if (opener.token() == null) mayRunLate = true;
+    else opener.token().spend(writer);
+  }
+
+  /** True once a try of a {@link #pipeline} may still run, because there was no token to shut it out. */
+  boolean mayRunLate() {
+    return mayRunLate;
+  }
+
+  static boolean hasUnknown(List<RespReply> replies) {
     return replies.stream().anyMatch(reply -> reply.is(ErrorKind.UNKNOWN));
   }
 

@@ -28,6 +28,8 @@ final class ShareSender implements Closeable {
 
   private static final int PIPELINE_COMMANDS = 500;
   private static final long PIPELINE_BYTES = 1 << 20;
+  /** They are one transaction, and each may write a thousand rows. */
+  private static final int GUARDED_COMMANDS_MAX = 16;
   private static final int BATCH_BYTES_MAX = 4 << 20;
   private static final int BATCH_BYTES_MIN = 4 << 10;
   /** A collection may take a row for every few bytes, so a larger one than this is sent alone. */
@@ -36,11 +38,14 @@ final class ShareSender implements Closeable {
   private static final int SPARE_PART = 4;
 
   private final ClusterLink link;
+  private final GuardedWrites guard;
   private final Refusals refusals;
   private final int batchBytesMax;
   /** Of each key of the batch, its index in the buffer. */
   private final int[] batched = new int[RestoreKeysCommand.GAP_KEYS_MAX];
   private final List<WriteCommand> pipeline = new ArrayList<>();
+  /** First parts, which are sent ahead of the pipeline. */
+  private final List<WriteCommand> guarded = new ArrayList<>();
   private int batchKeys;
   private long pipelineBytes;
   /** The length of the next batch. Keys beyond the end of a region or a gap must be sent again, so it follows what is stored. */
@@ -55,6 +60,7 @@ final class ShareSender implements Closeable {
 
   ShareSender(ClusterLink link, long batchBytesMax, Refusals refusals) {
     this.link = link;
+    guard = new GuardedWrites(link);
     this.refusals = refusals;
     this.batchBytesMax = (int) Math.min(BATCH_BYTES_MAX, batchBytesMax);
     batchBytes = this.batchBytesMax;
@@ -77,7 +83,7 @@ final class ShareSender implements Closeable {
       if (stored == end - at) at = end;
       for (int next = 0; at < end; at++) {
         if (next < stored && batched[next] == at) next++;
-        else add(buffer.command(at));
+        else add(buffer, at);
       }
     }
     flush();
@@ -161,26 +167,41 @@ final class ShareSender implements Closeable {
 
   private void resize(long bytes) { batchBytes = Math.min(Math.max(bytes, BATCH_BYTES_MIN), batchBytesMax); }
 
-  private void add(WriteCommand command) throws IOException {
-    pipeline.add(command);
+  private void add(SortBuffer buffer, int at) throws IOException {
+    WriteCommand command = buffer.command(at);
+    if (buffer.isGuarded(at)) {
+      if (buffer.mayRepeatKey(at) || guarded.size() == GUARDED_COMMANDS_MAX) flush();
+      guarded.add(command);
+    } else {
+      pipeline.add(command);
+    }
     pipelineBytes += command.bytes();
     if (pipeline.size() >= PIPELINE_COMMANDS || pipelineBytes >= PIPELINE_BYTES) flush();
   }
 
-  /** An error without a code of its own is about the value; any other would meet all that follow, too. */
   private void flush() throws IOException {
-    if (pipeline.isEmpty()) return;
+    if (guarded.isEmpty() && pipeline.isEmpty()) return;
     checkInterrupt();
-    List<RespReply> replies = link.pipeline(pipeline);
+    if (!guarded.isEmpty()) settle(guarded, guard.send(guarded));
+    if (!pipeline.isEmpty()) settle(pipeline, link.pipeline(pipeline));
+    pipelineBytes = 0;
+  }
+
+  /** An error without a code of its own is about the value; any other would meet all that follow, too. */
+  private void settle(List<WriteCommand> sent, List<RespReply> replies) throws IOException {
     for (int i = 0; i < replies.size(); i++) {
       if (!(replies.get(i) instanceof RespReply.Failure error)) continue;
       boolean ofValue = error.is(ErrorKind.ERR) && !error.is(ErrorKind.UNKNOWN_TO_SOME)
           || error.is(ErrorKind.WRONG_TYPE);
       if (!ofValue) throw new Refusal(error.text());
-      refusals.refuse(pipeline.get(i), error.text());
+      refusals.refuse(sent.get(i), error.text());
     }
-    pipeline.clear();
-    pipelineBytes = 0;
+    sent.clear();
+  }
+
+  /** See {@link ClusterLink#mayRunLate}. The job of the last share must have ended. */
+  boolean mayRunLate() {
+    return link.mayRunLate();
   }
 
   private static void checkInterrupt() throws InterruptedIOException {

@@ -44,6 +44,7 @@ final class SortBuffer {
   private static final int COLLECTION = 1;
   private static final int ORDERED = 2;
   private static final int OTHER = 3;
+  private static final int GUARDED = 4;
 
   private final int capacityBytes;
   private final ByteWriter packed;
@@ -107,6 +108,12 @@ final class SortBuffer {
       else if (part == null && CatalogCommands.isWrite(command)) added(command.db(), CATALOG_PLACE);
       else added(command.db(), command.words().get(1));
     }
+  }
+
+  /** Adds a command on a key that is sent by {@link GuardedWrites}. */
+  void addGuarded(WriteCommand command) {
+    command.writeTo(room().u8(GUARDED));
+    added(command.db(), command.words().get(1));
   }
 
   private void added(int database, byte[] key) { added(database, placeOf(key)); }
@@ -176,7 +183,8 @@ final class SortBuffer {
     return shares;
   }
 
-  private boolean mayRepeatKey(int index) {
+  /** The command may be on the same key as the one before it. */
+  boolean mayRepeatKey(int index) {
     return index > 0 && index < count && order[index] >>> INDEX_BITS == order[index - 1] >>> INDEX_BITS;
   }
 
@@ -189,6 +197,8 @@ final class SortBuffer {
 
   /** The command is a {@link BatchedCommand}. */
   boolean isOrdered(int index) { return kind(index) == ORDERED; }
+
+  boolean isGuarded(int index) { return kind(index) == GUARDED; }
 
   private int kind(int index) { return packed.buffer()[offsets[arrival(index)]]; }
 
@@ -203,7 +213,7 @@ final class SortBuffer {
     int start = offsets[arrival(index)];
     ByteReader in = new ByteReader(packed.buffer(), start, packed.length() - start);
     return switch (in.u8()) {
-      case OTHER -> WriteCommand.readFrom(in);
+      case OTHER, GUARDED -> WriteCommand.readFrom(in);
       case ORDERED -> BatchedCommand.readCommand(in);
       default -> BatchedKey.readFrom(in).toPart(db).toCommand();
     };

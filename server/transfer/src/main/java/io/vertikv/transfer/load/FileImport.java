@@ -149,6 +149,9 @@ public final class FileImport implements IndexListener, Closeable {
       } finally {
         bulk.finish();
       }
+      if (bulk.mayRunLate())
+        report.warn(file + ": some keys were sent again, because the outcome of their first try is unknown. If a node "
+            + "has stalled, that try may still overwrite later writes to them, also those of an append only file");
     }
   }
 

@@ -5,6 +5,7 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.GuardedWrites;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.LoadLimits;
 import io.vertikv.transfer.copy.Refusal;
@@ -21,6 +22,8 @@ final class KeyInParts {
   private static final Duration DRAFT_TTL = Duration.ofHours(1);
 
   private final ClusterLink link;
+  /** A late first part would cut off the draft, and another one could create it anew. */
+  private final GuardedWrites parts;
   private final LoadLimits limits;
   private final MergeTally tally;
   private final int db;
@@ -29,8 +32,10 @@ final class KeyInParts {
   private final boolean existed;
   private boolean skipped;
 
-  KeyInParts(ClusterLink link, LoadLimits limits, MergeTally tally, KeyPart first) throws IOException {
+  KeyInParts(ClusterLink link, GuardedWrites parts, LoadLimits limits, MergeTally tally, KeyPart first)
+      throws IOException {
     this.link = link;
+    this.parts = parts;
     this.limits = limits;
     this.tally = tally;
     db = first.db();
@@ -50,7 +55,7 @@ final class KeyInParts {
     WriteCommand command = new KeyPart(db, draft, part.offset(), expireAtMillis, part.payload()).toCommand();
     String objection = limits.objection(command);
     RespReply reply = objection == null
-        ? link.pipeline(List.of(command)).getFirst()
+        ? parts.send(List.of(command)).getFirst()
         : RespReply.error(ErrorKind.ERR.text(objection));
     if (reply instanceof RespReply.Failure(String text)) giveUp(new Refusal(text));
     else if (!prolongDraft()) giveUp(new Refusal(ErrorKind.ERR, "it was evicted or deleted while it was built"));

@@ -10,6 +10,7 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.GuardedWrites;
 import io.vertikv.transfer.copy.LoadLimits;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -33,6 +34,7 @@ public final class KeyMerge implements Closeable {
   private record Write(WriteCommand command, boolean existed) {}
 
   private final ClusterLink link;
+  private final GuardedWrites parts;
   private final LoadLimits limits;
   private final MergeTally tally;
   private final List<WriteCommand> batch = new ArrayList<>();
@@ -44,6 +46,7 @@ public final class KeyMerge implements Closeable {
   public KeyMerge(RespLink.Opener cluster, MergeTally tally) throws IOException {
     this.tally = tally;
     link = new ClusterLink(LoadLimits.lifted(cluster));
+    parts = new GuardedWrites(link);
     limits = LoadLimits.of(link);
   }
 
@@ -55,7 +58,7 @@ public final class KeyMerge implements Closeable {
       return;
     }
     if (held != null) {
-      if (large == null) large = new KeyInParts(link, limits, tally, held);
+      if (large == null) large = new KeyInParts(link, parts, limits, tally, held);
       large.add(held);
     }
     held = part;

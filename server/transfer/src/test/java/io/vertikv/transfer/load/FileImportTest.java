@@ -56,6 +56,15 @@ class FileImportTest {
   }
 
   @Test
+  void aBatchThatMayStillRunIsWarnedOf() throws IOException {
+    cluster.on("RESTORE-KEYS", "-TRYAGAIN later", 1, "-UNKNOWN perhaps", 1);
+    imported("REDIS0009" + string("a") + END);
+    assertEquals("", said.toString());
+    imported("REDIS0009" + string("a") + END);
+    assertTrue(said.toString().contains("may still overwrite later writes"), said::toString);
+  }
+
+  @Test
   void anExpiredKeyIsCountedAndNotSent() throws IOException {
     String expired = "\u00fc\1" + "\0".repeat(7) + string("a");
     FileImport done = imported("REDIS0009" + expired + END);

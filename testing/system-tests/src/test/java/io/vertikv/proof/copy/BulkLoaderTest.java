@@ -89,6 +89,26 @@ class BulkLoaderTest {
     }
   }
 
+  /** The first parts share blocks with a checkpoint. Each key comes twice, and the second value must replace the first. */
+  @Test
+  @Tag("slow")
+  void valuesOfSeveralPartsAreWholeOverSeveralRegions() throws IOException {
+    int keys = 40;
+    List<WriteCommand> commands = new ArrayList<>();
+    for (String text : List.of("old", "new"))
+      for (int i = 0; i < 2 * keys; i++)
+        commands.add(new KeyPart(1, bytes("key:" + i / 2), i % 2 == 0 ? KeyPart.NEW : text.length(), 0,
+            RdbPayload.encode(new RdbValue.Text(bytes(text)))).toCommand());
+    try (RunningNode split = RunningNode.start(Shape.PRODUCTION.withRegions(8), Map.of())) {
+      LocalServer server = new LocalServer(split);
+      load(server, BulkLoader.SMALL_BUFFER_BYTES, commands.subList(0, 2 * keys));
+      assertEquals(1 + 3, calls(server, "exec"), "a probe, and blocks of 16");
+      load(server, BulkLoader.SMALL_BUFFER_BYTES, commands);
+      for (int i = 0; i < keys; i++) assertEquals("newnew", server.shown("SELECT 1", "GET key:" + i));
+      assertEquals(List.of(), lost);
+    }
+  }
+
   @Test
   void aUserOfSomeKeysLoadsThoseAndNoOthers() throws IOException {
     LocalServer server = new LocalServer(node);
