@@ -123,6 +123,8 @@ public final class Applier implements Closeable {
   private long resumed;
   /** The policy knows that a transaction is applied in part. */
   private boolean partial;
+  /** A try that begins at the empty checkpoint may still arrive. */
+  private boolean mayRepeatStart;
 
   public Applier(RespLink.Opener cluster, String name, Policy policy) throws IOException {
     this(new ClusterLink(LoadLimits.lifted(cluster)), name, policy, WindowSize.ofTool());
@@ -298,7 +300,19 @@ public final class Applier implements Closeable {
       return ofCommands || mayPassInHalves ? said : Refusal.unless(said);
     };
     // A standby shows each failure to its operator, and retries by itself.
-    return policy.isExact() ? attempt.run() : link.patiently(attempt);
+    return policy.isExact() ? attempt.run() : patiently(attempt);
+  }
+
+  private RespReply patiently(ClusterLink.Attempt<RespReply> attempt) throws IOException {
+    return link.patiently(() -> {
+      try {
+        return attempt.run();
+      } catch (IOException failure) {
+        boolean hasLeftNothing = failure instanceof Refusal refusal && !refusal.is(ErrorKind.UNKNOWN);
+        mayRepeatStart |= committed.isEmpty() && !hasLeftNothing;
+        throw failure;
+      }
+    });
   }
 
   /** Returns the first error, or else the reply of the block's last command. */
@@ -382,7 +396,7 @@ public final class Applier implements Closeable {
     String inBlock = committed + "#";
     List<WriteCommand> block = List.of(WriteCommand.of(command.db(), "MULTI"), replay(committed, inBlock, List.of()),
         command, replay(inBlock, checkpoint, List.of()), WriteCommand.of(command.db(), "EXEC"));
-    RespReply own = link.patiently(() -> {
+    RespReply own = patiently(() -> {
       if (hasMovedTo(checkpoint)) return RespReply.OK;
       List<RespReply> replies = ReplyParts.items(Refusal.unless(link.once(block).getLast()));
       return replies.getFirst().is(ErrorKind.CHECKPOINT) && hasMovedTo(checkpoint) ? RespReply.OK : replies.get(1);
@@ -400,9 +414,10 @@ public final class Applier implements Closeable {
     return now.equals(checkpoint);
   }
 
-  /** Commits what was added, and removes the checkpoint. */
+  /** Commits what was added, and removes the checkpoint, unless that would let a late try of the first window run again. */
   public void finish() throws IOException {
     flush();
+    if (mayRepeatStart) return;
     added = new Place("", 0);
     flush();
   }

@@ -9,7 +9,9 @@ import io.vertikv.redis.rdb.PartBuilder;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.backup.BackupChain;
+import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.partial.KeyMerge;
 import io.vertikv.transfer.partial.MergeTally;
@@ -146,5 +148,18 @@ class LateWritesTest extends SitesFixture {
     assertTrue(late.isDelivered());
     assertEquals(RespReply.integer(3), call(target, "SCARD k"));
     assertEquals(RespReply.EMPTY_ARRAY, call(target, "KEYS " + KeyPart.DRAFT_PREFIX + "*"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INCR n", "EVAL redis.call('INCR','n') 0"})
+  void anImportsFirstWindowDoesNotRunAgainAfterItsEnd(String command) throws IOException {
+    Site target = site("target");
+    LateRequest late = new LateRequest("REPLAY import  ", "never");
+    try (Applier applier = new Applier(late.around(tool.to(target)), "import", report::lost)) {
+      applier.add(List.of(WriteCommand.of(0, List.of(command.split(" ", -1)))), "1");
+      applier.finish();
+    }
+    late.deliver();
+    assertEquals("1", text(target, "GET n"));
   }
 }
