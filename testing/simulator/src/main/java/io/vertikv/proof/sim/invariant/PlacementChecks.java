@@ -95,9 +95,7 @@ public final class PlacementChecks {
 
     private static void mustHoldData(SimCluster cluster, long region, long peer) {
       long store = cluster.ledger().reference().addresses(region).storeOf(peer);
-      check(
-          GroupRecord.membership(cluster.node(store).engine(), region).isPresent()
-              || cluster.node(store).isRestoring(region),
+      check(cluster.node(store).holdsState(region),
           "peer %s votes in region %s, and store %s holds nothing of it", peer, region, store);
     }
   }

@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.proof.doubles.snapshot.MemorySnapshots;
@@ -40,7 +41,8 @@ public final class SimNode {
   /** A bit on the log's disk that is not what was written; null: none. */
   private DamagedBit damaged;
   private boolean refuses;
-  private boolean olderCopy;
+  /** The engine of its right folder while it has an older copy; else null. */
+  private MemoryEngine setAside;
   private boolean lost;
   private long predecessor;
   private final MemoryGraphs graphs = new MemoryGraphs();
@@ -122,7 +124,17 @@ public final class SimNode {
 
   /** Whether the engine has neither the region's old state nor its new one, by the key of {@code RestoreMarker}. */
   public boolean isRestoring(long region) {
-    return engine.get(Family.META, new ByteWriter().u8('s').u64(region).toByteArray(), ReadTier.DISK) != null;
+    return isRestoring(engine, region);
+  }
+
+  private static boolean isRestoring(MemoryEngine in, long region) {
+    return in.get(Family.META, new ByteWriter().u8('s').u64(region).toByteArray(), ReadTier.DISK) != null;
+  }
+
+  /** Whether its right folder has a state of the region, or is getting a new one. */
+  public boolean holdsState(long region) {
+    MemoryEngine right = hasOlderCopy() ? setAside : engine;
+    return GroupRecord.membership(right, region).isPresent() || isRestoring(right, region);
   }
 
   /** Null: it is down. */
@@ -152,19 +164,19 @@ public final class SimNode {
     snapshots = next.snapshots();
     generations = next.generations();
     indexes = next.indexes();
-    olderCopy = generations.own() < last.generations().own();
+    setAside = generations.own() < last.generations().own() ? last.engine() : null;
     refuses = false;
     return last;
   }
 
   /** Whether it has an older copy in place of its folder. */
   public boolean hasOlderCopy() {
-    return olderCopy;
+    return setAside != null;
   }
 
   /** It has found that out, and does not start again. */
   void refuseOlderCopy() {
-    SimViolation.check(olderCopy, "store %s takes its folder for an older copy", id);
+    SimViolation.check(hasOlderCopy(), "store %s takes its folder for an older copy", id);
     refuses = true;
   }
 
