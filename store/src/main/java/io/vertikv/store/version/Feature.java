@@ -146,7 +146,9 @@ public enum Feature {
   /** A leader that names the stores with a region's commits also tells which of them are voters, and of how many. */
   VOTER_COPIES(38),
   /** The prewrite of a batch may have a deadline, which is the end of a TTL on which the batch rests. */
-  BATCH_DEADLINES(39);
+  BATCH_DEADLINES(39),
+  /** A leader keeps versions of the absent keys that clients watch, and the steps of a transaction read and check them. */
+  ABSENT_VERSIONS(39);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

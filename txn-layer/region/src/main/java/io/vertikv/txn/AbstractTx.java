@@ -1,6 +1,7 @@
 package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,6 +57,17 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   @Override
   public void delegate(List<DelegatedCommand> commands) {
     throw new IllegalStateException("only a coordinator can delegate commands");
+  }
+
+  @Override
+  public long[] absentVersions(List<byte[]> keys) {
+    throw new IllegalStateException("only a leader has versions of absent keys");
+  }
+
+  /** Nothing else changes a region while its transaction runs. */
+  @Override
+  public boolean stayedAbsent(List<byte[]> keys, long[] versions) {
+    return Arrays.equals(absentVersions(keys), versions);
   }
 
   /** In a transaction of one region, all keys have the same counters. */

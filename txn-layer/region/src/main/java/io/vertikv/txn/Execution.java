@@ -132,6 +132,18 @@ public interface Execution {
    */
   void delegate(List<DelegatedCommand> commands);
 
+  /**
+   * For WATCH: the version that each key has while it is absent. It changes whenever the key is deleted, also if the key's row is forgotten, and it
+   * may change at other times, as with the leader. A key that exists, and is deleted without another write, usually keeps its {@link Tx#version}.
+   * Needs {@link io.vertikv.store.version.Feature#ABSENT_VERSIONS}.
+   *
+   * @param keys first keys of units, which the operation also reads, and names as {@link io.vertikv.txn.region.RegionOperation#watchedKeys}
+   */
+  long[] absentVersions(List<byte[]> keys);
+
+  /** For EXEC: whether these absent keys still have those {@link #absentVersions}. If so, that holds until the transaction takes effect. */
+  boolean stayedAbsent(List<byte[]> keys, long[] versions);
+
   /** Where hits, misses and key events are recorded. */
   AccessCounts tally();
 }

@@ -35,6 +35,8 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
 
   private final NavigableMap<byte[], byte[]> data = new TreeMap<>(Arrays::compareUnsigned);
   private final NavigableMap<byte[], Long> versions = new TreeMap<>(Arrays::compareUnsigned);
+  /** Of the value that each key has lost last. */
+  private final NavigableMap<byte[], Long> deletedVersions = new TreeMap<>(Arrays::compareUnsigned);
   private final NavigableMap<byte[], Long> reminders = new TreeMap<>(Arrays::compareUnsigned);
   private final List<Map.Entry<byte[], Long>> orphans = new ArrayList<>();
   private final long[] counters = new long[64];
@@ -290,6 +292,10 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
       if (version == null) versions.remove(key);
       else versions.put(key, version);
     });
+    if (value != null) return;
+    long absentVersion = absentVersion(key);
+    deletedVersions.put(key, version);
+    undo.add(() -> deletedVersions.put(key, absentVersion));
   }
 
   @Override
@@ -465,6 +471,16 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
     observer.accept(key, Touch.READ);
     long version = versions.getOrDefault(key, 0L);
     return () -> version;
+  }
+
+  private long absentVersion(byte[] key) { return deletedVersions.getOrDefault(key, -1L); }
+
+  @Override
+  public long[] absentVersions(List<byte[]> keys) { return keys.stream().mapToLong(this::absentVersion).toArray(); }
+
+  @Override
+  public boolean stayedAbsent(List<byte[]> keys, long[] expected) {
+    return Arrays.equals(absentVersions(keys), expected);
   }
 
   @Override

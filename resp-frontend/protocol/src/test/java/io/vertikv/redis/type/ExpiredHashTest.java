@@ -107,10 +107,12 @@ class ExpiredHashTest {
     run("HSETEX a PX 20 FIELDS 2 x 1 y 2");
     WatchedKey alive = WatchedKey.see(tx, databases, KEY);
     tx.advance(30);
-    assertTrue(alive.touched(tx, databases));
+    assertTrue(WatchedKey.anyTouched(List.of(alive), tx, databases));
     WatchedKey expired = WatchedKey.see(tx, databases, KEY);
+    List<WatchedKey> followed = WatchedKey.followDead(List.of(expired), tx);
     Sweeps.expire(tx, 1);
-    assertFalse(expired.touched(tx, databases));
+    assertFalse(WatchedKey.anyTouched(List.of(expired), tx, databases));
+    assertFalse(WatchedKey.anyTouched(followed, tx, databases));
   }
 
   @Test

@@ -166,7 +166,7 @@ enum KnownDifferences {
               name -> name.matches("XGROUP|XREADGROUP|XACK(DEL)?|X(AUTO)?CLAIM|XSETID|XNACK|XCFGSET|XIDMPRECORD"));
     }
   },
-  /** A key that was watched before it was made, and is gone with all others, has left no trace. */
+  /** A watched key that one block or script has made and flushed has left no trace. */
   WATCHED_AND_FLUSHED {
     @Override
     boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {

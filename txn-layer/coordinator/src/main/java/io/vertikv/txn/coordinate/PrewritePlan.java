@@ -229,6 +229,7 @@ final class PrewritePlan {
     CommitPhase.Part holder = holderOf.apply(unit);
     if (holder != null) indexIn(predecessors, holder);
     if (unit.assumed || (unit.condition != null && unit.reading == 0)) return Prewrite.Expected.NOT_READ;
+    if (unit.mustStayAbsent) return Prewrite.Expected.stayedAbsent(unit.absentVersion);
     if (unit.commitTs() != Version.UNDECIDED) return new Prewrite.Expected(unit.there(), unit.commitTs());
     return Prewrite.Expected.writtenBy(indexIn(predecessors, unit.writer()));
   }

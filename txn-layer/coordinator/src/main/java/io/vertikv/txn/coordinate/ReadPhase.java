@@ -199,6 +199,7 @@ final class ReadPhase {
 
   /** @param isQuiet is asked once the reading has its outcome */
   private void askRegion(List<ReadUnits.Wanted> part, ReadUnits reading, Predicate<ReadUnits> isQuiet) {
+    reading.watch(tx.known().watchedAmong(part));
     long bytes = answerBytesMax(part);
     askInTurn(bytes, () -> {
       unanswered.add(part);

@@ -84,6 +84,11 @@ public final class ActionOperation implements PortableOperation {
   }
 
   @Override
+  public void watchedKeys(Consumer<byte[]> each) {
+    if (action instanceof ReadUnits reading) reading.watched().forEach(each);
+  }
+
+  @Override
   public boolean is(OperationTrait trait) {
     return (trait == OperationTrait.NEEDS_NO_VALUES && action instanceof Prewrite)
         || (trait == OperationTrait.TRIES_LOCKS && isLock(Lock.Intent.TRY))

@@ -58,6 +58,8 @@ public abstract sealed class Action
   static final int READ_BEFORE_PREWRITE = 23;
   /** The deadline of a batch's prewrite. The kind of the prewrite follows. */
   static final int PREWRITE_UNTIL = 24;
+  /** A reading that also wants the versions of absent units. Those units and the kind of the reading follow. */
+  static final int READ_WATCHED = 25;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -98,6 +100,7 @@ public abstract sealed class Action
       case READ_TIMED -> ReadUnits.readMarkedFrom(in, true);
       case READ_PAGES -> ReadUnits.readFrom(in, true);
       case READ_BEFORE_PREWRITE -> ReadUnits.readBeforePrewriteFrom(in);
+      case READ_WATCHED -> ReadUnits.readWatchedFrom(in);
       case PREWRITE -> Prewrite.readFrom(in, false);
       case PREWRITE_BLIND -> Prewrite.readBlindFrom(in, units);
       case PREWRITE_AFTER -> Prewrite.readAfterFrom(in, units);

@@ -45,7 +45,8 @@ import java.util.function.Consumer;
  * with a share, before the body: the share
  * with predecessors or requests, before the kind: kind u8 | count varint | record key sized* | requests, as in the record
  * of a batch with a deadline, before all that: kind u8 | deadline u64
- * there:   0 absent, 1 present; only in a blind prewrite, or with conditions: 2 not read; 3 as written by the predecessor whose index stands for commit_ts
+ * there:   0 absent, 1 present; only in a blind prewrite, or with conditions: 2 not read; 3 as written by the predecessor whose index stands for commit_ts;
+ *          4 absent and watched, with its absent version for commit_ts
  * outcome: verdict u8 | [timestamp u64, if the verdict has the bit 0x80]
  * </pre>
  */
@@ -83,7 +84,9 @@ public final class Prewrite extends Action {
   /** How a held unit was when the transaction read it. @param commitTs 0: it was never there, as far as is known */
   public record Expected(Kind kind, long commitTs) {
     /** The order is on the wire. */
-    public enum Kind { ABSENT, PRESENT, NOT_READ, WRITTEN_BY_PREDECESSOR }
+    public enum Kind {
+      ABSENT, PRESENT, NOT_READ, WRITTEN_BY_PREDECESSOR, STAYED_ABSENT
+    }
 
     public static final Expected NOT_READ = new Expected(Kind.NOT_READ, 0);
 
@@ -92,6 +95,11 @@ public final class Prewrite extends Action {
     /** @param predecessor its index */
     public static Expected writtenBy(int predecessor) {
       return new Expected(Kind.WRITTEN_BY_PREDECESSOR, predecessor);
+    }
+
+    /** Needs {@link Feature#ABSENT_VERSIONS}. @param absentVersion see {@link io.vertikv.txn.Execution#absentVersions} */
+    public static Expected stayedAbsent(long absentVersion) {
+      return new Expected(Kind.STAYED_ABSENT, absentVersion);
     }
 
     boolean read() { return kind != Kind.NOT_READ; }
@@ -527,6 +535,7 @@ public final class Prewrite extends Action {
     int code = in.u8();
     long commitTs = in.u64();
     if (hasUnread && code == Expected.Kind.NOT_READ.ordinal()) return Expected.NOT_READ;
+    if (code == Expected.Kind.STAYED_ABSENT.ordinal()) return Expected.stayedAbsent(commitTs);
     if (code != Expected.Kind.WRITTEN_BY_PREDECESSOR.ordinal()) return new Expected(code != 0, commitTs);
     if (commitTs < 0 || commitTs >= predecessors) throw new MalformedBytes("a prewrite has no predecessor " + commitTs);
     return Expected.writtenBy((int) commitTs);

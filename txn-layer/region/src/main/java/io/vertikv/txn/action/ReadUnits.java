@@ -18,8 +18,10 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.Version;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -34,6 +36,7 @@ import java.util.function.Consumer;
  * with a mark: the body begins with era u64 | commit_ts u64, and the outcome with era u64 | stable u8
  * timed: as with a mark, and stable is followed by quiet nanoseconds varint
  * before a prewrite: the kind and the body of a reading without a mark
+ * watched: count varint | unit sized* | the kind and the body of any other reading of the newest state; the outcome ends with an absent version u64 for each
  * </pre>
  */
 public final class ReadUnits extends Action {
@@ -95,6 +98,8 @@ public final class ReadUnits extends Action {
   /** For so long before they were read, the units that exist had their values; 0: that is not known. */
   private long quietNanos;
   private boolean announcesPrewrite;
+  private List<byte[]> watched = List.of();
+  private Map<Bytes, Long> absentVersions = Map.of();
 
   /** @param reader may hold them */
   public ReadUnits(TransactionId reader, List<Wanted> wanted) {
@@ -143,6 +148,15 @@ public final class ReadUnits extends Action {
     return reading;
   }
 
+  /**
+   * Before it is sent. Needs {@link Feature#ABSENT_VERSIONS}, unless the list is empty.
+   *
+   * @param units among the wanted ones: their {@link #absentVersion} is wanted too
+   */
+  public void watch(List<byte[]> units) { watched = units; }
+
+  public List<byte[]> watched() { return watched; }
+
   @Override
   public boolean restsOnSettings() { return true; }
 
@@ -186,10 +200,16 @@ public final class ReadUnits extends Action {
       found.add(new Seen(unit.unit(), value, tx.version(unit.unit()), rows, new KeyRange(unit.from(), until)));
     }
     seen = found;
+    if (!watched.isEmpty()) setAbsentVersions(tx.execution().absentVersions(watched));
     clockMillis = tx.nowMillis();
     // Whoever reads the past makes nothing new.
     uniqueId = asOf == 0 ? tx.uniqueId() : 0;
     if (mark != null) compareWithMark(tx);
+  }
+
+  private void setAbsentVersions(long[] ofWatched) {
+    absentVersions = HashMap.newHashMap(ofWatched.length);
+    for (int i = 0; i < ofWatched.length; i++) absentVersions.put(Bytes.of(watched.get(i)), ofWatched[i]);
   }
 
   /** After the units were read: a participant no longer waits for a transaction that is about to clear the region. */
@@ -295,6 +315,11 @@ public final class ReadUnits extends Action {
     return !awaited.isEmpty() && awaited.contains(Bytes.of(unit.unit()));
   }
 
+  /** See {@link io.vertikv.txn.Execution#absentVersions}; 0: the unit is not {@link #watched}. */
+  public long absentVersion(Seen unit) {
+    return absentVersions.isEmpty() ? 0 : absentVersions.getOrDefault(Bytes.of(unit.unit()), 0L);
+  }
+
   /** Of the region; never goes back. */
   public long clockMillis() { return clockMillis; }
 
@@ -309,6 +334,7 @@ public final class ReadUnits extends Action {
   @Override
   public void writeTo(ByteWriter out) {
     boolean pages = hasPages();
+    if (!watched.isEmpty()) ActionCodec.keys(watched, out.u8(READ_WATCHED));
     if (announcesPrewrite) out.u8(READ_BEFORE_PREWRITE);
     if (mark == null) out.u8(pages ? READ_PAGES : READ_UNITS);
     else out.u8(timed ? READ_TIMED : READ_MARKED).u64(mark.era()).u64(mark.commitTs());
@@ -317,6 +343,20 @@ public final class ReadUnits extends Action {
       out.sized(unit.unit()).sized(unit.end());
       if (pages) out.sized(unit.from()).varint(unit.bytes());
     }
+  }
+
+  static ReadUnits readWatchedFrom(ByteReader in) {
+    List<byte[]> watched = ActionCodec.keys(in);
+    int kind = in.u8();
+    ReadUnits reading = switch (kind) {
+      case READ_UNITS, READ_PAGES -> readFrom(in, kind == READ_PAGES);
+      case READ_MARKED, READ_TIMED -> readMarkedFrom(in, kind == READ_TIMED);
+      case READ_BEFORE_PREWRITE -> readBeforePrewriteFrom(in);
+      default -> throw new MalformedBytes("a step of kind " + kind + " has watched units");
+    };
+    if (reading.asOf != 0) throw new MalformedBytes("a reading of the past has watched units");
+    reading.watched = watched;
+    return reading;
   }
 
   static ReadUnits readBeforePrewriteFrom(ByteReader in) {
@@ -363,6 +403,7 @@ public final class ReadUnits extends Action {
       ActionCodec.rows(unit.rows(), out);
       if (pages) out.sized(unit.covered().end());
     }
+    if (!tooLarge) for (byte[] unit : watched) out.u64(absentVersions.get(Bytes.of(unit)));
   }
 
   @Override
@@ -379,6 +420,7 @@ public final class ReadUnits extends Action {
     if (tooLarge) return;
     boolean pages = hasPages();
     for (Wanted unit : wanted) seen.add(seen(unit, pages, in));
+    if (!watched.isEmpty()) setAbsentVersions(watched.stream().mapToLong(_ -> in.u64()).toArray());
   }
 
   private Seen seen(Wanted unit, boolean pages, ByteReader in) {

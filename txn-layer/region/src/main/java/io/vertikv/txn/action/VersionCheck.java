@@ -20,7 +20,9 @@ record VersionCheck(Tx tx, List<byte[]> predecessors, long snapshotTs) {
     if (then.kind() == Prewrite.Expected.Kind.WRITTEN_BY_PREDECESSOR)
       return isWrittenBy(unit, predecessors.get((int) then.commitTs()));
     if (there) return (evictedTs != 0 ? evictedTs : tx.version(unit).commitTs()) == then.commitTs();
-    // An absent unit has no version. If it came and went since the snapshot, another transaction has written it first.
+    if (then.kind() == Prewrite.Expected.Kind.STAYED_ABSENT)
+      return tx.execution().stayedAbsent(List.of(unit), new long[]{then.commitTs()});
+    // Any other absent unit has no version. If it came and went since the snapshot, another transaction has written it first.
     return snapshotTs == 0 || !LeaderDuties.of(tx).mayHaveDeleted(unit, snapshotTs);
   }
 

@@ -36,6 +36,9 @@ public abstract class ForwardingOperation implements RegionOperation {
   public void routingKeys(Consumer<byte[]> each) { operation.routingKeys(each); }
 
   @Override
+  public void watchedKeys(Consumer<byte[]> each) { operation.watchedKeys(each); }
+
+  @Override
   public Lane lane() { return operation.lane(); }
 
   @Override

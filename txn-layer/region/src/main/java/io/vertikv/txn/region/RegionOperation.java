@@ -50,6 +50,9 @@ public interface RegionOperation {
    */
   default void routingKeys(Consumer<byte[]> each) { keys(each); }
 
+  /** The keys whose {@link io.vertikv.txn.Execution#absentVersions} it may need; asked for only when it moves to a worker. */
+  default void watchedKeys(Consumer<byte[]> each) {}
+
   /** Operations of one lane run in the order of their submission, whatever has to be loaded for them; null: no lane. */
   default Lane lane() {
     return null;

@@ -228,6 +228,24 @@ class ActionCodecTest {
   }
 
   @Test
+  void aReadingOfWatchedUnitsIsWrittenLikeThis() {
+    byte[] step = hex("19 01 01 6b 17 01" + ID_HEX + "0000000000000000 01 01 6b 00");
+    ReadUnits reading = ReadUnits.beforePrewrite(ID, List.of(ReadUnits.Wanted.first(new byte[]{'k'})));
+    reading.watch(List.of(new byte[]{'k'}));
+    assertArrayEquals(step, written(reading));
+    assertArrayEquals(step, written(read(step)));
+    assertThrows(MalformedBytes.class, () -> read(hex("19 01 01 6b 01" + ID_HEX + "0000000000000007 01 01 6b 00")));
+    assertThrows(MalformedBytes.class, () -> read(hex("19 00 19 00 01" + ID_HEX + "0000000000000000 01 01 6b 00")));
+
+    byte[] outcome = hex("0000000000000009 0000000000000008 00 00 0000000000000000 fffffffffffffffe");
+    reading.readOutcome(new ByteReader(outcome));
+    ByteWriter out = new ByteWriter();
+    reading.writeOutcome(out);
+    assertArrayEquals(outcome, out.toByteArray());
+    assertEquals(-2, reading.absentVersion(reading.seen().getFirst()));
+  }
+
+  @Test
   void aTimedReadingIsWrittenLikeThis() {
     byte[] step = hex("12 0000000000000003 0000000000000004" + ID_HEX + "0000000000000000 01 01 6b 00");
     ReadUnits reading = ReadUnits.timed(ID, List.of(ReadUnits.Wanted.first(new byte[]{'k'})),

@@ -116,6 +116,11 @@ final class BlockRun implements OperationRun {
   }
 
   @Override
+  public void watchedKeys(Databases databases, Consumer<byte[]> each) {
+    for (WatchedKey key : watched) if (key.followed()) each.accept(key.header(databases));
+  }
+
+  @Override
   public boolean is(OperationTrait trait) {
     return switch (trait) {
       case OF_CLIENT -> true;
@@ -150,13 +155,8 @@ final class BlockRun implements OperationRun {
   private void runCommands(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     // Another run of this block may have swapped databases before it was thrown away.
     Databases databases = mode == Mode.EXCLUSIVE ? maps.reloadedAt(tx) : maps.at(tx);
-    touched = false;
-    for (WatchedKey key : watched) {
-      if (key.touched(tx, databases)) {
-        touched = true;
-        return;
-      }
-    }
+    touched = !watched.isEmpty() && WatchedKey.anyTouched(watched, tx, databases);
+    if (touched) return;
     long room = replyBytesMax;
     // A standby applies a commit whole or not at all.
     boolean ofStandby = !commands.isEmpty() && commands.getFirst().args().writer() != WriteFence.CLIENTS;

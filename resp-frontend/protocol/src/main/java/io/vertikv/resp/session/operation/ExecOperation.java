@@ -149,6 +149,9 @@ public final class ExecOperation extends DataReply {
   public void routingKeys(Consumer<byte[]> each) { run.routingKeys(session.frontEnd().databases().latest(), each); }
 
   @Override
+  public void watchedKeys(Consumer<byte[]> each) { run.watchedKeys(session.frontEnd().databases().latest(), each); }
+
+  @Override
   public void run(Tx tx) {
     began();
     run.run(tx, session.frontEnd().databases(), session.frontEnd().events(), replyBytesMax());

@@ -16,7 +16,8 @@ public final class LockOperation extends RunOperation<WatchRun> {
 
   public LockOperation(Session session, Args args, ReplyPromise answer) {
     super(session.frontEnd(), session.loop(),
-        new WatchRun(IntStream.range(1, args.count()).mapToObj(i -> new Key(session.db(), args.bytes(i))).toList()));
+        WatchRun.onlyReading(
+            IntStream.range(1, args.count()).mapToObj(i -> new Key(session.db(), args.bytes(i))).toList()));
     this.answer = answer;
   }
 

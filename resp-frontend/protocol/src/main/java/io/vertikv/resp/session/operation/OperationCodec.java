@@ -49,7 +49,7 @@ import java.util.function.Function;
  *       32 of client  client varint | an operation from its version on; inside 12. The client tracks keys
  *       33 flush    from sized | to sized | cuts the region u8 ({@link ShareRun.FlushedPart}) | command, whose db is the stored one
  * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
- * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows
+ * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows, 8 followed by its leader
  * key:     db varint | name sized
  * </pre>
  */
@@ -92,6 +92,7 @@ final class OperationCodec {
   private static final int EXISTED = 1;
   private static final int EXPIRED = 2;
   private static final int SWAPPED = 4;
+  private static final int FOLLOWED = 8;
 
   private OperationCodec() {}
 
@@ -241,7 +242,7 @@ final class OperationCodec {
   static void write(WatchedKey watched, ByteWriter out) {
     write(watched.named(), out);
     int flags = (watched.existed() ? EXISTED : 0) | (watched.expired() ? EXPIRED : 0)
-        | (watched.since() != 0 ? SWAPPED : 0);
+        | (watched.since() != 0 ? SWAPPED : 0) | (watched.followed() ? FOLLOWED : 0);
     out.varint(watched.stored()).u64(watched.version().commitTs()).u8(flags);
     if (watched.since() != 0) out.varint(watched.since());
   }
@@ -252,7 +253,8 @@ final class OperationCodec {
     long commitTs = in.u64();
     int flags = in.u8();
     long since = (flags & SWAPPED) != 0 ? in.varint() : 0;
-    return new WatchedKey(named, stored, since, () -> commitTs, (flags & EXISTED) != 0, (flags & EXPIRED) != 0);
+    return new WatchedKey(named, stored, since, () -> commitTs, (flags & EXISTED) != 0, (flags & EXPIRED) != 0,
+        (flags & FOLLOWED) != 0);
   }
 
   static void write(Key named, ByteWriter out) { out.varint(named.db()).sized(named.name()); }

@@ -27,6 +27,8 @@ interface OperationRun {
 
   default void routingKeys(Databases databases, Consumer<byte[]> each) { keys(databases, each); }
 
+  default void watchedKeys(Databases databases, Consumer<byte[]> each) {}
+
   default boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
 
   default long asOf() { return 0; }

@@ -40,6 +40,9 @@ abstract class RunOperation<R extends OperationRun> implements RegionOperation, 
   public void routingKeys(Consumer<byte[]> each) { run.routingKeys(frontEnd.databases().latest(), each); }
 
   @Override
+  public void watchedKeys(Consumer<byte[]> each) { run.watchedKeys(frontEnd.databases().latest(), each); }
+
+  @Override
   public boolean is(OperationTrait trait) { return run.is(trait); }
 
   @Override

@@ -7,6 +7,7 @@ import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.client.WatchedKey;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.ArrayList;
@@ -19,9 +20,20 @@ final class WatchRun implements OperationRun {
   static final int FEW_KEYS_MAX = 64;
 
   private final List<Key> keys;
+  private final boolean watches;
   private List<WatchedKey> seen = List.of();
 
-  WatchRun(List<Key> keys) { this.keys = keys; }
+  WatchRun(List<Key> keys) { this(keys, true); }
+
+  private WatchRun(List<Key> keys, boolean watches) {
+    this.keys = keys;
+    this.watches = watches;
+  }
+
+  /** For a caller that does not use what is {@link #seen}. */
+  static WatchRun onlyReading(List<Key> keys) {
+    return new WatchRun(keys, false);
+  }
 
   boolean isEmpty() { return keys.isEmpty(); }
 
@@ -38,11 +50,14 @@ final class WatchRun implements OperationRun {
   }
 
   @Override
+  public void watchedKeys(Databases databases, Consumer<byte[]> each) { if (watches) keys(databases, each); }
+
+  @Override
   public void run(Tx tx, NodeDatabases maps, KeyspaceEvents events, long replyBytesMax) {
     Databases databases = maps.at(tx);
     List<WatchedKey> found = new ArrayList<>(keys.size());
     for (Key key : keys) found.add(WatchedKey.see(tx, databases, key));
-    seen = found;
+    seen = watches && tx.supports(Feature.ABSENT_VERSIONS) ? WatchedKey.followDead(found, tx) : found;
   }
 
   void writeTo(ByteWriter out) {

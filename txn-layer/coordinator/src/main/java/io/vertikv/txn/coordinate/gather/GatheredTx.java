@@ -1,5 +1,6 @@
 package io.vertikv.txn.coordinate.gather;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.version.ClusterVersion;
@@ -397,6 +398,32 @@ public final class GatheredTx extends BufferedTx {
     }
     long commitTs = unit.commitTs();
     return () -> commitTs;
+  }
+
+  @Override
+  public long[] absentVersions(List<byte[]> keys) {
+    List<GatheredUnit> watched = keys.stream().map(access::touch).toList();
+    for (GatheredUnit unit : watched) {
+      if (access.footprint() != null && access.footprint().followsWriterOf(unit)) throw place.toOwnBatch();
+      known.watch(unit);
+    }
+    while (wantAbsentVersions(watched)) miss();
+    return watched.stream().mapToLong(unit -> unit.absentVersion).toArray();
+  }
+
+  /** False: all are known. */
+  private boolean wantAbsentVersions(List<GatheredUnit> watched) {
+    List<GatheredUnit> missing = watched.stream().filter(unit -> unit.absentVersion == 0).toList();
+    for (GatheredUnit unit : missing) access.wantAgain(unit.start);
+    return !missing.isEmpty();
+  }
+
+  /** Only a success is checked again. A version that a leader does not keep may differ at each reading, so a check of it might never pass. */
+  @Override
+  public boolean stayedAbsent(List<byte[]> keys, long[] versions) {
+    if (!super.stayedAbsent(keys, versions)) return false;
+    for (byte[] key : keys) known.get(Bytes.of(key)).mustStayAbsent = true;
+    return true;
   }
 
   @Override

@@ -39,6 +39,12 @@ public final class GatheredUnit {
   public boolean outdated;
   /** A blocked client was waiting for the unit at its last reading. */
   public boolean awaited;
+  /** Its readings ask for the {@link #absentVersion}. */
+  boolean watched;
+  /** As of the last reading, see {@link io.vertikv.txn.Execution#absentVersions}; 0: not known. */
+  public long absentVersion;
+  /** A run rests on the {@link #absentVersion}, so later readings and the prewrite compare it. */
+  public boolean mustStayAbsent;
   /** A value that a run has given it while it was absent; null: none has. */
   byte[] created;
   /** How many members of the batch have touched it, and have written it. */

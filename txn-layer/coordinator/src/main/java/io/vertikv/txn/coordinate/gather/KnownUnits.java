@@ -37,6 +37,7 @@ public final class KnownUnits {
   private long readings;
   private long changes;
   private boolean hasConditions;
+  private boolean hasWatched;
   /** The units read since the last eviction, and their bytes. */
   private final List<GatheredUnit> cached = new ArrayList<>();
   private long cachedBytes;
@@ -166,6 +167,18 @@ public final class KnownUnits {
 
   public boolean hasConditions() { return hasConditions; }
 
+  void watch(GatheredUnit unit) {
+    unit.watched = true;
+    hasWatched = true;
+  }
+
+  /** The units whose absent versions a reading must bring. */
+  public List<byte[]> watchedAmong(List<ReadUnits.Wanted> wanted) {
+    if (!hasWatched) return List.of();
+    return wanted.stream().map(each -> known.get(Bytes.of(each.unit()))).filter(unit -> unit != null && unit.watched)
+        .map(unit -> unit.start).toList();
+  }
+
   void forgetAssumptions() {
     known.clear();
     guessed.clear();
@@ -190,7 +203,11 @@ public final class KnownUnits {
       // Rows may be read on a worker, which does not know when an absent key was deleted. The comparison at the end is made on the loop.
       boolean staysAbsent = unit.reading != 0 && !unit.there() && seen.value() == null && seen.rows() != null
           && seen.version().commitTs() == 0;
-      if (unit.reading != 0 && !staysAbsent && !unit.isAs(seen)) {
+      long absentVersion = reading.absentVersion(seen);
+      boolean mayHaveCome = unit.mustStayAbsent && (seen.value() != null || absentVersion != unit.absentVersion);
+      if (mayHaveCome) unit.mustStayAbsent = false;
+      unit.absentVersion = absentVersion;
+      if (mayHaveCome || unit.reading != 0 && !staysAbsent && !unit.isAs(seen)) {
         same = false;
         changes++;
         outdate(unit);
@@ -297,6 +314,7 @@ public final class KnownUnits {
       unit.writers = 0;
       unit.aliveUntilMillis = GatheredClock.NEVER;
       unit.forgetWrites();
+      unit.mustStayAbsent = false;
     }
   }
 

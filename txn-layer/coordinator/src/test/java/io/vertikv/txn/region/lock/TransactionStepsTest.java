@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
@@ -139,6 +141,32 @@ class TransactionStepsTest {
   }
 
   // ---- prewrite
+
+  private Prewrite watchingAbsent(byte[] record, String key) {
+    ReadUnits reading = new ReadUnits(new TransactionId(0, 0), List.of(ReadUnits.Wanted.first(bytes(key))));
+    reading.watch(List.of(bytes(key)));
+    long version = run(reading).absentVersion(reading.seen().getFirst());
+    Prewrite prewrite = new Prewrite(TransactionRecord.idOf(record), record,
+        TransactionRecord.prepared(NO_PRIMARY, List.of(), List.of(new Held(bytes(key), false)),
+            new Effects(List.of(), List.of(), List.of(), 0)),
+        List.of(Prewrite.Expected.stayedAbsent(version)));
+    ByteWriter sent = new ByteWriter();
+    prewrite.writeTo(sent);
+    return (Prewrite) Action.read(new ByteReader(sent.toByteArray()), new SingleKeys());
+  }
+
+  @Test
+  void aWatchedUnitMayNotComeAndGoBetweenTheReadAndThePrewrite() {
+    Prewrite ofTouched = watchingAbsent(record(1), "x");
+    Prewrite ofUntouched = watchingAbsent(record(2), "y");
+    leader.run(put("x", "1"));
+    leader.run(new TestOperation(Mode.WRITE, null, tx -> {
+      tx.delete(bytes("x"));
+      return null;
+    }));
+    assertEquals(Prewrite.Verdict.CONFLICT, run(ofTouched).verdict());
+    assertEquals(Prewrite.Verdict.PREPARED, run(ofUntouched).verdict());
+  }
 
   private static Prewrite overwrite(byte[] record, String value) {
     Effects effects = new Effects(List.of(new Effects.Write(bytes("a"), bytes(value))), List.of(), List.of(), 0);

@@ -11,6 +11,7 @@ public final class CacheBudget {
   /** Above this part of the whole, regions that sleep give back what they hold. */
   private static final double TIGHT = 0.75;
   private static final int FILTERS_PART = 8;
+  private static final int WATCHES_PART = 16;
   private static final long PROCESSOR_CACHE_BYTES = 1 << 20;
   private static final int ATTACHMENT_PART = 16;
   private static final double FAR = 1.1;
@@ -30,21 +31,26 @@ public final class CacheBudget {
   private final AtomicLong used;
   /** The part of it that {@link EvictedKeys} take, which eviction does not free. */
   private final AtomicLong filters;
+  /** The same of {@link AbsentVersions}. */
+  private final AtomicLong watches;
   /** Not yet added to {@link #used}: loops that updated it for every row would contend for it. */
   private long pending;
 
-  public CacheBudget(long bytesMax) { this(bytesMax, new AtomicLong(), new AtomicLong(), new Misses()); }
+  public CacheBudget(long bytesMax) {
+    this(bytesMax, new AtomicLong(), new AtomicLong(), new AtomicLong(), new Misses());
+  }
 
-  private CacheBudget(long bytesMax, AtomicLong used, AtomicLong filters, Misses misses) {
+  private CacheBudget(long bytesMax, AtomicLong used, AtomicLong filters, AtomicLong watches, Misses misses) {
     this.misses = misses;
     this.filters = filters;
+    this.watches = watches;
     this.bytesMax = bytesMax;
     this.used = used;
   }
 
   /** The same budget. Any thread. */
   public CacheBudget forAnotherLoop() {
-    return new CacheBudget(bytesMax, used, filters, misses);
+    return new CacheBudget(bytesMax, used, filters, watches, misses);
   }
 
   void use(long deltaBytes) {
@@ -77,6 +83,13 @@ public final class CacheBudget {
   void releaseFilter(long bytes) {
     filters.addAndGet(-bytes);
     use(-bytes);
+  }
+
+  boolean hasRoomForWatches() { return watches.get() <= bytesMax / WATCHES_PART; }
+
+  void useForWatches(long deltaBytes) {
+    watches.addAndGet(deltaBytes);
+    use(deltaBytes);
   }
 
   /** A row that is written all the time is never evicted, so its attachment must be refused instead. */

@@ -91,7 +91,7 @@ final class DetachedRuns {
     List<PendingRows.Row> pending = new ArrayList<>();
     index.forEach(row -> pending.add(new PendingRows.Row(row.key, row.value, tx.run().fixedVersionOf(row))));
     Batch seen = tx.run().youngest();
-    Detached detached = detach(tx, new PendingRows(pending), tx.locks().unreadable());
+    Detached detached = detach(parked.operation, tx, new PendingRows(pending), tx.locks().unreadable());
     run(parked, detached, failure -> {
       parked.wasHeldOnWorker |= detached.tx().held() != null;
       if (detached.tx().held() == null) then.done(seen, detached.tx().following(), detached.tx().sawExpiry(), failure);
@@ -101,7 +101,7 @@ final class DetachedRuns {
 
   /** A writing operation; nothing is pending, and nothing runs until the callback has installed its effects. Returns what it runs on. */
   DetachedTx write(ParkedOperation parked, RegionTx tx, Write then) {
-    Detached detached = detach(tx, new PendingRows(List.of()), noUnits());
+    Detached detached = detach(parked.operation, tx, new PendingRows(List.of()), noUnits());
     run(parked, detached, failure -> then.done(detached.tx(), failure));
     return detached.tx();
   }
@@ -183,7 +183,7 @@ final class DetachedRuns {
 
   private record Detached(DetachedTx tx, EngineSnapshot snapshot) {}
 
-  private Detached detach(RegionTx tx, PendingRows pending,
+  private Detached detach(RegionOperation operation, RegionTx tx, PendingRows pending,
       NavigableMap<byte[], ?> unreadable) {
     EngineSnapshot snapshot = parts.engine().snapshot();
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
@@ -193,6 +193,7 @@ final class DetachedRuns {
     DetachedTx detached = new DetachedTx(snapshot, pending, unreadable, moment, parts.work());
     detached.tally().recordUsageIn(tx.tally().usage());
     detached.noteIssued(tx.duties().issuedTs());
+    detached.noteAbsentVersions(tx.rows().absentVersionsFor(operation));
     return new Detached(detached, snapshot);
   }
 

@@ -27,6 +27,7 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.WrittenVersions;
 import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.cache.AbsentVersions;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.LookAhead;
 import io.vertikv.txn.region.cache.PendingIndex;
@@ -83,6 +84,7 @@ public final class OperationRunner implements MergeIntake {
   private final Runnable flush;
   private final Runnable lost;
   private final KeyTable table;
+  private final AbsentVersions absent;
   private final PendingIndex index = new PendingIndex(this::closeDrafts, WrittenVersions::read);
   private final UnappliedBatches unapplied = new UnappliedBatches();
   private final LookAhead lookAhead;
@@ -138,13 +140,15 @@ public final class OperationRunner implements MergeIntake {
     this.outcomes = parts.outcomes();
     this.reads = new ReadConfirmation(outcomes);
     this.table = new KeyTable(parts.cache(), parts.handovers().seed(parts.random()), unapplied);
+    this.absent = new AbsentVersions(parts.cache(), parts.random());
     this.lookAhead = new LookAhead(table);
     this.memory = new WorkMemory(parts.work());
     this.waiters = new Waiters(outcomes, loop, flush);
     this.turns = new Turns(loop, this::wake, waiters::runAgain);
     this.preload = new RegionPreload(parts, bounds, table, config.versionCacheBytesMax(), this::openRows);
     this.followerCache = new FollowerCache(loop, table, preload);
-    this.tx = new RegionTx(new RegionTx.Layers(bounds, table, index, unapplied, parts.engine(), preload::missed),
+    this.tx = new RegionTx(
+        new RegionTx.Layers(bounds, table, index, unapplied, parts.engine(), absent, preload::missed),
         config, memory, parts.version(), parts.clocks(), parts.random(), parts.holds(), turns, this::isNew,
         waiters::isAwaited);
     this.detached = new DetachedRuns(parts, bounds, index);
@@ -216,7 +220,10 @@ public final class OperationRunner implements MergeIntake {
 
   public RegionTraffic traffic() { return traffic; }
 
-  void trim() { table.trim(); }
+  void trim() {
+    table.trim();
+    absent.trim();
+  }
 
   long cachedBytes() { return table.sizeBytes(); }
 
@@ -233,6 +240,7 @@ public final class OperationRunner implements MergeIntake {
     batches.raiseMaxTs(Math.max(freshTs, state.commitTs));
     batches.early().drop();
     tx.duties().deletes().forget(batches.maxTs());
+    absent.clear();
     clockMillis = Math.max(table.shared().advanceClock(ExpiryTime.of(loop)), state.clockMillis);
     table.shared().raiseClock(clockMillis);
     tx.state().restore(state, ended);
@@ -267,6 +275,7 @@ public final class OperationRunner implements MergeIntake {
     exclusive.drop(elsewhere);
     inbox.resumeDeferred();
     forgetRows();
+    absent.clear();
     refuseAll(elsewhere);
   }
 
@@ -295,6 +304,7 @@ public final class OperationRunner implements MergeIntake {
   void grown() {
     table.shared().inherited(loop.nanoTime());
     table.grown();
+    absent.clear();
     batches.early().drop();
     journal.stop();
     tx.locks().endEra();

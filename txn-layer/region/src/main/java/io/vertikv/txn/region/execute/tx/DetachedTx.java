@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -49,6 +50,10 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
       SharedSettings settings, long closedSince, RetentionLeases leases, boolean keepsHistory,
       long safePoint, ClusterVersion version, int gapBytesMin) {}
 
+  static final ToLongFunction<byte[]> NO_ABSENT_VERSIONS = _ -> {
+    throw new IllegalStateException("the operation has named no watched key");
+  };
+
   private final EngineReader engine;
   private final PendingRows pending;
   private final NavigableMap<byte[], ?> unreadable;
@@ -57,6 +62,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   private ReadTier scanTier = ReadTier.DISK;
   private long uniqueIds;
   private long issuedTs;
+  private ToLongFunction<byte[]> absentVersionOf = NO_ABSENT_VERSIONS;
   /** The engine has no row here; null: no such range is known. */
   private KeyRange gap;
   private byte[] held;
@@ -323,6 +329,17 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
     // Only the number: WATCH keeps a version for long, and would keep the value with it.
     long commitTs = MvccReader.newest(engine, key, ReadTier.DISK).commitTs();
     return () -> commitTs;
+  }
+
+  /** Sets the {@link #absentVersions}, before the operation leaves the loop. */
+  public void noteAbsentVersions(ToLongFunction<byte[]> ofKey) {
+    absentVersionOf = ofKey;
+  }
+
+  @Override
+  public long[] absentVersions(List<byte[]> keys) {
+    keys.forEach(this::require);
+    return keys.stream().mapToLong(absentVersionOf).toArray();
   }
 
   @Override

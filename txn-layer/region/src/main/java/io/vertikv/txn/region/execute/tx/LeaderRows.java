@@ -1,27 +1,34 @@
 package io.vertikv.txn.region.execute.tx;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.txn.Draft;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.Version;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.KeyState.Knowledge;
+import io.vertikv.txn.region.cache.AbsentVersions;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.OpenDrafts;
 import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.cache.RowCache;
 import io.vertikv.txn.region.cache.UnappliedBatches;
 import io.vertikv.txn.region.lock.LockTable;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * Reads and writes single rows of the leader's {@link KeyTable} for the running operation: it passes locks, asks the engine's memory for
@@ -33,6 +40,7 @@ public final class LeaderRows {
   private final OpenDrafts drafts;
   private final UnappliedBatches unapplied;
   private final EngineReader engine;
+  private final AbsentVersions absent;
   private final MemoryReadPolicy trials = new MemoryReadPolicy();
   private final RegionBounds bounds;
   private final LockTable locks;
@@ -46,6 +54,7 @@ public final class LeaderRows {
     this.index = layers.index();
     this.unapplied = layers.unapplied();
     this.engine = layers.engine();
+    this.absent = layers.absent();
     this.bounds = layers.bounds();
     this.missed = layers.missed();
     this.locks = locks;
@@ -150,9 +159,15 @@ public final class LeaderRows {
     KeyState state = row(key);
     if (locks.isClosed()) locks.passClosed();
     if (state.isLocked()) locks.pass(state, true);
-    if (value == null && state.knowledge == Knowledge.NEWEST && state.value == null) {
-      run.gateOnWriter(state);
-      return;
+    if (value == null) {
+      boolean isAbsent = state.knowledge == Knowledge.NEWEST && state.value == null;
+      // A transaction that has buffered its writes leaves only the delete of a key that it has created.
+      if (absent.has(key)) noteWatchedDelete(state);
+      else if (!isAbsent) noteDelete();
+      if (isAbsent) {
+        run.gateOnWriter(state);
+        return;
+      }
     }
     if (locks.guardsRanges()) locks.passRanges(key);
     undo.remember(state, value);
@@ -168,6 +183,53 @@ public final class LeaderRows {
     state.value = value;
     state.asOf = run.asOf();
     run.gateOnOpen();
+  }
+
+  long absentVersion(byte[] key) {
+    if (!bounds.contains(key)) throw KeyOutsideRegion.INSTANCE;
+    return absent.watch(key);
+  }
+
+  /** The {@link #absentVersion} of each key as of now, for an operation that leaves the loop. */
+  public ToLongFunction<byte[]> absentVersionsFor(RegionOperation operation) {
+    Map<Bytes, Long> versions = new HashMap<>();
+    operation
+        .watchedKeys(key -> versions.put(Bytes.of(key), bounds.contains(key) ? absent.watch(key) : absent.common()));
+    if (versions.isEmpty()) return DetachedTx.NO_ABSENT_VERSIONS;
+    // After a swap of databases, an operation uses other keys than it has named.
+    long common = absent.common();
+    return key -> versions.getOrDefault(Bytes.of(key), common);
+  }
+
+  /** Before the range is deleted. A watched key that is known to be absent keeps its version. */
+  void noteDeletesIn(KeyRange range) {
+    noteDelete();
+    for (byte[] key : absent.keysIn(range)) {
+      KeyState state = row(key);
+      if (!isKnownInMemory(state) || state.value != null) noteWatchedDelete(state);
+    }
+  }
+
+  private boolean isKnownInMemory(KeyState state) {
+    if (state.knowledge != Knowledge.NONE) return state.known();
+    try {
+      fill(state, MvccReader.newest(engine, state.key, ReadTier.MEMORY));
+      return true;
+    } catch (NotInMemory _) {
+      return false;
+    }
+  }
+
+  private void noteDelete() {
+    if (absent.hasCommon()) undo.add(UndoStack.Kind.ABSENT_VERSION, absent.replaceCommon());
+  }
+
+  /** The key keeps the version of its value, so a client that has watched it when it had expired finds no change. */
+  private void noteWatchedDelete(KeyState state) {
+    noteDelete();
+    long ts = state.known() && state.value != null ? state.version().commitTs() : Version.UNDECIDED;
+    long version = ts == Version.UNDECIDED ? AbsentVersions.UNKNOWN : ts;
+    undo.add(UndoStack.Kind.ABSENT_VERSION, absent.replace(state.key, version));
   }
 
   /** The state's first write in this batch. */

@@ -159,6 +159,7 @@ public final class LeaderState {
   void dropRange(KeyRange range) {
     run.cut();
     locks.rangeDeleted();
+    rows.noteDeletesIn(bounds.range().intersect(range));
     undo.add(UndoStack.Kind.RANGE);
     run.batch().deletedRanges.add(bounds.range().intersect(range));
     run.batch().deletedAsOf = run.asOf();

@@ -26,6 +26,7 @@ import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
+import io.vertikv.txn.region.cache.AbsentVersions;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.OpenDrafts;
 import io.vertikv.txn.region.cache.PendingIndex;
@@ -57,7 +58,7 @@ public final class RegionTx extends AbstractTx {
    * @param missed runs when a key was looked up in the engine
    */
   public record Layers(RegionBounds bounds, KeyTable table, PendingIndex index, UnappliedBatches unapplied,
-      EngineReader engine, Runnable missed) {}
+      EngineReader engine, AbsentVersions absent, Runnable missed) {}
 
   private final RegionBounds bounds;
   private final KeyTable table;
@@ -231,6 +232,12 @@ public final class RegionTx extends AbstractTx {
     KeyState row = rows.read(rows.row(key));
     if (row.batch == run.batch()) run.fixVersions();
     return row.version();
+  }
+
+  @Override
+  public long[] absentVersions(List<byte[]> keys) {
+    meter.spend(keys.size());
+    return keys.stream().mapToLong(rows::absentVersion).toArray();
   }
 
   @Override

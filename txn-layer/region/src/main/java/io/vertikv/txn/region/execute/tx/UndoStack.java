@@ -15,7 +15,7 @@ public final class UndoStack {
   /** What it takes to undo one. */
   private static final int DRAFT_CHANGE_BYTES = 112;
 
-  enum Kind { ROW, DRAFT, COUNTER, REMINDER, RANGE, BULK, SETTINGS, LEASES, SAFE_POINT }
+  enum Kind { ROW, DRAFT, COUNTER, REMINDER, RANGE, BULK, SETTINGS, LEASES, SAFE_POINT, ABSENT_VERSION }
 
   interface Counters {
     void add(int counter, long delta);
@@ -120,8 +120,10 @@ public final class UndoStack {
   /** For the last reminder or range of the batch, or its bulk. */
   void add(Kind kind) { nextUndo(kind); }
 
-  /** For settings, leases and the safe point. */
-  void add(Kind kind, Runnable step) { nextUndo(kind).step = step; }
+  /** For settings, leases, the safe point and the versions of absent keys. */
+  void add(Kind kind, Runnable step) {
+    nextUndo(kind).step = step;
+  }
 
   private Undo nextUndo(Kind kind) {
     if (undoCount == undo.size()) undo.add(new Undo());
@@ -148,7 +150,7 @@ public final class UndoStack {
         case REMINDER -> run.batch().reminders.removeLast();
         case RANGE -> run.batch().deletedRanges.removeLast();
         case BULK -> run.batch().bulk = Batch.Bulk.NONE;
-        case SETTINGS, LEASES, SAFE_POINT -> u.step.run();
+        case SETTINGS, LEASES, SAFE_POINT, ABSENT_VERSION -> u.step.run();
       }
       u.forget();
     }

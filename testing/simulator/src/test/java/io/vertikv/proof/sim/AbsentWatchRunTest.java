@@ -1,0 +1,154 @@
+package io.vertikv.proof.sim;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.vertikv.proof.sim.QuietCluster.Pipeline;
+import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.wire.WireReply;
+import io.vertikv.redis.type.Key;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** WATCH of a key that is absent, in a simulated cluster. Keys a and b lie in two regions. */
+class AbsentWatchRunTest {
+  private static final long STORE = 1;
+  private static final byte[] HEADER = new Key(0, "a".getBytes(UTF_8)).header();
+  private static final WireReply ABORTED = new WireReply.Nil();
+
+  /** Where WATCH and EXEC run. */
+  enum Path {
+    ONE_REGION("a", "SET {a}x 1"),
+    /** The script takes too long for the region's loop, and has deleted the watched key when it leaves. */
+    WORKER("a", "SET a 1;DEL a;EVAL for\ti=1,200000\tdo\tredis.call('GET',KEYS[1])end 1 {a}x"),
+    WRITE_ELSEWHERE("a", "SET b 1"),
+    READ_ELSEWHERE("a", "GET b"),
+    WATCH_OF_TWO_REGIONS("a b", "SET {a}x 1;SET b 1"),
+    ALL_REGIONS("a", "DBSIZE");
+
+    final String keys;
+    final String block;
+
+    Path(String keys, String block) {
+      this.keys = keys;
+      this.block = block;
+    }
+  }
+
+  private final QuietCluster quiet = new QuietCluster(4);
+
+  @AfterEach
+  void closeStores() { quiet.close(); }
+
+  private Pipeline watch(String keys) {
+    Pipeline watcher = quiet.send(STORE, List.of("WATCH " + keys));
+    assertEquals(List.of(new WireReply.Text("OK")), watcher.await());
+    return watcher;
+  }
+
+  private static WireReply exec(Pipeline watcher, Path path) {
+    watcher.append(List.of(("MULTI;" + path.block + ";EXEC").split(";")));
+    return watcher.await().getLast();
+  }
+
+  private void run(String commands) {
+    for (String command : commands.split(";")) quiet.ask(STORE, command);
+  }
+
+  /** A flush empties the cache of each region, also if it is of another database. */
+  private void forgetRows() {
+    for (WireReply reply : quiet.send(STORE, List.of("SELECT 1", "SET a 1", "FLUSHDB")).await())
+      assertFalse(reply instanceof WireReply.Failure, reply::toString);
+  }
+
+  private void changeLeader() {
+    SimReplica old = quiet.leaderOf(HEADER);
+    long next = old.store().id() % QuietCluster.STORES + 1;
+    old.group().transferLeader(old.group().addresses().peerOn(next, old.group().membership()));
+    quiet.pass(1_000);
+    assertEquals(next, quiet.leaderOf(HEADER).store().id());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aKeyThatCameAndWentAbortsTheBlockAlthoughItsRowIsForgotten(Path path) {
+    Pipeline watcher = watch(path.keys);
+    run("SET a 1;DEL a");
+    forgetRows();
+    assertEquals(ABORTED, exec(watcher, path));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void otherKeysThatComeAndGoDoNotAbortTheBlock(Path path) {
+    run("SET a 1;DEL a");
+    Pipeline watcher = watch(path.keys);
+    run("SET {a}1 1;DEL {a}1;MSET {a}2 1 {b}2 1;DEL {a}2 {b}2;DEL a;FLUSHALL");
+    forgetRows();
+    assertInstanceOf(WireReply.Items.class, exec(watcher, path));
+  }
+
+  @Test
+  void ofBlocksThatAllMakeAndDeleteTheWatchedKeyAtOnceExactlyOneRuns() {
+    for (int round = 1; round <= 5; round++) {
+      List<Pipeline> watchers = IntStream.range(0, 12)
+          .mapToObj(i -> quiet.send(1 + i % QuietCluster.STORES, List.of("WATCH a c"))).toList();
+      watchers.forEach(Pipeline::await);
+      for (Pipeline watcher : watchers) watcher.append(List.of("MULTI", "SET a 1", "INCR b", "DEL a", "EXEC"));
+      assertEquals(11, watchers.stream().filter(watcher -> watcher.await().getLast().equals(ABORTED)).count());
+      assertEquals(new WireReply.Text(Integer.toString(round)), quiet.ask(STORE, "GET b"));
+    }
+  }
+
+  @Test
+  void aNewLeaderAbortsTheBlock() {
+    Pipeline watcher = watch("a");
+    run("SET a 1;DEL a");
+    changeLeader();
+    assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
+    assertInstanceOf(WireReply.Items.class, exec(watch("a"), Path.ONE_REGION));
+  }
+
+  @Test
+  void aKeyThatCameAndWasFlushedAbortsTheBlock() {
+    Pipeline watcher = watch("a");
+    run("SET a 1;FLUSHALL");
+    assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
+  }
+
+  @Test
+  void aKeyThatCameAndWentWithinOneTransactionAbortsTheBlock() {
+    Pipeline watcher = watch("a");
+    quiet.send(STORE, List.of("MULTI", "SET a 1", "SET b 1", "DEL a", "EXEC")).await();
+    assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anExpiredKeyMayBeRemovedButMayNotComeAndGo(boolean comesAndGoes) {
+    run("SET a 1 PX 1");
+    quiet.pass(2);
+    Pipeline watcher = watch("a");
+    quiet.pass(2_000);
+    if (comesAndGoes) run("SET a 1;DEL a");
+    assertEquals(comesAndGoes, exec(watcher, Path.ONE_REGION).equals(ABORTED));
+  }
+
+  @Test
+  void aWatchOfMoreKeysThanALeaderKeepsMissesNone() {
+    String keys = IntStream.range(0, 6_000).mapToObj(i -> "{a}" + i).collect(Collectors.joining(" ")) + " b";
+    assertInstanceOf(WireReply.Items.class, exec(watch(keys), Path.ONE_REGION));
+    Pipeline watcher = watch(keys);
+    run("SET {a}0 1;DEL {a}0");
+    forgetRows();
+    assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
+  }
+}
