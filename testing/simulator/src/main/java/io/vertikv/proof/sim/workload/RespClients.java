@@ -77,7 +77,7 @@ public final class RespClients extends ClientGroup {
     });
     if (cluster.has(SimFeature.OVERWRITES)) addOverwriters();
     if (cluster.has(SimFeature.WATCHES) || courses.isEmpty())
-      courses.add(course(SimFeature.WATCHES, new WatchedCounters()));
+      courses.add(course(SimFeature.WATCHES, new WatchedCounters(!cluster.has(SimFeature.UPGRADE))));
     int count = profile.isSized() ? profile.stores : profile.onlyTransactions() ? 1 : CLIENTS;
     for (int i = 0; i < count; i++) clients.add(new Client(i));
     clients.forEach(Client::later);
