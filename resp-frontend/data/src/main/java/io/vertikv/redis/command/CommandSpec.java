@@ -32,6 +32,9 @@ public final class CommandSpec {
     /** What another node is sent in its place. */
     Args forAnotherNode(Args args);
 
+    /** Caches the text of this call of a script, which has succeeded. */
+    default void cacheText(Args args) {}
+
     /** False: this one only reads, whatever others of its name do. */
     default boolean mayWrite(Args args) {
       return true;

@@ -242,8 +242,7 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
   public Args forAnotherNode(Args args) {
     boolean reads = args.is(0, "EVAL_RO") || args.is(0, "EVALSHA_RO");
     if (args.is(0, "EVAL") || args.is(0, "EVAL_RO")) {
-      Script script = recent.orNull(args);
-      if (script != null) texts.add(script);
+      cacheText(args);
       return args;
     }
     Script script = known(args);
@@ -253,6 +252,12 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
     all[0] = reads ? ScriptCommands.EVAL_RO : ScriptCommands.EVAL;
     all[1] = script.text();
     return Args.of(args.db(), all);
+  }
+
+  @Override
+  public void cacheText(Args args) {
+    Script script = recent.orNull(args);
+    if (script != null) texts.add(script);
   }
 
   private RespReply run(Tx tx, Args args, Script script, boolean readOnly, boolean isNew) {

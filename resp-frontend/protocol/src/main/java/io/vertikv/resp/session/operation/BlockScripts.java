@@ -8,6 +8,7 @@ import io.vertikv.resp.table.MultiBlock.Queued;
 import io.vertikv.store.bytes.Digest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,8 @@ final class BlockScripts {
   private final List<Queued> toRun;
   /** By the position of an EVALSHA, that of the SCRIPT LOAD whose text it runs. */
   private final Map<Integer, Integer> loads = new HashMap<>();
+  /** The positions of the EVALs behind a flush. */
+  private final BitSet flushedEvals = new BitSet();
 
   private BlockScripts(List<Queued> commands) { toRun = new ArrayList<>(commands); }
 
@@ -67,6 +70,7 @@ final class BlockScripts {
         evaluated = new HashSet<>();
       } else if (evaluated != null && (name.equals("eval") || name.equals("eval_ro"))) {
         evaluated.add(Digest.SHA_1.hex(args.bytes(1)));
+        flushedEvals.set(at);
       } else if (name.equals("evalsha") || name.equals("evalsha_ro")) {
         String hash = args.text(1).toLowerCase(Locale.ROOT);
         Integer load = loaded.get(hash);
@@ -93,6 +97,13 @@ final class BlockScripts {
 
   /** What runs for the command at this position. */
   Queued toRun(int at) { return toRun.get(at); }
+
+  /** Call it when the session commands before this position have run. A flush among them has dropped the text of an EVAL here. */
+  void restoreText(int at, RespReply outcome) {
+    // The text of one that has failed may not compile.
+    if (flushedEvals.get(at) && !(outcome instanceof RespReply.Failure))
+      toRun.get(at).route().departure.cacheText(toRun.get(at).args());
+  }
 
   /** A text that does not compile was not loaded, so its hash is unknown. Call it when all commands have their outcomes. */
   void hideUnloaded(RespReply[] outcomes) {

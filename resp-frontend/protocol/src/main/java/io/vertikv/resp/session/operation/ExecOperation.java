@@ -196,7 +196,10 @@ public final class ExecOperation extends DataReply {
   /** Runs the session commands from here on, waiting for those that answer later. */
   private void finish(int from) {
     for (int i = from; i < outcomes.length; i++) {
-      if (outcomes[i] != null) continue;
+      if (outcomes[i] != null) {
+        if (scripts != null) scripts.restoreText(i, outcomes[i]);
+        continue;
+      }
       if (late.get(i)) {
         runLate(i);
         return;
